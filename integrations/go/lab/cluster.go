@@ -157,7 +157,7 @@ func Reliable(network interface{}, yes bool) {
 // DeleteServer records that the tester is about to kill a server of a *labrpc.Network. Call it in labrpc's DeleteServer.
 //
 // The tester saves the server's state at some moment between this call and the kill. Until the kill, the server's
-// inputs are therefore still recorded, but not its messages and states, which may be lost.
+// inputs are therefore still recorded, but not its messages, states and applied entries, which may be lost.
 func DeleteServer(network, servername interface{}) {
 	testers.Lock()
 	c := clusterOn(channelOf(network))
@@ -210,7 +210,7 @@ func (i *instance) record(n note) {
 	defer c.mu.Unlock()
 	exchange := i.exchanges[n.RPC]
 	delete(i.exchanges, n.RPC)
-	if i.isDeleted && (n.Step == sent || n.Step == responded || n.Step == observed || n.Step == alive) {
+	if i.isDeleted && (n.Step == sent || n.Step == responded || n.Step == observed || n.Step == alive || n.Step == applied || n.Step == installed) {
 		return
 	}
 	switch n.Step {
@@ -226,11 +226,19 @@ func (i *instance) record(n note) {
 		}
 	case returned:
 		if exchange != nil {
-			exchange.Return(c.reader.response(n.Values))
+			exchange.At(n.Caller).Return(c.reader.response(n.Values))
 		}
 	case responded:
 		if exchange != nil {
 			exchange.Respond(c.reader.response(n.Values))
+		}
+	case applied:
+		if payload := c.reader.commands.payload(n.Entry); c.reader.commands.isLogIndex(n.Entry.Index) {
+			i.process.Applied(natural(n.Entry.Index), payload)
+		}
+	case installed:
+		if c.reader.commands.isLogIndex(n.Entry.Index) {
+			i.process.InstalledSnapshot(natural(n.Entry.Index), c.reader.snapshotTerm(n.Entry.Term))
 		}
 	case observed:
 		i.process.Alive(n.state())

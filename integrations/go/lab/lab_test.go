@@ -238,7 +238,8 @@ func TestMain(m *testing.M) {
 		os.Exit(m.Run())
 	}
 	raft := &statefulNode{term: 1}
-	Join(int(me[0]-'0'), (&network{}).ends("from"+me+"to")).Attach(raft)
+	applyCh := make(chan applyMsg)
+	Join(int(me[0]-'0'), (&network{}).ends("from"+me+"to")).Watch(applyCh).Attach(raft)
 	in, out := gob.NewDecoder(os.Stdin), gob.NewEncoder(os.Stdout)
 	var encoded []byte
 	args, reply := &voteArgs{}, &voteReply{}
@@ -248,6 +249,7 @@ func TestMain(m *testing.M) {
 		var buffer bytes.Buffer
 		ok := gob.NewEncoder(&buffer).Encode(args) == nil && out.Encode(buffer.Bytes()) == nil && in.Decode(reply) == nil
 		finish(&ok)
+		Applied(applyCh, command(1, 7))
 	} else if out.Encode(true) == nil && in.Decode(&encoded) == nil && gob.NewDecoder(bytes.NewReader(encoded)).Decode(args) == nil {
 		finish := Handle(Sender(encoded), "Raft.RequestVote", reflect.ValueOf(raft), reflect.ValueOf(args), reflect.ValueOf(reply))
 		raft.RequestVote(args, reply)
@@ -295,7 +297,7 @@ func TestProcessesShareOneTrace(t *testing.T) {
 	read := traceOf(t)
 	Listen(t)
 	process := forward(t, Sign)
-	const call = "start 1, start 0, messageSent 0, messageReceived 1, messageSent 1, messageReceived 0"
+	const call = "start 1, start 0, messageSent 0, messageReceived 1, messageSent 1, messageReceived 0, applied 0"
 	awaitOutline(t, read, call)
 	await(t, read, func(lines []line) bool {
 		return strings.Contains(strings.Join(observations(lines, "1"), ""), "lastApplied:0")
@@ -316,7 +318,7 @@ func TestMissingSignatureIsReported(t *testing.T) {
 }
 
 func TestJoinWithoutATesterRecordsNothing(t *testing.T) {
-	Join(0, (&network{}).ends("a")).Attach(&node{})
+	Join(0, (&network{}).ends("a")).Watch(make(chan applyMsg)).Attach(&node{})
 	if _, ok := linkOf("a1"); ok {
 		t.Error("the server is traced")
 	}

@@ -30,21 +30,24 @@ type values struct {
 	LogIndex, LogTerm int64
 	HasLog            bool
 	Entries           []entryValues
+	HasEntryIndex     bool
 	Commit            int64
 	HasCommit         bool
 	Success           bool
 }
 
 type entryValues struct {
-	Term    int64
-	Payload string
+	Index, Term int64
+	// Type is the type of the command; it is empty for nil.
+	Payload, Type string
 }
 
 // layout says where the arguments and the reply of one method have their values. An absent field is nil.
 type layout struct {
-	kind                                                kind
-	term, logIndex, logTerm, entries, entryTerm, commit *field
-	replyTerm, success                                  *field
+	kind                                     kind
+	term, logIndex, logTerm, entries, commit *field
+	entryTerm, entryIndex                    *field
+	replyTerm, success                       *field
 	// A true mark makes a request a pre-vote or a heartbeat. snapshots are the fields of a snapshot within AppendEntries.
 	marks, snapshots []field
 
@@ -204,6 +207,7 @@ func (l *layout) findEntries(s *shape) (err error) {
 	entry := shapeOf(l.entries.typ.Elem(), s.options)
 	if len(entry.fields) > 0 {
 		l.entryTerm, err = entry.find(entryTermField)
+		l.entryIndex, _ = entry.find(entryIndexField)
 	}
 	return err
 }
@@ -256,7 +260,12 @@ func (l *layout) request(args reflect.Value) (values, error) {
 			return values{}, fmt.Errorf("no field for %s", entryTermField.key)
 		}
 		entry := entries.Index(i)
-		v.Entries = append(v.Entries, entryValues{l.entryTerm.number(entry), payload(fields.Of(entry))})
+		e := entryValues{Term: l.entryTerm.number(entry)}
+		if v.HasEntryIndex = l.entryIndex != nil; v.HasEntryIndex {
+			e.Index = l.entryIndex.number(entry)
+		}
+		e.setCommand(commandOf(fields.Of(entry)))
+		v.Entries = append(v.Entries, e)
 	}
 	return v, nil
 }

@@ -14,9 +14,9 @@ const FieldsVariable = "RAFT_TRACE_FIELDS"
 
 // Fields names the fields and methods that the adapter does not recognize. Call it from an init function.
 //
-// The keys for fields are term, lastLogIndex, lastLogTerm, prevLogIndex, prevLogTerm, entries, entryTerm, leaderCommit,
-// lastIncludedIndex, lastIncludedTerm, replyTerm, voteGranted and success. A value is a field's name, or a path such as
-// "Prev.Index". "A|B" gives alternatives for different structs, and "!Rejected" negates a boolean.
+// The keys for fields are term, lastLogIndex, lastLogTerm, prevLogIndex, prevLogTerm, entries, entryTerm, entryIndex,
+// leaderCommit, lastIncludedIndex, lastIncludedTerm, replyTerm, voteGranted and success. A value is a field's name, or a path
+// such as "Prev.Index". "A|B" gives alternatives for different structs, and "!Rejected" negates a boolean.
 //
 // The keys for methods are requestVote, preVote, appendEntries, heartbeat and installSnapshot.
 func Fields(names map[string]string) {
@@ -129,6 +129,7 @@ var (
 		"-,reply,resp,response,follower,voter,peer,server,receiver,my -,current,cur,curr"+termWords+" -,id,num,number,reply,rply")
 	entryTermField = newMeaning("entryTerm", number, "term",
 		"-,log,entry,command,cmd,received,receive,recv,created,create,leader,current,cur"+termWords+" -,id,num,number,received,created")
+	entryIndexField = newMeaning("entryIndex", number, "index", "-,log,entry,logentry,command,cmd,global,real,abs"+indexWords)
 
 	lastIndexField = newMeaning("lastLogIndex", number, "lastlogindex", lastWords+logWords+indexWords, "log"+indexWords, "lastlogid")
 	lastTermField  = newMeaning("lastLogTerm", number, "lastlogterm", lastWords+logWords+termWords, "log"+termWords)
@@ -148,7 +149,7 @@ var (
 		"-,is -,append success,successful,succ,suc,succeed,succeeded,ok,accept,accepted"+replyWords)
 
 	meanings = []*meaning{
-		termField, replyTermField, entryTermField, lastIndexField, lastTermField, prevIndexField, prevTermField, entriesField,
+		termField, replyTermField, entryTermField, entryIndexField, lastIndexField, lastTermField, prevIndexField, prevTermField, entriesField,
 		commitField, includedIndexField, includedTermField, grantedField, successField,
 	}
 

@@ -10,15 +10,22 @@ import (
 	"rafttrace/internal/fields"
 )
 
-// payload returns an entry's command as a text that gob's encoding does not change.
-func payload(entry fields.Struct) string {
-	command := entry.Find(func(name string, value reflect.Value) bool {
+// commandOf returns the field of an entry that holds its command.
+func commandOf(entry fields.Struct) reflect.Value {
+	return entry.Find(func(name string, value reflect.Value) bool {
 		return value.Kind() == reflect.Interface || name == "command" || name == "cmd"
 	})
+}
+
+// setCommand describes a command, if there is a field for it, by texts that gob's encoding does not change.
+func (e *entryValues) setCommand(command reflect.Value) {
 	if !command.IsValid() {
-		return ""
+		return
 	}
-	return rafttrace.Payload([]byte(spell(command)))
+	e.Payload = rafttrace.Payload([]byte(spell(command)))
+	if value := fields.Indirect(command); value.IsValid() {
+		e.Type = value.Type().String()
+	}
 }
 
 // spell omits what gob omits: pointers, unexported fields, and fields that are zero or empty.

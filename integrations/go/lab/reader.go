@@ -15,6 +15,9 @@ type reader struct {
 	firstTerm, emptyLast origin
 	// emptyPrev is the PrevLogIndex before the first entry, and emptyCommit the first LeaderCommit.
 	emptyPrev, emptyCommit origin
+
+	numbering numbering
+	commands  commands
 }
 
 // origin is the first value that something had.
@@ -63,16 +66,26 @@ func (r *reader) requestVote(v values) rafttrace.Message {
 func (r *reader) appendEntries(v values) rafttrace.Message {
 	prev, prevTerm := v.LogIndex, v.LogTerm
 	m := rafttrace.AppendEntries{Term: r.term(v.Term)}
-	for i, entry := range v.Entries {
-		// The placeholder at the start of a log is not an entry.
-		if i == 0 && r.isBeforeEntries(entry.Term) && r.isBeforeEntries(prevTerm) {
+	entries := v.Entries
+	// The placeholder at the start of a log is not an entry. It either follows prev, or repeats it.
+	if len(entries) > 0 && r.isBeforeEntries(entries[0].Term) && r.isBeforeEntries(prevTerm) {
+		if !v.HasEntryIndex || entries[0].Index != prev {
 			prev++
-			continue
 		}
-		m.Entries = append(m.Entries, rafttrace.Entry{Term: r.term(entry.Term), Payload: entry.Payload})
+		entries = entries[1:]
 	}
-	if len(m.Entries) > 0 && r.isBeforeEntries(prevTerm) {
+	if len(entries) > 0 && r.isBeforeEntries(prevTerm) {
 		r.emptyPrev.note(prev)
+	}
+	for i, entry := range r.numbering.place(v, prev, entries) {
+		e := rafttrace.Entry{Term: r.term(entry.Term), Payload: entry.Payload}
+		if entry.Index != prev+1+int64(i) {
+			e.Index = r.index(entry.Index)
+		}
+		m.Entries = append(m.Entries, e)
+		if !r.isBeforeEntries(entry.Term) {
+			r.commands.noteEntry(r.index(entry.Index), entry)
+		}
 	}
 	switch {
 	case r.isBeforeEntries(prevTerm) || !v.HasLog:
@@ -118,6 +131,14 @@ func (r *reader) response(v values) rafttrace.Message {
 	default:
 		return rafttrace.AppendEntriesResponse{Term: term, Success: v.Success}
 	}
+}
+
+// snapshotTerm returns 0 for a SnapshotTerm that may be unset.
+func (r *reader) snapshotTerm(term int64) uint64 {
+	if term < 1 {
+		return 0
+	}
+	return r.term(term)
 }
 
 // isBeforeEntries returns whether a log term is too low for an entry, and so stands for an empty log.

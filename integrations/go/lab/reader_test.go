@@ -81,9 +81,10 @@ func TestPayloadIsTheSameAfterGob(t *testing.T) {
 		Values []int
 		local  int
 	}
-	before := payload(fields.Of(reflect.ValueOf(entry{1, &command{"k", []int{}, 7}})))
-	after := payload(fields.Of(reflect.ValueOf(entry{1, command{Key: "k"}})))
-	if before != after || before != "Key:k" {
-		t.Errorf("got %q and %q", before, after)
+	var before, after entryValues
+	before.setCommand(commandOf(fields.Of(reflect.ValueOf(entry{1, &command{"k", []int{}, 7}}))))
+	after.setCommand(commandOf(fields.Of(reflect.ValueOf(entry{1, command{Key: "k"}}))))
+	if before != after || before.Payload != "Key:k" {
+		t.Errorf("got %v and %v", before, after)
 	}
 }

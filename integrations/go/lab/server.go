@@ -36,9 +36,10 @@ type Server struct {
 	deliver  func(note)
 	raft     interface{}
 	dead     *int32
+	applyCh  reflect.Value
 	lastRPC  uint64
 	reported map[string]bool
-	// version counts the sent messages and the states, which a state that is being read must not be older than.
+	// version counts the sent messages, the applied ones and the states, which a state that is being read must not be older than.
 	version    uint64
 	lastState  note
 	observedAt time.Time
@@ -88,6 +89,7 @@ func (s *Server) close() {
 	defer s.mu.Unlock()
 	s.deliver = nil
 	servers.Delete(s.raft)
+	appliers.Delete(address(s.applyCh))
 }
 
 // isKilled also records the end of the instance.
@@ -111,7 +113,7 @@ func (s *Server) send(n note) {
 	if !s.isRunning() {
 		return
 	}
-	if n.Step == sent || n.Step == responded || n.Step == observed {
+	if n.Step == sent || n.Step == responded || n.Step == observed || n.Step == applied || n.Step == installed {
 		s.version++
 	}
 	s.deliver(n)
@@ -135,7 +137,7 @@ func (s *Server) begin(request note, args, reply reflect.Value) func(step) {
 	request.RPC = s.lastRPC
 	s.send(request)
 	return func(last step) {
-		response := note{Step: last, RPC: request.RPC}
+		response := note{Step: last, RPC: request.RPC, Caller: request.ReplyCaller}
 		if last != abandoned {
 			if response.Values, err = l.response(request.Values.Kind, reply); err != nil {
 				s.giveUp("the replies of %s are not recorded: %v", method, err)
@@ -259,6 +261,8 @@ const (
 	alive
 	unread
 	killed
+	applied
+	installed
 )
 
 // note is what a server tells the tester's process.
@@ -267,8 +271,12 @@ type note struct {
 	// RPC is the same in the two notes of an exchange.
 	RPC                  uint64
 	Method, Peer, Caller string
-	Values               values
-	Reason               string
+	// ReplyCaller is the place that will handle the reply to a sent request.
+	ReplyCaller string
+	Values      values
+	// Entry is the command or the snapshot on applyCh.
+	Entry  entryValues
+	Reason string
 	// State lacks its LastApplied, because gob would turn a pointer to 0 into nil.
 	State          rafttrace.State
 	LastApplied    uint64
