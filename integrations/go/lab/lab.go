@@ -10,9 +10,13 @@
 //
 // In the tester, around Make:
 //
-//	traced := lab.Start(cfg.t, i, ends)
+//	traced := lab.Start(cfg.t, i, ends).Watch(applyCh)
 //	rf := Make(ends, i, cfg.saved[i], applyCh)
 //	traced.Attach(rf)
+//
+// In the tester, as the first line of each loop over applyCh:
+//
+//	lab.Applied(applyCh, m)
 //
 // Each test then writes traces/TestName.ndjson. Arguments and replies are read by their field names; see Fields.
 // Enable, Reliable and DeleteServer add the tester's faults. If the servers are processes of their own, see Listen.
@@ -72,7 +76,8 @@ func Call(endname interface{}, method string, args, reply interface{}) func(ok *
 		return func(*bool) {}
 	}
 	s := l.from
-	request := note{Step: sent, Method: method, Peer: l.to, Caller: caller()}
+	request := note{Step: sent, Method: method, Peer: l.to}
+	request.Caller, request.ReplyCaller = callers()
 	finish := s.begin(request, reflect.ValueOf(args), reflect.ValueOf(reply))
 	return func(ok *bool) {
 		if !*ok {
