@@ -162,3 +162,25 @@ func TestOptionsNameTheRest(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestOutcomeMayBeACode(t *testing.T) {
+	setFields(t, map[string]string{"success": "Err:1"})
+	reply := reflect.New(structOf("Term Err"))
+	l := layoutOf("Raft.AppendEntries", nil, structOf(paperArgs), reply.Type())
+	for code := int64(0); code < 3; code++ {
+		reply.Elem().Field(1).SetInt(code)
+		if v, err := l.response(appendEntries, reply); err != nil || v.Success != (code == 1) {
+			t.Errorf("for %d, got %+v, %v", code, v, err)
+		}
+	}
+}
+
+func TestEntryMayNameItsElection(t *testing.T) {
+	args := reflect.TypeOf(struct {
+		Term, PrevLogIndex, PrevLogTerm int
+		Entries                         []struct{ ElectionTerm int }
+	}{})
+	if l := layoutOf("Raft.AppendEntries", nil, args, nil); l.argsErr != nil || l.entryTerm == nil {
+		t.Errorf("got %+v", l)
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"sort"
+	"strconv"
 	"strings"
 	"sync"
 )
@@ -17,6 +18,7 @@ const FieldsVariable = "RAFT_TRACE_FIELDS"
 // The keys for fields are term, lastLogIndex, lastLogTerm, prevLogIndex, prevLogTerm, entries, entryTerm, entryIndex,
 // leaderCommit, lastIncludedIndex, lastIncludedTerm, replyTerm, voteGranted and success. A value is a field's name, or a path
 // such as "Prev.Index". "A|B" gives alternatives for different structs, and "!Rejected" negates a boolean.
+// "Err:1" is true if the integer field Err is 1.
 //
 // The keys for methods are requestVote, preVote, appendEntries, heartbeat and installSnapshot.
 func Fields(names map[string]string) {
@@ -75,6 +77,17 @@ func (o options) gives(key, name string) bool {
 	return false
 }
 
+// code returns the number that the user gave with a name, as in "Err:1".
+func (o options) code(key, name string) (int64, bool) {
+	for _, given := range strings.Split(o[plain(key)], "|") {
+		if parts := strings.SplitN(plain(given), ":", 2); len(parts) == 2 && parts[0] == plain(name) {
+			code, err := strconv.ParseInt(parts[1], 10, 64)
+			return code, err == nil
+		}
+	}
+	return 0, false
+}
+
 var separators = strings.NewReplacer("_", "", " ", "")
 
 func plain(name string) string { return strings.ToLower(separators.Replace(name)) }
@@ -128,7 +141,7 @@ var (
 	replyTermField = newMeaning("replyTerm", number, "",
 		"-,reply,resp,response,follower,voter,peer,server,receiver,my -,current,cur,curr"+termWords+" -,id,num,number,reply,rply")
 	entryTermField = newMeaning("entryTerm", number, "term",
-		"-,log,entry,command,cmd,received,receive,recv,created,create,leader,current,cur"+termWords+" -,id,num,number,received,created")
+		"-,log,entry,command,cmd,received,receive,recv,created,create,leader,election,current,cur"+termWords+" -,id,num,number,received,created")
 	entryIndexField = newMeaning("entryIndex", number, "index", "-,log,entry,logentry,command,cmd,global,real,abs"+indexWords)
 
 	lastIndexField = newMeaning("lastLogIndex", number, "lastlogindex", lastWords+logWords+indexWords, "log"+indexWords, "lastlogid")

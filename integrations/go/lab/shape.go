@@ -28,6 +28,8 @@ type field struct {
 	typ       reflect.Type
 	form      form
 	isNegated bool
+	// yes is the value of an integer field that stands for true.
+	yes int64
 }
 
 const depthMaximum = 4
@@ -113,7 +115,12 @@ func (f *field) number(value reflect.Value) int64 {
 	return value.Int()
 }
 
-func (f *field) flag(value reflect.Value) bool { return f.in(value).Bool() != f.isNegated }
+func (f *field) flag(value reflect.Value) bool {
+	if f.form == number {
+		return f.number(value) == f.yes
+	}
+	return f.in(value).Bool() != f.isNegated
+}
 
 func (f *field) hasName(accepts func(string) bool) bool {
 	for _, name := range f.names {
@@ -142,7 +149,10 @@ func (s *shape) candidates(m *meaning) []field {
 	bestRank := 0
 	for _, f := range s.fields {
 		rank := 0
+		yes, isCode := s.options.code(m.key, f.path)
 		switch {
+		case isCode && m.form == flag && f.form == number:
+			rank, f.yes = 5, yes
 		case f.form != m.form:
 		case s.options.gives(m.key, f.path):
 			rank = 5
