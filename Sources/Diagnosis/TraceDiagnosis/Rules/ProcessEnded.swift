@@ -119,10 +119,12 @@ private struct ProcessEnded {
     guard ledger.all(.down, about: party, during: last).isEmpty, let line = report.problem.lines.last else {
       return
     }
-    let isLast = !reports.contains {
+    let later = reports.filter {
       $0.problem.level == .fatal && $0.problem.reporter == party && $0.during.end > last.end
     }
-    guard isLast, report.problem.status != .ended else {
+    // Of several fatal messages of one process, the last stands for its end.
+    guard later.allSatisfy({ $0.during.end > last.end &+ Thresholds.reaction }) else { return }
+    guard later.isEmpty, report.problem.status != .ended else {
       ledger.conclude(Proposition(.down, [party]), during: last, from: [report.observed], lines: [line])
       return
     }
@@ -264,7 +266,9 @@ extension Observations {
   /// The first line that shows a server running after its process had ended at a time.
   func signOfLife(of party: Party, after time: Int64) -> Coverage.Mark? {
     let contact = errors.contacts(with: party).first { $0.time > time &+ Thresholds.reaction }
-    let own = coverage.logs[party].flatMap { $0.last.time > time &+ Thresholds.shutdown ? $0.last : nil }
+    // A process logs for a while after its stop, but takes no steps of Raft, which are all that a side group sees.
+    let lastWords = seesErrors ? Thresholds.shutdown : Thresholds.step
+    let own = coverage.logs[party].flatMap { $0.last.time > time &+ lastWords ? $0.last : nil }
     let elected = history.leaderships.last.flatMap { last in
       last.leader == party.server && self.time(last.start) > time &+ Thresholds.reaction
         ? Coverage.Mark(time: self.time(last.start), line: last.start) : nil

@@ -254,7 +254,9 @@ struct StateParagraph {
     let election = ledger.all(.elected).last { $0.subject == last.subject && $0.during.begin != 0 }
     let which =
       last.says.term.map { " (term \($0))" }
-      ?? election.map { " (first shown at \(times.moment($0.during.begin)))" }
+      ?? election.map {
+        " (first shown at \(times.clock.time(WallTime(nanoseconds: $0.during.begin)).prefix(8)))"
+      }
     say("The last known leader\(name) is \(leader)\(which ?? "").", [last])
   }
 
