@@ -59,7 +59,7 @@ def test_pointing_at_the_timeline_explains_each_row(page, viewer):
     for y in range(2, int(box["height"]), 5):
         page.mouse.move(box["x"] + box["width"] / 2, box["y"] + y)
         texts.add(page.get_by_role("tooltip").inner_text())
-    for words in ["leader, term 3", "n3: follower", "network partition"]:
+    for words in ["leader, term 3", "n3: follower", "cut off from the other servers"]:
         assert any(words in text for text in texts), texts
 
 
@@ -153,11 +153,20 @@ def test_the_overview_is_accessible(page, viewer, accessibility_faults, scheme):
 
 def test_the_lane_and_the_table_show_a_server_as_down_when_the_timeline_does(page, viewer):
     page.goto(viewer(*sorted((TESTS.parent / "samples/etcd-two-leaders").glob("*.log"))))
-    expect(page.locator("table.servers tbody tr").first.locator("td").first).to_have_text("down")
     lanes = page.locator(".diagram-sheet")
     expect(lanes.locator("g:has(> .band.down.is-fact) > title")).to_have_text("n1: down")
     expect(page.locator(".legend")).to_contain_text("possibly down")
     expect(page.locator(".legend")).not_to_contain_text("probably")
+    # The peers first miss n1 just after the second election, on which the page opens.
+    role = page.locator("table.servers tbody tr").first.locator("td").first
+    expect(role).to_have_text("?")
+    page.get_by_role("button", name="All events").click()
+    roles = []
+    for _ in range(15):
+        page.keyboard.press("ArrowDown")
+        page.evaluate("() => new Promise(requestAnimationFrame)")
+        roles.append(role.inner_text())
+    assert "down" in roles, roles
 
 
 def test_a_guess_is_labelled_dashed_and_explained(page, viewer):
