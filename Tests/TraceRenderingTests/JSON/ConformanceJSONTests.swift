@@ -53,7 +53,7 @@ struct ConformanceJSONTests {
                     "file": "all.ndjson",
                     "line": 25,
                     "server": "n2",
-                    "says": "n2 receives n3's RequestVote for term 1: its log is empty"
+                    "says": "n2 receives n3's RequestVote for term 1: n3's log is empty"
                   }
                 ]
               }

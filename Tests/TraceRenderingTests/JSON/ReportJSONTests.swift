@@ -15,6 +15,7 @@ struct ReportJSONTests {
         {
           "schema": "raft-trace/report/1",
           "verdict": "violates",
+          "headline": "n1 and n3 both acted as leader in term 4",
           "events": 18204,
           "servers": [
             "n1",
@@ -51,7 +52,7 @@ struct ReportJSONTests {
               "property": "ElectionSafety",
               "layer": "facts",
               "sentence": "at most one leader is elected in a given term",
-              "because": "n1 and n3 were both elected leader in term 4",
+              "because": "n1 and n3 both acted as leader in term 4",
               "group": "default",
               "reference": "Raft §5.2",
               "witnesses": [
@@ -83,7 +84,7 @@ struct ReportJSONTests {
           "warnings": [],
           "story": {
             "group": "default",
-            "cause": "n2 starts in term 4 with no vote, which Raft does not allow here.",
+            "cause": "The first wrong step is that n2 starts in term 4 with no vote.",
             "causeIsCertain": true,
             "steps": [
               {
@@ -98,7 +99,7 @@ struct ReportJSONTests {
                 "line": 131,
                 "server": "n2",
                 "part": "cause",
-                "says": "n2 starts in term 4 with no vote"
+                "says": "n2 restarts in term 4 with no vote"
               },
               {
                 "file": "n2.log",

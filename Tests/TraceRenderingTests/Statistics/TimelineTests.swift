@@ -112,10 +112,16 @@ struct TimelineTests {
       ("etcd-120-rolling-restart", ["shuts down; down for "]),
       ("nomad-102-pause", [": probably silent for "]),
       ("etcd-3.4-108-add-member+remove-member", ["joined", ": not a member for "]),
-      ("etcd-105-partition+quota", ["network partition</title>", "its quota", "warnings and errors logged"]),
+      (
+        "etcd-105-partition+quota",
+        [
+          "<title>n1 was probably cut off from the other servers", "its size quota",
+          "warnings and errors logged",
+        ]
+      ),
       (
         "nomad-106-expired-certificate+add-member",
-        [">links of n1.global<", "certificate expired</title>"]
+        [">links of n1.global<", "its certificate had expired</title>"]
       ),
       ("rabbitmq-132-healthy", ["of group RabbitMQ metadata store"]),
     ])

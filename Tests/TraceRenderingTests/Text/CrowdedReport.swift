@@ -53,13 +53,17 @@ struct CrowdedReport {
 
   private mutating func refutation() -> Refutation {
     let shown = lines(1)[0]
-    let requirements: [ReplayRequirement] = [.installKeepsWhatFollows, .followerCommitBound, .voteIsKept]
+    let requirements: [ReplayRequirement] = [.followerCommitBound, .voteIsKept]
+    let nearest = NearMiss(
+      ReplayRequirement.installKeepsWhatFollows, expected: .index(LogIndex(1 << 40)),
+      found: .index(LogIndex(6)))
     return Refutation(
       group: TraceSymbols.defaultGroup, server: shown.server, position: shown.position,
       shown: shown.statement,
-      nearMisses: requirements.map {
-        NearMiss($0, expected: .servers(servers), found: .server(servers[1]))
-      }, causes: lines(900))
+      nearMisses: [nearest]
+        + requirements.map {
+          NearMiss($0, expected: .servers(servers), found: .server(servers[1]))
+        }, causes: lines(900))
   }
 
   private mutating func lines(_ count: Int) -> [Witness] {

@@ -24,7 +24,7 @@ struct FirstScreenTests {
         VIOLATES Raft – n2 voted twice in term 1
 
           all.ndjson:17  n2 votes for n1 in term 1.
-          all.ndjson:25  n2 receives n3's RequestVote for term 1: its log is empty.
+          all.ndjson:25  n2 receives n3's RequestVote for term 1: n3's log is empty.
         > all.ndjson:26  n2's vote in term 1 is for n3.
           all.ndjson:34  n3 becomes leader in term 1, in which n1 was leader too.
 
@@ -47,7 +47,7 @@ struct FirstScreenTests {
     fixture.violations.append(second)
     #expect(
       fixture.text() == """
-        VIOLATES ElectionSafety – n1 and n3 were both elected leader in term 4
+        VIOLATES ElectionSafety – n1 and n3 both acted as leader in term 4
 
           n2.log:118   n2 votes for n1 in term 4.
         > n2.log:131   n2 restarts in term 4 with no vote.
@@ -56,7 +56,7 @@ struct FirstScreenTests {
         Rule: At most one leader is elected in a given term (Raft §5.2, Figure 3).
         Also violated: VoteDurable
 
-        Read 18,204 events from 3 files.
+        Read 18,204 events from 3 files. They show elections, not replication.
         Next: raft-trace minimize -o small.ndjson n1.log n2.log n3.log
 
         """)
@@ -140,9 +140,9 @@ struct FirstScreenTests {
     var random = SeededRandom(seed: 1)
     let fixture = CrowdedReport.fixture(&random, refutations: 3)
     let short = fixture.text()
-    #expect(short.contains("\n  and 897 more lines (--details)\n"))
+    #expect(short.contains("\n  and 898 more lines (--details)\n"))
     #expect(
-      short.contains("\nCause: ") && short.contains("server-0.region"))
+      short.contains("\nCause: ") && short.contains("\(1 << 40)"))
     #expect(short.contains("3 steps break a rule"))
     let whole = fixture.wholeText
     let words = Set(whole.split { $0 == " " || $0.isNewline }.map(String.init))

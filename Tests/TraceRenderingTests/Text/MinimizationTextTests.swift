@@ -15,7 +15,7 @@ struct MinimizationTextTests {
       MinimizationFixture().text == """
         MINIMIZED – 4 events on 2 servers are left
 
-        VIOLATES ElectionSafety – n1 and n3 were both elected leader in term 4
+        VIOLATES ElectionSafety – n1 and n3 both acted as leader in term 4
 
           n2.log:118   n2 votes for n1 in term 4.
         > n2.log:131   n2 restarts in term 4 with no vote.

@@ -132,6 +132,9 @@ struct ReportFilesTests {
     #expect(sarif.contains("\"executionSuccessful\": false"))
     #expect(sarif.contains("LogMatching is not observable: no event shows the terms of log entries"))
     let markdown = ReportMarkdown(fixture.report, context: fixture.context).text
-    #expect(markdown.contains("the terms of log entries") && !markdown.contains("<details>"))
+    let unfolded = markdown.split(separator: "<details>")[0]
+    #expect(
+      unfolded.hasPrefix("**INCONCLUSIVE**") && unfolded.contains("reading stopped early"), "\(markdown)")
+    #expect(markdown.contains("the terms of log entries"))
   }
 }

@@ -21,7 +21,7 @@ struct ReportReplayTests {
 
         Because
           all.ndjson:17   n2 votes for n1 in term 1
-          all.ndjson:25   n2 receives n3's RequestVote for term 1: its log is empty
+          all.ndjson:25   n2 receives n3's RequestVote for term 1: n3's log is empty
 
         Later consequences
           all.ndjson:34   ElectionSafety: n1 and n3 were both elected leader in term 1
@@ -34,17 +34,12 @@ struct ReportReplayTests {
           all.ndjson:21   n1 becomes leader in term 1
           all.ndjson:34   n3 becomes leader in term 1
 
-        Cause: n2's vote in term 1 is for n3, which Raft does not allow here.
-          Rule: a server casts at most one vote per term (Raft §5.2, Figure 2):
-            expected n1, found n3. [voteIsKept]
-          Rule: a server restarts with the vote that it had on disk
-            (Raft Figure 2, persistent state):
-            expected n1, found n3. [restartKeepsVote]
+          all.ndjson:17  n2 votes for n1 in term 1.
+          all.ndjson:25  n2 receives n3's RequestVote for term 1: n3's log is empty.
+        > all.ndjson:26  n2's vote in term 1 is for n3.
+          all.ndjson:34  n3 becomes leader in term 1, in which n1 was leader too.
 
-          all.ndjson:17  n2 votes for n1 in term 1                                 proof
-          all.ndjson:25  n2 receives n3's RequestVote for term 1: its log is       proof
-                         empty
-          all.ndjson:26  n2's vote in term 1 is for n3                             cause
+        Cause: n2 voted for n3, although it had already voted for n1 in term 1.
 
         Read 40 lines from 1 file
           all.ndjson  raft-trace  40 lines  40 events
@@ -87,9 +82,14 @@ struct ReportReplayTests {
 
         Because
           all.ndjson:17   n2 votes for n1 in term 1
-          all.ndjson:25   n2 receives n3's RequestVote for term 1: its log is empty
+          all.ndjson:25   n2 receives n3's RequestVote for term 1: n3's log is empty
 
-        Cause: n2's vote in term 1 is for n3, which Raft does not allow here.
+          all.ndjson:17  n2 votes for n1 in term 1.
+          all.ndjson:25  n2 receives n3's RequestVote for term 1: n3's log is empty.
+        > all.ndjson:26  n2's vote in term 1 is for n3.
+          all.ndjson:34  n3 becomes leader in term 1, in which n1 was leader too.
+
+        Cause: n2 voted for n3, although it had already voted for n1 in term 1.
         """))
     #expect(!fixture.wholeText.contains("VIOLATES Raft"))
   }
@@ -104,7 +104,8 @@ struct ReportReplayTests {
     #expect(
       fixture.wholeText.contains(
         "\nNo step of Raft explains all.ndjson:26 (i is n2)\n  HandleRequestVoteRequest  requires"))
-    let proofs = fixture.wholeText.split(separator: "\nCause: ")[0]
+    // The story follows the proofs, and marks the line.
+    let proofs = fixture.wholeText.split(separator: "\n> all.ndjson:26")[0]
     #expect(!proofs.contains("n2's vote in term 1"))
   }
 

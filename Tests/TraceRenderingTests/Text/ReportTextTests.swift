@@ -14,18 +14,12 @@ struct ReportTextTests {
       ReportFixture.violating.wholeText == """
         VIOLATES ElectionSafety – at most one leader is elected in a given term
             (Raft §5.2)
-          n1 and n3 were both elected leader in term 4
+          n1 and n3 both acted as leader in term 4
 
         Because
           n2.log:118    n2 votes for n1 in term 4
           n2.log:131    n2 starts in term 4 with no vote ← first wrong line
           n2.log:1140   n2 votes for n3 in term 4
-
-        Cause: n2 starts in term 4 with no vote, which Raft does not allow here.
-
-          n2.log:118   n2 votes for n1 in term 4         proof
-          n2.log:131   n2 starts in term 4 with no vote  cause
-          n2.log:1140  n2 votes for n3 in term 4         proof
 
         Read 18,312 lines from 3 files
           n1.log  etcd-raft  6,104 lines  6,068 events
@@ -56,11 +50,9 @@ struct ReportTextTests {
     #expect(
       fixture.text() == """
         CONFORMS – no safety violation
-          all.ndjson: 2 lines could not be parsed.
 
-        Read all.ndjson (4 lines, 1 event). 1 property holds and 1 is not observable
-        (--details).
-
+        all.ndjson: 2 lines could not be parsed.
+        Read 1 event. They show elections, not replication.
         Next: raft-trace view all.ndjson
 
         """)
@@ -92,7 +84,7 @@ struct ReportTextTests {
     fixture.inputs[0].wasReadToEnd = false
     fixture.held(.electionSafety, on: 1)
     #expect(fixture.text().hasPrefix("CONFORMS – no safety violation in the part that was read\n"))
-    #expect(fixture.text().contains("\n  a.log: 1 line could not be parsed, and reading stopped early.\n"))
+    #expect(fixture.text().contains("\na.log: 1 line could not be parsed, and reading stopped early.\n"))
     let text = fixture.wholeText
     #expect(text.contains("\n  Reading stopped early in 1 file. The rest was not checked.\n"))
     #expect(text.contains("\n  a.log  etcd-raft  9 lines  4 events  1 bad line  stopped early\n"))
@@ -199,8 +191,8 @@ struct ReportTextTests {
     fixture.violations = [first, second, first]
     fixture.properties[0].violationCount = 1_202
     let text = fixture.wholeText
-    #expect(text.contains("\n  group default: n1 and n3 were both elected leader in term 4\n"))
-    #expect(text.contains("\n  group region 7: n1 and n3 were both elected leader in term 4\n"))
+    #expect(text.contains("\n  group default: n1 and n3 both acted as leader in term 4\n"))
+    #expect(text.contains("\n  group region 7: n1 and n3 both acted as leader in term 4\n"))
     #expect(text.contains("\n  and 1,199 more violations of ElectionSafety\n"))
     #expect(text.contains("over 18,204 events from 3 servers in 2 groups:"))
   }
@@ -215,8 +207,8 @@ struct ReportTextTests {
     let text = fixture.wholeText
     #expect(
       text.contains(
-        "\n  n1 and n3 were both elected leader in term 4\n\nBecause of the same lines as above\n\nCause: "))
-    let proofs = text.split(separator: "\nCause: ")[0]
+        "\n  n1 and n3 both acted as leader in term 4\n\nBecause of the same lines as above\n\nRead "))
+    let proofs = text.split(separator: "\nRead ")[0]
     #expect(proofs.ranges(of: "n2 votes for n1 in term 4").count == 1)
   }
 
@@ -236,7 +228,7 @@ struct ReportTextTests {
     for (identity, name) in [("8e9e05c52164694d", "n2"), ("7939102d064b6e0", "n1")] {
       fixture.symbols.setDisplayName(fixture.symbols.name(name), of: fixture.symbols.server(identity))
     }
-    #expect(fixture.text().contains("\nServers: n1 = 7939102d064b6e0, n2 = 8e9e05c52164694d\n"))
+    #expect(!fixture.text().contains("7939102d064b6e0"))
     #expect(fixture.wholeText.contains("\n\nServers\n  n1 = 7939102d064b6e0\n  n2 = 8e9e05c52164694d\n\n"))
   }
 
@@ -262,7 +254,7 @@ struct ReportTextTests {
     var fixture = ReportFixture()
     for i in 1...312 { fixture.read("node-\(i).log") }
     fixture.held(.electionSafety, on: 1)
-    #expect(fixture.text().contains("\nRead 312 files (1,904,448 lines, "))
+    #expect(fixture.text().contains("\nRead 18,204 events from 312 files. "))
     #expect(fixture.wholeText.contains("\n  node-312.log  etcd-raft"))
   }
 

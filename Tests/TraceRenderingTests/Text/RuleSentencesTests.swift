@@ -40,7 +40,7 @@ struct RuleSentencesTests {
     #expect(all.contains { $0.cause != nil })
     for words in all {
       expectWhole(words)
-      #expect(words.headline.hasPrefix("n2 ") && words.cause?.hasPrefix("n2") != false)
+      #expect(words.headline.starts(with: /n2('s)?\s/) && words.cause?.hasPrefix("n2") != false)
     }
   }
 
