@@ -55,9 +55,11 @@ extension ServerCondition {
 
     /// The condition in words, the longest first: "down for 5 s, until the logs end".
     package var descriptions: [String] {
-      guard state.isFault, from < to else { return [condition.meaning + (term.map { ", term \($0)" } ?? "")] }
       let word =
         state == .removed ? "not a member" : state == .paused ? condition.meaning : condition.word
+      guard state.isFault, from < to else {
+        return [state == .removed ? word : condition.meaning + (term.map { ", term \($0)" } ?? "")]
+      }
       let timed = "\(word) for \(length)"
       return [timed + (lastsUntilLogsEnd ? ", until the logs end" : ""), timed, word].uniqued
     }
