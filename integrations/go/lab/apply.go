@@ -69,9 +69,10 @@ func (c *commands) noteEntry(index uint64, entry entryValues) {
 	if c.types == nil {
 		c.types = map[string]bool{}
 	}
-	if entry.Type != "" {
+	if entry.Type != "" && !c.types[entry.Type] {
 		c.types[entry.Type] = true
-	} else if entry.Payload != "" && (c.firstNoOp == 0 || index < c.firstNoOp) {
+	}
+	if entry.Type == "" && entry.Payload != "" && (c.firstNoOp == 0 || index < c.firstNoOp) {
 		c.firstNoOp = index
 	}
 }

@@ -255,7 +255,9 @@ func (l *layout) request(args reflect.Value) (values, error) {
 	if l.entries == nil {
 		return v, nil
 	}
-	for entries, i := l.entries.in(args), 0; i < entries.Len(); i++ {
+	entries := l.entries.in(args)
+	v.Entries = make([]entryValues, 0, entries.Len())
+	for i := 0; i < entries.Len(); i++ {
 		if l.entryTerm == nil {
 			return values{}, fmt.Errorf("no field for %s", entryTermField.key)
 		}

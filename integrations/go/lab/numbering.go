@@ -12,6 +12,9 @@ type numbering struct {
 	payloads map[[2]int64]string
 }
 
+// rememberedMaximum limits the work for a long batch, most of whose entries were sent before.
+const rememberedMaximum = 16
+
 // place gives each entry of a request its index, in the lab's way of counting, and drops the entries up to prev.
 // A follower that accepts the request has those already (Log Matching, §5.3).
 func (n *numbering) place(v values, prev int64, entries []entryValues) []entryValues {
@@ -24,11 +27,11 @@ func (n *numbering) place(v values, prev int64, entries []entryValues) []entryVa
 		n.payloads = map[[2]int64]string{}
 	}
 	n.isForeign = n.isForeign || !v.HasEntryIndex || !n.fits(prev, v.LogTerm, entries)
-	var placed []entryValues
+	placed := make([]entryValues, 0, len(entries))
 	for i, entry := range entries {
 		if entry.Index -= n.shift.value; n.isForeign {
 			entry.Index = prev + 1 + int64(i)
-		} else {
+		} else if i >= len(entries)-rememberedMaximum {
 			n.payloads[[2]int64{entry.Index, entry.Term}] = entry.Payload
 		}
 		if entry.Index > prev {
@@ -42,13 +45,16 @@ func (n *numbering) place(v values, prev int64, entries []entryValues) []entryVa
 func (n *numbering) fits(prev, prevTerm int64, entries []entryValues) bool {
 	for i, entry := range entries {
 		index := entry.Index - n.shift.value
-		payload, isKnown := n.payloads[[2]int64{index, entry.Term}]
 		switch {
 		case i > 0 && entry.Index <= entries[i-1].Index:
 			return false
 		case index > prev:
-		case entry.Term > prevTerm, index == prev && entry.Term != prevTerm, isKnown && payload != entry.Payload:
+		case entry.Term > prevTerm, index == prev && entry.Term != prevTerm:
 			return false
+		default:
+			if payload, isKnown := n.payloads[[2]int64{index, entry.Term}]; isKnown && payload != entry.Payload {
+				return false
+			}
 		}
 	}
 	return true

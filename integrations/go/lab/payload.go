@@ -4,17 +4,34 @@ import (
 	"fmt"
 	"reflect"
 	"sort"
+	"strconv"
 	"strings"
+	"sync"
 
 	"rafttrace"
 	"rafttrace/internal/fields"
 )
 
+// commandFields maps the type of an entry to the number of its command's field. A test sends millions of entries.
+var commandFields sync.Map
+
 // commandOf returns the field of an entry that holds its command.
 func commandOf(entry fields.Struct) reflect.Value {
-	return entry.Find(func(name string, value reflect.Value) bool {
+	if !entry.IsValid() {
+		return reflect.Value{}
+	}
+	if number, isKnown := commandFields.Load(entry.Type()); isKnown {
+		return entry.Field(number.(int))
+	}
+	command := entry.Find(func(name string, value reflect.Value) bool {
 		return value.Kind() == reflect.Interface || name == "command" || name == "cmd"
 	})
+	for i := 0; i < entry.NumField() && command.CanAddr(); i++ {
+		if f := entry.Field(i); f.Type() == command.Type() && f.CanAddr() && f.UnsafeAddr() == command.UnsafeAddr() {
+			commandFields.Store(entry.Type(), i)
+		}
+	}
+	return command
 }
 
 // setCommand describes a command, if there is a field for it, by texts that gob's encoding does not change.
@@ -51,6 +68,8 @@ func spell(value reflect.Value) string {
 			parts = append(parts, spell(key)+":"+spell(value.MapIndex(key)))
 		}
 		sort.Strings(parts)
+	case reflect.Int:
+		return strconv.FormatInt(value.Int(), 10)
 	default:
 		return fmt.Sprint(value)
 	}

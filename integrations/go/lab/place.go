@@ -10,6 +10,7 @@ import (
 	"runtime"
 	"strconv"
 	"strings"
+	"sync"
 )
 
 // position is a line of a source file.
@@ -23,14 +24,48 @@ func (p position) String() string { return place(p.file, p.line) }
 // layerMaximum limits the wrappers that are followed, which may be recursive.
 const layerMaximum = 8
 
+// path is the stack of a call, and the go statement of its goroutine if that matters.
+type path struct {
+	counters [4 * layerMaximum]uintptr
+	creator  position
+}
+
+// citation has the places of a request and its reply.
+type citation struct {
+	request, reply string
+	// needsCreator is whether a wrapper's caller is not on the stack.
+	needsCreator bool
+}
+
+var citations sync.Map // path to citation
+
 // callers returns the places that send a request and that handle its reply.
+func callers() (request, reply string) {
+	var p path
+	// This skips runtime.Callers, callers, Call and ClientEnd.Call.
+	count := runtime.Callers(4, p.counters[:])
+	lookUp := func() citation {
+		c, isKnown := citations.Load(p)
+		if !isKnown {
+			c = cite(p.counters[:count], p.creator)
+			citations.Store(p, c)
+		}
+		return c.(citation)
+	}
+	c := lookUp()
+	if c.needsCreator {
+		p.creator = creator()
+		c = lookUp()
+	}
+	return c.request, c.reply
+}
+
+// cite skips the wrappers of a call.
 //
 // A wrapper is a function that passes on a message that it got as a parameter, which only the source shows.
 // Without the source, it is a method whose name begins with "send".
-func callers() (request, reply string) {
-	counters := make([]uintptr, 4*layerMaximum)
-	// This skips runtime.Callers, callers, Call and ClientEnd.Call.
-	frames := runtime.CallersFrames(counters[:runtime.Callers(4, counters)])
+func cite(counters []uintptr, creator position) (c citation) {
+	frames := runtime.CallersFrames(counters)
 	first, hasMore := frames.Next()
 	stack := []position{{first.File, first.Line}}
 	for hasMore {
@@ -39,28 +74,30 @@ func callers() (request, reply string) {
 			stack = append(stack, position{frame.File, frame.Line})
 		}
 	}
-	stack = append(stack, creator())
+	stack = append(stack, creator)
 
 	call, _, isRead := find("Call", stack[:1])
 	if !isRead {
+		at := stack[0]
 		if strings.Contains(first.Function, ").send") && !strings.Contains(first.Function, ".func") {
-			return stack[1].String(), stack[1].String()
+			at = stack[1]
 		}
-		return stack[0].String(), stack[0].String()
+		return citation{at.String(), at.String(), at.file == ""}
 	}
-	sender, _ := follow(call, 1, stack[1:], func(site, *ast.Object) bool { return false })
-	receiver, v := follow(call, 2, stack[1:], func(s site, v *ast.Object) bool {
+	sender, _ := c.follow(call, 1, stack[1:], func(site, *ast.Object) bool { return false })
+	receiver, v := c.follow(call, 2, stack[1:], func(s site, v *ast.Object) bool {
 		handles, _ := s.uses(v)
 		return handles
 	})
 	if handles, returns := receiver.uses(v); v == nil || returns && !handles {
 		receiver = sender
 	}
-	return sender.String(), receiver.String()
+	c.request, c.reply = sender.String(), receiver.String()
+	return c
 }
 
 // follow goes from an argument of a call up to the function that makes its value, or to one at which it is told to stop.
-func follow(s site, argument int, stack []position, stops func(site, *ast.Object) bool) (site, *ast.Object) {
+func (c *citation) follow(s site, argument int, stack []position, stops func(site, *ast.Object) bool) (site, *ast.Object) {
 	for i := 0; i < layerMaximum; i++ {
 		p, isParameter := s.origin(s.argument(argument))
 		if !isParameter || stops(s, s.argument(argument)) {
@@ -69,6 +106,7 @@ func follow(s site, argument int, stack []position, stops func(site, *ast.Object
 		outer, rest, isFound := find(p.function, stack)
 		if !isFound {
 			// The stack ends where its goroutine was started. Beyond that, only a single caller is certain.
+			c.needsCreator = true
 			all := callsOf(p.function, s.file)
 			if len(all) != 1 {
 				break
