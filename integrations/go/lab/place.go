@@ -76,7 +76,7 @@ func cite(counters []uintptr, creator position) (c citation) {
 	}
 	stack = append(stack, creator)
 
-	call, _, isRead := find("Call", stack[:1])
+	call, _, isRead := find(stack[:1], named("Call"))
 	if !isRead {
 		at := stack[0]
 		if strings.Contains(first.Function, ").send") && !strings.Contains(first.Function, ".func") {
@@ -103,11 +103,21 @@ func (c *citation) follow(s site, argument int, stack []position, stops func(sit
 		if !isParameter || stops(s, s.argument(argument)) {
 			break
 		}
-		outer, rest, isFound := find(p.function, stack)
+		outer, rest, isFound := find(stack, named(p.function))
+		if !isFound && len(stack) > 0 {
+			// The next frame may have called the function as a value.
+			outer, _, isFound = find(stack[:1], func(o site) bool { return o.function != s.function && len(o.call.Args) == p.count })
+			rest = stack[1:]
+		}
 		if !isFound {
 			// The stack ends where its goroutine was started. Beyond that, only a single caller is certain.
 			c.needsCreator = true
-			all := callsOf(p.function, s.file)
+			var all []site
+			for _, o := range callsBeside(s.file) {
+				if named(p.function)(o) {
+					all = append(all, o)
+				}
+			}
 			if len(all) != 1 {
 				break
 			}
@@ -118,14 +128,18 @@ func (c *citation) follow(s site, argument int, stack []position, stops func(sit
 	return s, s.argument(argument)
 }
 
-// find returns the first call of a function in a stack, and the frames beyond it.
-func find(name string, stack []position) (site, []position, bool) {
+func named(function string) func(site) bool {
+	return func(s site) bool { return function != "" && calledName(s.call) == function }
+}
+
+// find returns the first call in a stack that a test accepts, and the frames beyond it.
+func find(stack []position, accepts func(site) bool) (site, []position, bool) {
 	for i, at := range stack {
 		if at.file == "" {
 			continue
 		}
-		for _, s := range callsOf(name, at.file) {
-			if s.file == at.file && s.line <= at.line && at.line <= s.lastLine {
+		for _, s := range callsBeside(at.file) {
+			if s.file == at.file && s.line <= at.line && at.line <= s.lastLine && accepts(s) {
 				return s, stack[i+1:], true
 			}
 		}

@@ -46,6 +46,10 @@ func (c client) sendOwnRequest() {
 	c.Call("Raft.RequestVote", &voteArgs{Term: 1}, &voteReply{}) // builds
 }
 
+func (c client) sender() func(args, reply interface{}) {
+	return func(args, reply interface{}) { c.ask(args.(*voteArgs), reply.(*voteReply)) }
+}
+
 func TestMessagesAreCitedAtTheirCaller(t *testing.T) {
 	source, err := ioutil.ReadFile("place_test.go")
 	if err != nil {
@@ -92,6 +96,12 @@ func TestMessagesAreCitedAtTheirCaller(t *testing.T) {
 	named := func(args *voteArgs, reply *voteReply) { c.ask(args, reply) }
 	go named(args, reply) // named literal
 	expect("named literal", "named literal")
+	send := c.sender()
+	send(args, reply) // closure
+	expect("closure", "closure")
+	method := c.ask
+	go method(args, reply) // method value
+	expect("method value", "method value")
 	c.sendOwnRequest()
 	expect("builds", "builds")
 }

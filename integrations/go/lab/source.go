@@ -18,25 +18,25 @@ type site struct {
 	function *ast.FuncDecl
 }
 
-// sources has the calls of each directory that was read, by the name of the called function.
+// sources has the calls of each directory that was read.
 var sources = struct {
 	sync.Mutex
-	calls map[string]map[string][]site
-}{calls: map[string]map[string][]site{}}
+	calls map[string][]site
+}{calls: map[string][]site{}}
 
-// callsOf returns the calls of a function or method in the directory of a file, or none if the source cannot be read.
-func callsOf(name, file string) []site {
+// callsBeside returns the calls in the directory of a file, or none if the source cannot be read.
+func callsBeside(file string) []site {
 	dir := filepath.Dir(file)
 	sources.Lock()
 	defer sources.Unlock()
-	if sources.calls[dir] == nil {
+	if _, isRead := sources.calls[dir]; !isRead {
 		sources.calls[dir] = readCalls(dir)
 	}
-	return sources.calls[dir][name]
+	return sources.calls[dir]
 }
 
-func readCalls(dir string) map[string][]site {
-	calls, set := map[string][]site{}, token.NewFileSet()
+func readCalls(dir string) (calls []site) {
+	set := token.NewFileSet()
 	paths, _ := filepath.Glob(filepath.Join(dir, "*.go"))
 	for _, path := range paths {
 		file, err := parser.ParseFile(set, path, nil, 0)
@@ -49,9 +49,9 @@ func readCalls(dir string) map[string][]site {
 			case *ast.FuncDecl:
 				function = node
 			case *ast.CallExpr:
-				if name := calledName(node); name != "" && function != nil {
+				if function != nil {
 					at := position{filepath.ToSlash(path), set.Position(node.Pos()).Line}
-					calls[name] = append(calls[name], site{at, set.Position(node.Rparen).Line, node, function})
+					calls = append(calls, site{at, set.Position(node.Rparen).Line, node, function})
 				}
 			}
 			return true
@@ -98,10 +98,17 @@ func (s site) argument(number int) *ast.Object {
 	return variable(s.call.Args[number])
 }
 
-// parameter is one of a named function's parameters.
+// parameter is one of a function's parameters.
 type parameter struct {
+	// function is empty for a function literal without a name.
 	function string
 	number   int
+	// count is the number of all parameters.
+	count int
+}
+
+func parameterOf(name string, function *ast.FuncType, v *ast.Object) parameter {
+	return parameter{name, numberIn(function, v), function.Params.NumFields()}
 }
 
 // origin returns the parameter that a variable is or copies. The result is false if the site's function makes the value.
@@ -112,20 +119,29 @@ func (s site) origin(v *ast.Object) (p parameter, isParameter bool) {
 	if copied := assigned(v); copied != nil && copied != v {
 		return s.origin(copied)
 	}
-	if number := numberIn(s.function.Type, v); number >= 0 {
-		return parameter{s.function.Name.Name, number}, true
+	if numberIn(s.function.Type, v) >= 0 {
+		return parameterOf(s.function.Name.Name, s.function.Type, v), true
 	}
+	isFound := false
 	ast.Inspect(s.function, func(node ast.Node) bool {
+		if isFound {
+			return false
+		}
 		switch node := node.(type) {
+		case *ast.FuncLit:
+			if isFound = numberIn(node.Type, v) >= 0; isFound {
+				p, isParameter = parameterOf("", node.Type, v), true
+			}
 		case *ast.CallExpr:
 			// A function literal that is called in place is a part of its function.
 			if literal, ok := node.Fun.(*ast.FuncLit); ok && numberIn(literal.Type, v) >= 0 {
 				p, isParameter = s.origin(site{call: node}.argument(numberIn(literal.Type, v)))
+				isFound = true
 			}
 		case *ast.AssignStmt:
 			name, isNamed := node.Lhs[0].(*ast.Ident)
 			if literal, ok := node.Rhs[0].(*ast.FuncLit); ok && isNamed && numberIn(literal.Type, v) >= 0 {
-				p, isParameter = parameter{name.Name, numberIn(literal.Type, v)}, true
+				p, isParameter, isFound = parameterOf(name.Name, literal.Type, v), true, true
 			}
 		}
 		return true
