@@ -87,6 +87,15 @@ struct PastEvents {
     }
   }
 
+  /// The server that became leader because a planned stop ended another's leadership.
+  private func successor(after stop: Incident) -> Party? {
+    guard stop.evidence.all(Failover.self).isEmpty else { return nil }
+    let end = triage.clusters.flatMap(\.history.leaderships).compactMap(\.end).last { end in
+      end.reason == .shutdown && stop.victims == [.server(end.server)] && stop.isNear(end.datingLines.latest)
+    }
+    return end.flatMap { $0.successor?.leader == $0.server ? nil : $0.successor?.leader }.map(Party.server)
+  }
+
   /// Joins the planned stops that follow each other closely.
   private func restarts(_ stops: [Incident]) -> [Event] {
     var rounds: [[Incident]] = []
@@ -107,7 +116,9 @@ struct PastEvents {
         {
           latest.sentence = "\(words.names(servers)) was restarted."
         }
-
+        if round.count == 1, let next = successor(after: round[0]) {
+          latest.sentence += " \(words.name(next).asSentenceStart) took over."
+        }
         return folded(latest, count: alike.joined().count, since: begin)
       }
       let isRolling =

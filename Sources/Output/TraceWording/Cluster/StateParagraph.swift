@@ -308,7 +308,13 @@ struct StateParagraph {
     for other in others {
       guard let claim = other.ledger?.current(.leads, .lacksLeader).first else { continue }
       if claim.kind == .lacksLeader, state == .noFault { state = .fault }
-      say("In another cluster, \(claim.clause(words)).")
+      // A system may give one server another ID in each of its groups.
+      let symbols = words.sentences.symbols
+      let (own, theirs) = (symbols.source(of: group.group), symbols.source(of: other.group))
+      let place =
+        own == theirs || symbols.isUnnamed(theirs)
+        ? "another cluster" : "group “\(words.sentences.name(theirs))”"
+      say("In \(place), \(claim.clause(words)).")
     }
   }
 

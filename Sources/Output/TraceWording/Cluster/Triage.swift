@@ -163,7 +163,7 @@ struct Triage {
     return ((situation.restOfPaste ?? []).filter(\.isWithinCluster) + situation.otherErrors).filter {
       problem in
       let last = problem.lines.latest
-      guard problem.level >= .error || isPaste && elected == nil else { return false }
+      guard problem.level >= .error || isPaste && elected == nil && isRecent(last) else { return false }
       // Beside a leader, the diagnosis has found an error with a known cause to have no effect.
       guard problem.cause == nil || elected == nil else { return false }
       guard let elected else { return isPaste || isRecent(last) }

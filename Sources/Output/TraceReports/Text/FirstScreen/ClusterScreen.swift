@@ -35,7 +35,8 @@ struct ClusterScreen {
       faults.count + account.warnings.count > 1 || account.rows.count { !$0.reason.isEmpty } > 1
     let top = [frame.verdict, state]
     // In a few lines, several causes are usually sides of one fault, unless they cost several voters.
-    let needsRoom = isPaste ? faults.contains { $0.incident.missingVoters.count > 1 } : hasSeveral
+    let costsVoters = faults.count > 1 && faults.contains { $0.incident.missingVoters.count > 1 }
+    let needsRoom = isPaste ? costsVoters : hasSeveral
     let extra = needsRoom ? min(height / 2, .max - max(height, 0)) : 0
     return ScreenLimits.page(height: height + extra, width: frame.whole.options.width, refills: true) {
       limits in
