@@ -74,6 +74,10 @@ extension BrokenRule {
     switch form {
     case (.ownVoteInCampaign, _, .role(let role)?, _):
       "\(n) was a \(role.word) when it voted for itself\(inTerm)."
+    case (.requestShowsOwnLog, nil, .position(let claimed)?, _):
+      "\(n)'s vote request said that its log \(end(claimed)), but no message had brought it that entry."
+    case (.requestShowsOwnLog, .position(let own)?, .position(let claimed)?, _) where followsAcknowledgement:
+      "\(n)'s vote request said that its log \(end(claimed)), although it had acknowledged \(entry(own))."
     case (.requestShowsOwnLog, .position(let own)?, .position(let claimed)?, _):
       "\(n)'s vote request said that its log \(end(claimed)), but it \(end(own))."
     case (.voteIsAsked, .term(let term)?, .term(let asked)?, _):

@@ -21,6 +21,9 @@ struct BrokenRule {
 
   private var specialHeadline: String? {
     switch (miss.rule.entry, miss.expected, miss.found, refutation.shown) {
+    case (.requestShowsOwnLog, _, _, _) where followsAcknowledgement:
+      "\(n)'s vote request showed a shorter log than it had acknowledged"
+    case (.leaderHasVotes, _, _, .sent): "\(n) acted as leader without the votes of a quorum"
     case (.voteLogUpToDate, _, _, .sent) where hasRestarted:
       "\(n) either lost its log in a restart, or compared logs wrongly"
     case (.staleRequestIsRejected, _, _, .sent) where hasRestarted:
@@ -55,8 +58,14 @@ struct BrokenRule {
     }
   }
 
-  /// The two explanations of a message that contradicts what the server had before a restart.
+  /// The two explanations of a step, if the messages do not show which holds.
   var alternatives: String? {
+    if miss.rule.entry == .requestShowsOwnLog, followsAcknowledgement {
+      return "Either the request understates the log, as by omitting a snapshot, or \(n) lost these entries."
+    }
+    if miss.rule.entry == .logAfterAccept, case .sent = refutation.shown, precedesApply {
+      return "Either \(n) kept a conflicting entry, or it applied the command of another index."
+    }
     guard hasRestarted, case .sent = refutation.shown else { return nil }
     return switch miss.rule.entry {
     case .voteLogUpToDate, .acknowledgedEntryIsKept:
@@ -66,6 +75,21 @@ struct BrokenRule {
       "Either \(n) did not persist or restore its term, or it did not compare the terms."
     default: nil
     }
+  }
+
+  /// Whether the server's log is known only from an acknowledgement that it sent.
+  var followsAcknowledgement: Bool {
+    refutation.causes.contains { line in
+      switch line.statement {
+      case .acknowledged: true
+      case .sent(let message): message.body.type == .appendEntriesResponse
+      default: false
+      }
+    }
+  }
+
+  private var precedesApply: Bool {
+    refutation.causes.contains { if case .applied = $0.statement { true } else { false } }
   }
 
   var hasRestarted: Bool {

@@ -33,9 +33,17 @@ package struct DeviationSentences {
     return "\(count) from the rule that \(deviation.rule.sentence)"
   }
 
+  /// Whether no other reading of the steps can break safety.
+  var isCertainlyHarmless: Bool {
+    deviation.lines.allSatisfy { BrokenRule($0, sentences)?.alternatives == nil }
+  }
+
   /// Why the steps are not a violation.
   package var reason: String {
-    "This cannot break safety. " + (deviation.rule.harmlessness ?? "")
+    guard let doubt = deviation.lines.first.flatMap({ BrokenRule($0, sentences)?.alternatives }) else {
+      return "This cannot break safety. " + (deviation.rule.harmlessness ?? "")
+    }
+    return "\(doubt) Only the second can break safety."
   }
 
   /// How to accept the steps; nil if no dialect parameter does.

@@ -25,14 +25,23 @@ extension Sentences {
         "\(sender)'s reply on \(place) should have made \(who) a follower. \(who) probably took the new term and went on as leader."
     case .appendEntriesResponse(let reply) where rule == .commitNeedsQuorum:
       if isEarlier { return "\(who) probably counted \(sender)'s reply of an earlier term, on \(place)." }
-      return reply.success == .known(false)
-        ? "\(who) probably counted \(sender)'s rejection, on \(place)."
-        : "\(who) probably counted \(sender)'s reply on \(place) for entries that it does not acknowledge."
+      if reply.success == .known(false) {
+        return "\(who) probably counted \(sender)'s rejection, on \(place)."
+      }
+      // A reply that covers the entry was rightly counted.
+      if let match = reply.matchIndex.value, let index = refutation.shownCommit, match >= index { return nil }
+      return "\(who) probably counted \(sender)'s reply on \(place) for entries that it does not acknowledge."
     case .appendEntriesRequest where rule == .logAfterAccept || rule == .entriesWereSent:
       return "The last request that \(who) received is on \(place)."
     case .appendEntriesRequest(let request)
     where [.commitDoesNotFall, .followerCommitBound, .truncateOnlyOnConflict].contains(rule):
       guard let reach = request.reach else { return nil }
+      if rule == .followerCommitBound, let index = refutation.shownCommit,
+        let commit = request.leaderCommit.value,
+        min(reach, commit) >= index
+      {
+        return "The request on \(place) has leaderCommit \(commit), but \(who) did not accept it."
+      }
       let commit = request.leaderCommit.value.map { " has leaderCommit \($0), and" } ?? ""
       let advice =
         switch rule {
@@ -42,6 +51,18 @@ extension Sentences {
         }
       return "The request on \(place)\(commit) ends at entry \(reach). \(advice)"
     default: return nil
+    }
+  }
+}
+
+extension Refutation {
+  /// The index that the line shows its server to have committed.
+  fileprivate var shownCommit: LogIndex? {
+    switch shown {
+    case .commitIs(let index), .committed(let index, _): index
+    case .applied(let entry): entry.index
+    case .sent(let message): message.body.commit
+    default: nil
     }
   }
 }

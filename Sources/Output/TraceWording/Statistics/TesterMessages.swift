@@ -1,5 +1,9 @@
+import RaftTraceChecker
+
 /// What the messages of the tester of MIT's Raft lab mean, and where the bug usually is.
 enum TesterMessages {
+  private static let differentCommands = ["commit index=", "committed values", "wrong value"]
+
   private static let table: [(phrases: [String], meaning: String)] = [
     (
       ["(>1) leaders"],
@@ -10,8 +14,8 @@ enum TesterMessages {
       "A server skipped or repeated an index, which violates ApplyInOrder. Send on applyCh from one goroutine only, and set lastApplied when a snapshot is installed."
     ),
     (
-      ["commit index=", "committed values", "wrong value"],
-      "Different commands at one index violate StateMachineSafety. Check the up-to-date test for votes, and that a leader commits only entries of its own term (§5.4)."
+      differentCommands,
+      "Different commands at one index violate StateMachineSafety. Check the consistency check of heartbeats, the follower's commit index, and the rules for votes and commits in §5.4."
     ),
     (
       ["failed to reach agreement", "decided for index"],
@@ -38,6 +42,12 @@ enum TesterMessages {
     (["DATA RACE", "race detected"], "Go's race detector found shared state that is used without a lock."),
     (["test timed out", "longer than 120 seconds"], "The test did not finish. Look for a deadlock."),
   ]
+
+  /// The rules whose unproven breach would explain a message.
+  static func suspectedRules(for message: String) -> [RuleTable] {
+    if message.contains("apply out of order") { return [.appliedInOrder] }
+    return differentCommands.contains { message.contains($0) } ? [.acceptNeedsPrevious] : []
+  }
 
   /// One or two sentences; nil for an unknown message.
   static func meaning(of message: String) -> String? {

@@ -28,7 +28,10 @@ extension RunStory {
     let outage = warnings.first { $0.kind == .leaderless }
     var opening = failed.count > 1 ? ["\(failed.count) tests failed."] : failed.map { $0.sentence(words) }
     advice = failed.first?.testerMessage.flatMap(words.meaning(ofTesterMessage:))
-    if let first = warnings.first {
+    if let suspect = Self.suspect(in: report, for: failed) {
+      opening.append("The probable cause is that \(words.sentences.fault(suspect)).")
+      describe(suspect, words.sentences)
+    } else if let first = warnings.first {
       if let outage, first.kind.category == .noLeader, first != outage, first.missingStep == nil {
         opening.append(outage.sentence(words))
         warnings.removeAll { $0 == outage }
@@ -47,6 +50,7 @@ extension RunStory {
         opening += Self.leaders(of: groups, words).asList
       }
     }
+    if steps.isEmpty { steps = groups.compactMap(\.latestEntry).flatMap { $0.steps(words) } }
     headline = String(opening.joined(separator: " ").dropLast())
     alsoSeen = (warnings.map { $0.sentence(words) } + deviations.map(\.brief)).uniqued
     if warning != nil || !failed.isEmpty, let servers = groups.first(where: \.isFromTest)?.servers {
@@ -71,6 +75,26 @@ extension RunStory {
       rule = step.rule.prefix(1).uppercased() + step.rule.dropFirst() + (step.rule.hasSuffix(".") ? "" : ".")
     }
     if advice == nil || warning.missingStep != nil { advice = warning.advice(isTest: true) }
+  }
+
+  /// The unproven wrong step that would explain what the tester says.
+  private static func suspect(in report: CheckReport, for failed: [ClusterWarning]) -> Refutation? {
+    let rules = failed.compactMap(\.testerMessage).flatMap(TesterMessages.suspectedRules(for:))
+    return report.conformance?.suspects.first { $0.nearMisses.contains { rules.contains($0.rule.entry) } }
+  }
+
+  private mutating func describe(_ suspect: Refutation, _ sentences: Sentences) {
+    let explanation = sentences.explanation(of: suspect)
+    steps = (suspect.causes + [suspect.witness]).map {
+      Step(
+        line: $0.position, sentence: sentences.sentence($0.statement, of: $0.server) + ".",
+        isWrong: $0.position == suspect.position)
+    }
+    cause = explanation.cause.map { .init(text: $0, isCertain: false) }
+    rule = explanation.rule
+    if suspect.nearMisses.first?.rule.entry == .acceptNeedsPrevious {
+      advice = "A heartbeat needs the consistency check of prevLogIndex and prevLogTerm too."
+    }
   }
 
   private mutating func describe(_ words: DeviationSentences) {
@@ -109,7 +133,9 @@ extension RunStory {
 extension DeviationSentences {
   /// The deviation in one sentence.
   var brief: String {
-    deviation.lines.first.map { "\(sentences.fault($0)), which cannot break safety." }
+    deviation.lines.first.map {
+      sentences.fault($0) + (isCertainlyHarmless ? ", which cannot break safety." : ".")
+    }
       ?? "The trace has \(title)."
   }
 }

@@ -1,4 +1,5 @@
 package import TraceCore
+import TraceReplay
 
 extension CheckReport {
   /// Moves the likely root cause to the front of the refutations, for servers whose lines have no common order.
@@ -14,7 +15,13 @@ extension CheckReport {
       let refutation = refutations[place]
       return (refutation.term ?? Term(.max), harmful.contains(refutation.position) ? 0 : 1, place)
     }
-    guard let lead = firsts.min(by: { key($0) < key($1) }) else { return }
+    let misstated = Set(
+      firsts.filter { refutations[$0].nearMisses.first?.rule.entry == .requestShowsOwnLog }.map {
+        refutations[$0].position
+      })
+    // A vote that rests on a misstated request comes after it.
+    let roots = firsts.filter { !refutations[$0].causes.contains { misstated.contains($0.position) } }
+    guard let lead = roots.min(by: { key($0) < key($1) }) else { return }
     conformance?.refutations.remove(at: lead)
     conformance?.refutations.insert(refutations[lead], at: 0)
   }

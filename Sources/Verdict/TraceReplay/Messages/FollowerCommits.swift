@@ -12,12 +12,12 @@ struct FollowerCommits {
     /// The index up to which other requests had matched.
     var matched: LogIndex
 
-    /// The acceptance as the wrong step, with a line that shows its effect.
-    func refutation(in group: GroupID, effect: Witness) -> Refutation {
+    /// The acceptance as the wrong step, with a line that shows its effect if there is one.
+    func refutation(in group: GroupID, effect: Witness? = nil) -> Refutation {
       Refutation(
         group: group, server: response.server, position: response.position, shown: response.statement,
         nearMisses: [NearMiss(of: .acceptNeedsPrevious, expected: .position(previous))],
-        causes: [request, effect])
+        causes: [request, effect].compactMap { $0 })
     }
   }
 
@@ -62,7 +62,16 @@ extension MessageReplay {
         if requests.count == 1, line.dialect.isOrdered {
           groups[line.group].unfounded[key] = servers[s].commits.unfounded
         }
+        // Some followers acknowledge a heartbeat unchecked and take nothing from it, so this alone proves nothing.
+        if requests.count == 1, let unfounded = servers[s].commits.unfounded,
+          request.append?.leaderCommit.value ?? .zero > unfounded.matched
+        {
+          suspects[.acceptNeedsPrevious] = unfounded.refutation(in: line.event.group)
+        }
       } else {
+        if suspects[.acceptNeedsPrevious]?.server == line.event.server {
+          suspects[.acceptNeedsPrevious] = nil
+        }
         servers[s].commits.matched = max(servers[s].commits.matched, reach)
         if !groups[line.group].unfounded.isEmpty { groups[line.group].unfounded[key] = nil }
       }

@@ -60,6 +60,7 @@ extension MessageReplay {
       servers[s].following.shortRequest = (reach, line.event.witness(.received(message)))
     }
     servers[s].following.reach = max(servers[s].following.reach, reach)
+    if commit > servers[s].following.leaderCommit { servers[s].applied.commitRequest = servers[s].lastInput }
     servers[s].following.leaderCommit = max(servers[s].following.leaderCommit, commit)
   }
 
@@ -187,6 +188,9 @@ extension MessageReplay {
       line, witness.statement, miss, term: term,
       because: [held.witness, held.restart, request.witness(at: line.event.server)])
     finding.condition = storage(of: held, through: held.index, mustBeFirst: false, line)
+    if finding.condition == nil, let understatement = blameUnderstatement(of: candidate, in: term, line) {
+      finding.refutation.causes.insert(understatement, at: 1)
+    }
     record(finding, line)
   }
 
@@ -214,6 +218,7 @@ extension MessageReplay {
       let request = requests.compactMap(\.append).min(by: { $0.reach ?? .zero < $1.reach ?? .zero }),
       let reach = request.reach, match ?? reach >= reach
     else { return }
+    if requests.count == 1 { servers[s].applied.accept(requests[0], with: witness) }
     let last = request.entries.entries.last
     let promise = Promises.Match(
       term: term, index: reach, entryTerm: last?.index == reach ? last?.term.value : nil,

@@ -52,7 +52,13 @@ extension MessageReplay {
       return
     }
     servers[s].campaigns[k].request = witness
-    servers[s].campaigns[k].lastLog = request.lastLog.value
+    if let last = request.lastLog.value {
+      let term = servers[s].campaigns[k].term
+      checkCandidateLog(last, in: term, witness, line)
+      if groups[line.group].understated[line.event.server]?.term != term {
+        servers[s].campaigns[k].lastLog = last
+      }
+    }
     servers[s].campaigns[k].moment = moment(line)
     if request.lastLogIndex == .known(.zero), servers[s].restart == nil {
       servers[s].possible.limitInitialTerm(to: .zero)

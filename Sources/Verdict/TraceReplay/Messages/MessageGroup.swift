@@ -25,6 +25,12 @@ struct MessageGroup {
   var electionLogs: [Term: LogIndex] = [:]
   /// The heartbeats that followers have accepted without the previous entry, unless a later request has brought it.
   var unfounded: [ServerTerm: FollowerCommits.Unfounded] = [:]
+  /// The recent applied entries, by their index modulo `AppliedEntries.window`.
+  var applied: [UInt64: AppliedEntries.First] = [:]
+  /// Whether two servers have applied different entries at one index.
+  var hasDiverged = false
+  /// Each server's latest vote request that understates its log.
+  var understated: [ServerID: MessageFinding] = [:]
   /// Whether some state shows that a server may have voted.
   var showsVotes = false
   /// The highest index that the leader of each term may have committed.

@@ -34,7 +34,9 @@ package struct MessageReplay {
   var groups: [MessageGroup] = []
   package private(set) var outdatedTerms = OutdatedTerms()
   private var findings: [MessageFinding] = []
-  private var deviations = DeviationTally()
+  var deviations = DeviationTally()
+  /// For some rules, the latest step that probably breaks it.
+  var suspects: [RuleTable: Refutation] = [:]
   /// How often each rule was tested, by group.
   private var testCounts: [[RuleTable: Int]] = []
   private var messageCount = 0
@@ -65,6 +67,8 @@ package struct MessageReplay {
     case .messageReceived(let message) where message.source != event.server:
       corrected = receive(message, line).map { .messageReceived($0) }
     case .configurationProposed(let change) where servers[slot].isFollowed: propose(change, line)
+    case .applied(let entry) where servers[slot].isFollowed: checkApplied(entry, line)
+    case .snapshotInstalled(let snapshot) where servers[slot].isFollowed: noteApplied(snapshot, line)
     default: break
     }
     if servers[slot].isFollowed, event.observation.moment == .after { checkState(line) }
@@ -125,6 +129,12 @@ package struct MessageReplay {
     result.refutations = Array(all.prefix(ConformanceResult.refutationMaximum))
     result.refutationCount += refutations.count
     result.checkedMessages = messageCount
+    result.suspects = RuleTable.allCases.compactMap { suspects[$0] }
+    // A deviation is not called harmless once one like it has done harm.
+    let hasHarm = refutations.contains { $0.nearMisses.first?.rule.entry == .requestShowsOwnLog }
+    result.withdraw(
+      refutations: { _ in false },
+      deviations: { hasHarm && $0.nearMisses.first?.rule.entry == .requestShowsOwnLog })
     result.facts += ReplayRule.all.reduce(0) { $0 + testCount(of: $1) }
     result.settleStatus()
     return result
@@ -148,6 +158,10 @@ package struct MessageReplay {
     guard findings.count < Self.findingMaximum else { return }
     guard line.dialect.isOrdered else { return findings.append(finding) }
     if let settled = Self.settle(finding, groups[line.group]) { findings.append(settled) }
+  }
+
+  func hasFinding(at position: SourcePosition) -> Bool {
+    findings.contains { $0.refutation.position == position }
   }
 
   /// Drops the findings that wait for an old acknowledgement's delivery, if this new one would pass for it.
@@ -195,7 +209,7 @@ package struct MessageReplay {
   private mutating func start(_ line: Line) {
     let (s, shown) = (line.slot, line.event.observation)
     if line.dialect.reusesIdentities { servers[s] = MessageServer() }
-    (servers[s].shown, servers[s].proposal) = (nil, nil)
+    (servers[s].shown, servers[s].proposal, servers[s].applied) = (nil, nil, AppliedEntries())
     let (bound, commit) = (followerCommitBound(line), shown.commitIndex.value ?? .zero)
     (servers[s].commits.settled, servers[s].commits.shown, servers[s].lastInput) = (
       max(bound, commit), nil, nil
@@ -267,6 +281,7 @@ package struct MessageReplay {
       miss = outdatedTerms.correct(
         request: &message, of: &servers[s].sender, event, showsEveryMessage: line.dialect.showsEveryMessage)
       if servers[s].isFollowed { sendRequest(message, as: original, to: peer, line) }
+      _ = hideUnderstatedLog(in: &message, line)
     } else {
       // Without a start, an open request may be older than the trace.
       let isPaired = event.rpc != nil || servers[s].startCount > 0
@@ -302,7 +317,7 @@ package struct MessageReplay {
     } else if servers[s].isFollowed {
       receiveResponse(message, line)
     }
-    return isChanged ? message : nil
+    return hideUnderstatedLog(in: &message, line) || isChanged ? message : nil
   }
 }
 

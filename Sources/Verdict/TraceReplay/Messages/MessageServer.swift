@@ -71,6 +71,7 @@ struct MessageServer {
   var possible = PossibleLog()
   var following = Following()
   var commits = FollowerCommits()
+  var applied = AppliedEntries()
   /// The latest term in which it has received a vote request.
   var askedTerm = Term.zero
   /// The latest state of the running process.

@@ -178,7 +178,7 @@ package struct OutdatedTerms {
 
 extension MessageBody {
   /// The index that a leader's request shows to be committed.
-  var commit: LogIndex? {
+  package var commit: LogIndex? {
     switch self {
     case .appendEntriesRequest(let request): request.leaderCommit.value
     case .installSnapshotRequest(let request): request.snapshot.lastIncludedIndex

@@ -21,6 +21,9 @@ public struct ConformanceResult: Sendable {
   /// The number of message events that were checked without their server's state.
   package internal(set) var checkedMessages = 0
 
+  /// The steps that a correct server may also take, but that would explain a test's failure; at most one for each rule.
+  package internal(set) var suspects: [Refutation] = []
+
   /// The most refutations that are kept.
   public static let refutationMaximum = 20
 

@@ -2,6 +2,9 @@ import TraceFormat
 
 /// Writes the steps of a story as one list, with the wrong ones marked; no sentence is cut short.
 struct StoryList {
+  /// The fewest columns of a sentence that has its place in the source code beside it.
+  private static let widthBesideCallers = 40
+
   let rows: EventRows
   let symbols: TraceSymbols
 
@@ -16,7 +19,7 @@ struct StoryList {
       return step.sentence.contains(caller) ? nil : caller
     }
     let callerColumn = callers.compactMap { $0?.count }.max().map { page.width - $0 }
-      .flatMap { $0 - 2 - column >= EventRows.sentenceWidthMinimum ? $0 : nil }
+      .flatMap { $0 - 2 - column >= Self.widthBesideCallers ? $0 : nil }
     var date: String?
     for (step, caller) in zip(steps, callers) {
       guard let line = step.line else {
@@ -35,7 +38,8 @@ struct StoryList {
       page.row(
         cells, column: column, [TextSpan(step.sentence, step.isWrong ? .heading : .plain)],
         tail: callerColumn == nil ? nil : caller.map { .location($0) }, tailColumn: callerColumn)
-      if callerColumn == nil, let caller {
+      // A line for each caller would cost the story its steps.
+      if callerColumn == nil, let caller, step.isWrong || !steps.contains(where: \.isWrong) {
         let indent = column + caller.count + 3 <= page.width ? column : 4
         page.flow([TextSpan("at"), .location(caller)], indent: indent)
       }

@@ -34,6 +34,14 @@ struct LeaderCompletenessProperty: FactProperty {
     }
   }
 
+  private struct Office: Hashable {
+    var group: Int
+    var server: ServerID
+    var term: Term
+  }
+
+  /// The last entry of an earlier term that each leader's requests name; its vote requests may have understated its log.
+  private var inherited: [Office: LogPosition] = [:]
   private var ledger = CommitLedger()
   private var elections = ElectionLedger()
   private var ownEntries = LeadersEntries()
@@ -52,6 +60,22 @@ struct LeaderCompletenessProperty: FactProperty {
     }
     if let commit = ownEntries.commit(by: event, context) { note(commit, context.group) }
     elections.consider(event, context)
+    if case .messageSent(let message) = event.kind { noteInheritedEntry(in: message, context.group) }
+  }
+
+  private mutating func noteInheritedEntry(in message: Message, _ group: Int) {
+    let entry: LogPosition? =
+      switch message.body {
+      case .appendEntriesRequest(let request): request.prevLog.value
+      case .installSnapshotRequest(let request):
+        request.snapshot.lastIncludedTerm.value.map {
+          LogPosition(term: $0, index: request.snapshot.lastIncludedIndex)
+        }
+      default: nil
+      }
+    guard let entry, entry.index != .zero, let term = message.term.value, entry.term < term else { return }
+    let office = Office(group: group, server: message.source, term: term)
+    inherited[office] = max(inherited[office] ?? entry, entry)
   }
 
   private mutating func note(_ commit: CommitFact, _ group: Int) {
@@ -71,7 +95,10 @@ struct LeaderCompletenessProperty: FactProperty {
     let older = compare(
       leader, olderCommits[group].byIndex.highest(through: term),
       olderCommits[group].byEntryTerm.highest(through: term))
-    let lacking = (earlier + older).first(where: \.lacksIt)
+    let shown = inherited[Office(group: group, server: leader.candidacy.server, term: term)]
+    let lacking = (earlier + older).first { lacksIt, commit, _ in
+      lacksIt && shown.map { $0.index < commit.index || $0.term < commit.entryTerm.value ?? .zero } != false
+    }
     if !earlier.isEmpty || lacking != nil { findings.tested() }
     if let (_, commit, campaign) = lacking { violate(leader, commit, campaign, &findings) }
   }
