@@ -13,11 +13,11 @@ struct NativeErrorTests {
   static let complaints: [(String, String)] = [
     (
       #"{"event":"strat","server":"n1"}"#,
-      #"t.ndjson:2:10: found "strat", expected the name of an event, perhaps "start""#
+      #"t.ndjson:2:10: found "strat" in the key "event", expected the name of an event, perhaps "start""#
     ),
     (
       #"{"event":"xyz","server":"n1"}"#,
-      #"t.ndjson:2:10: found "xyz", expected the name of an event"#
+      #"t.ndjson:2:10: found "xyz" in the key "event", expected the name of an event"#
     ),
     (
       #"{"event":"start","server":"n1","trem":4}"#,
@@ -73,7 +73,7 @@ struct NativeErrorTests {
     ),
     (
       #"{"event":"messageSent","server":"n1","message":{"type":"RequestVote","from":"n1"}}"#,
-      #"t.ndjson:2:56: found "RequestVote", expected the type of a message, perhaps "RequestVoteRequest""#
+      #"t.ndjson:2:56: found "RequestVote" in the key "type", expected the type of a message, perhaps "RequestVoteRequest""#
     ),
     (
       #"{"event":"messageSent","server":"n1","message":{"type":"TimeoutNow","from":"n1","success":true}}"#,
@@ -85,35 +85,51 @@ struct NativeErrorTests {
     ),
     (
       #"{"event":"start","server":"n1","after":{"currentTerm":null}}"#,
-      #"t.ndjson:2:55: found "null", expected a number; omit the key if its value is unknown"#
+      #"t.ndjson:2:55: found "null" in the key "currentTerm", expected a number; omit the key if its value is unknown"#
     ),
     (
       #"{"event":"start","server":"n1","after":{"currentTerm":18446744073709551616}}"#,
-      #"t.ndjson:2:55: found "18446744073709551616", expected a whole number from 0 to 18446744073709551615"#
+      #"t.ndjson:2:55: found "18446744073709551616" in the key "currentTerm", expected a whole number from 0 to 18446744073709551615"#
     ),
     (
       #"{"event":"start","server":"n1","after":{"currentTerm":"4"}}"#,
-      #"t.ndjson:2:55: found "\"4\"}}", expected a number"#
+      #"t.ndjson:2:55: found "4" in the key "currentTerm", expected a number; remove the quotation marks"#
     ),
     (
       #"{"event":"start","server":"n1","after":{"role":"Leader"}}"#,
-      #"t.ndjson:2:48: found "Leader", expected a role, perhaps "leader""#
+      #"t.ndjson:2:48: found "Leader" in the key "role", expected a role, perhaps "leader""#
     ),
     (
       #"{"event":"start","server":"n1","after":{"role":"primary"}}"#,
-      #"t.ndjson:2:48: found "primary", expected a role: "follower", "preCandidate", "candidate", "leader", "learner""#
+      #"t.ndjson:2:48: found "primary" in the key "role", expected a role: "follower", "preCandidate", "candidate", "leader", "learner""#
     ),
     (
       #"{"event":"start","server":"n1","after":{"votedFor":0}}"#,
-      #"t.ndjson:2:52: found "0", expected a string"#
+      #"t.ndjson:2:52: found "0" in the key "votedFor", expected a string; put the value in quotation marks"#
     ),
     (
       #"{"event":"start","server":"n1","time":"2024-04-05 15:35"}"#,
-      #"t.ndjson:2:39: found "2024-04-05 15:35", expected a time such as "2024-04-05T15:35:29.6Z""#
+      #"t.ndjson:2:39: found "2024-04-05 15:35" in the key "time", expected a time such as "2024-04-05T15:35:29.6Z", or seconds since 1970 such as 1712331329.6"#
+    ),
+    (
+      #"{"event":"start","server":"n1","time":0.25}"#,
+      #"t.ndjson:2:39: found "0.25" in the key "time", expected a time such as "2024-04-05T15:35:29.6Z", or seconds since 1970 such as 1712331329.6"#
+    ),
+    (
+      #"{"event":"start","server":"n1","after":{"votedFor":-1}}"#,
+      #"t.ndjson:2:52: found "-1" in the key "votedFor", expected a string; write null for no vote"#
+    ),
+    (
+      #"{"event":"committed","server":"n1","index":-1}"#,
+      #"t.ndjson:2:44: found "-1" in the key "index", expected a whole number from 0 to 18446744073709551615; number entries from 1, and write 0 for an empty log"#
+    ),
+    (
+      #"{"event":"start","server":"n1","after":{"configuration":{"voters":["n1",2]}}}"#,
+      #"t.ndjson:2:73: found "2" in the key "voters", expected a string; put the value in quotation marks"#
     ),
     (
       #"{"event":"start","server":"n1","at":"n1.log"}"#,
-      #"t.ndjson:2:37: found "n1.log", expected a location such as "n1.log:118""#
+      #"t.ndjson:2:37: found "n1.log" in the key "at", expected a location such as "n1.log:118""#
     ),
     (
       #"{"event":"start","server":"n1","clock":{"n1":1,"n1":2}}"#,
@@ -207,11 +223,11 @@ struct NativeErrorTests {
       ),
       (
         #"{"format":"raft-trace","version":1,"dialect":{"durability":"never"}}"#,
-        #"t.ndjson:1:60: found "never", expected a value of durability: "onEvidence", "atOnce""#
+        #"t.ndjson:1:60: found "never" in the key "durability", expected a value of durability: "onEvidence", "atOnce""#
       ),
       (
         #"{"format":"raft-trace","version":1,"dialect":{"isComplete":1}}"#,
-        #"t.ndjson:1:60: found "1", expected true or false"#
+        #"t.ndjson:1:60: found "1" in the key "isComplete", expected true or false"#
       ),
     ])
   func wrongHeader(header: String, expected: String) {

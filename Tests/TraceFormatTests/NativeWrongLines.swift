@@ -23,7 +23,7 @@ enum NativeWrongLines {
     #"{"event":"start","server":"n1","after":{"currentTerm":null}}"#,
     #"{"event":"start","server":"n1","after":{"role":"Leader"}}"#,
     #"{"event":"start","server":"n1","after":{"stateHash":255}}"#,
-    #"{"event":"start","server":"n1","time":1712331329}"#,
+    #"{"event":"start","server":"n1","time":17}"#,
     #"{"event":"start","server":"n1","time":"yesterday"}"#,
     #"{"event":"start","server":"n1","at":"n1.log"}"#,
     #"{"event":"start","server":"n1","at":"n1.log:0"}"#,

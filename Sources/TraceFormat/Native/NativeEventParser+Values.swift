@@ -25,6 +25,12 @@ extension NativeEventParser {
     try scanner.string(line).withUTF8(in: line) { symbols.name($0) }
   }
 
+  mutating func time(_ line: Span<UInt8>) throws(ReadingError) -> WallTime {
+    let time = try scanner.time(line)
+    if time.isLocal { symbols.hasLocalTimes = true }
+    return time.moment
+  }
+
   /// A command or a state; sixteen lower-case hexadecimal digits are a digest, and any other string is hashed.
   mutating func payload(_ line: Span<UInt8>) throws(ReadingError) -> PayloadHash {
     try scanner.string(line).withUTF8(in: line) {

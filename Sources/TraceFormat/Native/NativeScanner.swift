@@ -62,7 +62,21 @@ struct NativeScanner {
   }
 
   mutating func number(_ line: Span<UInt8>) throws(ReadingError) -> UInt64 {
-    try scan(line) { json, line throws(JSONError) in try json.unsignedInteger(line) }
+    let start = json
+    do throws(JSONError) {
+      return try json.unsignedInteger(line)
+    } catch {
+      json = start
+      guard let number = wholeDecimal(line) else { throw Self.explained(error) }
+      return number
+    }
+  }
+
+  /// Consumes a whole number that is written like a double, such as `3.0` or `1.2E7`.
+  @inline(never)
+  private mutating func wholeDecimal(_ line: Span<UInt8>) -> UInt64? {
+    guard let token = try? json.number(line) else { return nil }
+    return DecimalNumber(line.extracting(token))?.wholeValue
   }
 
   mutating func index(_ line: Span<UInt8>) throws(ReadingError) -> LogIndex { LogIndex(try number(line)) }
@@ -115,14 +129,24 @@ struct NativeScanner {
     return Int(number)
   }
 
-  mutating func time(_ line: Span<UInt8>) throws(ReadingError) -> WallTime {
-    let text = try string(line)
-    guard let time = text.withUTF8(in: line, { WallTime(iso8601: $0) }) else {
-      throw Self.malformed(
-        ReadingError.quote(text.text(in: line)), expected: "a time such as \"2024-04-05T15:35:29.6Z\"",
-        column: text.range.lowerBound)
+  /// A date with a time of day, or a time since 1970 as a number or a string.
+  mutating func time(_ line: Span<UInt8>) throws(ReadingError) -> NativeTime {
+    let next = json.skipWhiteSpace(line)
+    let column = position + 1
+    let found: String
+    if next.isDigit || next.is("-") {
+      let token = try scan(line) { json, line throws(JSONError) in try json.number(line) }
+      if let time = NativeTime(line.extracting(token)) { return time }
+      found = ReadingError.quote(line.extracting(token))
+    } else {
+      let text = try string(line)
+      if let time = text.withUTF8(in: line, { NativeTime($0) }) { return time }
+      found = ReadingError.quote(text.text(in: line))
     }
-    return time
+    throw Self.malformed(
+      found,
+      expected: "a time such as \"2024-04-05T15:35:29.6Z\", or seconds since 1970 such as 1712331329.6",
+      column: column)
   }
 
   /// The column is nil if the error concerns the whole line.

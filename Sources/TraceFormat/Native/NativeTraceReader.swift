@@ -64,7 +64,11 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
       guard !hasEnded, let line = try nextLine() else { return false }
       do throws(ReadingError) {
         try lines.withBytes(of: line) { (bytes) throws(ReadingError) in
-          try read(bytes, number: line.number, into: &events)
+          do throws(ReadingError) {
+            try read(bytes, number: line.number, into: &events)
+          } catch {
+            throw RefusedValue.explaining(error, in: bytes)
+          }
         }
       } catch {
         throw located(error, at: line.number)
