@@ -35,7 +35,8 @@ extension FormatTable {
       if !showsRaft, let mapping = routineLog(readers[i])?.mapping {
         return .success(.mapped(mapping))
       }
-      return guess.isRaftLog || guess.hasErrors ? .success(.mapped(LogGuess.format)) : detected[i]
+      let isGuessed = guess.isRaftLog || guess.hasErrors || showsRaft && guess.showsTerms
+      return isGuessed ? .success(.mapped(LogGuess.format)) : detected[i]
     }
   }
 
@@ -56,7 +57,12 @@ extension FormatTable {
       }
     }
     let ofRaft = guesses.filter(\.1.isRaftLog)
-    guard ofRaft.isEmpty else { return ofRaft.map(\.0) }
+    guard ofRaft.isEmpty else {
+      // The log of a follower that never voted is named like the others.
+      let kinds = Set(ofRaft.map { RotatedName($0.0).kind })
+      return guesses.filter { $0.1.isRaftLog || $0.1.showsTerms && kinds.contains(RotatedName($0.0).kind) }
+        .map(\.0)
+    }
     let others = guesses.filter { $0.isRoutine || $0.1.hasErrors }.map(\.0)
     let logs = others.filter { !FileSelection.isDocument($0) }
     return logs.isEmpty ? others : logs

@@ -99,6 +99,16 @@ struct GuessingLogReaderTests {
     #expect(try leaders(log) == ["S1@1"])
   }
 
+  @Test(
+    "A role is not paired with the term of a message on the same line",
+    arguments: [
+      "S0's state is {state Leader, term 1} after handling AppendEntries, request {Term:2, LeaderId:1, PrevLogIndex:0}",
+      "S0's state is Leader after RequestVoteArgs {Term:2}", "S0 is leader in term 1, got request term 2",
+    ])
+  func termOfMessage(_ line: String) throws {
+    #expect(try leaders("S0 T1 became leader\nS1 T2 became leader\n" + line) == ["S0@1", "S1@2"])
+  }
+
   @Test("A server that sends AppendEntries under its own ID leads that term")
   func sender() throws {
     let log = "S0 became follower\nS1 became candidate\nS1 sends {Term:3 LeaderId:1 PrevLogIndex:1}"
@@ -142,6 +152,9 @@ struct GuessingLogReaderTests {
       I0102 03:04:06.000001  1 main.go:77] ctl-1 became leader
       """,
       "VIOLATES ElectionSafety\nS1 becomes leader in term 2\nS2 becomes leader in term 2",
+      "Start an election\nBecome leader\nWrite the tests",
+      "Polls open for term 2\nCounting ballots\nCounting ballots",
+      "def win(self):\n    self.become_leader()\n    self.term = 2\nbecome_candidate()",
       "# Notes\n## A run\nS1 becomes leader in term 2\nS2 becomes leader in term 3",
       "2026-01-02 03:04:05,001 INFO [Broker id=1] Become leader of partition t-0 at epoch 4",
       "=== RUN   TestParse\n--- FAIL: TestParse (0.00s)\n    parse_test.go:10: unexpected token",

@@ -10,6 +10,9 @@ struct GuessedServer {
 
   typealias Event = (kind: EventKind, term: Term?)
 
+  /// The vote request on the server's previous line, which gives its term to a vote without one.
+  var request: (candidate: String?, term: Term)?
+
   private var role: Role?
   private var term: Term?
   /// The term of the election in progress, if a line has shown it.

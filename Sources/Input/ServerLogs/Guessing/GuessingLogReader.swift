@@ -177,9 +177,25 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
 
   private mutating func ownServer() -> ServerID {
     if let serverOfFile { return serverOfFile }
-    let own = style.namesItself ? names.server(style.servers[0]) : names.serverOfFile(lines.name)
+    let own = style.namesItself ? names.server(style.servers[0]) : serverNamedByFile()
     serverOfFile = own
     return own
+  }
+
+  /// The server of a file whose lines name none; the other logs may call that of `node1.log` by `node1` or `1`.
+  private func serverNamedByFile() -> ServerID {
+    let server = names.serverOfFile(lines.name)
+    guard let name = ServerName.of(path: lines.name), hasFile(numbered: name.number) else { return server }
+    for alias in [String(name.number), name.prefix + name.number] {
+      names.declare(names.number(of: Array(alias.utf8).span), as: server)
+    }
+    return server
+  }
+
+  /// Whether exactly one log is named after a server with this number.
+  private func hasFile(numbered number: Substring) -> Bool {
+    let logs = Set((0..<symbols.fileNames.count).map { RotatedName(symbols.fileNames[UInt32($0)]).log })
+    return logs.count { ServerName.of(path: $0)?.number == number } == 1
   }
 
   private func server(_ piece: MessagePiece) -> ServerID {
@@ -187,10 +203,14 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     return style.servers == [name] ? serverOfFile ?? names.server(name) : names.server(name)
   }
 
-  private static func terms(_ pieces: [MessagePiece], _ meaning: LineMeaning) -> GuessedServer.Terms {
+  private static func terms(_ pieces: [MessagePiece], _ meaning: LineMeaning, except quoted: [Int] = [])
+    -> GuessedServer.Terms
+  {
     GuessedServer.Terms(
       own: meaning.ownTerm.flatMap { pieces[$0].number }.map { Term($0) },
-      highest: meaning.terms.compactMap { pieces[$0].number }.max().map { Term($0) })
+      highest: meaning.terms.filter { !quoted.contains($0) }.compactMap { pieces[$0].number }.max().map {
+        Term($0)
+      })
   }
 
   /// Whether the line is from a server of the previous test that is still running; such a server cannot win an election.
@@ -213,11 +233,16 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     _ owner: LineOwner
   ) -> [GuessedServer.Event] {
     var state = servers[owner] ?? GuessedServer()
-    defer { servers[owner] = state }
+    defer {
+      state.request = meaning.requester.flatMap { place in terms.highest.map { (pieces[place].value, $0) } }
+      servers[owner] = state
+    }
     if case .takesRole(let role, let subject, let isFirstPerson)? = meaning.action,
       isOwn(subject.map { pieces[$0] }, isFirstPerson: isFirstPerson, owner)
     {
-      return [state.take(role, terms, shape: shape)].compactMap { $0 }
+      // A message's term may turn a server into a follower, but it is not the term that the server leads.
+      let ofRole = role == .leader ? Self.terms(pieces, meaning, except: meaning.quotedTerms) : terms
+      return [state.take(role, ofRole, shape: shape)].compactMap { $0 }
     }
     let role = meaning.role ?? meaning.roleWord.flatMap { pieces[$0].value.flatMap(Role.init(word:)) }
     let observed = state.observe(terms, role: role, isAboutElection: meaning.isAboutElection)
@@ -251,7 +276,8 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     case .votes(let place)? where isServer(pieces, place):
       let candidate = server(pieces[place])
       if candidate != own, !meaning.isPreVote { state.voteForOther() }
-      let term = Observed(meaning.isPreVote ? nil : terms.highest)
+      let requested = state.request.flatMap { $0.candidate == pieces[place].value ? $0.term : nil }
+      let term = Observed(meaning.isPreVote ? nil : terms.highest ?? requested)
       let vote = VoteDecision(candidate: candidate, term: term, isGranted: true, isPreVote: meaning.isPreVote)
       return (.voteDecided(vote), nil)
     case .commits(let index)?:
@@ -272,7 +298,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     let name = style.name(value)
     if style.servers.contains(name) { return true }
     return value.utf8.contains(where: \.isDigit) && !style.isCode(value)
-      && (value != "0" || tally.tests.isLabOutput)
+      && (value != "0" || tally.tests.isLabOutput || hasFile(numbered: "0"))
   }
 }
 

@@ -22,6 +22,10 @@ struct LineMeaning {
   private(set) var ownTerm: Int?
   /// All terms that the server has seen: its own, and those of messages.
   private(set) var terms: [Int]
+  /// Those of the terms that belong to a message.
+  let quotedTerms: [Int]
+  /// The candidate of a vote request that the line shows with its term.
+  private(set) var requester: Int?
   /// The role that the line shows as the server's state, or the position of a word for it.
   private(set) var role: Role?
   private(set) var roleWord: Int?
@@ -36,6 +40,9 @@ struct LineMeaning {
     let values = ShapeValues(MessageForm(pieces), phrase, ownTerm: taggedTerm)
     group = style.namesGroups ? values.group : nil
     terms = values.places(of: .ownTerm, .term, .messageTerm)
+    quotedTerms =
+      values.places(of: .messageTerm)
+      + values.places(of: .term).filter { Phrase(Array(pieces[..<$0])).words.suffix(2).contains("args") }
     ownTerm = values.places(of: .ownTerm).first ?? server.flatMap { Self.term(beside: $0, pieces, values) }
     role = tag?.role ?? phrase.labelledRole
     if role != nil, ownTerm == nil, terms.count == 1, !phrase.isAboutMessage { ownTerm = terms[0] }
@@ -43,6 +50,14 @@ struct LineMeaning {
     isPreVote = phrase.isAboutPreVote
     isAboutElection = phrase.isAboutElection
     action = Self.action(phrase, values)
+    if role != nil, ownTerm == nil { ownTerm = Self.term(beforeMessageIn: pieces, values) }
+    // `state is Leader after request {Term:2}` reports a state, and the request's term did not bring it about.
+    if case .takesRole(let taken, _, _)? = action, taken == role, !quotedTerms.isEmpty, phrase.reportsRole {
+      action = Self.request(phrase, values)
+    }
+    if terms.count == 1, !isPreVote, phrase.has(["vote"]), phrase.has(["request"]) {
+      requester = values.named(.source)
+    }
     if action == nil, terms.count == 1, let server, phrase.replicates(from: server) {
       action = .replicates(term: terms[0])
     }
@@ -84,6 +99,15 @@ struct LineMeaning {
       let term = values.places(of: .term, .messageTerm).last(where: { abs($0 - leader) == 2 })
     else { return nil }
     return .quotesRequest(leader: leader, term: term)
+  }
+
+  /// The term that stands with the role before any word about a message: `{state Leader, term 1} after request {Term:2}`.
+  private static func term(beforeMessageIn pieces: [MessagePiece], _ values: ShapeValues) -> Int? {
+    let places = values.places(of: .term).filter { place in
+      let before = Phrase(Array(pieces[..<place]))
+      return before.labelledRole != nil && !before.isAboutMessage && !before.has(["args"])
+    }
+    return places.count == 1 ? places[0] : nil
   }
 
   /// The term in `S1 T3` or `term 3 server 1`.

@@ -7,6 +7,8 @@ struct LogEvidence {
   private struct Share {
     var all = 0
     var likeLog = 0
+    /// The other lines that a print statement may have written, without a time or a server.
+    var prints = 0
   }
 
   /// A line without a timestamp or a server is a log line only if it has at most this many words.
@@ -23,6 +25,12 @@ struct LogEvidence {
   private var namesRaft = false
   private var isReport = false
   private var documentLineCount = 0
+  /// Whether a plain print shows a role or a vote.
+  private var printsElection = false
+  /// Whether any log line has a term, even if it is not about an election.
+  private var mentionsTerms = false
+  /// The shapes of the plain prints that show no state.
+  private var printedShapes: Set<String> = []
 
   init(style: LogStyle) { meanings = LineMeanings(style: style) }
 
@@ -30,11 +38,17 @@ struct LogEvidence {
     lines.all += 1
     if Self.reportOpenings.contains(where: { text.starts(with: $0.utf8) }) { isReport = true }
     if !line.hasTimestamp, Self.isMarkdown(text) { documentLineCount += 1 }
-    guard RaftWords.mayShowState(text.span) else { return lines.likeLog += line.hasTimestamp ? 1 : 0 }
+    let isPrint = !line.hasTimestamp && Self.mayBePrint(line, text)
+    guard RaftWords.mayShowState(text.span) else {
+      // A program repeats its messages, and a document does not.
+      if isPrint, !printedShapes.insert(MessageForm.name(line.pieces, [])).inserted { lines.prints += 1 }
+      return lines.likeLog += line.hasTimestamp ? 1 : 0
+    }
     let meaning = meanings[line.pieces].meaning
     let words = Phrase(line.pieces).words
     let isLikeLog = !Self.isCodeOrRequest(text) && (line.hasTimestamp || Self.isTerse(meaning, words, text))
-    if isLikeLog { lines.likeLog += 1 }
+    if isLikeLog { lines.likeLog += 1 } else if isPrint { lines.prints += 1 }
+    if isLikeLog, !meaning.terms.isEmpty, words.contains("term") { mentionsTerms = true }
     var role = meaning.role
     switch meaning.action {
     case .takesRole(let taken, _, _)?: role = taken
@@ -44,7 +58,10 @@ struct LogEvidence {
       if role == nil, meaning.terms.isEmpty || !meaning.isAboutElection { return }
     }
     electionLines.all += 1
-    guard isLikeLog else { return }
+    guard isLikeLog else {
+      if isPrint { (electionLines.prints, printsElection) = (electionLines.prints + 1, true) }
+      return
+    }
     electionLines.likeLog += 1
     if let role { roles.insert(role) }
     namesRaft = namesRaft || words.contains("raft")
@@ -54,13 +71,23 @@ struct LogEvidence {
 
   /// Whether the lines look like a log and show a term with a role or vote, or several roles and votes.
   var showsRaftLog: Bool {
-    guard !isReport, documentLineCount < 2 || documentLineCount * 25 < lines.all else { return false }
+    guard !isDocument else { return false }
     let kinds = roles.count + (hasVotes ? 1 : 0)
+    if printsTerms, printsElection || kinds > 0, lines.prints > 0,
+      (electionLines.likeLog + electionLines.prints) * 3 >= electionLines.all * 2
+    {
+      return true
+    }
     guard lines.likeLog * 4 >= lines.all, electionLines.likeLog * 3 >= electionLines.all * 2 else {
       return false
     }
     return hasTerms && kinds > 0 || kinds > 1 && (namesRaft || roles.contains(.candidate))
   }
+
+  /// Whether the lines look like a log or like plain prints, and some have a term.
+  var printsTerms: Bool { !isDocument && mentionsTerms && (lines.likeLog + lines.prints) * 4 >= lines.all }
+
+  private var isDocument: Bool { isReport || documentLineCount >= 2 && documentLineCount * 25 >= lines.all }
 
   /// Whether the first bytes of a text are a log with a warning, an error or a known cause.
   ///
@@ -93,12 +120,23 @@ struct LogEvidence {
 
   /// Whether a line begins with a server, or is a few words with a term, and is not prose.
   private static func isTerse(_ meaning: LineMeaning, _ words: [String], _ text: [UInt8]) -> Bool {
-    let isSentence =
-      words.count > 2 * shortWordCount
+    guard !isProse(words, text) else { return false }
+    return meaning.server.map { $0 <= 3 } ?? (!meaning.terms.isEmpty && words.count <= shortWordCount)
+  }
+
+  /// Whether a line is a few words that are neither prose nor code: `Voted for 1`.
+  private static func mayBePrint(_ line: GuessedLine, _ text: [UInt8]) -> Bool {
+    guard text.first?.isLetter == true, !text.contains(where: { $0.isOne(of: "(){};\"`") }),
+      !isCodeOrRequest(text)
+    else { return false }
+    let words = Phrase(line.pieces).words
+    return 2...shortWordCount ~= words.count && !isProse(words, text)
+  }
+
+  private static func isProse(_ words: [String], _ text: [UInt8]) -> Bool {
+    words.count > 2 * shortWordCount
       || words.contains { ["then", "which", "would", "might", "suppose", "this", "that"].contains($0) }
       || ["- ", "* ", "> ", "#", "|", "1. ", "("].contains { text.starts(with: $0.utf8) }
-    guard !isSentence else { return false }
-    return meaning.server.map { $0 <= 3 } ?? (!meaning.terms.isEmpty && words.count <= shortWordCount)
   }
 
   /// Whether a line is a heading or a table's row in Markdown, or opens a block of source code.

@@ -15,6 +15,8 @@ package struct LogGuess {
   let style: LogStyle
   /// Whether the text is a log of Raft or the output of a lab's tester, rather than prose, code or another log.
   package let isRaftLog: Bool
+  /// Whether the text is a log with terms, as that of a follower which took part in no election.
+  package let showsTerms: Bool
   /// Whether the text is a log of any program with warnings or errors, of which a report can give a digest.
   package private(set) var hasErrors: Bool
 
@@ -69,6 +71,7 @@ package struct LogGuess {
     var evidence = LogEvidence(style: style)
     for (line, text) in lines { evidence.add(line, text: text) }
     isRaftLog = tests.isLabOutput || evidence.showsRaftLog
+    showsTerms = evidence.printsTerms
     hasErrors = LogEvidence.hasErrors(sample)
   }
 }

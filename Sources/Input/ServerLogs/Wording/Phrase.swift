@@ -112,6 +112,13 @@ extension Phrase {
       && Vocabulary.responses.union(["ack", "result", "failed"]).isDisjoint(with: words)
   }
 
+  /// Whether the line says what the server's role is, rather than that it changes: `its state is Leader`.
+  var reportsRole: Bool {
+    let words = words
+    return zip(words, words.dropFirst()).contains { ["state", "role"].contains($0) && $1 == "is" }
+      && !has(Vocabulary.becomes)
+  }
+
   /// The role in `state=Leader` or `role: follower`.
   var labelledRole: Role? {
     let words = tokens.filter { $0 != .stop }

@@ -17,6 +17,14 @@ struct ServerName {
     number = text[digit...]
   }
 
+  /// The usual name that a file or else its folder has: `node1.log`, `node1/out.txt`.
+  static func of(path: String) -> ServerName? {
+    let names = path.split(separator: "/").suffix(2).compactMap {
+      ServerName(String($0.prefix { $0 != "." }))
+    }
+    return names.last(where: \.isUsual)
+  }
+
   /// Whether programs commonly name their servers like this.
   var isUsual: Bool { Self.usualPrefixes.contains(prefix.lowercased().filter(\.isLetter)) }
 }
