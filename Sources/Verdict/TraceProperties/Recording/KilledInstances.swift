@@ -37,6 +37,7 @@ struct KilledInstances {
     /// The highest term in which this process has sent a request, and the same for the old one.
     var requestTerm: Term?
     var oldRequestTerm: Term?
+    var progress = ContinuedProgress()
   }
 
   private struct Request: Equatable {
@@ -56,7 +57,10 @@ struct KilledInstances {
       servers[slot] = Server(
         old: servers[slot].current, start: event.position, startTerm: event.observation.currentTerm.value,
         commitLimit: dialect.isComplete && dialect.showsMessages ? event.observation.commitIndex.value : nil,
-        inherited: servers[slot].unanswered, oldRequestTerm: servers[slot].requestTerm)
+        inherited: servers[slot].unanswered, oldRequestTerm: servers[slot].requestTerm,
+        progress: servers[slot].progress.restarted)
+    } else if !dialect.isComplete, let line = servers[slot].progress.lineOfOldProcess(shownBy: event) {
+      note(event, slot, at: line)
     }
     if !dialect.isComplete, isMessageOfOldProcess(event, slot) {
       note(event, slot)
@@ -81,9 +85,10 @@ struct KilledInstances {
     (servers[slot].previous, servers[slot].current) = (servers[slot].current, shown)
   }
 
-  private mutating func note(_ event: TraceEvent, _ slot: Int) {
+  private mutating func note(_ event: TraceEvent, _ slot: Int, at line: SourcePosition? = nil) {
     guard let start = servers[slot].start, found.count < Self.foundMaximum else { return }
-    found.append(KilledInstance(server: event.server, group: event.group, start: start, line: event.position))
+    found.append(
+      KilledInstance(server: event.server, group: event.group, start: start, line: line ?? event.position))
   }
 
   /// Records a message; true if it answers a request to the old process or continues that one's leadership.
