@@ -20,15 +20,16 @@ struct CheckOfEach {
   let command: Check
 
   func run() throws {
-    let paths = command.input.files.uniqued
     var options = try command.checkOptions()
+    let runs = TestedRun.all(among: command.input.files.uniqued, options: options.reading)
+    let paths = runs.map(\.path)
     // Pseudonyms are numbered in order of appearance, so parallel checks would number them unpredictably.
     let jobs = Redaction.isActive ? 1 : command.mode.jobs ?? Platform.processorCount
     // Further threads help only if the clusters leave processors idle.
     if paths.count >= jobs { options.usesThreads = false }
     let job = Job(
       options: options, policy: command.policy, withJSON: command.output == .json, format: documentFormat)
-    let outcomes = Self.check(paths, job, jobs: jobs)
+    let outcomes = Self.check(runs, job, jobs: jobs)
     for (path, outcome) in zip(paths, outcomes) {
       try command.window.requireApplied(outcome.period, to: ReadingError.escape(Redaction.path(path)))
     }
@@ -43,7 +44,7 @@ struct CheckOfEach {
       let options = command.input.readingOptions + command.judgement.arguments
       try Console.write(ClusterTable(rows, checkOptions: options, options: command.textOptions).text)
     }
-    if paths.count == 1, Folder.names(in: paths[0]).count > 3, Platform.isFolder(paths[0]) {
+    if command.input.files.count == 1, Folder.names(in: paths[0]).count > 3, Platform.isFolder(paths[0]) {
       Console.say(
         "raft-trace: each argument is one cluster; to check each entry of a directory, pass DIRECTORY/*")
     }
@@ -59,17 +60,17 @@ struct CheckOfEach {
     }
   }
 
-  /// The results in the order of the paths, whichever worker checked them.
-  private static func check(_ paths: [String], _ job: Job, jobs: Int) -> [Outcome] {
-    let rows = Locked([Outcome?](repeating: nil, count: paths.count))
+  /// The results in the order of the runs, whichever worker checked them.
+  private static func check(_ runs: [TestedRun], _ job: Job, jobs: Int) -> [Outcome] {
+    let rows = Locked([Outcome?](repeating: nil, count: runs.count))
     let next = Atomic(0)
     let done = Atomic(0)
     ProgressMeter.showing { bytes in
-      ProgressBar(done: done.load(ordering: .relaxed), of: paths.count, .items("clusters"), bytesRead: bytes)
+      ProgressBar(done: done.load(ordering: .relaxed), of: runs.count, .items("clusters"), bytesRead: bytes)
     } during: {
-      DispatchQueue.concurrentPerform(iterations: min(jobs, paths.count)) { _ in
-        while case let i = next.add(1, ordering: .relaxed).oldValue, i < paths.count {
-          let row = outcome(of: paths[i], job)
+      DispatchQueue.concurrentPerform(iterations: min(jobs, runs.count)) { _ in
+        while case let i = next.add(1, ordering: .relaxed).oldValue, i < runs.count {
+          let row = outcome(of: runs[i], job)
           rows.withLock { $0[i] = row }
           done.add(1, ordering: .relaxed)
         }
@@ -78,15 +79,18 @@ struct CheckOfEach {
     return rows.withLock { $0.compactMap(\.self) }
   }
 
-  private static func outcome(of path: String, _ job: Job) -> Outcome {
+  private static func outcome(of run: TestedRun, _ job: Job) -> Outcome {
+    let path = run.path
     do throws(ReadingError) {
-      let result = try TraceChecker.check(paths: [path], options: job.options)
+      let result = try TraceChecker.check(paths: run.paths, options: job.options)
       Redaction.apply(to: result.symbols)
       let (name, status) = (Redaction.path(path), Int(job.policy.status(of: result).rawValue))
       var context = ReportContext(result)
       context.failingWarnings = job.policy.failingWarnings
+      var row = ClusterRow(name, result, exitStatus: status, withJSON: job.withJSON)
+      row.testerOutput = run.testerOutput.map { Redaction.path($0) }
       return (
-        ClusterRow(name, result, exitStatus: status, withJSON: job.withJSON),
+        row,
         job.format.map { ClusterDocument.Part(name, result, context: context, as: $0) },
         result.diagnosis.statistics?.period
       )

@@ -15,6 +15,8 @@ package struct ClusterRow: Sendable {
 
   /// The path as it was given.
   package let name: String
+  /// The path of the tester's output that was read with it.
+  package var testerOutput: String?
   package let standing: Standing
   /// The status with which a check of this cluster alone exits.
   package let exitStatus: Int

@@ -124,7 +124,9 @@ package struct ClusterTable {
     else {
       return
     }
-    let command = ShellCommand(["raft-trace", "check"], options: checkOptions, files: [worst.name])
+    let command = ShellCommand(
+      ["raft-trace", "check"], options: checkOptions,
+      files: [worst.name, worst.testerOutput].compactMap(\.self))
     page.blank()
     page.row([TextSpan("Next: ", .heading), TextSpan(command.line)], column: 0, [])
   }
