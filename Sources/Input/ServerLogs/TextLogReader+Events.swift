@@ -74,7 +74,9 @@ extension TextLogReader {
     evidence.beginsProcess = matcher.mapping.rules[number].showsNewProcess
     rulesByLine?[line] = matcher.mapping.rules[number].line
     if recordsEvents { matchedRules.insert(number) }
-    if matcher.mapping.rules[number].beginsCluster { return owners.beginCluster(facts) }
+    if matcher.mapping.rules[number].beginsCluster {
+      return tally.tests.currentGroup = owners.beginCluster(facts)
+    }
     let answer = owners.assign(facts, rule: number, line: line)
     takeReleases(into: &events)
     switch answer {

@@ -113,10 +113,10 @@ struct LineOwnership {
     settledLabels = isAboutRaft || labels.isEmpty ? labels : nil
   }
 
-  /// Handles a line after which all servers belong to a new cluster.
-  mutating func beginCluster(_ facts: LineFacts) {
+  /// Handles a line after which all servers belong to a new cluster, and returns the name of its group.
+  mutating func beginCluster(_ facts: LineFacts) -> String {
     processes.beginCluster()
-    clusters.begin(facts.cluster.map { symbols[$0] } ?? "cluster", symbols)
+    return clusters.begin(facts.cluster.map { symbols[$0] } ?? "cluster", symbols)
   }
 
   /// Decides which server logged a line that matches a rule.

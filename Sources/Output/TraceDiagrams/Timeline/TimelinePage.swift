@@ -54,8 +54,16 @@ package struct TimelinePage {
       return
     }
     guard let report = result.diagnosis.statistics else { return nil }
-    self.init(
-      report, symbols: result.symbols, filter: filter, marks: StoryMarks(result, includesWarnings: true))
+    let marks = StoryMarks(result, includesWarnings: true)
+    var filter = filter
+    // Of several tests, only the one that failed is drawn.
+    if filter.group == nil, report.groups.contains(where: { $0.group == marks.group }),
+      marks.group != TraceSymbols.defaultGroup,
+      result.diagnosis.warnings.contains(where: { $0.kind == .testFailed && $0.group == marks.group })
+    {
+      filter.group = marks.group
+    }
+    self.init(report, symbols: result.symbols, filter: filter, marks: marks)
     if groups.isEmpty { return nil }
   }
 

@@ -25,6 +25,13 @@ struct PlacedFinding {
     run =
       runs.firstIndex { $0.group == finding.group && Self.cites(finding, $0) }
       ?? (finding.isViolation ? nil : runs.firstIndex { Self.cites(finding, $0) })
+    // The tester's line is no event, so a failed test is shown at its last step.
+    if run == nil, runs.count > 1, let failed = runs.firstIndex(where: { $0.group == finding.failedTest }),
+      let end = runs[failed].steps.indices.last
+    {
+      (run, story) = (failed, Set(runs[failed].outline + [end]).sorted())
+      return
+    }
     guard let run = run.map({ runs[$0] }) else { return }
     // A line can produce several events. Mark the one that fits best or, in a tie, the last, which has the state that the
     // whole line shows.
@@ -60,7 +67,7 @@ struct PlacedFinding {
   /// The step that completes a violation's proof, a warning's first evidence, or a behavior's wrong or last step.
   var step: Int? {
     if finding.states != nil { return (marks.first { $0.mark.part == .cause } ?? marks.last)?.step }
-    guard finding.isViolation else { return marks.first?.step }
+    guard finding.isViolation else { return marks.first?.step ?? story.last }
     return marks.filter { $0.mark.number != nil }.map(\.step).max() ?? marks.last?.step
   }
 

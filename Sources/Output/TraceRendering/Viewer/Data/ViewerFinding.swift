@@ -17,6 +17,9 @@ struct ViewerFinding {
   /// The states that explain the result of a model checker; nil for other inputs.
   var states: [SourcePosition]?
 
+  /// The group of the test, if the finding is that it failed.
+  var failedTest: GroupID? { name == WarningKind.testFailed.name ? group : nil }
+
   /// The page lists at most this many violations, and as many warnings.
   static let maximum = 100
   /// The page cites at most this many lines for one warning.

@@ -72,6 +72,8 @@ package struct ViewerRecording {
   private var continuedLanes: Set<Lane> = []
   /// Each lane's state after its last event that passed the filter.
   private(set) var finalStates: [Lane: LaneState] = [:]
+  /// The group of the test that failed among several, whose events are kept before those of the others.
+  private let failedTest: GroupID?
   /// The number of events of each group that passed the filter.
   private(set) var groupCounts: [GroupID: Int] = [:]
   package private(set) var keptCount = 0
@@ -93,6 +95,7 @@ package struct ViewerRecording {
     let behavior = DrawnBehavior(result)
     let findings = behavior.map { ViewerFinding.all(in: $0, result) } ?? ViewerFinding.all(in: result)
     self.findings = findings
+    failedTest = findings.first?.failedTest.flatMap { $0 == TraceSymbols.defaultGroup ? nil : $0 }
     self.anchors = Dictionary(zip(anchors ?? findings.flatMap { $0.marks.map(\.position) }, 0...)) {
       first, _ in first
     }
@@ -182,7 +185,9 @@ package struct ViewerRecording {
   private mutating func keep(_ record: Record) {
     let (last, event) = (blocks.count - 1, record.event)
     blocks[last].records.append(record)
-    if let rank = anchors[event.position] { blocks[last].anchor = min(rank, blocks[last].anchor ?? rank) }
+    if let rank = anchors[event.position] ?? (event.group == failedTest ? anchors.count : nil) {
+      blocks[last].anchor = min(rank, blocks[last].anchor ?? rank)
+    }
     groupCounts[event.group, default: 0] += 1
     keptCount += 1
     if keptCount > limit { evict() }
