@@ -87,7 +87,9 @@ extension CheckPass {
         SourcePosition(file: symbols.file(file.name), line: UInt32(clamping: $0))
       }
     }
-    collector?.hasFailedTest = !ClusterWarning.failedTests(in: input.files, symbols).isEmpty
+    collector?.failedTest = ClusterWarning.failedTests(in: input.files, symbols).first.flatMap {
+      ($0.facts[0] as? TestFailure)?.test
+    }
     let statistics = collector?.finish(input.files, symbols)
     return CheckResult(
       report: report,

@@ -19,8 +19,8 @@ public struct StatisticsCollector {
   private var usesStage = false
   private var events = 0
   private var exits: [ProcessExit] = []
-  /// Whether a tester's output beside the trace reports a failure.
-  package var hasFailedTest = false
+  /// The failure that a tester's output beside the trace reports.
+  package var failedTest: FailedTest?
   /// The files with client events, which no answer uses.
   private var filesOfClients: Set<FileID> = []
 
@@ -66,7 +66,7 @@ public struct StatisticsCollector {
   private mutating func follow(_ event: TraceEvent, _ dialect: SourceDialect) {
     recorder.follow(event, dialect)
     missingEntries[event.group, default: MissingEntries()].consider(event)
-    if ProgressWatch.watches(dialect) || !progress.isEmpty && progress[event.group] != nil {
+    if ProgressWatch.watches(dialect, symbols) || !progress.isEmpty && progress[event.group] != nil {
       progress[event.group, default: ProgressWatch()].consider(event, dialect, symbols)
     }
   }
@@ -128,7 +128,7 @@ public struct StatisticsCollector {
         ).report)
     }
     var test = symbols.testNotes
-    if hasFailedTest { test.failure = test.failure ?? ("", nil) }
+    if let failedTest { test.failure = (failedTest.name, failedTest.message ?? test.failure?.reason) }
     let sharedTracks = symbols.lifetimes.later.isEmpty ? [] : byGroup[TraceSymbols.defaultGroup] ?? []
     let answered = groups.enumerated().map { place, group in
       let places = byGroup[group] ?? []
@@ -150,9 +150,11 @@ public struct StatisticsCollector {
       var answers = analyze(
         record, place, missing: missingEntries[group], recorder.contradictions[group] ?? [])
       answers.add(symbols.lifetimes, in: period)
-      (answers.isFromTest, answers.firstPartialLine) = (
-        record.progress != nil, progress[group]?.firstPartialLine
-      )
+      if let watch = progress[group], record.progress != nil {
+        (answers.isFromTest, answers.firstPartialLine) = (true, watch.firstPartialLine)
+        answers.latestEntry = watch.latestEntry(test)
+        answers.latestEntry?.relocate(LineNumbers(symbols: symbols).turned)
+      }
       answers.isOneOfSeveral = clusterCounts[symbols.source(of: group)] != 1
       for i in places where group != TraceSymbols.defaultGroup { recorder.releaseHistory(ofTrack: i) }
       return answers

@@ -13,6 +13,8 @@ public struct StatisticsReport: Sendable {
     package var isFromTest = false
     /// The line from which that recording lacks messages.
     package var firstPartialLine: SourcePosition?
+    /// How far the last leader got, if the test failed for lack of agreement.
+    package var latestEntry: LatestEntry?
     /// The servers that have lines of their own, by name.
     public var servers: [ServerID]
     /// In the order of `StatisticsQuestion`.

@@ -15,6 +15,8 @@ struct HandlerWatch {
   private var requests: [Request] = []
   /// The first request since the server's last response that it had to answer, and the number of requests from there on.
   private var unanswered: (first: Request, count: Int)?
+  /// The server's own requests since then.
+  private var sent: Repetition?
 
   /// Whether a request that may change the log is being handled.
   var isReplicating: Bool { requests.contains { $0.rpc != nil && $0.message.body.isReplication } }
@@ -32,9 +34,16 @@ struct HandlerWatch {
     }
   }
 
+  /// Takes in a request of the server, which shows that it is not stopped as a whole.
+  mutating func noteSending(_ stamp: Stamp) {
+    guard unanswered != nil else { return }
+    sent = sent ?? Repetition(stamp)
+    sent?.add(stamp)
+  }
+
   /// Closes and returns the request that a response answers; without `rpc` numbers, the peer's latest of that kind.
   mutating func answer(_ response: Message, to peer: ServerID, rpc: UInt64?) -> Request? {
-    unanswered = nil
+    (unanswered, sent) = (nil, nil)
     let isAboutVote = response.body.type == .requestVoteResponse
     let place = requests.firstIndex {
       $0.rpc == rpc && $0.message.source == peer
@@ -48,9 +57,16 @@ struct HandlerWatch {
       duration ?? .max >= Thresholds.step,
       first.rpc != nil && duration != nil || count >= Self.unpairedMinimum
     else { return nil }
-    return ProgressFailure(
+    var failure = ProgressFailure(
       .unanswered, of: server, peer: first.message.source, in: first.message.term.value ?? .zero,
       count: count, duration: duration, request: first.message.body.type,
       lines: [first.stamp.position, last.position])
+    // A server that sent for a while and then fell silent may be in a deadlock after all.
+    if let sent, sent.length.map({ $0 >= Thresholds.stall }) ?? sent.isLasting,
+      sent.last.duration(to: last).value ?? 0 < Thresholds.step
+    {
+      failure.sentCount = sent.count
+    }
+    return failure
   }
 }

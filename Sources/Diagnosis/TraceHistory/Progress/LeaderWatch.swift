@@ -34,6 +34,11 @@ struct LeaderWatch {
     /// The rejections that have not led to a lower prevLogIndex, and those that led to the next lower one.
     var rejections: Run?
     var steps: Repetition?
+    /// The rejections since prevLogIndex last fell, each of which may lower it by one.
+    var recentRejections: UInt64 = 0
+    var answer: (answer: LatestEntry.Answer, line: SourcePosition)?
+    /// The reply that raised `match`.
+    var matchLine: SourcePosition?
     var snapshots: Run?
     var withheld: Run?
     /// How often it has acknowledged the entry that is due to be committed.
@@ -56,6 +61,10 @@ struct LeaderWatch {
   private var pause: ProgressFailure?
   /// The requests since a reply with a later term.
   private var overdue: (peer: ServerID, repetition: Repetition)?
+  /// The same since another leader's request, as long as no line shows the server in a later term.
+  private var ignored: (peer: ServerID, request: MessageType, repetition: Repetition)?
+  private var hasLeftTerm = false
+  private var latest: LatestEntry?
 
   init(_ server: ServerID, term: Term) { (self.server, self.term) = (server, term) }
 
@@ -66,16 +75,20 @@ struct LeaderWatch {
 
   mutating func depose() { isInOffice = false }
 
+  /// Takes in a line that shows the server itself in a later term.
+  mutating func leaveTerm() { (hasLeftTerm, ignored) = (true, nil) }
+
   mutating func observe(_ shown: Observation) { state = shown }
 
   mutating func send(_ message: Message, to peer: ServerID, rpc: UInt64?, _ stamp: Stamp) {
     sentCount += 1
     overdue?.repetition.add(stamp)
+    ignored?.repetition.add(stamp)
     var call = Call(isSnapshot: true, number: sentCount)
     if case .appendEntriesRequest(let request) = message.body {
       call = Call(
         previous: request.prevLogIndex.value, reach: request.reach, isSnapshot: false, number: sentCount)
-      note(request)
+      note(request, stamp)
     } else if case .installSnapshotRequest(let request) = message.body {
       call.reach = request.isDone == .known(false) ? .zero : request.snapshot.lastIncludedIndex
     }
@@ -92,7 +105,14 @@ struct LeaderWatch {
     followers[peer] = follower
   }
 
-  private mutating func note(_ request: AppendEntriesRequest) {
+  private mutating func note(_ request: AppendEntriesRequest, _ stamp: Stamp) {
+    if let reach = request.reach, reach > latest?.index ?? .zero {
+      let last =
+        reach == request.prevLogIndex.value
+        ? request.prevLogTerm : request.entries.entries.last { $0.index == reach }?.term
+      latest = LatestEntry(
+        leader: server, term: term, index: reach, entryTerm: last?.value, line: stamp.position)
+    }
     let own =
       request.prevLog.value.flatMap { $0.term == term ? $0.index : nil }
       ?? request.entries.entries.first { $0.term == .known(term) }?.index
@@ -119,9 +139,16 @@ struct LeaderWatch {
       let call = rpc == nil ? followers[peer]?.calls[nil] : followers[peer]?.calls.removeValue(forKey: rpc)
     else { return }
     if call.number == followers[peer]?.lastNumber { followers[peer]?.isAnswered = true }
+    let reach = match ?? (rpc == nil ? nil : call.reach)
+    if let success = success.value {
+      let previous = rpc == nil ? nil : call.previous
+      followers[peer]?.answer = (
+        success ? .accepted(through: reach) : .rejected(previous: previous), stamp.position
+      )
+    }
     if success == .known(false) {
       reject(call, by: peer, stamp)
-    } else if success == .known(true), let reach = match ?? (rpc == nil ? nil : call.reach) {
+    } else if success == .known(true), let reach {
       accept(call, through: reach, by: peer, stamp)
       watchCommit(call, through: reach, by: peer, stamp, voters)
     } else {
@@ -134,6 +161,9 @@ struct LeaderWatch {
   private mutating func yield(to message: Message, _ stamp: Stamp, _ voters: [ServerID]) {
     if message.body.type == .appendEntriesResponse {
       overdue = overdue ?? (message.source, Repetition(stamp))
+    } else if message.body.isReplication, !message.body.isResponse, !hasLeftTerm {
+      // A leader may ignore a vote request (dissertation §4.2.3), but not another leader.
+      ignored = ignored ?? (message.source, message.body.type, Repetition(stamp))
     }
     defer { isInOffice = false }
     // A leader without a majority may have stepped down, and one without a reply may still be waiting for it.
@@ -162,10 +192,17 @@ struct LeaderWatch {
       let isInstalling = follower.calls.values.contains(where: \.isSnapshot)
       if call.number > run.since, !isInstalling { follower.rejections?.repetition.add(stamp) }
     } else {
-      follower.steps = previous.next == follower.rejections?.index ? follower.steps ?? Repetition(stamp) : nil
-      follower.steps?.add(stamp)
+      let fall = follower.rejections.map { $0.index.rawValue - previous.rawValue } ?? .max
+      // Several rejections may each have lowered nextIndex before the next request was sent.
+      if fall > follower.recentRejections { follower.steps = nil }
+      if fall == 1 || follower.steps == nil {
+        follower.steps = follower.steps ?? Repetition(stamp)
+        follower.steps?.add(stamp)
+      }
       follower.rejections = Run(index: previous, since: sentCount, repetition: Repetition(stamp))
+      follower.recentRejections = 0
     }
+    follower.recentRejections += 1
     followers[peer] = follower
   }
 
@@ -181,7 +218,7 @@ struct LeaderWatch {
     } else {
       follower.snapshots = Run(index: reach, since: sentCount, repetition: Repetition(stamp))
     }
-    follower.match = max(follower.match, reach)
+    if reach > follower.match { (follower.match, follower.matchLine) = (reach, stamp.position) }
     if let last = state.lastLogIndex.value, last > follower.highestSent,
       follower.match >= follower.highestSent
     {
@@ -217,6 +254,30 @@ struct LeaderWatch {
       .leaderSilent, of: server, in: term, duration: silence, lines: [sent.position, last.position])
   }
 
+  /// Nil if the requests show no entry.
+  var latestEntry: LatestEntry? {
+    guard var latest else { return nil }
+    latest.commit = sentCommit
+    for (peer, follower) in followers.sorted(by: { $0.key < $1.key }) {
+      let match = follower.match >= latest.index ? follower.matchLine : nil
+      let (answer, line) =
+        match.map { (.acknowledged, $0) } ?? follower.answer ?? (.none, follower.lastSent.position)
+      latest.followers.append(LatestEntry.Follower(server: peer, answer: answer, line: line))
+    }
+    return latest
+  }
+
+  /// The followers for which the leader is lowering nextIndex by one entry at a time.
+  var backoffs: [Backoff] {
+    followers.compactMap { peer, follower in
+      guard let steps = follower.steps, steps.count > 2, let index = follower.rejections?.index else {
+        return nil
+      }
+      return Backoff(
+        leader: server, term: term, follower: peer, steps: steps, index: index, isCurrent: isInOffice)
+    }
+  }
+
   func failures(_ voters: [ServerID]) -> [ProgressFailure] {
     var failures: [ProgressFailure] = []
     func add(
@@ -230,13 +291,17 @@ struct LeaderWatch {
     }
     for (peer, follower) in followers.sorted(by: { $0.key < $1.key }) {
       add(.nextIndexStuck, peer, follower.rejections?.repetition, [follower.rejections?.index])
-      add(.slowBackoff, peer, follower.steps, [follower.rejections?.index])
       add(.snapshotRepeated, peer, follower.snapshots?.repetition, [follower.snapshots?.index])
       add(
         .entriesNotSent, peer, follower.withheld?.repetition,
         [follower.highestSent, follower.withheld?.index])
     }
-    add(.staleLeader, overdue?.peer, overdue?.repetition, [])
+    if overdue?.repetition.isLasting == true {
+      add(.staleLeader, overdue?.peer, overdue?.repetition, [])
+    } else if let ignored, ignored.repetition.isLasting {
+      add(.staleLeader, ignored.peer, ignored.repetition, [])
+      failures[failures.count - 1].request = ignored.request
+    }
     if let stall, stall.repetition.isLasting,
       hasMajority(of: voters, where: { $0.confirmations >= Self.confirmationMinimum })
     {

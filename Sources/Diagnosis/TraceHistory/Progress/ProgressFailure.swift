@@ -24,6 +24,8 @@ package struct ProgressFailure: ServerFact {
     case commitNotShown
     case commitIgnored
     case applyStalled
+    /// The same, or `commitIgnored`, in a trace without the server's state.
+    case entryNotApplied
   }
 
   package var kind: Kind
@@ -33,16 +35,20 @@ package struct ProgressFailure: ServerFact {
   package var count: Int
   /// In nanoseconds, on the server's clock.
   package var duration: Int64?
-  /// The first request that was not answered.
+  /// The first request that was not answered, or whose later term was ignored.
   package var request: MessageType?
   /// The index that the server shows, and then the one that is due.
   package var indices: [LogIndex] = []
   /// The last entries of the candidate and of the voter.
   package var logs: [LogPosition] = []
-  /// The other servers that were asked, voted or acknowledged.
+  /// The other servers that were asked, voted, acknowledged or applied.
   package var voters: [ServerID] = []
   /// The times between elections or heartbeats, in nanoseconds.
   package var waits: ClosedRange<Int64>?
+  /// The requests that the server sent while it answered none; nil unless it kept sending.
+  package var sentCount: Int?
+  /// The number of leaderships over which `count` is summed.
+  package var leaderships = 1
   package var lastsToEnd = true
   /// The line from which the step was due, and the last one that shows it missing.
   package var lines: [SourcePosition]

@@ -13,17 +13,22 @@ package struct ProgressWatch {
   private var servers: [ServerID: WatchedServer] = [:]
   private var voters: [ServerID] = []
   private var latestLeaderTerm = Term.zero
+  /// Whether the trace shows every step, and not only every message.
+  private var isComplete = false
+  private var hasRestart = false
 
   package init() {}
 
   /// Whether a source is a recording of every message, as a test makes it.
-  package static func watches(_ dialect: SourceDialect) -> Bool {
-    dialect.showsMessages && dialect.coverage == .whole && !dialect.isComplete
+  package static func watches(_ dialect: SourceDialect, _ symbols: TraceSymbols) -> Bool {
+    dialect.showsMessages && (dialect.isComplete ? symbols.runKind == .test : dialect.coverage == .whole)
   }
 
   package mutating func consider(_ event: TraceEvent, _ dialect: SourceDialect, _ symbols: TraceSymbols) {
     guard firstPartialLine == nil else { return }
-    guard Self.watches(dialect) else { return firstPartialLine = event.position }
+    guard Self.watches(dialect, symbols) else { return firstPartialLine = event.position }
+    isComplete = isComplete || dialect.isComplete
+    if case .start = event.kind, servers[event.server] != nil { hasRestart = true }
     event.forEachConfiguration { voters = symbols[$0].voters }
     if let message = event.message, message.body.isReplication, let term = message.term.value {
       latestLeaderTerm = max(latestLeaderTerm, term)
@@ -32,26 +37,78 @@ package struct ProgressWatch {
   }
 
   /// What did not happen: first what lasts to the end of the trace, and within that the earliest.
-  package func failures(_ test: TestNotes) -> [ProgressFailure] {
-    guard firstPartialLine == nil else { return [] }
+  ///
+  /// - Returns: nil for a complete trace of a run that did not fail and lacks no step. Its states are analyzed like a cluster's.
+  package func failures(_ test: TestNotes) -> [ProgressFailure]? {
+    let failures = firstPartialLine == nil ? missingSteps(test) : []
+    return isComplete && failures.isEmpty && test.failure == nil ? nil : failures
+  }
+
+  /// The last leader's latest entry, if the test failed for lack of agreement.
+  package func latestEntry(_ test: TestNotes) -> LatestEntry? {
+    guard firstPartialLine == nil, test.lacksAgreement == true else { return nil }
+    return servers.values.compactMap(\.latestEntry).filter { $0.term == latestLeaderTerm }.min {
+      $0.leader < $1.leader
+    }
+  }
+
+  private func missingSteps(_ test: TestNotes) -> [ProgressFailure] {
     let wait = servers.values.map(\.election.longestWait).max() ?? 0
     let patience = max(Thresholds.idle, 2 * min(wait, .max / 4))
-    let all = servers.values.flatMap { $0.failures(patience: patience, voters: voters) }
-    var failures = all.compactMap { settled($0, among: all, hasFailed: test.failure != nil) }
+    let all = servers.values.flatMap { $0.failures(patience: patience, voters: voters) } + slowBackoffs(test)
+    var failures = all.compactMap { settled($0, among: all, test) }
     failures = failures.filter { failure in !failures.contains { $0.explains(failure) } }
-    func key(_ failure: ProgressFailure) -> (Int, Int, SourcePosition) {
+    func key(_ failure: ProgressFailure) -> (Int, Int, Int, SourcePosition) {
       let isCutOff = !test.reachesMajority(failure.server, of: voters)
-      return (failure.lastsToEnd ? 0 : 1, isCutOff ? 1 : 0, failure.lines[0])
+      let mayBeNoOp = failure.kind == .entryNotApplied && failure.voters.isEmpty
+      return (failure.lastsToEnd ? 0 : 1, mayBeNoOp ? 1 : 0, isCutOff ? 1 : 0, failure.lines[0])
     }
     failures.sort { key($0) < key($1) }
     for i in failures.indices { failures[i].rank = i }
     return failures
   }
 
+  /// Whether the tester has cut a server off from a majority that still exists; it may cut all links as it cleans up.
+  private func isLeftOut(_ server: ServerID, _ test: TestNotes) -> Bool {
+    !test.reachesMajority(server, of: voters) && voters.contains { test.reachesMajority($0, of: voters) }
+  }
+
+  /// For each follower, the backoffs since it last accepted a request, whoever led.
+  ///
+  /// The paper allows them, but a tester may not wait for them.
+  private func slowBackoffs(_ test: TestNotes) -> [ProgressFailure] {
+    guard test.failure != nil else { return [] }
+    let open = servers.values.flatMap(\.backoffs).filter { backoff in
+      let caughtUp = servers[backoff.follower]?.caughtUpTerm
+      if backoff.isCurrent, caughtUp ?? .zero <= backoff.term { return true }
+      return caughtUp ?? backoff.term < backoff.term && test.lacksAgreement != false
+        && !isLeftOut(backoff.follower, test)
+    }
+    return Dictionary(grouping: open, by: \.follower).values.compactMap(\.failure)
+  }
+
+  /// An unapplied entry with the servers that did apply it; nil if it may be a no-op that is kept from the state machine.
+  ///
+  /// If no server got past the entry, both readings fit.
+  private func unapplied(_ failure: ProgressFailure, _ test: TestNotes) -> ProgressFailure? {
+    guard test.failure != nil, !isLeftOut(failure.server, test),
+      servers.values.contains(where: { !$0.applying.runs.isEmpty })
+    else { return nil }
+    let missing = failure.indices[0].next...failure.indices[1]
+    var failure = failure
+    failure.voters = servers.filter { $0.value.applying.runs.contains { $0.overlaps(missing) } }.keys.sorted()
+    guard failure.voters.isEmpty else { return failure }
+    let isSkipped = servers.values.contains { $0.applying.applied > missing.upperBound }
+    return isSkipped || test.lacksAgreement == false ? nil : failure
+  }
+
   /// A failure with what the other servers show; nil if a correct server may have had it by chance.
-  private func settled(_ failure: ProgressFailure, among all: [ProgressFailure], hasFailed: Bool)
+  private func settled(_ failure: ProgressFailure, among all: [ProgressFailure], _ test: TestNotes)
     -> ProgressFailure?
   {
+    let hasFailed = test.failure != nil
+    // A simulator that crashes servers also fires their timers at random.
+    if isComplete, hasRestart, !hasFailed, failure.dependsOnTimers { return nil }
     var failure = failure
     let alike = all.filter { $0.kind == failure.kind }
     let total = alike.reduce(0) { $0 + $1.count }
@@ -64,23 +121,37 @@ package struct ProgressWatch {
     case .timerNotReset: return total > (hasFailed ? 0 : 2) ? failure : nil
     // A busy machine delays a heartbeat now and then.
     case .leaderSilent: return failure.lastsToEnd || total > (hasFailed ? 0 : 2) ? failure : nil
-    // The paper allows this, but a tester may not wait for it.
-    case .slowBackoff: return hasFailed && failure.lastsToEnd ? failure : nil
+    case .entryNotApplied: return unapplied(failure, test)
     // An election timeout may be this long.
     case .noElection: return hasFailed || failure.duration ?? 0 > 2 * Thresholds.idle ? failure : nil
     case .staleLeader: return failure.lastsToEnd ? failure : nil
-    case .unanswered, .nextIndexStuck, .snapshotRepeated, .entriesRejected, .entriesNotSent,
+    case .unanswered, .nextIndexStuck, .slowBackoff, .snapshotRepeated, .entriesRejected, .entriesNotSent,
       .commitStalled, .commitNotSent, .commitNotShown, .commitIgnored, .applyStalled:
       return failure
     }
   }
 }
 
+extension TestNotes {
+  /// Whether the tester waited in vain for a command to be applied; nil if it gave no reason.
+  fileprivate var lacksAgreement: Bool? {
+    failure?.reason.map { $0.contains("reach agreement") || $0.contains("decided for index") }
+  }
+}
+
 extension ProgressFailure {
+  /// Whether correct servers show it if their timers fire at arbitrary times.
+  fileprivate var dependsOnTimers: Bool {
+    [.timerNotReset, .splitVotes].contains(kind) || kind == .leaderSilent && !lastsToEnd
+  }
+
   /// Whether another failure is only an effect of this one.
   fileprivate func explains(_ other: ProgressFailure) -> Bool {
     switch (kind, other.kind) {
     case (.unanswered, .unanswered): false
+    case (.unanswered, .staleLeader) where sentCount != nil: false
+    case (.staleLeader, .unanswered): request != nil && other.sentCount != nil && other.server == server
+    case (.applyStalled, .entryNotApplied), (.commitIgnored, .entryNotApplied): other.server == server
     case (.unanswered, _): lastsToEnd && other.server == server
     case (.voteRefused, .splitVotes), (.votesNotCounted, .splitVotes), (.timerNotReset, .leaderSilent): true
     case (.votesNotCounted, .noElection): lastsToEnd && other.server == server

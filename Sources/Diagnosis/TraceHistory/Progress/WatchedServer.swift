@@ -3,6 +3,7 @@ import TraceCore
 /// Passes the lines of one server to the watches of its duties.
 struct WatchedServer {
   private static let endedMaximum = 16
+  private static let backoffMaximum = 64
 
   private let server: ServerID
   /// The highest term that the server has sent, received or shown.
@@ -17,6 +18,11 @@ struct WatchedServer {
   private var leading: LeaderWatch?
   /// The failures of earlier processes and leaderships.
   private var ended: [ProgressFailure] = []
+  private var endedBackoffs: [Backoff] = []
+  private var endedEntry: LatestEntry?
+  private(set) var applying = ApplyWatch()
+  /// The latest term in which the server has led, or accepted a leader's request.
+  private(set) var caughtUpTerm = Term.zero
 
   init(_ event: TraceEvent) {
     (server, last, election) = (event.server, Stamp(event), ElectionWatch(event.server, at: Stamp(event)))
@@ -37,6 +43,8 @@ struct WatchedServer {
     case .messageSent(let message) where message.source == server: send(message, event.rpc, stamp, voters)
     case .messageReceived(let message) where message.source != server:
       receive(message, event.rpc, stamp, voters)
+    case .applied(let entry): applying.apply(entry.index, stamp)
+    case .snapshotInstalled(let snapshot): applying.advance(to: snapshot.lastIncludedIndex, stamp)
     default: break
     }
     if event.observation.moment == .after { observe(event.observation, stamp) }
@@ -51,6 +59,20 @@ struct WatchedServer {
       : voters.contains(server) && voters.count > 1 ? election.idleness(until: last, patience: patience) : nil
     return ended + failuresOfProcess(voters) + idleness.asList + election.failures
       + voting.failure(of: server).asList + following.earlyElections.asList
+      + applying.failure(of: server).asList
+  }
+
+  /// Those of the server's latest leaderships, in no particular order.
+  var backoffs: [Backoff] { endedBackoffs + (leading?.backoffs ?? []) }
+
+  /// That of the server's latest leadership.
+  var latestEntry: LatestEntry? { leading.map(\.latestEntry) ?? endedEntry }
+
+  private mutating func endLeadership() {
+    leading?.depose()
+    endedBackoffs = backoffs.sorted { ($0.term, $0.follower) < ($1.term, $1.follower) }.suffix(
+      Self.backoffMaximum)
+    (endedEntry, leading) = (latestEntry, nil)
   }
 
   private func failuresOfProcess(_ voters: [ServerID]) -> [ProgressFailure] {
@@ -77,7 +99,9 @@ struct WatchedServer {
     }
     following.restart(isFirst: !hasStarted)
     election.restart(at: stamp)
-    (handlers, leading, hasStarted) = (HandlerWatch(), nil, true)
+    applying.restart()
+    endLeadership()
+    (handlers, hasStarted) = (HandlerWatch(), true)
   }
 
   private mutating func observe(_ state: Observation, _ stamp: Stamp) {
@@ -85,6 +109,7 @@ struct WatchedServer {
     term = max(term, shown)
     if shown == leading?.term { leading?.observe(state) }
     if shown > leading?.term ?? shown || state.role == .known(.follower) { leading?.depose() }
+    if shown > leading?.term ?? shown { leading?.leaveTerm() }
     // A leader appends entries without a line, and so may a request that is being handled.
     following.observe(state, isLogSettled: !election.mayLead(shown) && !handlers.isReplicating, stamp)
   }
@@ -94,6 +119,8 @@ struct WatchedServer {
     let request = message.body.isResponse ? handlers.answer(message, to: peer, rpc: rpc) : nil
     // Some handlers leave the term of a response unset.
     let sent = message.term.value ?? .zero
+    if !message.body.isResponse { handlers.noteSending(stamp) }
+    if sent > leading?.term ?? sent { leading?.leaveTerm() }
     switch message.body {
     case .preVoteRequest: return election.resetTimer(stamp)
     case .preVoteResponse: return
@@ -115,8 +142,11 @@ struct WatchedServer {
     case .appendEntriesRequest, .installSnapshotRequest:
       if sent > leading?.term ?? .zero, sent >= term {
         end(leading?.failures(voters) ?? [])
+        endLeadership()
         leading = LeaderWatch(server, term: sent)
       }
+      caughtUpTerm = max(caughtUpTerm, sent)
+      applying.commit(by: message, isOwn: true, stamp)
       election.lead(sent, stamp)
       following.forgetLog()
       if sent == leading?.term { leading?.send(message, to: peer, rpc: rpc, stamp) }
@@ -126,6 +156,11 @@ struct WatchedServer {
       else { break }
       election.follow(stamp)
       following.answer(request, response, stamp)
+      if response.success != .known(false) {
+        caughtUpTerm = max(caughtUpTerm, request.message.term.value ?? term)
+      }
+      if response.success == .known(true) { applying.commit(by: request.message, isOwn: false, stamp) }
+    case .installSnapshotResponse: caughtUpTerm = max(caughtUpTerm, request?.message.term.value ?? term)
     default: break
     }
     term = max(term, sent)
@@ -148,6 +183,7 @@ struct WatchedServer {
     case .appendEntriesRequest, .installSnapshotRequest:
       handlers.open(message, rpc: rpc, isDue: received >= term, stamp)
       following.receive(message)
+      applying.receive(message)
       guard received >= term else { break }
       voting.noteLeader(in: received)
       election.follow(stamp)

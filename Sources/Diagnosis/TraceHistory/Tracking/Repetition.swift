@@ -22,9 +22,13 @@ package struct Repetition: Hashable, Sendable {
 
   /// Whether it is worth reporting if progress never resumed.
   var isLasting: Bool {
-    guard count >= Self.countMinimum else { return false }
-    guard first.time.isKnown, last.time.isKnown else { return count >= Self.untimedCountMinimum }
-    return first.bounds(to: last).lower.value ?? 0 >= Thresholds.stall
+    let isTimed = first.time.isKnown && last.time.isKnown
+    return Self.isLasting(count: count, length: isTimed ? first.bounds(to: last).lower.value ?? 0 : nil)
+  }
+
+  /// - Parameter length: in nanoseconds; nil without timestamps.
+  static func isLasting(count: Int, length: Int64?) -> Bool {
+    length.map { count >= countMinimum && $0 >= Thresholds.stall } ?? (count >= untimedCountMinimum)
   }
 
   /// Whether it is worth reporting even though progress resumed.

@@ -16,7 +16,8 @@ extension ProgressFailure: WordedFact {
     case .equalTimeouts: "\(who) and \(other) kept splitting the vote, after nearly equal timeouts"
     case .timerNotReset: "\(who) started an election although it heard from its leader"
     case .leaderSilent: "leader \(who) stopped sending heartbeats"
-    case .staleLeader: "leader \(who) did not step down after a reply with a later term"
+    case .staleLeader:
+      "leader \(who) did not step down after a \(request == nil ? "reply" : "request") with a later term"
     case .nextIndexStuck: "leader \(who) did not lower nextIndex for \(other)"
     case .slowBackoff: "leader \(who) lowered nextIndex for \(other) by only one entry at a time"
     case .snapshotRepeated: "leader \(who) kept sending \(other) a snapshot that it had installed"
@@ -27,7 +28,7 @@ extension ProgressFailure: WordedFact {
       "leader \(who) did not announce the commit of an entry that a majority had acknowledged"
     case .commitNotSent: "leader \(who) did not send its commit index to its followers"
     case .commitIgnored: "\(who) did not advance its commit index to its leader's"
-    case .applyStalled: "\(who) did not apply a committed entry"
+    case .applyStalled, .entryNotApplied: "\(who) did not apply a committed entry"
     }
   }
 
@@ -41,6 +42,11 @@ extension ProgressFailure: WordedFact {
     case .unanswered:
       let place = lines[0].caller.map { " at \(words.text($0))" } ?? ""
       let name = request?.rawValue.dropLast("Request".count) ?? ""
+      if let sentCount {
+        return
+          "\(who) did not answer \(other)'s \(name)\(span), but sent \(words.count(sentCount, "request")) of its own."
+          + (count > 1 ? " It left \(words.count(count, "request")) unanswered." : "")
+      }
       return "The handler\(place) for \(other)'s \(name) did not return\(span)."
         + (count > 1 ? " \(who) left \(words.count(count, "request")) unanswered." : "")
     case .noElection:
@@ -72,10 +78,13 @@ extension ProgressFailure: WordedFact {
         + (peer == nil ? "." : ", until \(other) started an election.") + again
     case .staleLeader:
       return
-        "After this reply from \(other), \(who) sent \(words.count(count, "more request")) of term \(term)\(span)."
+        "After this \(request == nil ? "reply" : "request") from \(other), \(who) sent \(words.count(count, "more request")) of term \(term)\(span)."
     case .nextIndexStuck:
       return
         "\(other) rejected prevLogIndex \(shown) in term \(term). It then rejected \(words.count(count, "more request"))\(span), and none had a lower prevLogIndex."
+    case .slowBackoff where leaderships > 1:
+      return
+        "\(other) rejected \(words.count(count, "request"))\(span) under \(words.count(leaderships, "leadership")) up to term \(term), the last at prevLogIndex \(shown), and had not caught up by the end of the trace."
     case .slowBackoff:
       return
         "\(other) rejected \(words.count(count, "request"))\(span), down to prevLogIndex \(shown), and had not caught up by the end of the trace."
@@ -97,6 +106,14 @@ extension ProgressFailure: WordedFact {
         "\(who) accepted \(words.count(count, "request"))\(span) that commit entry \(due), but its commit index stayed at \(shown)."
     case .applyStalled:
       return "\(who) had committed entry \(due), but lastApplied stayed at \(shown)\(during)."
+    case .entryNotApplied:
+      let commit =
+        peer == nil
+        ? "\(who) sent leaderCommit \(due)"
+        : "\(who) accepted a request of \(other) that commits entry \(due)"
+      let applied = shown == .zero ? "nothing" : "nothing after entry \(shown)"
+      let others = voters.isEmpty ? "Nor did any other server." : "\(words.names(voters)) did."
+      return "\(commit), but applied \(applied)\(during). \(others)"
     }
   }
 
@@ -118,7 +135,8 @@ extension ProgressFailure: WordedFact {
       "a follower starts an election only if it has not heard from the leader for an election timeout (Raft §5.2, Figure 2)"
     case .leaderSilent:
       "an idle leader repeats heartbeats, to prevent election timeouts (Raft §5.2, Figure 2)"
-    case .staleLeader: "a server becomes a follower if a reply has a later term (Raft §5.1, Figure 2)"
+    case .staleLeader:
+      "a server becomes a follower if a \(request == nil ? "reply" : "request") has a later term (Raft §5.1, Figure 2)"
     case .nextIndexStuck, .slowBackoff:
       "after a rejection, the leader lowers nextIndex and retries (Raft §5.3, Figure 2)"
     case .snapshotRepeated: "after a success, the leader updates nextIndex and matchIndex (Raft §7, Figure 2)"
@@ -130,13 +148,16 @@ extension ProgressFailure: WordedFact {
     case .commitNotSent: "every AppendEntries carries the leader's commit index (Raft §5.3, Figure 2)"
     case .commitIgnored:
       "a follower raises its commit index to leaderCommit, up to the request's last entry (Raft §5.3, Figure 2)"
-    case .applyStalled: "a server applies the entries up to its commit index (Raft §5.3, Figure 2)"
+    case .applyStalled, .entryNotApplied:
+      "a server applies the entries up to its commit index (Raft §5.3, Figure 2)"
     }
   }
 
   /// Where an implementer should look.
   package var hint: String {
     switch kind {
+    case .unanswered where sentCount != nil:
+      "The server is still running. Either it drops these requests without a reply, or their handler waits for something that sending does not need."
     case .unanswered:
       "This is probably a deadlock. Dump the stacks, and look for a lock that is taken twice, or held while sending on a channel."
     case .noElection:
@@ -152,6 +173,8 @@ extension ProgressFailure: WordedFact {
       "Reset the timer on every AppendEntries from the current leader, including heartbeats and rejected requests."
     case .leaderSilent:
       "Check that the heartbeat loop keeps running, at an interval well below the election timeout."
+    case .staleLeader where request != nil:
+      "Either a leader does not compare the term of a request with currentTerm, or it does not get to handle requests while it leads."
     case .staleLeader: "Compare the term of every reply with currentTerm."
     case .nextIndexStuck:
       "Check the code that handles a failed AppendEntries, and the conflict index that the follower returns."
@@ -165,6 +188,12 @@ extension ProgressFailure: WordedFact {
     case .commitNotSent: "Check the leaderCommit of heartbeats."
     case .commitIgnored: "Check that heartbeats also advance the commit index."
     case .applyStalled: "Check that every change of the commit index wakes the code that applies entries."
+    case .entryNotApplied where voters.isEmpty:
+      "Either the entry is a no-op that is kept from the state machine on purpose, or the code that applies entries was not woken or is blocked."
+    case .entryNotApplied where peer == nil:
+      "Check that every change of the commit index wakes the code that applies entries, and that this code is not blocked."
+    case .entryNotApplied:
+      "Either the follower did not raise its commit index, which heartbeats must do too, or the code that applies entries was not woken or is blocked."
     }
   }
 }

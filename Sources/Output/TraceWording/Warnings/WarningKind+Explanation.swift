@@ -88,8 +88,8 @@ extension WarningKind {
       )
     case .requestsUnanswered:
       (
-        "Requests reached a server, and their handlers had not returned by the end of the trace.",
-        "Usually the server is deadlocked.",
+        "Requests reached a server, and it had not answered them by the end of the trace.",
+        "Usually the server is deadlocked, unless it keeps sending.",
         "Dump its stacks, and look for a lock that is taken twice, or held while sending on a channel."
       )
     case .noElection:
@@ -124,8 +124,8 @@ extension WarningKind {
       )
     case .staleLeader:
       (
-        "A leader kept sending requests of its term after a reply had shown it a later one.",
-        "Usually only the terms of requests are compared with currentTerm.",
+        "A leader kept sending requests of its term after a reply or another leader's request had shown it a later one.",
+        "Usually the term of that kind of message is not compared with currentTerm.",
         "Become a follower whenever a request or a reply has a later term (Raft §5.1)."
       )
     case .notAMember:

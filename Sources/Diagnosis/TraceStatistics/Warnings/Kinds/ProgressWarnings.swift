@@ -45,7 +45,7 @@ extension ProgressFailure {
     case .staleLeader: .staleLeader
     case .nextIndexStuck, .slowBackoff, .snapshotRepeated, .entriesRejected, .entriesNotSent: .followerStuck
     case .commitStalled, .commitNotSent, .commitNotShown, .commitIgnored: .commitStalled
-    case .applyStalled: .applyStalled
+    case .applyStalled, .entryNotApplied: .applyStalled
     }
   }
 }

@@ -49,7 +49,10 @@ struct StoryScreen {
 
   func steps(of story: RunStory, _ limits: ScreenLimits) -> TextPage {
     frame.section { page in
-      let count = isViolation ? limits.steps : max(limits.findings, story.warning?.essentialFactCount ?? 1)
+      // Facts that blame no step are few, and say little unless all are shown.
+      let plain = story.steps.contains(where: \.isWrong) ? 1 : story.steps.count
+      let count =
+        isViolation ? limits.steps : max(limits.findings, story.warning?.essentialFactCount ?? plain)
       let shown = story.steps(atMost: count, withContext: limits.showsContext)
       list.write(shown, to: &page)
       Self.writeRest(
