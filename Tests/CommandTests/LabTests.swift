@@ -4,6 +4,7 @@ import Testing
 @Suite("The recording of a test", .serialized)
 struct LabTests {
   private static let stalled = "Tests/Fixtures/Labs/commit-stalled/trace.ndjson"
+  private static let declareComplete = #"sed '1s/"coverage": *"whole"/"isComplete":true/'"#
 
   private func screen(_ command: String, appending notes: [String]) throws -> (status: Int32, text: String) {
     let sandbox = try Sandbox()
@@ -76,6 +77,32 @@ struct LabTests {
     #expect(try sandbox.text(of: "small.ndjson").split(separator: "\n").count <= 30)
     let outcome = try sandbox.run("raft-trace check small.ndjson")
     #expect(outcome.status == 1 && outcome.output.contains("n1 receives n3's reply"), "\(outcome)")
+  }
+
+  @Test("A trace that declares isComplete keeps its missing step")
+  func complete() throws {
+    let outcome = try Sandbox().run(
+      "\(Self.declareComplete) Tests/Fixtures/Labs/leader-ignores-later-leader/trace.ndjson > t.ndjson; raft-trace check t.ndjson"
+    )
+    #expect(outcome.output.contains("n1 did not step down"), "\(outcome)")
+  }
+
+  @Test(
+    "minimize removes exchanges from a trace that declares isComplete", arguments: ["log-not-persisted"])
+  func minimizeComplete(_ name: String) throws {
+    let sandbox = try Sandbox()
+    _ = try sandbox.run(
+      "\(Self.declareComplete) Tests/Fixtures/Labs/\(name)/trace.ndjson > t.ndjson; raft-trace minimize -o small.ndjson t.ndjson"
+    )
+    #expect(try sandbox.text(of: "small.ndjson").split(separator: "\n").count <= 31)
+    #expect(try sandbox.run("raft-trace check small.ndjson").status == 1)
+  }
+
+  @Test("A simulator's random timers and faults are no missing step", arguments: [12, 24, 36, 48])
+  func simulated(_ seed: Int) throws {
+    let outcome = try Sandbox().run(
+      "raft-trace simulate --seed \(seed) --max-steps 3000 -o t.ndjson && raft-trace check --json t.ndjson")
+    #expect(outcome.status == 0 && !outcome.output.contains("progressFailure"), "seed \(seed)")
   }
 
   @Test("A truncated message of Python's demo is reported with its line")

@@ -83,12 +83,16 @@ public struct Minimizer {
     guard trace.dialects.allSatisfy(\.isComplete) else { return evidence(report, &effort, progress) }
     if trace.dialects.allSatisfy(\.isOrdered) {
       if let again = rerun(report, &effort, progress) { return again }
-      return trace.isMinimized ? untouched(report, effort.calls) : lines(report, &effort, progress)
+      return trace.isMinimized
+        ? untouched(report, effort.calls)
+        : shorterAsMessages(lines(report, &effort, progress), report, &effort, progress)
     }
     // The order of the steps must be guessed from the messages, which is worthwhile only if the line subset stays complete.
     let lines = evidence(report, &effort, progress)
     guard lines.result.claims.contains(.isComplete), !effort.isStopped else { return lines }
-    guard var minimization = rerun(report, &effort, progress) else { return lines }
+    guard var minimization = rerun(report, &effort, progress) else {
+      return shorterAsMessages(lines, report, &effort, progress)
+    }
     minimization.oracleCalls = effort.calls
     return minimization
   }
@@ -134,6 +138,24 @@ public struct Minimizer {
 
   /// A recording of messages that keeps more events than this is tried with only the servers that the proof cites.
   private static let fewMessages = 30
+
+  /// Minimizes a complete trace as the recording of messages that it also is, if that leaves fewer events than `lines`.
+  ///
+  /// A trace that stays complete cannot lose a line in the middle, but a recording can lose any exchange.
+  private func shorterAsMessages(
+    _ lines: Minimization, _ report: CheckReport, _ effort: inout Effort,
+    _ progress: @escaping (MinimizationProgress) -> Bool
+  ) -> Minimization {
+    guard lines.after.events > Self.fewMessages, !effort.isStopped, let recording = trace.asMessageRecording,
+      case let shown = recording.check(symbols: symbols),
+      let kept = [target, target.step(in: report) ?? target].first(where: { $0.isShown(by: shown) })
+    else { return lines }
+    let other = Minimizer(recording, symbols: symbols, target: kept).ofMessages(shown, &effort, progress)
+    let isBetter = other.after.events < lines.after.events && KeptRules(report).areKept(in: other.report)
+    var best = isBetter ? other : lines
+    best.oracleCalls = effort.calls
+    return best
+  }
 
   /// Removes exchanges from a recording of messages.
   ///

@@ -61,6 +61,14 @@ extension RecordedTrace {
     dialects.allSatisfy { $0.showsMessages && $0.coverage == .whole && !$0.isComplete }
   }
 
+  /// The same lines with the claim to show every message, but not every step; nil unless all sources make both.
+  var asMessageRecording: RecordedTrace? {
+    guard dialects.allSatisfy({ $0.isComplete && $0.showsMessages }) else { return nil }
+    var result = withdrawing(.isComplete)
+    for i in result.dialects.indices { result.dialects[i].coverage = .whole }
+    return result
+  }
+
   /// The claims of completeness that any of the sources makes.
   var claims: TraceClaims {
     var claims: TraceClaims = []
