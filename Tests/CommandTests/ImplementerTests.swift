@@ -50,6 +50,12 @@ struct ImplementerTests {
     Case(
       arguments: "--details message-to-stranger.ndjson", status: 0, says: "the membership that includes n4"),
     Case(arguments: "maelstrom.log", status: 0, says: "CONFORMS"),
+    Case(arguments: "python-times.ndjson", status: 2, says: "3 events", never: "could not be parsed"),
+    Case(arguments: "node0.log node1.log node2.log", status: 2, says: "node1 leads term 1"),
+    Case(arguments: "term-of-message.log", status: 2, says: "2 server 2", never: "lead term 2"),
+    Case(
+      arguments: "--mapping killed-instance-commits.yaml killed-instance-commits.log", status: 2,
+      says: "a killed instance of S0"),
   ]
 
   private static func sandbox() throws -> Sandbox {
