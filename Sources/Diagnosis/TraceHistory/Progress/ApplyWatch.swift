@@ -20,7 +20,7 @@ struct ApplyWatch {
   /// The highest index that the state machine may have reached, also in an earlier process.
   private(set) var applied = LogIndex.zero
   private var lastApplication: Stamp?
-  /// The latest request that the server has sent or accepted.
+  /// The latest request that the server has sent or accepted and that commits an unapplied entry.
   private var lastRequest: Stamp?
   private var receivedSnapshot = LogIndex.zero
   /// The commit indices above `applied`, in rising order.
@@ -50,11 +50,12 @@ struct ApplyWatch {
 
   /// Takes in an AppendEntries that the server has sent, or accepted from another server.
   mutating func commit(by message: Message, isOwn: Bool, _ stamp: Stamp) {
-    lastRequest = stamp
     guard case .appendEntriesRequest(let request) = message.body, let term = message.term.value,
       let announced = request.leaderCommit.value, let reach = isOwn ? announced : request.reach,
-      case let index = min(announced, reach), index > pending.last?.index ?? applied
+      case let index = min(announced, reach), index > applied
     else { return }
+    lastRequest = stamp
+    guard index > pending.last?.index ?? applied else { return }
     if pending.count == Self.keptMaximum { pending.removeLast() }
     pending.append(Commit(index: index, term: term, leader: isOwn ? nil : message.source, stamp: stamp))
   }
