@@ -64,6 +64,12 @@ struct TestRunTests {
     }
   }
 
+  @Test("A warning of a test that passed does not explain the one that failed")
+  func warningOfAnotherTest() throws {
+    let report = try run("raft-trace check \(Self.mapping) three-tests.log")
+    #expect(report.contains("TestB failed") && !report.contains("kept changing"), "\(report)")
+  }
+
   @Test("Of two runs of a test, the one that failed is shown", arguments: ["", mapping])
   func repeatedTest(_ options: String) throws {
     let diagram = try run(

@@ -34,6 +34,7 @@ extension Situation {
       let rest = problems.filter {
         $0.status != .ended && !$0.isNoise && ($0.level > .routine || $0.effect.isAboutLink)
           && !named.contains($0.cause)
+          && ($0.effect != .slows || seen.coverage.isNearEnd($0.interval.end, within: Thresholds.silence))
       }
       restOfPaste = rest.map(\.cause).uniqued.compactMap { cause in
         ProblemBuilder.merged(rest.filter { $0.cause == cause })

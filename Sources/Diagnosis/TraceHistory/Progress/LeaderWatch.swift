@@ -82,7 +82,8 @@ struct LeaderWatch {
 
   mutating func send(_ message: Message, to peer: ServerID, rpc: UInt64?, _ stamp: Stamp) {
     sentCount += 1
-    overdue?.repetition.add(stamp)
+    // Requests that were built before the server left its term may be logged after that.
+    if !hasLeftTerm { overdue?.repetition.add(stamp) }
     ignored?.repetition.add(stamp)
     var call = Call(isSnapshot: true, number: sentCount)
     if case .appendEntriesRequest(let request) = message.body {

@@ -51,7 +51,7 @@ package struct ClusterRow: Sendable {
   package init(_ name: String, _ result: CheckResult, exitStatus: Int, withJSON: Bool) {
     let context = ReportContext(result)
     let headline = Headline(result.report, context: context)
-    let worst = result.diagnosis.warnings.first
+    let worst = result.diagnosis.notableWarnings.first
     (self.name, self.exitStatus, warning, events) = (name, exitStatus, worst?.kind, result.report.events)
     standing =
       switch result.verdict {
@@ -102,7 +102,7 @@ package struct ClusterRow: Sendable {
     if let cause = headline.cluster?.current.first?.cause ?? diagnosis.leadingIncident?.cause {
       return cause.name
     }
-    let worst = diagnosis.warnings.first
+    let worst = diagnosis.notableWarnings.first
     let step = worst?.kind == .testFailed ? diagnosis.warnings.first { $0.missingStep != nil } : nil
     return (step ?? worst)?.kind.name ?? result.deviations.first?.rule.name
   }

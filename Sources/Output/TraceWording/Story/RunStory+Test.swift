@@ -14,6 +14,12 @@ extension RunStory {
   ) {
     let groups = diagnosis.statistics?.groups ?? []
     var warnings = diagnosis.notableWarnings.filter { $0.kind != .testFailed }
+    // Of several tests in one log, those that passed do not explain a failure.
+    if report.groups > 1, !failed.isEmpty,
+      failed.allSatisfy({ test in groups.contains { $0.group == test.group } })
+    {
+      warnings.removeAll { warning in !failed.contains { $0.group == warning.group } }
+    }
     var deviations = DeviationSentences.all(in: report, words.sentences)[...]
     // If every step is known and the servers recovered, the symptoms of injected faults are no finding.
     let hasRecovered =

@@ -61,7 +61,7 @@ package struct RunStory {
   {
     context.symbols.runKind == .test || diagnosis.cluster == nil && !report.deviations.isEmpty
       || diagnosis.statistics?.groups.contains { $0.isFromTest } == true
-      || report.isGuess && context.inputs.contains { $0.tally.tests.passedCount > 0 }
+      || context.inputs.map(\.tally.tests).contains { $0.isLabOutput || report.isGuess && $0.passedCount > 0 }
   }
 
   /// The steps that matter most, in order.
