@@ -118,7 +118,8 @@ struct NativeMalformedInputTests {
   @Test(
     "Numbers past their ranges are errors",
     arguments: [
-      "18446744073709551616", "99999999999999999999", "184467440737095516150", "-1", "-0", "1.5", "1e30", "01",
+      "18446744073709551616", "99999999999999999999", "184467440737095516150", "-1", "-0", "1.5", "1e30",
+      "01",
       "+1",
     ])
   func numbers(number: String) {
