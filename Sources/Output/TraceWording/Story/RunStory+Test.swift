@@ -86,7 +86,10 @@ extension RunStory {
   /// The unproven wrong step that would explain what the tester says.
   private static func suspect(in report: CheckReport, for failed: [ClusterWarning]) -> Refutation? {
     let rules = failed.compactMap(\.testerMessage).flatMap(TesterMessages.suspectedRules(for:))
-    return report.conformance?.suspects.first { $0.nearMisses.contains { rules.contains($0.rule.entry) } }
+    return report.conformance?.suspects.first { suspect in
+      (report.groups <= 1 || failed.contains { $0.group == suspect.group })
+        && suspect.nearMisses.contains { rules.contains($0.rule.entry) }
+    }
   }
 
   private mutating func describe(_ suspect: Refutation, _ sentences: Sentences) {

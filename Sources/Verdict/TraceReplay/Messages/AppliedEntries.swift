@@ -13,6 +13,8 @@ struct AppliedEntries {
     var entry: LogEntry
     var witness: Witness
     var suspect: Refutation?
+    /// The entry that the server's leader sent it for that index.
+    var sent: LogEntry?
   }
 
   /// How many indices a group remembers.
@@ -54,7 +56,10 @@ extension MessageReplay {
     let witness = line.event.witness(.applied(entry))
     checkOrder(of: entry.index, witness, line)
     guard entry.payload.isKnown else { return }
-    let now = AppliedEntries.First(entry: entry, witness: witness, suspect: wrongStep(before: entry, line))
+    let sent = servers[line.slot].applied.entry(
+      at: entry.index, acceptedIn: servers[line.slot].following.term)
+    let now = AppliedEntries.First(
+      entry: entry, witness: witness, suspect: wrongStep(before: entry, sent, line), sent: sent?.entry)
     let place = entry.index.rawValue % AppliedEntries.window
     guard let first = groups[line.group].applied[place], first.entry.index >= entry.index else {
       return groups[line.group].applied[place] = now
@@ -67,6 +72,9 @@ extension MessageReplay {
     guard (first.suspect == nil) != (now.suspect == nil), var refutation = first.suspect ?? now.suspect else {
       return
     }
+    // If neither applied what was sent, the service numbers or wraps its commands in its own way.
+    let (blamed, other) = first.suspect != nil ? (first, now) : (now, first)
+    if let sent = blamed.sent, sent.payload != other.entry.payload { return }
     refutation.causes += [first.witness, witness].filter { $0.position != refutation.position }
     var finding = MessageFinding(refutation: refutation, term: servers[line.slot].following.term)
     (finding.index, finding.needsFixedMembership) = (entry.index, true)
@@ -74,6 +82,7 @@ extension MessageReplay {
   }
 
   mutating func noteApplied(_ snapshot: Snapshot, _ line: Line) {
+    servers[line.slot].hasOwnLogLines = true
     servers[line.slot].applied.last = (
       snapshot.lastIncludedIndex, line.event.witness(.installedSnapshot(snapshot))
     )
@@ -83,19 +92,22 @@ extension MessageReplay {
   private mutating func checkOrder(of index: LogIndex, _ witness: Witness, _ line: Line) {
     let last = servers[line.slot].applied.last
     servers[line.slot].applied.last = (index, witness)
+    // A restarted service may begin from its own snapshot.
+    guard last != nil || servers[line.slot].restart == nil else { return }
     guard case let next = (last?.index ?? .zero).next, index != next else { return }
     let miss = NearMiss(of: .appliedInOrder, expected: .index(next), found: .index(index))
-    let cause = last?.witness ?? servers[line.slot].restart
     suspects[.appliedInOrder] = Refutation(
-      of: line.event, witness.statement, [miss], causes: cause.map { [$0] } ?? [])
+      of: line.event, witness.statement, [miss], causes: last.map { [$0.witness] } ?? [])
   }
 
   /// The step of a follower by which it may have applied another entry than its leader's.
-  private func wrongStep(before entry: LogEntry, _ line: Line) -> Refutation? {
+  private func wrongStep(
+    before entry: LogEntry, _ accepted: (entry: LogEntry, source: AppliedEntries.Accepted)?, _ line: Line
+  ) -> Refutation? {
     let (server, index) = (servers[line.slot], entry.index)
     let term = server.following.term
     guard !server.campaigns.contains(where: { $0.term > term && $0.leads != nil }) else { return nil }
-    if let (sent, source) = server.applied.entry(at: index, acceptedIn: term) {
+    if let (sent, source) = accepted {
       guard !sent.payload.agrees(with: entry.payload) else { return nil }
       return Refutation(
         group: line.event.group, server: line.event.server, position: source.response.position,
@@ -109,6 +121,8 @@ extension MessageReplay {
       return unfounded.refutation(in: line.event.group)
     }
     let isAnnounced = index <= server.following.leaderCommit
+    // What was committed before the trace began needs no request.
+    guard isAnnounced || index >= server.firstNewIndex else { return nil }
     let miss =
       isAnnounced
       ? NearMiss(of: .followerCommitBound, expected: .index(bound), found: .index(index))

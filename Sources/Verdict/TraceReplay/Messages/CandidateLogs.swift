@@ -7,7 +7,9 @@ extension MessageReplay {
   /// Tests the first request of a campaign.
   mutating func checkCandidateLog(_ claimed: LogPosition, in term: Term, _ request: Witness, _ line: Line) {
     let server = servers[line.slot]
-    guard mayHold(claimed, line) else {
+    // The entries that found a cluster, and a snapshot from outside Raft, come without a message.
+    let mayBeUnsent = server.hasOwnLogLines || claimed.term <= Term(1) && server.following.term == .zero
+    guard mayBeUnsent || mayHold(claimed, line) else {
       let miss = NearMiss(of: .requestShowsOwnLog, found: .position(claimed))
       var finding = finding(line, request.statement, miss, term: term, because: [])
       finding.needsFixedMembership = true
@@ -18,7 +20,7 @@ extension MessageReplay {
       claimed < own
     else { return }
     // A request that ends exactly there shows how the entries were lost.
-    if server.following.term == held.term, let short = server.following.shortRequest,
+    if server.restart == nil, server.following.term == held.term, let short = server.following.shortRequest,
       short.reach == claimed.index
     {
       let miss = NearMiss(

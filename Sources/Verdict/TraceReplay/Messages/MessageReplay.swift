@@ -68,6 +68,7 @@ package struct MessageReplay {
       corrected = receive(message, line).map { .messageReceived($0) }
     case .configurationProposed(let change) where servers[slot].isFollowed: propose(change, line)
     case .applied(let entry) where servers[slot].isFollowed: checkApplied(entry, line)
+    case .entriesAppended: servers[slot].hasOwnLogLines = true
     case .snapshotInstalled(let snapshot) where servers[slot].isFollowed: noteApplied(snapshot, line)
     default: break
     }

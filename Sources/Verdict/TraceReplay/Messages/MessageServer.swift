@@ -72,6 +72,8 @@ struct MessageServer {
   var following = Following()
   var commits = FollowerCommits()
   var applied = AppliedEntries()
+  /// Whether a line other than a message shows entries or a snapshot reaching its log.
+  var hasOwnLogLines = false
   /// The latest term in which it has received a vote request.
   var askedTerm = Term.zero
   /// The latest state of the running process.
