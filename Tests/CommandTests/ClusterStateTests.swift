@@ -83,7 +83,7 @@ struct ClusterStateTests {
     (["[ERR] JetStream cluster could not frobnicate"], "FAULT The server logged errors"),
     (
       ["a", "b"].map { "[WRN] JetStream cluster stream 'A > \($0)' has NO quorum, stalled." },
-      "any of the 2 groups"
+      "either group"
     ),
   ])
   func aPasteWithErrorsIsNotCalledHealthy(lines: [String], expected: String) throws {

@@ -54,7 +54,7 @@ struct DeviationReportTests {
     )
     let outcome = try sandbox.run("raft-trace check t.ndjson")
     #expect(outcome.status == 1 && outcome.output.hasPrefix("VIOLATES"))
-    #expect(outcome.output.contains("t.ndjson:10") && outcome.output.contains("Also seen: n1 "))
+    #expect(outcome.output.contains("t.ndjson:10") && outcome.output.contains("Also seen: n1's "))
     #expect(try sandbox.run("raft-trace minimize -o small.ndjson t.ndjson").status == 0)
     #expect(try sandbox.run("raft-trace check small.ndjson").output.contains("TermMonotonic"))
   }

@@ -19,7 +19,7 @@ struct LostQuorumTests {
       "8201 is unreachable"
     ),
     (
-      "../Reports/quote-shows-prefix-not-message", ["server 5 needs 2 of at most 3 voters"],
+      "../Reports/quote-shows-prefix-not-message", ["Server 5 needs 2 of at most 3 voters"],
       "the cluster has no"
     ),
     ("two-voters", ["no leader, because 3fa1c07be2d94a15 has no route", "needs both voters"], "Also seen"),

@@ -22,7 +22,7 @@ import Testing
     let expected = #"""
       1: matched, no event:  node           : rabbit@10.77.0.1
       2: start server=rabbit@10.77.0.1 group=queue 'qq' in vhost '/' after.lastLogIndex=127 after.lastLogTerm=1
-      3: voteGranted server=rabbit@10.77.0.1 group=queue 'qq' in vhost '/' candidate=rabbit@10.77.0.3 lastLogIndex=210 lastLogTerm=1 term=3 before.currentTerm=2
+      3: voteGranted server=rabbit@10.77.0.1 group=queue 'qq' in vhost '/' lastLogIndex=210 lastLogTerm=1 term=3 before.currentTerm=2 candidate=rabbit@10.77.0.3
       4: troubleReported server=rabbit@10.77.0.1 group=queue 'qq' in vhost '/' after.currentTerm=3 trouble=leaderAssumed peer=rabbit@10.77.0.2
       5: observed server=rabbit@10.77.0.1 group=queue 'qq' in vhost '/' after.currentTerm=4; roleChanged server=rabbit@10.77.0.1 group=queue 'qq' in vhost '/' role=leader
       6: observed server=rabbit@10.77.0.1 group=rabbit_stream_coordinator after.currentTerm=5; observed server=rabbit@10.77.0.1 group=rabbit_stream_coordinator after.role=leader; messageReceived server=rabbit@10.77.0.1 group=rabbit_stream_coordinator message.from=rabbit@h2 message.term=6 message.type=AppendEntriesRequest before.currentTerm=5
