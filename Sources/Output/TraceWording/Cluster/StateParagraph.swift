@@ -74,6 +74,7 @@ struct StateParagraph {
   mutating func describeEnd(_ past: PastEvents, lastIncident: Int64?, end: String?, isViolated: Bool) {
     let stated = addOutage()
     addFaults(besides: stated)
+    if sentences.isEmpty { addServersOfOtherGroups() }
     if sentences.isEmpty, isViolated { say("The servers violated a safety property of Raft.") }
     let hasFault = !sentences.isEmpty
     if hasFault, state != .outage { state = hasLeader ? .degraded : .fault }
@@ -102,6 +103,18 @@ struct StateParagraph {
       say("\(words.names(claim.says.subjects)) has had no working leader for about \(terms).", [claim])
     }
     if let claim = ledger.all(.termRose).first { say(claim) }
+  }
+
+  /// States that a server is down if only another group of the same processes knows it.
+  private mutating func addServersOfOtherGroups() {
+    guard !group.history.finalState.hasShutDown else { return }
+    let sides = triage.groups.filter { $0.situation == nil && !$0.history.isReplaced }
+    let downs = sides.flatMap { $0.ledger?.current(.down) ?? [] }.filter { claim in
+      claim.subject?.server.map { server in triage.clusters.allSatisfy { $0.history.server(server) == nil } }
+        == true
+    }
+    guard let first = downs.first(where: \.isGuess) ?? downs.first else { return }
+    say(first.clause(words, about: downs.compactMap(\.subject).uniqued) + ".")
   }
 
   /// A guess from a single log does not show the state of the cluster.

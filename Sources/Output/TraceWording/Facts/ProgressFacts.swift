@@ -16,8 +16,10 @@ extension ProgressFailure: WordedFact {
     case .equalTimeouts: "\(who) and \(other) kept splitting the vote, after nearly equal timeouts"
     case .timerNotReset: "\(who) started an election although it heard from its leader"
     case .leaderSilent: "leader \(who) stopped sending heartbeats"
-    case .staleLeader:
-      "leader \(who) did not step down after a \(request == nil ? "reply" : "request") with a later term"
+    // The requests may have been queued before it stepped down.
+    case .staleLeader where request == nil:
+      "leader \(who) kept sending in its old term after a reply with a later one"
+    case .staleLeader: "leader \(who) did not step down after a request with a later term"
     case .nextIndexStuck: "leader \(who) did not lower nextIndex for \(other)"
     case .slowBackoff: "leader \(who) lowered nextIndex for \(other) by only one entry at a time"
     case .snapshotRepeated: "leader \(who) kept sending \(other) a snapshot that it had installed"
