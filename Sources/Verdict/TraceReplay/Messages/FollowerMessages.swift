@@ -85,6 +85,12 @@ extension MessageReplay {
 
   func mayHold(_ entry: LogPosition, _ line: Line) -> Bool {
     entry.index == .zero || servers[line.slot].possible.mayHaveGot(entry) || mayPredate(entry.term, line)
+      || mayBeBootstrap(entry, line)
+  }
+
+  /// Whether an entry is of term 1 although nobody got a vote in that term, as are those with which a cluster is founded.
+  private func mayBeBootstrap(_ entry: LogPosition, _ line: Line) -> Bool {
+    entry.term == Term(1) && !groups[line.group].deliveredVotes.keys.contains { $0.term == Term(1) }
   }
 
   /// Whether the server may have had an entry other than through a snapshot.
