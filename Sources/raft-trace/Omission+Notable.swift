@@ -8,7 +8,7 @@ extension InputFiles.Omission {
     return others.isEmpty ? nil : .unrecognized(names: others, folder: folder)
   }
 
-  /// Whether a file is named like a note for people.
+  /// Whether a file is Markdown with an uppercase name, like a README; other Markdown may hold a pasted log.
   private static func isNote(_ path: String) -> Bool {
     path.hasSuffix(".md") && path.dropLast(3).split(separator: "/").last?.allSatisfy(\.isUppercase) == true
   }

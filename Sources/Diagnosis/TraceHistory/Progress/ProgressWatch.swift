@@ -133,7 +133,7 @@ package struct ProgressWatch {
 }
 
 extension TestNotes {
-  /// Whether the tester waited in vain for a command to be applied; nil if it gave no reason.
+  /// Whether the tester timed out before a command was applied; nil if it gave no reason.
   fileprivate var lacksAgreement: Bool? {
     failure?.reason.map { $0.contains("reach agreement") || $0.contains("decided for index") }
   }
