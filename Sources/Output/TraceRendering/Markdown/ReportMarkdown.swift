@@ -45,7 +45,9 @@ public struct ReportMarkdown {
     for says in account.current.map({ IncidentSentences($0, words) }) {
       blocks += says.cause.map { labelled("\(says.label):", $0) }.asList
       blocks += says.decidingLine.map { "> \(MarkdownText.escaped($0.text)) (\(place($0.position)))" }.asList
-      blocks += says.fullAdvice.map { labelled($0.label, $0.text) }
+      blocks += says.fullAdvice.map {
+        "**\($0.label)** \(MarkdownText.advice($0.text, link: says.incident.plan.source))"
+      }
     }
     blocks += (account.group.situation?.survivor).map { labelled("To recover:", words.sentence($0)) }.asList
     let past = account.earlier(atMost: Self.witnessMaximum).map {

@@ -54,9 +54,13 @@ extension IncidentSentences {
     let pieces = words.escaped(step.advice.text).split(
       separator: "{subject}", omittingEmptySubsequences: false
     ).map {
-      Cause.fill(String($0), subject: "", reporter: reporter, address: incident.address.map(words.quotation))
+      Cause.fill(
+        String($0), subject: "", reporter: SentenceSpan.inert(reporter),
+        address: incident.address.map { SentenceSpan.inert(words.quotation($0)) })
     }
-    let text = pieces.dropFirst().reduce(pieces.first ?? "") { $0 + name(step.subjects, after: $0) + $1 }
+    let text = pieces.dropFirst().reduce(pieces.first ?? "") {
+      $0 + SentenceSpan.inert(name(step.subjects, after: $0)) + $1
+    }
     // The details of a procedure have no conditions of their own.
     guard step.isDestructive, !step.advice.conditions.isEmpty else { return text.asSentenceStart }
     return step.advice.conditions.contains(.quorumLost)

@@ -5,7 +5,7 @@ package import TraceFormat
 package struct IncidentSentences {
   private static let inferredLinkFaults = ["NetworkPartition", "NotListening"]
 
-  let incident: Incident
+  package let incident: Incident
   let words: StatisticsSentences
 
   package init(_ incident: Incident, _ words: StatisticsSentences) {

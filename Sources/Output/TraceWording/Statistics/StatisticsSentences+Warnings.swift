@@ -22,10 +22,13 @@ extension StatisticsSentences {
     var lines = situation.incidents.flatMap { incident -> [String] in
       let name = incident.cause.map { " (\(MarkdownText.code($0.name)))" } ?? ""
       let evidence = markdownItems(incident.evidence)
+      let advice = incident.advice(self).map {
+        "  - **\($0.label)** \(MarkdownText.advice($0.text, link: incident.plan.source))"
+      }
       return [
         "- **incident:** \(MarkdownText.escaped(incident.headline(self)))\(name)",
         "  - **\(incident.label):** \(MarkdownText.escaped(sentence(incident)))",
-      ] + evidence + incident.advice(self).map { "  - **\($0.label)** \(MarkdownText.escaped($0.text))" }
+      ] + evidence + advice
     }
     lines += situation.survivor.map { "- **To recover:** \(MarkdownText.escaped(sentence($0)))" }.asList
     return state + (lines.isEmpty ? [] : lines + [""])

@@ -2,19 +2,35 @@ import TraceFormat
 
 /// Formats text for the Markdown of GitHub and GitLab, so that nothing in it becomes markup, a link or a notification.
 package enum MarkdownText {
-  /// The text as it is, on one line.
-  ///
+  /// The text as it is, on one line, with our flags and commands as code.
+  package static func escaped(_ text: String) -> String { written(SentenceSpan.spans(of: text)) }
+
+  /// Advice on one line, with its code and its link.
+  package static func advice(_ text: String, link: String?) -> String {
+    written(SentenceSpan.spans(ofAdvice: text, link: link))
+  }
+
+  private static func written(_ spans: [SentenceSpan]) -> String {
+    spans.reduce(into: "") { line, span in
+      switch span.kind {
+      case .prose: line += prose(span.text, beginsLine: line.isEmpty)
+      case .code: line += code(span.text)
+      case .link: line += "<\(span.text)>"
+      }
+    }
+  }
+
   /// Code hosts find mentions and references after they have removed the backslashes, so such words become inline code.
-  package static func escaped(_ text: String) -> String {
+  private static func prose(_ text: String, beginsLine: Bool) -> String {
     var result: [UInt8] = []
-    var rest = Array(text.utf8)[...].drop { $0 <= UInt8(ascii: " ") }
+    var rest = Array(text.utf8)[...].drop { beginsLine && $0 <= UInt8(ascii: " ") }
     while let first = rest.first {
       // Inline code can hold no backtick, and in a table no bar.
       let word = rest.prefix { $0 > UInt8(ascii: " ") && !$0.isOne(of: "`|") }
       if word.isEmpty {
-        result += first <= UInt8(ascii: " ") ? [UInt8(ascii: " ")] : backslashed([first])
+        result += first <= UInt8(ascii: " ") ? [UInt8(ascii: " ")] : [UInt8(ascii: "\\"), first]
       } else {
-        result += escaped(word: word, beginsLine: result.isEmpty)
+        result += escaped(word: word, beginsLine: beginsLine && result.isEmpty)
       }
       rest = rest.dropFirst(max(word.count, 1))
     }
@@ -35,7 +51,7 @@ package enum MarkdownText {
 
   private static func escaped(word: ArraySlice<UInt8>, beginsLine: Bool) -> [UInt8] {
     guard isActive(ScannedText(Array(word))) || beginsLine && beginsBlock(word) else {
-      return backslashed(word)
+      return backslashed(ScannedText(Array(word)), beginsLine: beginsLine)
     }
     // The punctuation of the sentence stays outside the code.
     var core = word
@@ -54,8 +70,23 @@ package enum MarkdownText {
   private static let openingMarks = "(\"“".map { Array($0.utf8) }
   private static let closingMarks = ")\"”.,;:".map { Array($0.utf8) }
 
-  private static func backslashed(_ bytes: ArraySlice<UInt8>) -> [UInt8] {
-    bytes.flatMap { $0.isOne(of: "\\`*_[]<>|&#~") ? [UInt8(ascii: "\\"), $0] : [$0] }
+  /// Puts a backslash before each sign that could begin markup where it is.
+  private static func backslashed(_ word: ScannedText, beginsLine: Bool) -> [UInt8] {
+    word.bytes.indices.flatMap { i -> [UInt8] in
+      let isMarkup =
+        switch Unicode.Scalar(word[i]) {
+        case "*", "[", "~": true
+        case "\\": !word[i + 1].isAlphanumeric
+        case "_": !word[i - 1].isAlphanumeric || !word[i + 1].isAlphanumeric
+        case "<": i + 1 < word.count && !word.has("=", at: i + 1)
+        case ">": beginsLine && i == 0
+        case "&": word.bytes[i...].contains(UInt8(ascii: ";"))
+        // These signs begin a heading, and also end one.
+        case "#": i == 0 && word.bytes.allSatisfy { $0 == UInt8(ascii: "#") }
+        default: false
+        }
+      return isMarkup ? [UInt8(ascii: "\\"), word[i]] : [word[i]]
+    }
   }
 
   /// Whether a word holds a mention, an e-mail address, a URL, a reference such as `#12`, a formula or an emoji.
