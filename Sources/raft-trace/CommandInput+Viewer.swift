@@ -6,11 +6,15 @@ extension CommandInput {
   /// Checks the trace, writes the viewer page, and prints its path and how many events and lines it holds.
   ///
   /// - Returns: whether the input was read to its end.
-  func writeViewer(to output: String, limit: Int?, filter: FilterOptions) throws -> Bool {
+  func writeViewer(to output: String, limit: Int?, filter: FilterOptions, notes: PictureOptions) throws
+    -> Bool
+  {
+    let marks = try notes.readMarks()
     let files = try RereadableFiles(files.paths)
     let result = try check(files, statistics: filter.window.statistics)
     guard result.report.events > 0 else { throw Console.fail("the trace has no events to show", .undecided) }
-    let trace = try viewerTrace(of: result, files, filter: filter.resolved(result), limit: limit)
+    let trace = try viewerTrace(
+      of: result, files, filter: filter.resolved(result), limit: limit, notes: notes.notes(marks, in: result))
     let page = ViewerPage(trace)
     let summary = trace.extent + (page.lineExtent.map { ", and \($0) of the input" } ?? "")
     try DrawnFile(bytes: page.bytes, summary: summary).write(to: output, protecting: protected)
@@ -23,7 +27,7 @@ extension CommandInput {
   /// - Parameter anchors: the differences of a comparison, whose page holds only the lines around its events.
   func viewerTrace(
     of result: CheckResult, _ files: RereadableFiles, anchors: [SourcePosition]? = nil,
-    filter: EventFilter = EventFilter(), limit: Int? = nil
+    filter: EventFilter = EventFilter(), limit: Int? = nil, notes: PictureNotes = PictureNotes()
   ) throws -> ViewerTrace {
     var recording = ViewerRecording(
       of: result, anchors: anchors, filter: filter, limit: limit ?? ViewerRecording.defaultLimit)
@@ -37,7 +41,7 @@ extension CommandInput {
     let more = files.names.count > names.count ? " and \(files.names.count - names.count) more" : ""
     var trace = ViewerTrace(
       recording,
-      title: names.joined(separator: ", ") + more)
+      title: names.joined(separator: ", ") + more, notes: notes)
     let quotable = Set(result.files.filter(\.isQuotable).map(\.name))
     try trace.readLines(isWhole: anchors == nil) { name in
       try files.names.firstIndex(of: name).flatMap { quotable.contains(name) ? try files.source($0) : nil }

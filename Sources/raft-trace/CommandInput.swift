@@ -10,11 +10,23 @@ struct CommandInput {
 
   /// Lists the files of folders, and reports those that are skipped.
   ///
-  /// - Parameter output: the path that the command will write; a protected one is refused before any work.
-  init(_ paths: [String], options: ReadingOptions, mappings: [String], output: PlannedOutput? = nil) throws {
+  /// - Parameters:
+  ///   - marks: the file of `--marks`, which is not read as a log if it lies in an input folder.
+  ///   - output: the path that the command will write; a protected one is refused before any work.
+  init(
+    _ paths: [String], options: ReadingOptions, mappings: [String], marks: String? = nil,
+    output: PlannedOutput? = nil
+  ) throws {
     self.options = options
-    files = try InputFiles(paths, options: options) { output?.inputs(among: $0) ?? $0 }
-    protected = ProtectedFiles(inputs: paths + files.paths + mappings, isForced: output?.isForced ?? false)
+    let skipped = marks.flatMap(Platform.absolutePath(of:))
+    files = try InputFiles(paths, options: options) { found in
+      (output?.inputs(among: found) ?? found).filter {
+        skipped == nil || Platform.absolutePath(of: $0) != skipped
+      }
+    }
+    protected = ProtectedFiles(
+      inputs: paths + files.paths + mappings + (marks.map { [$0] } ?? []), isForced: output?.isForced ?? false
+    )
     if let output { try protected.requireUnprotected(output.path) }
     for omission in files.omissions.compactMap(\.notable) { Console.say("raft-trace: \(omission)") }
   }

@@ -11,7 +11,9 @@ struct InputOptions: ParsableArguments {
     completion: .file())
   var files: [String] = []
 
-  @Option(name: .customLong("input-format"), help: formatHelp("The input's format, if it is not detected."))
+  @Option(
+    name: .customLong("input-format"), help: formatHelp("The input's format, if it is not detected."),
+    completion: formatNames)
   var format: String?
 
   @Option(
@@ -24,7 +26,7 @@ struct InputOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
       "Override an assumption about the input, such as when its state is durable. May be repeated. See 'raft-trace help dialect'.",
-      valueName: "parameter=value"))
+      valueName: "parameter=value"), completion: .names(dialectSettings))
   var dialect: [String] = []
 
   @Flag(
@@ -64,6 +66,16 @@ struct InputOptions: ParsableArguments {
       valueName: "format")
   }
 
+  static var formatNames: CompletionKind { .names(FormatTable().formats.map(\.name)) }
+
+  /// Every `parameter=value`.
+  private static var dialectSettings: [String] {
+    SourceDialect.parameterHelp.flatMap { usage -> [String] in
+      let words = usage.split { $0 == "=" || $0 == "|" }
+      return words.dropFirst().map { "\(words[0])=\($0)" }
+    }
+  }
+
   mutating func validate() throws { files = try StandardInput.orFiles(files) }
 
   /// The options that say how the files are to be read, as they were given.
@@ -81,8 +93,10 @@ struct InputOptions: ParsableArguments {
   }
 
   /// Loads the mappings and lists the files.
-  func resolved(output: PlannedOutput? = nil) throws -> CommandInput {
-    try CommandInput(files, options: try reading(), mappings: mapping, output: output)
+  func resolved(output: PlannedOutput? = nil, marks: String? = nil) throws -> CommandInput {
+    let options = try reading()
+    Redaction.learn(paths: marks.map { [$0] } ?? [])
+    return try CommandInput(files, options: options, mappings: mapping, marks: marks, output: output)
   }
 
   /// Starts the redaction, loads the mappings and converts the options for the readers.

@@ -65,12 +65,17 @@ struct WindowOptions: ParsableArguments {
 
   private static func time(_ text: String) throws -> Time {
     if let length = duration(text) { return .beforeEnd(length) }
-    guard let bound = TimeWindow.Bound(text) ?? bound(asInLog: Array(text.utf8)) else {
+    guard let bound = bound(text) else {
       throw ValidationError(
         "expected a time such as 07:00, 07:00:43.2, '2026-11-23 07:00' or 2026-11-23T07:00:43Z, or a duration such as 90s, 15m, 1h or 2d"
       )
     }
     return .bound(bound)
+  }
+
+  /// A time as a report or a log prints it.
+  static func bound(_ text: String) -> TimeWindow.Bound? {
+    TimeWindow.Bound(text) ?? bound(asInLog: Array(text.utf8))
   }
 
   private static let units: [Substring: Double] = ["ms": 1e6, "s": 1e9, "m": 6e10, "h": 3.6e12, "d": 8.64e13]

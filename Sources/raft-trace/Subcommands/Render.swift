@@ -10,7 +10,7 @@ struct Render: Subcommand {
     abstract: "Draw a state graph, a space-time diagram or a timeline.",
     discussion: """
       Examples:
-        raft-trace render --view sequence -o trace.svg n1.log n2.log n3.log
+        raft-trace render --view space-time -o trace.svg n1.log n2.log n3.log
         raft-trace render --view timeline -o incident.png --since 1h logs/
         raft-trace render -o states.svg trace.ndjson
         raft-trace render -o election.mmd --from t4 --to t6 trace.ndjson
@@ -30,7 +30,7 @@ struct Render: Subcommand {
   @Option(
     name: [.customShort("o"), .long],
     help: ArgumentHelp(
-      "The file: .svg, .png, .pdf, .dot, .mmd or .html. The extension selects the format: .svg or .png for any view, .pdf or .dot for a state graph, .mmd (Mermaid) for a sequence diagram, .html for the viewer.",
+      "The file: .svg, .png, .pdf, .dot, .mmd or .html. The extension selects the format: .svg or .png for any view, .pdf or .dot for a state graph, .mmd (Mermaid) for a space-time diagram, .html for the viewer.",
       valueName: "file"),
     completion: .file())
   var output: String
@@ -43,9 +43,11 @@ struct Render: Subcommand {
 
   @Option(
     help:
-      "The diagram: state, sequence or timeline. (default: sequence for .mmd and for a client history, otherwise state)"
+      "The diagram: state, space-time (or sequence) or timeline. (default: space-time for .mmd and for a client history, otherwise state)"
   )
   var view: DiagramView?
+
+  @OptionGroup var picture: PictureOptions
 
   @OptionGroup(title: "Filters") var filter: FilterOptions
 
@@ -86,9 +88,9 @@ struct Render: Subcommand {
 
   func run() throws {
     let format = try format
-    let input = try input.resolved(output: overwrite.output(output))
+    let input = try input.resolved(output: overwrite.output(output), marks: picture.marks)
     if format == .html {
-      let wasReadToEnd = try input.writeViewer(to: output, limit: max, filter: filter)
+      let wasReadToEnd = try input.writeViewer(to: output, limit: max, filter: filter, notes: picture)
       if !wasReadToEnd { throw ExitStatus.malformedInput.code }
       return
     }
@@ -108,7 +110,9 @@ struct Render: Subcommand {
       let selection = try select(.sequenceDiagram, result, input, files)
       let bytes =
         format == .mmd
-        ? Array(SequenceDiagram(selection, symbols: result.symbols).mermaid().utf8)
+        ? Array(
+          SequenceDiagram(selection, symbols: result.symbols, title: try picture.notes(in: result).title)
+            .mermaid().utf8)
         : try format.bytes(of: SpaceTimeDiagram(selection, symbols: result.symbols).drawing)
       drawing = DrawnFile(bytes: bytes, summary: selection.omission.sentence)
     case .timeline: drawing = try timeline(result, as: format)
@@ -134,7 +138,7 @@ struct Render: Subcommand {
   private func timeline(_ result: CheckResult, as format: PictureFile) throws -> DrawnFile {
     guard let page = TimelinePage(result, filter: try filter.resolved(result)) else {
       if filter.isNarrowing { throw FilterOptions.noMatch }
-      throw Console.fail("there are no roles or terms to draw; try --view sequence", .undecided)
+      throw Console.fail("there are no roles or terms to draw; try --view space-time", .undecided)
     }
     return DrawnFile(bytes: try format.bytes(of: page.drawing), summary: page.summary)
   }

@@ -40,6 +40,8 @@ struct View: Subcommand {
       valueName: "count"))
   var max = ViewerRecording.defaultLimit
 
+  @OptionGroup var picture: PictureOptions
+
   @OptionGroup(title: "Filters") var filter: FilterOptions
 
   @OptionGroup var overwrite: OverwriteOptions
@@ -70,8 +72,8 @@ struct View: Subcommand {
 
   func run() throws {
     if output == Self.defaultOutput, !overwrite.force { try Self.requireReplaceableDefault() }
-    let input = try input.resolved(output: overwrite.output(output))
-    let wasReadToEnd = try input.writeViewer(to: output, limit: max, filter: filter)
+    let input = try input.resolved(output: overwrite.output(output), marks: picture.marks)
+    let wasReadToEnd = try input.writeViewer(to: output, limit: max, filter: filter, notes: picture)
     if !noOpen, output != "-", Platform.status(of: output)?.kind == .regular {
       if let problem = Browser.open(file: output) { Console.say("Open the file in a browser; \(problem).") }
     }
