@@ -30,7 +30,7 @@ demo: dependencies
 	$(BUILD) --product raft-trace
 	$(TRACE) check $(LOGS) || test $$? -eq 1
 	$(TRACE) render $(LOGS) -o raft-trace-demo.svg
-	$(TRACE) render $(LOGS) --view sequence -o raft-trace-demo-sequence.svg
+	$(TRACE) render $(LOGS) --view space-time -o raft-trace-demo-sequence.svg
 	$(TRACE) render $(LOGS) --view timeline -o raft-trace-demo-timeline.svg
 	$(TRACE) render $(LOGS) -o raft-trace-demo.html
 	@echo "Open raft-trace-demo.html in a browser to step through the run."
@@ -98,7 +98,7 @@ benchmark: release
 
 # The diagrams and screenshots of the README and the manual.
 images: release tools
-	$(RELEASE) render $(LOGS) --view sequence -o $(IMAGES)/space-time.svg
+	$(RELEASE) render $(LOGS) --view space-time -o $(IMAGES)/space-time.svg
 	$(RELEASE) render $(LOGS) -o .build/viewer.html
 	$(PYTOOL)/python Tests/Browser/screenshot.py .build/viewer.html $(IMAGES)/viewer.png
 	$(RELEASE) render $(INCIDENT) --view timeline -o $(IMAGES)/timeline.svg

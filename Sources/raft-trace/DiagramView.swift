@@ -3,8 +3,11 @@ import ArgumentParser
 /// The diagrams that `render` draws.
 enum DiagramView: String, CaseIterable, ExpressibleByArgument {
   case state
-  case sequence
+  case sequence = "space-time"
   case timeline
+
+  /// Also accepts `sequence`, which is Mermaid's word for a space-time diagram.
+  init?(argument: String) { self.init(rawValue: argument == "sequence" ? Self.sequence.rawValue : argument) }
 
   /// The file formats in which the diagram can be written.
   var formats: [PictureFile] {

@@ -28,6 +28,8 @@ enum ResultFormat: Equatable, ExpressibleByArgument {
 
   static var allValueStrings: [String] { OutputFormat.allCases.map(\.rawValue) + [logsName] }
 
+  static var defaultCompletionKind: CompletionKind { .list(allValueStrings) }
+
   /// Whether the output is a trace in a format that `check` can read.
   var isReadable: Bool {
     switch self {

@@ -36,7 +36,7 @@ extension PictureFile {
       }
     #else
       throw Console.fail(
-        "this build of raft-trace has no Graphviz; write a .dot, .mmd or .html file, or use --view sequence or --view timeline",
+        "this build of raft-trace has no Graphviz; write a .dot, .mmd or .html file, or use --view space-time or --view timeline",
         .usage)
     #endif
   }

@@ -53,7 +53,7 @@ struct RenderTests {
   @Test(
     "Options that cannot work together are refused with the reason",
     arguments: [
-      ("--view sequence -o x.pdf", "--view sequence cannot be written as .pdf"),
+      ("--view sequence -o x.pdf", "--view space-time cannot be written as .pdf"),
       ("--view state -o x.mmd", "--view state cannot be written as .mmd"),
       ("--view timeline --from t2 -o x.svg", "Use --since and --until"),
       ("--all --max 3 -o x.svg", "either --all or --max"),

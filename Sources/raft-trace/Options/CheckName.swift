@@ -6,11 +6,12 @@ enum CheckName {
   case property(PropertyName)
   case conformance
 
+  static var all: [String] { PropertyName.allCases.map(\.rawValue) + [ConformanceDescription.name] }
+
   /// Looks up a name, ignoring case, and throws a usage error if it is unknown.
   init(_ name: String) throws {
     guard let found = Self.named(name) else {
-      let names = PropertyName.allCases.map(\.rawValue) + [ConformanceDescription.name]
-      throw ValidationError("Unknown property '\(name)'. Valid names: \(names.joined(separator: ", ")).")
+      throw ValidationError("Unknown property '\(name)'. Valid names: \(Self.all.joined(separator: ", ")).")
     }
     self = found
   }

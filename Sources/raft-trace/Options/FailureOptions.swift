@@ -11,14 +11,14 @@ struct FailureOptions: ParsableArguments {
       """
       Give 'warning' to fail on warnings too. The exit status is 1 on a violation only (violation, the default), on any \
       warning or deviation too (warning), or on the warnings and causes with these names. May be repeated, or separated by commas.
-      """, valueName: "level|name"), completion: .list(levels + WarningKind.all.map(\.name)))
+      """, valueName: "level|name"), completion: .names(levels + names + causes, inLists: true))
   var failOn: [String] = []
 
   @Option(
     help: ArgumentHelp(
       "Do not fail on the warning or deviation with this name; it is still reported. May be repeated.",
       valueName: "name"),
-    completion: .list(WarningKind.all.map(\.name)))
+    completion: .names(names, inLists: true))
   var allow: [String] = []
 
   @Flag(help: "Exit with status 2 when any property was not observable, or the replay was inconclusive.")

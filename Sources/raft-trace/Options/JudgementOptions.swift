@@ -14,7 +14,7 @@ struct JudgementOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
       "Check only this property. The name Conformance selects the replay. May be repeated.",
-      valueName: "property"))
+      valueName: "property"), completion: .names(CheckName.all))
   var only: [String] = []
 
   func validate() throws {

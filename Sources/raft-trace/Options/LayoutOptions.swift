@@ -6,7 +6,7 @@ struct LayoutOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
       "Merge states that agree in: roles (and terms), leaders, commits, server:NAME, or none. (default: by size)",
-      valueName: "projection"))
+      valueName: "projection"), completion: .list(["roles", "leaders", "commits", "none"]))
   var fold: String?
 
   @Option(help: ArgumentHelp("Maximum number of nodes to draw. (default: by size)", valueName: "count"))

@@ -18,13 +18,13 @@ struct ModelArguments: ParsableArguments {
   @Option(
     help: ArgumentHelp(
       "More features to model, such as pre-vote. Elections and replication are always modeled. Separate the names by commas: \(ModelFeature.allCases.map(\.rawValue).joined(separator: ", ")). (default: none, or what the mutation needs)",
-      valueName: "names"))
+      valueName: "names"), completion: .names(ModelFeature.allCases.map(\.rawValue), inLists: true))
   var features: String?
 
   @Option(
     help: ArgumentHelp(
       "Use a faulty variant of Raft, such as vote-twice. '--mutation list' lists them.",
-      valueName: "name"))
+      valueName: "name"), completion: .names(MutationCatalogue.all.map { $0.name } + ["list"]))
   var mutation: String?
 
   func validate() throws {

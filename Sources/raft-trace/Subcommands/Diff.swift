@@ -52,13 +52,13 @@ struct Diff: Subcommand {
       help: ArgumentHelp("The files of B, if a trace has several.", valueName: "file"), completion: .file())
     var withFiles: [String] = []
 
-    @Option(help: InputOptions.formatHelp("The format of both traces."))
+    @Option(help: InputOptions.formatHelp("The format of both traces."), completion: InputOptions.formatNames)
     var inputFormat: String?
 
-    @Option(help: InputOptions.formatHelp("The format of A."))
+    @Option(help: InputOptions.formatHelp("The format of A."), completion: InputOptions.formatNames)
     var inputFormatA: String?
 
-    @Option(help: InputOptions.formatHelp("The format of B."))
+    @Option(help: InputOptions.formatHelp("The format of B."), completion: InputOptions.formatNames)
     var inputFormatB: String?
 
     @Option(help: InputOptions.mappingHelp, completion: .file())
@@ -98,7 +98,7 @@ struct Diff: Subcommand {
   @Option(
     help: ArgumentHelp(
       "Ignore this event or field. Documentation/TraceFormat.md has the names. May be repeated.",
-      valueName: "name"))
+      valueName: "name"), completion: .names(ignorableNames))
   var ignore: [String] = []
 
   @Option(
@@ -197,6 +197,11 @@ struct Diff: Subcommand {
       return ComparisonOptions.Rename(a: parts[0], b: parts[1])
     }
     return options
+  }
+
+  private static var ignorableNames: [String] {
+    EventName.allCases.map(\.rawValue)
+      + ComparedField.allCases.map(\.name).filter { !ComparedField.named($0).isEmpty }
   }
 
   private func add(ignored name: String, to options: inout ComparisonOptions) throws {

@@ -19,7 +19,9 @@ struct Explain: Subcommand {
 
   static let commonOptions = ["--list"]
 
-  @Argument(help: ArgumentHelp("The name to explain. Omit it to list the properties.", valueName: "name"))
+  @Argument(
+    help: ArgumentHelp("The name to explain. Omit it to list the properties.", valueName: "name"),
+    completion: .names(ExplainTopic.all.map(\.name)))
   var property: String?
 
   @Flag(help: "List every name that can be explained, one per line.")

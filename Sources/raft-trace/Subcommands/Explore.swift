@@ -56,7 +56,9 @@ struct Explore: Subcommand {
   @OptionGroup(title: "Bounds of the tutorial models") var tutorial: TutorialArguments
   @OptionGroup(title: "Stepping by hand") var whiteboard: ServeArguments
 
-  @Option(help: ArgumentHelp("Check only this property. May be repeated.", valueName: "property"))
+  @Option(
+    help: ArgumentHelp("Check only this property. May be repeated.", valueName: "property"),
+    completion: .names(propertyNames))
   var only: [String] = []
 
   @Flag(help: "Continue after the first violation, to find other violated properties.")
@@ -193,6 +195,13 @@ struct Explore: Subcommand {
       if let file = PictureFile(path: graph), file != .mmd, file != .html { return file }
       throw ValidationError("'\(graph)' must end in .svg, .png, .pdf or .dot.")
     }
+  }
+
+  /// The properties of all models.
+  private static var propertyNames: [String] {
+    let raft = RaftModel(rules: Raft(options: ModelOptions(ModelFeature.allCases)), serverCount: 3)
+    let tutorials = Model.allCases.compactMap(\.specification).flatMap { TutorialModel($0).properties }
+    return (raft.properties + tutorials).map(\.name)
   }
 
   private static func property(_ name: String, of system: some TransitionSystem) throws -> String {

@@ -33,7 +33,7 @@ struct Minimize: Subcommand {
     name: .customLong("only"),
     help: ArgumentHelp(
       "The violation to preserve. Name a property, Conformance, or a requirement of the replay. (default: the first violation)",
-      valueName: "name"))
+      valueName: "name"), completion: .names(CheckName.all + ReplayRule.all.map(\.name)))
   var property: String?
 
   @Option(

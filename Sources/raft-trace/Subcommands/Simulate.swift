@@ -36,7 +36,7 @@ struct Simulate: Subcommand {
   @Option(
     help: ArgumentHelp(
       "What the trace records, as a comma-separated list. Presets: \(presets.joined(separator: ", ")). Single items: \(TraceAspect.allCases.map(\.rawValue).joined(separator: ", ")). The trace is marked complete only if it records everything. (default: all)",
-      valueName: "names"))
+      valueName: "names"), completion: .names(presets + TraceAspect.allCases.map(\.rawValue), inLists: true))
   var observe: String?
 
   @Flag(help: "Continue after a step that violates an invariant.")
