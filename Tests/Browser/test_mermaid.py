@@ -22,14 +22,37 @@ PARSE = r"""async source => {
   };
 }"""
 
+# Some syntax acts only when the diagram is drawn.
+DRAWN_TEXTS = """async source => {
+  document.body.innerHTML = (await mermaid.render('drawn', source)).svg;
+  const texts = selector => [...document.querySelectorAll(selector)].map(text => text.textContent);
+  return {participants: texts('text.actor'), notes: texts('text.noteText'), messages: texts('text.messageText')};
+}"""
+
+KEYWORDS = """accDescr accTitle activate actor alt and as autonumber box break create critical deactivate destroy details
+else end left link links loop note off opt option over par par_over participant properties rect right sequenceDiagram
+title""".split()
+SAFE_NAMES = ["etcd-0", "10.0.0.1", "7a", "1.5", "x", "n_1", "endpoint", "a-end", "of", "wrap", "constructor", "a_b"]
+UNSAFE_NAMES = ["a b", "a:b", "a-x", "a-X1", "a--b", "a-", "_1", "END", "end-1", "note.log", "style", "C4Component"]
+SYNTAX = [
+    *(f"{sign}a{sign}{sign}b {sign}" for sign in "!\"#$%&'()*+,-./:;<=>?@[]^_`{|}~"),
+    *["wrap: a", "NoWrap:a", ":wrap:a", "$$x$$", "%%{init: {}}%%", "a<br/>b", "<b>a</b>", "&amp; &lt &#35;", "#35;"],
+    *["style a:#;", "classDef a:#;", "C4Dynamic", "\ufb02\u00b0\u00b035\u00b6\u00df", "a->>b: c", "a\\nb", "a@{b: 1}"],
+]
+
 
 @pytest.fixture(scope="module")
-def parse(browser, mermaid_script):
+def mermaid(browser, mermaid_script):
     page = browser.new_page()
     page.add_script_tag(path=mermaid_script)
     page.evaluate("mermaid.initialize({startOnLoad: false})")
-    yield lambda source: page.evaluate(PARSE, source)
+    yield page
     page.close()
+
+
+@pytest.fixture
+def parse(mermaid):
+    return lambda source: mermaid.evaluate(PARSE, source)
 
 
 @pytest.fixture
@@ -41,11 +64,11 @@ def draw(raft_trace):
 def test_mermaid_finds_every_statement_of_a_sample(draw, parse, sample):
     source = draw(*SAMPLES[sample])
     diagram = parse(source)
-    assert diagram["participants"] == re.findall(r"^ *participant n\d+ as (.*)$", source, re.MULTILINE)
-    assert len(diagram["messages"]) == len(re.findall(r"^ *n\d+-", source, re.MULTILINE))
+    assert diagram["participants"] == re.findall(r"^ *participant (?:\S+ as )?(.*)$", source, re.MULTILINE)
+    assert len(diagram["messages"]) == len(re.findall(r"^ *[\w.-]+(?:->>|-x|-\))[\w.-]+: ", source, re.MULTILINE))
     assert len(diagram["notes"]) == source.count("Note over ")
     assert all(sender != receiver for sender, receiver, _ in diagram["messages"])
-    assert "Showing" in diagram["notes"][-1]
+    assert "--all" not in source
 
 
 def test_two_leaders_are_drawn_with_their_votes_and_restarts(draw, parse):
@@ -59,7 +82,8 @@ def test_two_leaders_are_drawn_with_their_votes_and_restarts(draw, parse):
         ["n3", "n2", "vote granted"],
     ]
     assert diagram["notes"][0].startswith("Violates ElectionSafety: n2 and n3 were both elected leader in term 2")
-    assert "restarts in term 0 with an empty log (2) cause, n2.log:93" in diagram["notes"]
+    restart = r"\d\d:\d\d:\d\d\.\d{3} restarts in term 0 with an empty log \(2\) cause, n2.log:93"
+    assert any(re.fullmatch(restart, note) for note in diagram["notes"])
 
 
 def test_hostile_names_stay_text(draw, parse, tmp_path):
@@ -68,3 +92,18 @@ def test_hostile_names_stay_text(draw, parse, tmp_path):
     assert {"a;b #35; %%{init: {}}%%", "end", "日本語のサーバー🙂"} <= set(diagram["participants"])
     assert len(diagram["messages"]) == 4 * (len(HOSTILE_NAMES) - 2)
     assert any("a;b#.ndjson" in note for note in diagram["notes"])
+
+
+@pytest.mark.parametrize("names", [KEYWORDS, SAFE_NAMES + UNSAFE_NAMES, SYNTAX], ids=["keywords", "names", "syntax"])
+def test_any_name_is_drawn_as_it_is(draw, mermaid, parse, tmp_path, names):
+    source = draw("--all", write_two_leaders(tmp_path / "t.ndjson", names))
+    assert set(mermaid.evaluate(DRAWN_TEXTS, source)["participants"]) == set(names)
+    requests = {(sender, receiver) for sender, receiver, text in parse(source)["messages"] if "RequestVote" in text}
+    assert requests == {(candidate, voter) for candidate in (names[0], names[-1]) for voter in names[1:-1]}
+    assert set(re.findall(r"^ *participant (\S+)$", source, re.MULTILINE)) == set(names) & set(SAFE_NAMES)
+
+
+def test_any_title_is_drawn_as_it_is(draw, mermaid, tmp_path):
+    trace = write_two_leaders(tmp_path / "t.ndjson", ["a", "b", "c"])
+    for title in SYNTAX:
+        assert mermaid.evaluate(DRAWN_TEXTS, draw(f"--title={title}", trace))["notes"][0] == title

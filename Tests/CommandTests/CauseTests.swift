@@ -241,6 +241,31 @@ struct CauseTests {
     #expect(outcome.status == 0 && outcome.output.contains(said), "\(outcome)")
   }
 
+  @Test(arguments: ["check", "stats"])
+  func markdownShowsAdviceAsCode(command: String) throws {
+    let text = try Sandbox().run("raft-trace \(command) --output markdown \(Self.quota)").output
+    #expect(text.contains("**To confirm it:** Look for NOSPACE in `etcdctl alarm list`."), "\(text)")
+    #expect(text.contains("**See** <https://etcd.io/docs/v3.6/op-guide/maintenance/>"), "\(text)")
+  }
+
+  @Test func aNameCannotEndTheCodeOfAdvice() throws {
+    let sandbox = try Sandbox()
+    let mapping = """
+      mapping: kv
+      title: kv
+      servers: {file: one}
+      lines: [{text: "{time} {_:word} {message}"}]
+      rules: [{line: "leading term {currentTerm}", event: roleChanged, set: {role: leader}}]
+      causes: [{name: DiskFull, words: [tank is dry], action: "Run `fill {subject}`, then `check`."}]
+
+      """
+    try sandbox.write(mapping, to: "kv.yaml")
+    try sandbox.write(
+      "2031-03-04T05:06:07Z INFO leading term 2\n2031-03-04T05:06:08Z ERROR Tank is dry\n", to: "n1`<b>.log")
+    let text = try sandbox.run("raft-trace check --output markdown --mapping kv.yaml n1*.log").output
+    #expect(text.contains(#"Run `fill n1\u{60}<b>`, then `check`."#), "\(text)")
+  }
+
   @Test func eachShowsTheCauseOfEveryCluster() throws {
     let text = try Sandbox().run("raft-trace check --each \(Self.quota) Tests/Fixtures/Causes/etcd-disk-full")
       .output

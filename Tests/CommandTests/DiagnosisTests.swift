@@ -66,7 +66,7 @@ struct DiagnosisTests {
   @Test func aServerCanBeSelectedByTheNameThatTheReportUses() throws {
     let logs = "Tests/Fixtures/Reports/two-rounds-told-as-one-outage/*.log"
     let outcome = try Sandbox().run("raft-trace render --server m1 --as mmd -o - \(logs)")
-    #expect(outcome.status == 0 && outcome.output.contains(" as m1"), "\(outcome)")
+    #expect(outcome.status == 0 && outcome.output.contains("participant m1\n"), "\(outcome)")
   }
 
   @Test func aWindowNarrowsTheStoryAndNotTheCheck() throws {

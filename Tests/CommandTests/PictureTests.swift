@@ -12,11 +12,20 @@ struct PictureTests {
     return outcome.output
   }
 
+  @Test("--title replaces the title of a Mermaid diagram, and an empty one leaves no prose")
+  func mermaidTitle() throws {
+    let logs = "samples/etcd-two-leaders"
+    let titled = try render("--as mmd --title 'Outage #7'", logs)
+    #expect(titled.contains("n3\n  Note over n1,n3: Outage #35;7<br/>"), "\(titled)")
+    let bare = try render("--view space-time --as mmd --title ''", logs)
+    #expect(!bare.contains(/Violates|Showing/) && bare.contains("07:00:43.241<br/>becomes leader"), "\(bare)")
+  }
+
   @Test("An election comes before a vote that it did not count")
   func lateVote() throws {
     let text = try render("--as mmd", "\(Self.inputs)/long-names")
     #expect(text.contains(/(?s)leader in term 3.*steps down/))
-    #expect(text.contains("participant n2 as ip-10-0-2-17\n"))
+    #expect(text.contains("participant ip-10-0-2-17\n"))
   }
 
   @Test(

@@ -141,8 +141,8 @@ struct AgreementTests {
   private func compareMermaid(_ outputs: Outputs, _ history: ReportedHistory) throws {
     let text = try outputs.diagram("--all --as mmd", of: history)
     let names = Dictionary(
-      uniqueKeysWithValues: text.matches(of: /participant (\w+) as (.*)/).map { ($0.1, $0.2) })
-    let drawn = text.matches(of: /Note over (\w+): (.*)/).flatMap { note in
+      uniqueKeysWithValues: text.matches(of: /participant (\S+)(?: as (.*))?/).map { ($0.1, $0.2 ?? $0.1) })
+    let drawn = text.matches(of: /Note over ([\w.-]+): (.*)/).flatMap { note in
       note.2.split(separator: "<br/>").compactMap { line in
         line.wholeMatch(of: /leader(?: in term (\d+))?/).flatMap {
           ReportedHistory.leader(named: names[note.1] ?? "", term: $0.1)

@@ -33,11 +33,12 @@ struct ConditionAgreementTests {
     }
   }
 
-  /// Mermaid has no times, so it names each fault with its duration, unless the server's own line states it.
+  /// Mermaid has no bands, so it names each fault with its duration, unless the server's own line states it.
   private func compare(mermaid: String, _ timeline: DrawnTimeline) {
     let names = Dictionary(
-      uniqueKeysWithValues: mermaid.matches(of: /participant (\w+) as (.*)/).map { ($0.1, $0.2) })
-    let notes = mermaid.matches(of: /Note over (\w+): (.*)/).map {
+      uniqueKeysWithValues: mermaid.matches(of: /participant (\S+)(?: as (.*))?/).map { ($0.1, $0.2 ?? $0.1) }
+    )
+    let notes = mermaid.matches(of: /Note over ([\w.-]+): (?:[\d :.-]+(?:UTC)?<br\/>)?(.*)/).map {
       (server: String(names[$0.1] ?? ""), text: $0.2.replacing("<br/>", with: " "))
     }
     for bar in timeline.bars where ![.other, .leader, .probablyLeader].contains(bar.standing) {

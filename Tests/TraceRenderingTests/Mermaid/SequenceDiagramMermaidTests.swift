@@ -26,7 +26,36 @@ struct SequenceDiagramMermaidTests {
     let escaped = MermaidText.escaped(text)
     #expect(!escaped.isEmpty)
     let withoutCodes = escaped.replacing(/#[0-9]+;/, with: "")
-    #expect(!withoutCodes.contains { ";#:%$<>&{}\"`\\*_~\n".contains($0) })
+    #expect(!withoutCodes.contains(/[;#<\n]|%%|\$\$|^:?(no)?wrap:/))
+  }
+
+  @Test("Ordinary punctuation stays readable")
+  func readable() {
+    let text = "cause: n2.log:93 at 10:00:01.5 [a_b] 50% & \"x\" -> *y*"
+    #expect(MermaidText.escaped(text) == text)
+  }
+
+  @Test("A name is its own ID where that is safe, and no two IDs are the same")
+  func ids() {
+    #expect(
+      MermaidIDs.of(["etcd-0", "client 1", "a b", "a_b", "End-1", "a-x", "etcd-0", "_3", "日本"])
+        == ["etcd-0", "client_1", "_3", "a_b", "End_1", "a_x", "etcd_0", "_8", "_9"])
+  }
+
+  @Test("Notes have their times and new dates, and a wait is a note of its own")
+  func times() {
+    var trace = SampleTrace()
+    let midnight: Int64 = 1_933_459_200
+    trace.add("a", .roleChanged(.candidate), term: 1, seconds: midnight - 2)
+    trace.add("a", .roleChanged(.leader), term: 1, seconds: midnight - 1)
+    trace.add("b", .roleChanged(.leader), term: 2, seconds: midnight + 119)
+    let text = Self.diagram(trace).mermaid()
+    let notes = text.matches(of: /Note over ([\w,]+: [^<\n]*)/).map(\.1)
+    #expect(
+      notes.prefix(5) == [
+        "a: 2031-04-08 23:59:58.000 UTC", "a,b: 1 s later", "a: 23:59:59.000", "a,b: 2 min 0 s later",
+        "b: 2031-04-09 00:01:59.000 UTC",
+      ], "\(text)")
   }
 
   @Test("Text stays under 50,000 characters, keeps the proof and counts what it leaves out")

@@ -60,7 +60,7 @@ struct ReportFilesTests {
     #expect(XMLParser(data: Data(junit.utf8)).parse())
     let markdown = ReportMarkdown(fixture.report, context: fixture.context).text
     let beforeFold = try #require(markdown.split(separator: "<details>").first)
-    #expect(!beforeFold.contains("a|b<script>") && beforeFold.contains("a\\|b\\<script\\>"))
+    #expect(!beforeFold.contains("a|b<script>") && beforeFold.contains("a\\|b\\<script>"))
     let sarif = ReportSARIF(fixture.report, context: fixture.context, version: "1").text
     #expect(sarif.contains("\"logs/100%20%25%20%3Cx%3E%20%26%20%22y%22.log\""))
     _ = try JSONValue(sarif)
@@ -76,13 +76,30 @@ struct ReportFilesTests {
       ("$x$ a :+1: b a~b~", #"`$x$` a `:+1`: b a\~b\~"#),
       ("@a|@b`@c`", #"`@a`\|`@b`\``@c`\`"#), ("[a](http://b)", "`[a](http://b`)"),
       ("*\u{301}a*\n# b", "\\*\u{301}a\\* \\# b"), ("    - a", "`-` a"), ("1. a", "`1`. a"),
-      ("/close now", "`/close` now"),
+      ("/close now", "`/close` now"), ("> a > b <= c <d>", #"\> a > b <= c \<d>"#),
+      (#"a_b _c_ C# R&D &lt; [x] a\nb c\"#, #"a_b \_c\_ C# R&D \&lt; \[x] a\nb c\\"#),
+      ("Pass --dialect a=b (--details).", "Pass `--dialect a=b` (`--details`)."),
+      (
+        "Run raft-trace formats --draft; raft-trace reads it.",
+        "Run `raft-trace formats --draft`; raft-trace reads it."
+      ),
+      ("“bad flag --x in `y`”", #"“bad flag --x in \`y\`”"#),
       (
         "n1.log:12 at 07:00:43, 50% of 10.0.0.1:2380 - high-1!",
         "n1.log:12 at 07:00:43, 50% of 10.0.0.1:2380 - high-1!"
       ),
     ])
   func inertMarkdown(text: String, expected: String) { #expect(MarkdownText.escaped(text) == expected) }
+
+  @Test("Markdown shows the commands, paths and the link of advice as such")
+  func advice() {
+    let text =
+      "Run `ps | grep a_*`, keep member/wal. Ask https://n1:2380, or see https://a.example/b. A lone `"
+    #expect(
+      MarkdownText.advice(text, link: "https://a.example/b")
+        == #"Run `ps | grep a_*`, keep `member/wal`. Ask `https://n1:2380`, or see <https://a.example/b>. A lone \`"#
+    )
+  }
 
   @Test("A line of backticks cannot end a block of Markdown")
   func fence() {

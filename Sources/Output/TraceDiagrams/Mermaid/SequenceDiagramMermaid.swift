@@ -1,3 +1,5 @@
+import TraceFormat
+
 extension SequenceDiagram {
   /// The diagram as Mermaid text, the same for the same diagram and always under 50,000 characters.
   ///
@@ -10,21 +12,33 @@ private struct SequenceDiagramMermaid {
   /// Mermaid's limit is 50,000 UTF-16 units, and no text has more of those than UTF-8 bytes.
   static let lengthMaximum = 49_000
 
-  let diagram: SequenceDiagram
+  /// The most bytes that a wait and a date add to a block once the blocks before it are left out.
+  private static let gapMaximum = 120
 
-  func text() -> String {
-    let head = header + introduction
-    let blocks = diagram.elements.map { (text: block($0), isKept: isKept($0)) }
-    let reserve = 400 + footer(leftOut: blocks.count).utf8.count
-    let body = SizeBudget(limit: Self.lengthMaximum - head.utf8.count - reserve).fit(blocks)
-    return head + body.texts.joined() + footer(leftOut: body.leftOut)
+  private let diagram: SequenceDiagram
+  private let names: [String]
+  private let ids: [String]
+
+  init(diagram: SequenceDiagram) {
+    self.diagram = diagram
+    // Names are shortened further if there are very many participants.
+    let limit = diagram.participants.count > 50 ? 8 : 24
+    names = diagram.participants.map { ClippedText.middle($0, limit: limit) }
+    ids = MermaidIDs.of(names)
   }
 
-  /// Names are shortened further if there are very many participants.
+  func text() -> String {
+    let (head, count) = (header + introduction, diagram.elements.count)
+    let required = diagram.elements.map(isKept)
+    let reserve = 400 + footer(leftOut: count).utf8.count + required.count { $0 } * Self.gapMaximum
+    let drawn = SizeBudget(limit: Self.lengthMaximum - head.utf8.count - reserve).fit(
+      zip(blocks(Array(0..<count)), required).map { (text: $0, isKept: $1) })
+    return head + blocks(drawn).joined() + footer(leftOut: count - drawn.count)
+  }
+
   private var header: String {
-    let limit = diagram.participants.count > 50 ? 8 : 24
-    let participants = diagram.participants.prefix(Self.participantMaximum).enumerated().map { i, name in
-      "  participant n\(i + 1) as \(MermaidText.escaped(ClippedText.middle(name, limit: limit)))\n"
+    let participants = zip(ids, names).prefix(Self.participantMaximum).map { id, name in
+      "  participant \(id)\(id == name ? "" : " as \(MermaidText.escaped(name))")\n"
     }
     return "sequenceDiagram\n" + participants.joined()
   }
@@ -36,17 +50,34 @@ private struct SequenceDiagramMermaid {
 
   /// Breaks sentences to the width of the diagram, because Mermaid does not.
   private func wrapped(_ sentences: [String]) -> [String] {
-    let width = Double(min(max(diagram.participants.count, 2), 5)) * 160
-    return sentences.flatMap { TextStyle().lines(of: $0, width: width, maximum: 6) }
+    // Mermaid puts lanes at least 200 pixels apart, and a note reaches a little beyond the outer ones.
+    let width = Double(min(max(diagram.participants.count, 2), 5) - 1) * 200 + 40
+    return sentences.flatMap { TextStyle().lines(of: $0, width: width, maximum: 9) }
   }
 
-  /// Further participants are still drawn, but only under their number.
+  /// Further participants are still drawn, but only under their ID.
   private static let participantMaximum = 300
 
-  private func block(_ element: SequenceDiagram.Element) -> String {
+  /// The elements with these indices, each after the wait before it. A note has its time, and its date if that is new.
+  private func blocks(_ indices: [Int]) -> [String] {
+    var (previous, shownDate): (WallTime?, String?) = (nil, nil)
+    return indices.map { i in
+      let element = diagram.elements[i]
+      guard let time = diagram.times[i] else { return block(element, moment: "") }
+      let wait = previous.flatMap { Wait.words(from: $0.nanoseconds, to: time.nanoseconds) }
+      previous = time
+      var moment = diagram.clock.time(time)
+      if case .note = element, let date = diagram.clock.date(time), date != shownDate {
+        (moment, shownDate) = (diagram.clock.moment(time) + date.drop { $0 != " " }, date)
+      }
+      return (wait.map { over(MermaidText.escaped($0)) } ?? "") + block(element, moment: moment)
+    }
+  }
+
+  private func block(_ element: SequenceDiagram.Element, moment: String) -> String {
     switch element {
     case .arrow(let arrow): highlighted(arrowLine(arrow), arrow.witness)
-    case .note(let note): highlighted(noteLine(note), note.witness)
+    case .note(let note): highlighted(noteLine(note, moment: moment), note.witness)
     case .violation(let violation): rect(over(violationText(violation)), Self.violationColor)
     }
   }
@@ -72,13 +103,15 @@ private struct SequenceDiagramMermaid {
       marks(arrow.witness), arrow.isDelayed ? "(sent earlier)" : "", arrow.fate == .lost ? "(lost)" : "",
     ]
     let text = ([label] + marks).filter { !$0.isEmpty }.joined(separator: " ")
-    return "  n\(arrow.source + 1)\(line)\(tip)n\(arrow.destination + 1): \(MermaidText.escaped(text))\n"
+    return "  \(ids[arrow.source])\(line)\(tip)\(ids[arrow.destination]): \(MermaidText.escaped(text))\n"
   }
 
-  private func noteLine(_ note: SequenceDiagram.Note) -> String {
+  private func noteLine(_ note: SequenceDiagram.Note, moment: String) -> String {
     let lines =
-      note.lines.flatMap { TextStyle().lines(of: $0, width: 280, maximum: 6) } + [marks(note.witness)]
-    return "  Note over n\(note.participant + 1): \(joined(lines.filter { !$0.isEmpty }))\n"
+      [moment] + note.lines.flatMap { TextStyle().lines(of: $0, width: 280, maximum: 6) } + [
+        marks(note.witness)
+      ]
+    return "  Note over \(ids[note.participant]): \(joined(lines.filter { !$0.isEmpty }))\n"
   }
 
   private func marks(_ witness: SequenceDiagram.WitnessMark?) -> String {
@@ -108,15 +141,18 @@ private struct SequenceDiagramMermaid {
     var lines = diagram.remarks
     let further = diagram.furtherViolations
     if further > 0 { lines.append("\(Numerals.count(further, "more violation")) not drawn") }
+    if diagram.elements.contains(where: \.isUnseen) {
+      lines.append("An open arrow is a message whose arrival is not shown.")
+    }
+    guard !diagram.participants.isEmpty else { return emptyNote(lines) }
+    // Even a bare diagram admits a gap that the user did not ask for.
+    if diagram.isBare { lines = [] }
     if leftOut > 0 {
       lines.append(
         "\(Numerals.count(leftOut, "arrow or note", "arrows and notes")) omitted from the middle to fit the size limit"
       )
     }
-    if diagram.elements.contains(where: \.isUnseen) {
-      lines.append("An open arrow is a message whose arrival is not shown.")
-    }
-    return diagram.participants.isEmpty ? emptyNote(lines) : over(joined(wrapped(lines)))
+    return lines.isEmpty ? "" : over(joined(wrapped(lines)))
   }
 
   /// A diagram without servers still says why it is empty.
@@ -126,8 +162,7 @@ private struct SequenceDiagramMermaid {
 
   /// A note over all participants.
   private func over(_ text: String) -> String {
-    let last = diagram.participants.count
-    return "  Note over \(last > 1 ? "n1,n\(last)" : "n1"): \(text)\n"
+    "  Note over \((ids.prefix(1) + ids.dropFirst().suffix(1)).joined(separator: ",")): \(text)\n"
   }
 
   private func joined(_ lines: [String]) -> String {

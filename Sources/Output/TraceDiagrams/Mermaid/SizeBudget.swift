@@ -3,7 +3,8 @@ struct SizeBudget {
   /// In bytes of UTF-8.
   let limit: Int
 
-  func fit(_ blocks: [(text: String, isKept: Bool)]) -> (texts: [String], leftOut: Int) {
+  /// The indices of the blocks that fit.
+  func fit(_ blocks: [(text: String, isKept: Bool)]) -> [Int] {
     var isKept = blocks.map(\.isKept)
     var room = limit - blocks.filter(\.isKept).reduce(0) { $0 + $1.text.utf8.count }
     for i in Self.fromBothEnds(blocks.count) where !isKept[i] {
@@ -11,8 +12,7 @@ struct SizeBudget {
       if room < 0 { break }
       isKept[i] = true
     }
-    let texts = zip(blocks, isKept).filter { $0.1 }.map(\.0.text)
-    return (texts, blocks.count - texts.count)
+    return blocks.indices.filter { isKept[$0] }
   }
 
   /// First, last, second, last but one, and so on.

@@ -54,18 +54,25 @@ public struct SequenceDiagram: Sendable {
   /// How many violations were found besides those that are drawn.
   public let furtherViolations: Int
   public let omission: Omission
-  /// The report's opening sentences; empty if the diagram has no story.
+  /// The timestamp of each element, if it has one.
+  let times: [WallTime?]
+  let clock: ClockWords
+  /// The report's opening sentences or the user's title; empty if the diagram has neither.
   let heading: [String]
+  /// Whether the diagram has no prose around it.
+  let isBare: Bool
   /// The sentences on what is not drawn.
   let remarks: [String]
 
   public init(_ selection: EventSelection, symbols: TraceSymbols) {
     var builder = SequenceDiagramBuilder(selection, symbols: symbols)
     elements = builder.build()
+    (times, clock) = (builder.times, ClockWords(symbols))
     participants = builder.participants.names.map { ClippedText.middle($0, limit: 24) }
     furtherViolations = selection.marks == nil ? selection.context.furtherViolations : 0
     omission = selection.omission
-    heading = selection.marks.map { [$0.title] + $0.explanation } ?? []
+    isBare = selection.marks?.isBare == true
+    heading = isBare ? [] : selection.marks.map { [$0.title] + $0.explanation } ?? []
     let repeats =
       builder.skipped > 0 ? ["Repeated notes and messages of a server to itself are not drawn."] : []
     let guesses = builder.hasGuess ? ["“Probably” marks a guess."] : []

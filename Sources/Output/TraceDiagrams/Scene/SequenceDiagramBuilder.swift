@@ -20,13 +20,15 @@ struct SequenceDiagramBuilder {
   private(set) var skipped = 0
   /// Whether a note states a guess about a server's condition.
   private(set) var hasGuess = false
+  /// The timestamp of each element; for a message, that of the end at which it is drawn.
+  private(set) var times: [WallTime?] = []
 
   private let selection: EventSelection
   private let events: [SelectedEvent]
   private let pairing: MessagePairing
   private let order: [Int]
   private let words: SequenceWords
-  private let conditionNotes: [Int?: [(server: ServerID, text: String)]]
+  private let conditionNotes: [Int?: [(change: ConditionPlacement.Change, text: String)]]
   /// The places (indices into `events`) of the vote decisions whose response is drawn as an arrow.
   private var answered: Set<Int> = []
   private var elements: [SequenceDiagram.Element] = []
@@ -50,7 +52,7 @@ struct SequenceDiagramBuilder {
     words = SequenceWords(selection, symbols: symbols)
     let notes = selection.conditions.hasPeriods ? ConditionRows(selection).notes : [:]
     conditionNotes = notes
-    let noted = Set(notes.values.joined().map(\.server))
+    let noted = Set(notes.values.joined().map(\.change.server))
     let bystanders = selection.background.filter(\.isAdmitted).map(\.event.server).filter(noted.contains)
     participants = Participants(events, bystanders: bystanders, sentences: words.labels.sentences)
     lastTurn = Array(repeating: -1, count: participants.names.count)
@@ -70,16 +72,21 @@ struct SequenceDiagramBuilder {
       stepOfPlace[place] = step
       let selected = events[place]
       if selected.isTurn, let lane = participants.lane(of: selected.event) { lastTurn[lane] = step }
-      for violation in endings[place] ?? [] { elements.append(.violation(violation)) }
+      for violation in endings[place] ?? [] { add(.violation(violation), at: nil) }
     }
     drawConditions(before: nil)
     return elements
   }
 
+  private mutating func add(_ element: SequenceDiagram.Element, at time: WallTime?) {
+    elements.append(element)
+    times.append(time)
+  }
+
   private mutating func drawConditions(before ordinal: Int?) {
-    for (server, text) in conditionNotes[ordinal] ?? [] {
-      guard let lane = participants.lane(of: server) else { continue }
-      elements.append(.note(Note(participant: lane, lines: [text], witness: nil)))
+    for (change, text) in conditionNotes[ordinal] ?? [] {
+      guard let lane = participants.lane(of: change.server) else { continue }
+      add(.note(Note(participant: lane, lines: [text], witness: nil)), at: WallTime(nanoseconds: change.time))
       lastNote[lane] = text
       hasGuess = hasGuess || text.hasPrefix("is probably ")
     }
@@ -152,13 +159,13 @@ struct SequenceDiagramBuilder {
     let isDelayed = sent.map { stepOfPlace[$0] >= 0 && lastTurn[source] > stepOfPlace[$0] } ?? false
     let isRepeat = events[sent ?? place].event.kind.name == .messageDuplicated
     let content = sent.flatMap { events[$0].event.kind.message } ?? message
-    elements.append(
+    add(
       .arrow(
         Arrow(
           source: source, destination: destination,
           label: (isRepeat ? "duplicate: " : "") + words.label(content),
           fate: fate, isResponse: message.body.isResponse, isDelayed: isDelayed && source != destination,
-          witness: mark)))
+          witness: mark)), at: events[place].event.time.value)
   }
 
   /// Draws a request now if its reply would otherwise come first.
@@ -187,7 +194,7 @@ struct SequenceDiagramBuilder {
     return [sent, place].compactMap { $0 }.filter { events[$0].mark == nil }
   }
 
-  /// Consecutive notes of one server share a box, unless one is marked or starts or ends the server.
+  /// Consecutive notes of one server share a box, unless one is marked, follows a wait, or starts or ends the server.
   private mutating func drawNote(at place: Int) {
     let selected = events[place]
     guard let lane = participants.lane(of: selected.event) else { return }
@@ -199,13 +206,19 @@ struct SequenceDiagramBuilder {
       return
     }
     lastNote[lane] = line
-    if !isAlone, case .note(var note)? = elements.last, note.participant == lane, note.witness == nil,
+    let time = selected.event.time.value
+    var wait: String?
+    if let time, case let start?? = times.last {
+      wait = Wait.words(from: start.nanoseconds, to: time.nanoseconds)
+    }
+    if !isAlone, wait == nil, case .note(var note)? = elements.last, note.participant == lane,
+      note.witness == nil,
       note.lines.count < Self.noteLineMaximum
     {
       note.lines.append(line)
       elements[elements.count - 1] = .note(note)
     } else {
-      elements.append(.note(Note(participant: lane, lines: [line], witness: mark)))
+      add(.note(Note(participant: lane, lines: [line], witness: mark)), at: time)
     }
   }
 
