@@ -29,9 +29,10 @@ DRAWN_TEXTS = """async source => {
   return {participants: texts('text.actor'), notes: texts('text.noteText'), messages: texts('text.messageText')};
 }"""
 
-KEYWORDS = """accDescr accTitle activate actor alt and as autonumber box break create critical deactivate destroy details
-else end left link links loop note off opt option over par par_over participant properties rect right sequenceDiagram
-title""".split()
+KEYWORD_TEXT = """accDescr accTitle activate actor alt and as autonumber box break create critical deactivate destroy
+details else end left link links loop note off opt option over par par_over participant properties rect right
+sequenceDiagram title"""
+KEYWORDS = KEYWORD_TEXT.split()
 SAFE_NAMES = ["etcd-0", "10.0.0.1", "7a", "1.5", "x", "n_1", "endpoint", "a-end", "of", "wrap", "constructor", "a_b"]
 UNSAFE_NAMES = ["a b", "a:b", "a-x", "a-X1", "a--b", "a-", "_1", "END", "end-1", "note.log", "style", "C4Component"]
 SYNTAX = [

@@ -1,7 +1,7 @@
 package import TraceFormat
 
 /// Timestamps as a report shows them: the time of day on each row, and the date above the rows.
-package struct ClockWords {
+package struct ClockWords: Sendable {
   /// The width of `07:00:43.240`.
   package static let timeWidth = 12
 
