@@ -55,7 +55,7 @@ def test_opens_on_the_finding_without_a_request(page, viewer):
     url = viewer(*TWO_LEADERS)
     page.goto(url)
     expect(page.locator("h1")).to_have_text("VIOLATES ElectionSafety n2 and n3 were both elected leader in term 2")
-    expect(page.locator("header")).to_contain_text("Cause: n2 and n3 restarted with empty state")
+    expect(page.locator(".report")).to_contain_text("Cause: n2 and n3 restarted with empty state")
     assert page.locator(".number text").all_text_contents() == ["1", "2", "3", "4"]
     assert page.locator(".row .tag").all_inner_texts() == ["proof", "cause", "cause", "proof"]
     for tag in page.locator(".row .tag").all():
@@ -123,7 +123,7 @@ def test_panels_follow_the_step(page, viewer):
 
 def test_filters_by_server_and_kind(page, viewer):
     page.goto(viewer(OLD_TERM) + "#show=all")
-    page.locator("summary", has_text="Servers").click()
+    page.locator("summary:visible", has_text="Servers").click()
     page.get_by_role("checkbox", name="n3").uncheck()
     assert page.locator(".lane-name").all_inner_texts() == ["n1", "n2"]
     assert {text[:2] for text in sentences(page)} == {"n1", "n2"}
@@ -212,6 +212,8 @@ def test_timeline_zooms_and_selects(page, viewer):
     page.goto(viewer(*LEADER_KILLED))
     expect(page.locator("h1")).to_contain_text("All servers were shut down on request")
     canvas = page.locator("canvas")
+    press(page, "0")
+    page.get_by_role("tab", name="Events").click()
     whole = canvas.screenshot()
     press(page, "+", "+")
     expect(canvas).to_have_attribute("aria-label", re.compile("zoom 4×"))
@@ -258,6 +260,7 @@ def test_timeline_counts_events_if_the_clocks_contradict_them(page, viewer, tmp_
     ]
     page.goto(viewer(write_trace(tmp_path / "skew.ndjson", events)))
     page.get_by_role("button", name="by event").click()
+    page.locator("summary", has_text="Legend").click()
     expect(page.locator(".timeline .caption")).to_contain_text("its server’s own clock")
 
 

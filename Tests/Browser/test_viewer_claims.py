@@ -1,4 +1,4 @@
-"""Checks the viewer's banner, and follows the sentences of its overview down to the lines."""
+"""Checks the viewer's banner, and follows the sentences of its report down to the lines."""
 
 import gzip
 from pathlib import Path
@@ -13,6 +13,16 @@ def logs(run):
     return sorted((RECORDINGS / run).glob("*.log.gz"))
 
 
+def unfold(part):
+    """Opens every fold and every level of every "Why?"."""
+    part.evaluate(
+        """part => {
+          for (const fold of document.querySelectorAll('.report details')) fold.open = true;
+          for (let why; (why = part.querySelector('.why[aria-expanded=false]')); ) why.click();
+        }"""
+    )
+
+
 @pytest.mark.parametrize(
     ("run", "tone", "safety", "availability", "words"),
     [
@@ -23,10 +33,11 @@ def logs(run):
         ("incus-5400-healthy", "unknown", "unknown", "unknown", "unknown"),
     ],
 )
-def test_the_banner_answers_for_safety_and_availability(page, viewer, run, tone, safety, availability, words):
+def test_the_page_answers_for_safety_and_availability(page, viewer, run, tone, safety, availability, words):
     page.goto(viewer(*logs(run)))
     expect(page.locator("header.banner")).to_have_attribute("data-tone", tone)
-    answers = page.locator(".answers span")
+    expect(page.locator("header.banner")).to_contain_text("Safety: ")
+    answers = page.locator(".answer")
     assert [one.get_attribute("data-tone") for one in answers.all()] == [safety, availability]
     expect(answers.last).to_contain_text(words)
 
@@ -36,14 +47,11 @@ def test_every_sentence_has_a_derivation_that_quotes_the_files(page, viewer, run
     page.goto(viewer(*logs(run)))
     page.wait_for_selector("html[data-loaded]")
     files = {file.name: gzip.decompress(file.read_bytes()).decode().split("\n") for file in logs(run)}
-    sentences = page.locator(".final-state, .incident, .other-warning, .change, table.leaders tbody").all()
+    sentences = page.locator(".item.server, .final-state, .incident, .item.finding, .change, .item.leader").all()
     assert len(sentences) >= 3
+    unfold(page.locator(".report"))
     for sentence in sentences:
-        sentence.get_by_role("button", name="Why?").click()
-    derivations = page.locator(".derivation").all()
-    assert len(derivations) == len(sentences)
-    for derivation in derivations:
-        quotations = derivation.locator(".quotation").evaluate_all("all => all.map(p => [...p.children].map(c => c.textContent))")
+        quotations = sentence.locator(".quotation").evaluate_all("all => all.map(p => [p.firstChild.textContent, p.lastChild.title])")
         assert quotations
         for place, text in quotations:
             name, line = place.split(":")
@@ -54,8 +62,8 @@ def test_a_line_of_a_derivation_opens_in_the_logs(page, viewer):
     page.goto(viewer(*logs("etcd-105-partition+quota")))
     page.wait_for_selector("html[data-loaded]")
     quota = page.locator(".incident").first
-    quota.get_by_role("button", name="Why?").click()
-    place = quota.locator(".quotation button").first
+    unfold(quota)
+    place = quota.locator(".quotation a").last
     line = place.inner_text().split(":")[1]
     place.click()
     current = page.locator("[data-line].current")
@@ -69,6 +77,6 @@ def test_a_guess_looks_different_and_names_its_assumption(page, viewer):
     expect(certain).to_have_css("border-top-style", "solid")
     expect(guess).to_have_css("border-top-style", "dashed")
     expect(guess).to_contain_text("Cause: n1 was probably")
-    guess.get_by_role("button", name="Why?").click()
+    unfold(guess)
     expect(guess.locator(".assumption").first).to_contain_text("To confirm it:")
-    expect(page.locator(".overview > .caption")).to_contain_text("marks a guess")
+    expect(guess.locator(".basis").first).to_have_text("guessed")

@@ -1,4 +1,4 @@
-"""Reads the viewer's page of an incident: the overview, the timeline, long names and clients."""
+"""Reads the viewer's page of an incident: the report, the timeline, long names and clients."""
 
 import re
 from pathlib import Path
@@ -30,30 +30,29 @@ def overlapping(locator):
     )
 
 
-def test_opens_on_the_final_state_the_incidents_and_the_leaders(page, viewer):
+def test_lists_the_final_state_the_incidents_and_the_leaders(page, viewer):
     page.goto(viewer(*PARTITION))
     expect(page.locator(".final-state").last).to_contain_text("The cluster refuses writes")
     quota = page.locator(".incident").first
     for words in ["ongoing", "the database has reached its size quota", "Cause:", "To fix it:"]:
         expect(quota).to_contain_text(words)
     expect(page.locator(".incident.ended")).to_contain_text("cut off from the other servers")
-    expect(page.locator("table.leaders tbody").last).to_contain_text("n1")
+    expect(page.locator(".item.leader").last).to_contain_text("n1")
     expect(page.locator(".diagram")).to_be_hidden()
 
 
-def test_a_row_of_the_overview_leads_to_its_events(page, viewer):
+def test_a_leader_leads_to_its_line_and_its_event(page, viewer):
     page.goto(viewer(*PARTITION))
-    quota = page.locator(".incident").first
-    page.locator("table.leaders tbody").last.get_by_role("button", name="Events").click()
+    page.locator("summary", has_text="Leaders").click()
+    page.locator(".item.leader a").last.click()
+    expect(page.locator(".log-row.current")).to_contain_text("became leader at term 3")
+    page.get_by_role("tab", name="Events").click()
     expect(page.locator(".row[aria-selected=true]")).to_contain_text("becomes leader in term 3")
     expect(page.locator(".line.own")).to_contain_text("became leader at term 3")
-    expect(page.locator("button.range")).to_be_visible()
-    page.keyboard.press("o")
-    expect(quota).to_be_visible()
 
 
 def test_pointing_at_the_timeline_explains_each_row(page, viewer):
-    page.goto(viewer(*PARTITION))
+    page.goto(viewer(*PARTITION) + "#zoom=all")
     box = page.locator("canvas").bounding_box()
     texts = set()
     for y in range(2, int(box["height"]), 5):
@@ -64,7 +63,7 @@ def test_pointing_at_the_timeline_explains_each_row(page, viewer):
 
 
 def test_a_range_chooses_the_events_and_a_link_keeps_it(page, viewer):
-    page.goto(viewer(*PARTITION))
+    page.goto(viewer(*PARTITION) + "#show=all&zoom=all")
     drag(page, 0.3, 0.6)
     page.wait_for_url("**range=*")
     period = page.locator("button.range").inner_text()
@@ -83,16 +82,16 @@ def test_a_range_chooses_the_events_and_a_link_keeps_it(page, viewer):
     expect(page.locator(".row").first).to_have_attribute("data-step", "1")
 
 
-def test_a_link_keeps_the_zoom_of_the_overview(page, viewer):
+def test_a_link_keeps_the_zoom(page, viewer):
     url = viewer(*PARTITION)
     page.goto(url)
-    page.keyboard.type("++")
-    page.wait_for_url("**show=overview*zoom=*")
+    opening = page.locator("canvas").get_attribute("aria-label")
+    page.keyboard.type("0++")
+    page.wait_for_url(re.compile(r"zoom=\d"))
     page.reload()
     expect(page.locator("canvas")).to_have_attribute("aria-label", re.compile("zoom 4×"))
-    expect(page.locator(".final-state").first).to_be_visible()
     page.goto(url + "#zoom=9..1&range=x")
-    expect(page.locator("canvas")).to_have_attribute("aria-label", re.compile("zoom 1×"))
+    expect(page.locator("canvas")).to_have_attribute("aria-label", opening)
 
 
 @pytest.mark.parametrize("width", [700, 1280])
@@ -100,6 +99,7 @@ def test_long_names_fit(page, viewer, width):
     page.set_viewport_size({"width": width, "height": 800})
     page.goto(viewer(LONG_NAMES))
     assert page.evaluate("document.documentElement.scrollWidth") == width
+    page.get_by_role("tab", name="Events").click()
     page.get_by_role("button", name="All events").click()
     names = page.locator(".lane-name")
     assert names.all_inner_texts() == [f"ip-10-0-{number}-17" for number in (1, 2, 3)]
@@ -131,7 +131,7 @@ def test_each_client_has_a_lane_and_a_key_chooses_operations(page, viewer, tmp_p
         )
     )
     page.goto(viewer(history) + "#show=all")
-    expect(page.locator("header")).to_contain_text("returned 1. It could have returned only 2.")
+    expect(page.locator(".report")).to_contain_text("returned 1. It could have returned only 2.")
     names = page.locator(".lane-name")
     assert names.all_inner_texts() == ["client 0", "client 1", "client 2"]
     assert overlapping(names) == []
@@ -144,10 +144,11 @@ def test_each_client_has_a_lane_and_a_key_chooses_operations(page, viewer, tmp_p
 
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
-def test_the_overview_is_accessible(page, viewer, accessibility_faults, scheme):
+def test_the_report_is_accessible(page, viewer, accessibility_faults, scheme):
     page.emulate_media(color_scheme=scheme)
     page.goto(viewer(*PARTITION))
     page.get_by_role("button", name="Why?").first.click()
+    page.locator("summary", has_text="Incidents").click()
     assert accessibility_faults(page) == []
 
 
@@ -172,6 +173,7 @@ def test_the_lane_and_the_table_show_a_server_as_down_when_the_timeline_does(pag
 def test_a_guess_is_labelled_dashed_and_explained(page, viewer):
     page.goto(viewer(*sorted((TESTS / "Clusters/Recordings/nomad-231-too-many-open-files").glob("*.log.gz"))))
     expect(page.locator(".timeline-legend")).to_contain_text("probably down")
+    page.get_by_role("tab", name="Events").click()
     page.get_by_role("button", name="All events").click()
     page.keyboard.press("End")
     expect(page.locator("table.servers")).to_contain_text("probably down")

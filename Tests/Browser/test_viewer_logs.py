@@ -122,15 +122,34 @@ def test_shows_the_message_first_and_the_original_below(page, viewer, tmp_path):
     line = entry("10:00:00.0", 'a "quoted" <b>word</b>', "warn", id=2**63 + 1, error="no route")
     pane = show(page, viewer(*extended(tmp_path, n1=[line])))
     pane.get_by_role("listbox").press("End")
-    expect(current(page).locator(".text")).to_contain_text('a "quoted" <b>word</b> error="no route" id=9223372036854775809 level=warn')
+    expect(current(page).locator(".text")).to_have_text('a "quoted" <b>word</b> error="no route" id=9223372036854775809')
     assert pane.locator(".log-detail code").text_content() == line
+    page.get_by_role("button", name="Original").click()
+    expect(current(page).locator(".text")).to_have_text(line)
+
+
+def test_shows_and_finds_names_in_place_of_ids(page, viewer):
+    pane = show(page, viewer(*TWO_LEADERS))
+    page.get_by_role("searchbox").fill("n2 became leader")
+    expect(pane.locator(".text")).to_have_text(["n2 became leader at term 2"])
+    assert "".join(pane.locator("mark").all_text_contents()) == "n2 became leader"
+    expect(pane.locator(".text b")).to_have_attribute("title", "f3d00e7a27031cbc")
+
+
+def test_shows_the_lines_around_a_match(page, viewer):
+    show(page, viewer(*TWO_LEADERS), "logs=full&repeats=all")
+    every = [(row["server"], row["line"]) for row in rows(page)]
+    page.get_by_role("searchbox").fill("n2 became leader")
+    page.get_by_role("button", name="Lines around").click()
+    match = every.index(("n2", 148))
+    assert [(row["server"], row["line"]) for row in rows(page)] == every[match - 3 : match + 4]
 
 
 def test_filters_by_server_and_level_and_a_link_keeps_them(page, viewer):
-    pane = show(page, viewer(*PARTITION), "logs=full&repeats=all")
+    show(page, viewer(*PARTITION), "logs=full&repeats=all")
     for menu, name in [("Servers", "n1"), ("Levels", "info")]:
-        pane.locator("summary", has_text=menu).click()
-        pane.get_by_role("checkbox", name=name).uncheck()
+        page.locator("summary:visible", has_text=menu).click()
+        page.get_by_role("checkbox", name=name).uncheck()
     page.wait_for_url("**hide-server=n1*hide-level=info*")
     page.reload()
     shown = rows(page)
@@ -154,21 +173,21 @@ def test_follows_the_step_and_leads_back_to_events(page, viewer):
     pane = show(page, viewer(*TWO_LEADERS), "show=all")
     page.get_by_role("button", name="n2.log:148").click()
     expect(current(page)).to_have_attribute("data-line", "148")
-    expect(page.locator(".row[aria-selected=true]")).to_be_in_viewport()
-    page.get_by_role("button", name="Next election").click()
+    page.keyboard.press("e")
     expect(current(page)).to_be_in_viewport()
     expect(current(page).locator(".place")).not_to_contain_text(":148")
     expect(current(page)).to_contain_text("became leader")
     page.get_by_role("searchbox").fill("n3.log:73")
     page.get_by_role("searchbox").press("Enter")
-    page.get_by_role("button", name="Previous event").click()
+    page.keyboard.press("Escape")
+    page.keyboard.press("ArrowUp")
     pane.locator("[data-line='73']", has_text="became leader").click()
     pane.get_by_role("listbox").press("Enter")
     expect(page.locator(".row[aria-selected=true]")).to_contain_text("n3 becomes leader")
 
 
 def test_follows_the_selection_of_the_timeline(page, viewer):
-    pane = show(page, viewer(*PARTITION), "logs=open&repeats=all")
+    pane = show(page, viewer(*PARTITION), "logs=open&repeats=all&zoom=all")
     times = [row["time"] for row in rows(page)]
     box = page.locator("canvas").bounding_box()
     page.mouse.move(box["x"] + 0.3 * box["width"], box["y"] + 30)
@@ -184,12 +203,15 @@ def test_follows_the_selection_of_the_timeline(page, viewer):
 
 
 def test_showing_a_line_lifts_what_hides_it(page, viewer):
-    pane = show(page, viewer(*TWO_LEADERS), "logs=open&hide-level=info&search=warn")
+    show(page, viewer(*TWO_LEADERS), "logs=open&hide-level=info&search=warn")
     expect(current(page)).to_have_count(0)
+    page.get_by_role("tab", name="Events").click()
+    page.keyboard.press("f")
+    page.keyboard.press("F")
     page.get_by_role("button", name="n2.log:148").click()
     expect(current(page)).to_have_attribute("data-line", "148")
     expect(current(page)).to_be_in_viewport()
-    expect(pane.get_by_role("button", name="Only matches")).to_have_attribute("aria-pressed", "false")
+    expect(page.get_by_role("button", name="Only matches")).to_have_attribute("aria-pressed", "false")
     page.wait_for_url("**line=n2.log%3A148")
     assert "hide-level" not in page.url
 
@@ -201,9 +223,9 @@ def test_the_search_counts_as_grep_does(page, viewer):
         for pattern in PATTERNS:
             count = int(subprocess.run(["grep", options, pattern], input=text, text=True, capture_output=True, check=True).stdout)
             page.get_by_role("searchbox").fill(pattern)
-            expect(page.locator(".matches"), pattern).to_have_text(f"{count:,} found")
+            expect(page.locator(".matches"), pattern).to_have_text(re.compile(f"^{count:,} found| of {count:,}$"))
             expect(page.locator(".log-extent")).to_contain_text(f"{count:,} of ")
-        page.locator(".search-result button").click()
+        page.locator(".search-result p button").click()
 
 
 def test_an_invalid_pattern_gets_a_message(page, viewer):
@@ -238,12 +260,12 @@ def test_keeps_errors_and_cited_lines_if_not_all_fit(page, viewer, tmp_path):
     noise[1700] = entry("10:28:20.0", "the disk is on fire", "error")
     url = viewer(*extended(tmp_path, n1=noise))
     assert 8_000_000 < len(urlopen(url).read()) <= 10_000_000
-    pane = show(page, url, "logs=full&search=noise")
+    show(page, url, "logs=full&search=noise")
     missing = 1799 - int(page.locator(".matches").inner_text().split()[0].replace(",", ""))
     expect(page.get_by_role("status")).to_contain_text(f"The page leaves out {missing} lines to limit its size.")
     page.get_by_role("searchbox").fill("on fire")
     page.get_by_role("searchbox").press("Enter")
-    pane.get_by_role("button", name="Only matches").click()
+    page.get_by_role("button", name="All lines").click()
     gaps = [row["text"] for row in rows(page) if "left out" in row["text"]]
     assert missing > 0
     assert sum(int(gap.split()[0]) for gap in gaps) == missing
@@ -285,11 +307,11 @@ def test_a_comparison_holds_only_the_lines_around_events(raft_trace, tmp_path):
 def test_the_pane_is_accessible(page, viewer, accessibility_faults, scheme):
     page.emulate_media(color_scheme=scheme)
     pane = show(page, viewer(*PARTITION), "show=overview")
-    page.keyboard.type("ljj")
+    for key in ["Home", "j"]:
+        page.keyboard.press(key)
     expect(current(page)).to_have_attribute("aria-posinset", "2")
-    expect(page.locator(".final-state").first).to_be_visible()
     for query in ["", "warn|leader", "no such text"]:
         page.get_by_role("searchbox").fill(query)
         assert accessibility_faults(page) == []
-    pane.get_by_role("button", name="Close").click()
+    page.get_by_role("tab", name="Events").click()
     expect(pane).to_be_hidden()

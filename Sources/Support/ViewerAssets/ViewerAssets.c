@@ -42,8 +42,8 @@ static const embedded_file files[] = {
   {"legend.js", (text){
 #embed "Page/legend.js"
   , 0}},
-  {"line-message.js", (text){
-#embed "Page/line-message.js"
+  {"line-display.js", (text){
+#embed "Page/line-display.js"
   , 0}},
   {"line-store.js", (text){
 #embed "Page/line-store.js"
@@ -69,12 +69,6 @@ static const embedded_file files[] = {
   {"operation-list.js", (text){
 #embed "Page/operation-list.js"
   , 0}},
-  {"overview.css", (text){
-#embed "Page/overview.css"
-  , 0}},
-  {"overview.js", (text){
-#embed "Page/overview.js"
-  , 0}},
   {"page.css", (text){
 #embed "Page/page.css"
   , 0}},
@@ -83,6 +77,12 @@ static const embedded_file files[] = {
   , 0}},
   {"property-list.js", (text){
 #embed "Page/property-list.js"
+  , 0}},
+  {"report.css", (text){
+#embed "Page/report.css"
+  , 0}},
+  {"report.js", (text){
+#embed "Page/report.js"
   , 0}},
   {"run.js", (text){
 #embed "Page/run.js"
@@ -101,6 +101,12 @@ static const embedded_file files[] = {
   , 0}},
   {"space-time-diagram.js", (text){
 #embed "Page/space-time-diagram.js"
+  , 0}},
+  {"splitter.js", (text){
+#embed "Page/splitter.js"
+  , 0}},
+  {"strip.js", (text){
+#embed "Page/strip.js"
   , 0}},
   {"timeline-painter.js", (text){
 #embed "Page/timeline-painter.js"
@@ -125,6 +131,9 @@ static const embedded_file files[] = {
   , 0}},
   {"virtual-list.js", (text){
 #embed "Page/virtual-list.js"
+  , 0}},
+  {"zone.js", (text){
+#embed "Page/zone.js"
   , 0}},
 };
 

@@ -114,6 +114,7 @@ def measure(browser: Browser, viewer: Path, rounds: int) -> None:
 
     page = open_page(browser, viewer)
     page.wait_for_selector("html[data-loaded]", timeout=120_000)
+    page.get_by_role("tab", name="Events").click()
     page.get_by_role("button", name="All events").click()
     page.evaluate(PRESS, "End")
     idle = statistics.median(page.evaluate(PRESS, "x") for _ in range(40))
@@ -129,9 +130,11 @@ def measure(browser: Browser, viewer: Path, rounds: int) -> None:
 def measure_logs(browser: Browser, viewer: Path) -> None:
     page = open_page(browser, viewer)
     page.wait_for_selector("html[data-loaded]", timeout=120_000)
+    page.get_by_role("tab", name="Events").click()
     print(f"lines loaded: {page.evaluate('performance.now()'):.0f} ms; opening the pane: {page.evaluate(PRESS, 'l'):.0f} ms")
     page.get_by_role("button", name="Collapse repeats").click()
-    page.get_by_role("button", name="Maximize").click()
+    page.get_by_role("button", name="Hide the timeline").click()
+    page.evaluate(PRESS, "Home")
     idle = statistics.median(page.evaluate(SCROLL, 0))
     for name, distance in [("wheel", 100), ("scroll bar", 15_000)]:
         times = sorted(page.evaluate(SCROLL, distance))

@@ -19,7 +19,9 @@ package struct ViewerPage {
   package let lineExtent: String?
 
   package init(_ trace: ViewerTrace) {
-    self.init(title: "\(trace.headline.title) – \(trace.title)", traces: [trace]) { $0.null() }
+    self.init(title: trace.userTitle ?? "\(trace.headline.title) – \(trace.title)", traces: [trace]) {
+      $0.null()
+    }
   }
 
   /// Shows two traces side by side.
@@ -37,7 +39,7 @@ package struct ViewerPage {
       comparison(&json)
     }
     let script = ModuleBundle(entry: "main.js", source: ViewerFiles.text).text
-    let style = ["palette.css", "components.css", "page.css", "overview.css"].map(ViewerFiles.text).joined()
+    let style = ["palette.css", "components.css", "page.css", "report.css"].map(ViewerFiles.text).joined()
     let policy =
       "default-src 'none'; script-src \(Self.hash(script)); style-src \(Self.hash(style)); "
       + "img-src data:; base-uri 'none'; form-action 'none'"

@@ -6,16 +6,19 @@ package import TraceFormat
 /// It holds every fact about Raft, so that the page only draws. Sources/Support/ViewerAssets/Page/data.js describes the JSON.
 package struct ViewerTrace {
   let title: String
+  let notes: PictureNotes
   let runs: [ViewerRun]
   let headline: Headline
   private let report: CheckReport
   private let context: ReportContext
   private let recording: ViewerRecording
   private let findings: [PlacedFinding]
+  private let firstScreen: ViewerReport
   private(set) var lines: SourceLines
 
   /// Shows the events that a recording kept.
-  package init(_ recording: ViewerRecording, title: String) {
+  package init(_ recording: ViewerRecording, title: String, notes: PictureNotes = PictureNotes()) {
+    self.notes = notes
     let symbols = recording.result.symbols
     var records: [GroupID: [ViewerRecording.Record]] = [:]
     for record in recording.records { records[record.event.group, default: []].append(record) }
@@ -36,7 +39,8 @@ package struct ViewerTrace {
     self.recording = recording
     self.runs = runs
     self.findings = findings.enumerated().map { PlacedFinding($1, in: runs, chosen: $0 == 0 ? chosen : []) }
-    lines = SourceLines(of: runs, recording)
+    firstScreen = ViewerReport(headline, recording.result.diagnosis, symbols)
+    lines = SourceLines(of: runs, recording, citing: firstScreen.lines)
   }
 
   /// Shows events that are in memory, with the result of checking them.
@@ -60,6 +64,9 @@ package struct ViewerTrace {
     try lines.read(recording, isWhole: isWhole, open)
   }
 
+  /// Nil if the user gave none; a page cannot be bare.
+  var userTitle: String? { notes.isBare ? nil : notes.title.map { VisibleText.escaped($0) } }
+
   private var unit: String { recording.behaviors.isEmpty ? "event" : "state" }
 
   /// How many events the page holds, as in `106 events`.
@@ -82,9 +89,12 @@ package struct ViewerTrace {
     let finalStates = Dictionary(grouping: recording.finalStates) { $0.key.group }
     json.object { json in
       json.member("title", title)
+      json.member("userTitle", userTitle)
       json.member("verdict", report.verdict.rawValue)
-      json.member("verdictLine", headline.verdict)
       writeReport(to: &json)
+      firstScreen.write(to: &json, runs: runs, DerivationJSON(symbols: context.symbols, lines: lines))
+      json.member("isFromLogs", headline.behavior == nil && (context.isFromLogs || report.isGuess))
+      writeIDs(words.sentences, to: &json)
       if let key = words.sentences.shortenedNames { json.member("names", key) }
       json.member("kinds", EventCategory.allCases.map(\.plural))
       writeProperties(to: &json)
@@ -93,21 +103,27 @@ package struct ViewerTrace {
         let lanes = (finalStates[runs[number].group] ?? []).map { (server: $0.key.server, state: $0.value) }
         RunJSON(runs[number], finalStates: lanes, words: words).write(to: &json, texts: &texts, lines: lines)
         writeViolations(of: number, to: &json)
+        json.rows("userMarks", notes.marks) { json, mark in
+          for time in [mark.time, mark.end ?? mark.time] {
+            json.value(runs[number].clock.time(time.nanoseconds))
+          }
+          json.value(VisibleText.escaped(mark.label))
+        }
       }
       lines.write(to: &json)
       json.member("texts", texts.values)
     }
   }
 
-  /// Writes the sentences of the report's first screen, unwrapped.
+  /// Writes the headline, and what the report says about its input.
   private func writeReport(to json: inout JSONWriter) {
     let input = InputAccount(report, context: context)
-    let unread = input.indecision.asList + input.caveats()
+    let unread = (input.indecision.asList + input.caveats()).map(Self.withoutHints)
     if let story = findings.first?.finding, story.states != nil {
       json.member("headline", story.headline)
       json.member("grade", story.isViolation ? "bad" : "unknown")
       json.member("answers", [String]())
-      json.member("summary", BehaviorAccount(report, context: context)?.coverage() ?? "")
+      json.member("summary", Self.withoutHints(headline.behavior?.coverage() ?? ""))
       return json.member("notices", omissions + unread)
     }
     let assessment = headline.assessment
@@ -120,8 +136,7 @@ package struct ViewerTrace {
       json.member("grade", answer.1.grade.rawValue)
       json.member("text", answer.1.text)
     }
-    json.member("remarks", headline.cluster?.remarks.joined(separator: " "))
-    json.member("summary", input.coverage.replacing(" (--details)", with: ""))
+    json.member("summary", Self.withoutHints(input.coverage))
     let stated = input.statedVerdict.map { "\($0.place) \($0.text)" }
     json.member(
       "notices",
@@ -129,12 +144,25 @@ package struct ViewerTrace {
         + stated.asList)
   }
 
+  private static func withoutHints(_ text: String) -> String { text.replacing(" (--details)", with: "") }
+
+  /// Writes the name that the log pane shows for each long ID.
+  private func writeIDs(_ sentences: Sentences, to json: inout JSONWriter) {
+    let incidents = recording.result.diagnosis.incidents
+    let servers = incidents.contains { $0.cause?.isAboutIDs == true } ? [] : Array(context.symbols.servers)
+    json.rows("ids", sentences.renamed(servers).filter { $0.identity.isLongID && !$0.name.isLongID }) {
+      json, server in
+      json.value(server.identity)
+      json.value(server.name)
+    }
+  }
+
   private var deviations: [String] {
     let sentences = Sentences(symbols: context.symbols)
     return DeviationSentences.all(in: report, sentences).map { words in
       let first = words.deviation.lines[0]
       let line = "\(sentences.location(first.position)): \(words.sentence(first))."
-      return ["Warning: \(words.title) [\(words.name)].", line, words.reason, words.advice].compactMap { $0 }
+      return ["Warning: \(words.title).", line, words.reason, words.advice].compactMap { $0 }
         .joined(separator: " ")
     }
   }
@@ -144,7 +172,7 @@ package struct ViewerTrace {
     if recording.keptCount < recording.totalCount {
       notices.append(
         "This page holds \(extent): windows around the findings, the beginning and the end. "
-          + "The limit is \(Numerals.grouped(recording.limit)) \(unit)s (--max-events). The check covered all of them."
+          + "The limit is \(Numerals.grouped(recording.limit)) \(unit)s. The check covered all of them."
       )
     }
     if recording.filteredCount > 0 {

@@ -24,6 +24,9 @@ package struct ClusterAccount {
     /// Empty if the logs show none.
     package var reason: String
     package var line: SourcePosition?
+    /// The claims that the row states; if there are none, it states the incident.
+    package var claims: [Claim] = []
+    package var incident: Incident?
   }
 
   /// An incident that has ended, or several of one kind.
@@ -32,8 +35,10 @@ package struct ClusterAccount {
     package var age: String
     package var sentence: String
     package var line: SourcePosition?
+    /// The latest of the incidents; nil for a warning or a change of leader.
+    package var incident: Incident?
     /// Zero for the one that cost the most.
-    var place = 0
+    package var place = 0
   }
 
   package private(set) var state = State.noFault
@@ -113,4 +118,14 @@ package struct ClusterAccount {
 
   /// The `count` past incidents that cost the most, newest first.
   package func earlier(atMost count: Int) -> [Past] { earlier.filter { $0.place < count } }
+}
+
+extension [Incident] {
+  /// The loss of a server's state or identity, if there is advice for it.
+  package var lossOfState: Incident? {
+    let loss = first {
+      $0.cause?.warnings.contains(WarningKind.stateLost.name) == true || $0.cause == Cause.duplicateIdentity
+    }?.widened(by: self)
+    return loss?.plan.steps.isEmpty == false ? loss : nil
+  }
 }

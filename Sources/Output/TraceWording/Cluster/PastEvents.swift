@@ -11,6 +11,7 @@ struct PastEvents {
     /// Lower for what cost more.
     let impact: Incident.Impact
     var isPlanned = false
+    var incident: Incident?
 
     /// An age counts from the end of an event, but a time of day is that of its line.
     func shownTime(_ times: TimeWords) -> Int64 { times.isBrief ? line?.time?.nanoseconds ?? time : time }
@@ -44,7 +45,8 @@ struct PastEvents {
   /// Newest first.
   var list: [ClusterAccount.Past] {
     var list = events.map {
-      ClusterAccount.Past(age: times.age(of: $0.shownTime(times)), sentence: $0.sentence, line: $0.line)
+      ClusterAccount.Past(
+        age: times.age(of: $0.shownTime(times)), sentence: $0.sentence, line: $0.line, incident: $0.incident)
     }
     let costs = events.map { ($0.isPlanned ? 1 : 0, $0.impact) }
     for (place, i) in costs.indices.sorted(by: { costs[$0] < costs[$1] }).enumerated() {
@@ -75,7 +77,7 @@ struct PastEvents {
     let sentences = IncidentSentences(incident.ended, words)
     return Event(
       time: incident.lastTime, sentence: sentences.past, line: sentences.line, impact: incident.impact,
-      isPlanned: incident.isPlanned)
+      isPlanned: incident.isPlanned, incident: incident)
   }
 
   private func incidents(_ incidents: [Incident]) -> [Event] {
@@ -221,7 +223,7 @@ extension Incident {
   fileprivate var lastTime: Int64 { impact == .removed ? period.lowerBound : period.upperBound }
 
   /// A symptom without an effect, or the lack of state with which every server begins.
-  fileprivate var isIrrelevantOnceOver: Bool {
+  package var isIrrelevantOnceOver: Bool {
     impact == .none && cause?.role == .consequence || cause?.effect == .empty
   }
 

@@ -29,8 +29,7 @@ extension Problem {
     {
       message.removeFirst(first.count + 1)
     }
-    // Where an ID is the fault, a name would hide it.
-    if !["MemberIDMismatch", "DuplicateIdentity"].contains(cause?.name ?? "") {
+    if cause?.isAboutIDs != true {
       // An ID inside a path or a URL stays.
       let tokens = message.split { !$0.isLetter && !$0.isNumber && !"-/._".contains($0) }
       let servers = words.sentences.symbols.servers
@@ -43,7 +42,12 @@ extension Problem {
   }
 }
 
+extension Cause {
+  /// Whether an ID is the fault, so that a name in its place would hide it.
+  package var isAboutIDs: Bool { ["MemberIDMismatch", "DuplicateIdentity"].contains(name) }
+}
+
 extension StringProtocol {
   /// Whether it is a hexadecimal ID or a UUID.
-  var isLongID: Bool { count >= 8 && allSatisfy { $0.isHexDigit || $0 == "-" } }
+  package var isLongID: Bool { count >= 8 && allSatisfy { $0.isHexDigit || $0 == "-" } }
 }

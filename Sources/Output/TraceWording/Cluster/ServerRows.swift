@@ -11,6 +11,8 @@ struct ServerRows {
     var isNoticedLate = false
     let reason: String
     let line: SourcePosition?
+    var claims: [Claim] = []
+    var incident: Incident?
   }
 
   let triage: Triage
@@ -37,7 +39,7 @@ struct ServerRows {
       return ClusterAccount.Row(
         servers: names.joined(separator: ", "),
         condition: first.condition + (times.span(since: first.since).map { " for \(bound)\($0)" } ?? ""),
-        reason: first.reason, line: first.line)
+        reason: first.reason, line: first.line, claims: alike.flatMap(\.claims), incident: first.incident)
     }
   }
 
@@ -85,7 +87,7 @@ struct ServerRows {
       isNoticedLate: claim.kind == .unreachable
         || cause?.says.cause == Cause.killed && cause?.isGuess == true, reason: reason ?? "",
       line: incident.flatMap { IncidentSentences($0, words).decidingLine?.position }
-        ?? line(of: claim, ledger))
+        ?? line(of: claim, ledger), claims: [claim] + cause.asList)
   }
 
   /// The servers that cause an incident although they take part.
@@ -103,7 +105,9 @@ struct ServerRows {
       default: cause.effect.isAboutLink ? "not reached" : "affected"
       }
     return incident.culprits.map {
-      Entry(party: $0, condition: condition, reason: sentences.reason ?? "", line: sentences.line)
+      Entry(
+        party: $0, condition: condition, reason: sentences.reason ?? "", line: sentences.line,
+        incident: incident)
     }
   }
 
@@ -117,7 +121,8 @@ struct ServerRows {
         }
         return Entry(
           party: party, condition: claim.isGuess ? "probably no leader" : "no leader", reason: votes ?? "",
-          line: campaign?.mainLine ?? line(of: claim, ledger) ?? ledger.timelines[party]?.atEnd.line)
+          line: campaign?.mainLine ?? line(of: claim, ledger) ?? ledger.timelines[party]?.atEnd.line,
+          claims: [claim])
       }
     }
   }

@@ -1,59 +1,40 @@
 import { fill, html, iconButton } from './dom.js';
-import { clipped } from './format.js';
 
 /**
  * @typedef {object} BannerText
  * @property {import('./data.js').Grade} tone
  * @property {string} word The verdict, or the state of a cluster.
- * @property {string} name The property or warning; may be empty.
+ * @property {string} [name] The property or warning.
  * @property {string} headline
- * @property {import('./data.js').AnswerData[]} [answers]
- * @property {{label: string, text: string}[]} details
+ * @property {string} [aside] A short remark at the right end.
  */
 
-/** The top of the page: what went wrong, and a list of the other findings or differences. */
+/** The one line at the top of the page. */
 export class Banner {
   /**
-   * @param {object} options
-   * @param {string} options.title
-   * @param {string} [options.verdict] Shown beside the title, if the headline is not the verdict.
-   * @param {string[]} options.notices
-   * @param {string} options.noun What the list holds.
-   * @param {string[]} options.choices
-   * @param {(number: number) => void} options.onChoose The number may be one beyond either end of the list.
-   * @param {() => void} options.onHelp
+   * @param {() => void} onHelp
+   * @param {(isCut: boolean) => void} [onFit] Says whether the line is too short for the headline.
    */
-  constructor({ title, verdict = '', notices, noun, choices, onChoose, onHelp }) {
-    this.text = html('div', { class: 'banner-text', role: 'group', tabindex: 0, 'aria-label': 'Result' });
-    const list = html('select', { 'aria-label': `Current ${noun}` },
-      ...choices.map((choice, i) => html('option', {}, `${i + 1} of ${choices.length}: ${clipped(choice, 110)}`)));
-    list.addEventListener('change', () => onChoose(list.selectedIndex));
-    this.list = list;
-    /** @type {number|null} */
-    this.shown = null;
-    this.element = html('header', { class: 'banner' }, this.text,
-      html('div', { class: 'banner-tools' },
-        html('div', { class: 'inputs' }, verdict && html('b', {}, verdict), html('span', { title }, title), iconButton('help', 'Help', '?', onHelp)),
-        choices.length > 1 && html('div', { class: 'joined' },
-          iconButton('left', `Previous ${noun}`, 'Shift+F', () => onChoose(list.selectedIndex - 1)), list,
-          iconButton('right', `Next ${noun}`, 'F', () => onChoose(list.selectedIndex + 1)))),
-      ...notices.map((notice) => html('p', { class: 'notice' }, notice)));
+  constructor(onHelp, onFit = () => {}) {
+    this.heading = html('h1');
+    this.aside = html('span', { class: 'aside' });
+    this.element = html('header', { class: 'banner' }, this.heading, this.aside, iconButton('help', 'Help', '?', onHelp));
+    this.shown = '';
+    this.measure = () => onFit(this.heading.scrollWidth > this.heading.clientWidth);
+    addEventListener('resize', this.measure);
   }
 
-  /**
-   * @param {number} number The place in the list.
-   * @param {BannerText} text
-   */
-  show(number, { tone, word, name, headline, answers = [], details }) {
-    if (number === this.shown) return;
-    this.shown = this.list.selectedIndex = number;
+  /** @param {BannerText} text */
+  show(text) {
+    const { tone, word, name, headline, aside = '' } = text;
+    if (JSON.stringify(text) === this.shown) return;
+    this.shown = JSON.stringify(text);
     this.element.dataset.tone = tone;
-    this.element.classList.toggle('summary', number < 0);
-    fill(this.text,
-      // Red is for a word that is bad news itself.
-      html('h1', { title: headline }, html('span', { class: 'verdict', 'data-tone': tone === 'bad' && !['VIOLATES', 'OUTAGE'].includes(word) && 'unknown' }, word, name && html('b', {}, ` ${name}`)), ' ', headline),
-      answers.length > 0 && html('div', { class: 'answers' },
-        ...answers.map(({ question, grade, text }) => html('span', { 'data-tone': grade }, html('b', {}, `${question}: `), text))),
-      ...details.map(({ label, text }) => html('p', { title: text }, label && html('b', {}, `${label} `), text)));
+    this.heading.title = headline;
+    this.aside.textContent = this.aside.title = aside;
+    // A word has the colour of a fault only if it is bad news itself.
+    const isNeutral = tone === 'bad' ? !['VIOLATES', 'OUTAGE'].includes(word) : tone === 'warn' && word === 'NO FAULT';
+    fill(this.heading, html('span', { class: 'verdict', 'data-tone': isNeutral && 'unknown' }, word, name ? ` ${name}` : ''), ' ', headline);
+    this.measure();
   }
 }

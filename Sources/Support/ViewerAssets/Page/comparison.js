@@ -1,6 +1,6 @@
 import { Banner } from './banner.js';
-import { html, iconButton } from './dom.js';
-import { grouped } from './format.js';
+import { fill, html, iconButton } from './dom.js';
+import { clipped, grouped } from './format.js';
 import { Fragment, ordinal } from './fragment.js';
 import { bindKeys, steppingShortcuts } from './keyboard.js';
 import { LogTable } from './log-table.js';
@@ -73,18 +73,22 @@ export class Comparison {
     const columns = html('main', { class: 'sides' });
     this.comparison = comparison;
     this.number = 0;
-    this.banner = new Banner({
-      title: 'Comparison', notices: traces.flatMap((trace, i) => trace.notices.map((notice) => `${'AB'[i]}: ${notice}`)), noun: 'difference',
-      choices: differences.map((one) => one.title), onChoose: (number) => this.choose(number), onHelp: () => openHelp(),
-    });
+    this.banner = new Banner(() => openHelp());
+    this.details = html('div', { class: 'difference-text', role: 'group', tabindex: 0, 'aria-label': 'Result' });
+    this.list = html('select', { 'aria-label': 'Current difference' },
+      ...differences.map(({ title }, i) => html('option', {}, `${i + 1} of ${differences.length}: ${clipped(title, 110)}`)));
+    this.list.addEventListener('change', () => this.choose(this.list.selectedIndex));
+    const notices = traces.flatMap((trace, i) => trace.notices.map((notice) => html('p', { class: 'notice' }, `${'AB'[i]}: ${notice}`)));
     this.slider = html('input', { type: 'range', min: 0, 'aria-label': 'Step of both traces' });
     this.slider.addEventListener('input', () => this.move(Number(this.slider.value) - this.leader.step));
-    root.append(this.banner.element, html('nav', { class: 'toolbar', 'aria-label': 'Steps' },
+    root.append(this.banner.element, html('section', { class: 'differences', 'aria-label': 'Difference' }, this.details, ...notices), html('nav', { class: 'toolbar', 'aria-label': 'Steps' },
+      differences.length > 1 && html('div', { class: 'joined' }, iconButton('left', 'Previous difference', 'Shift+F', () => this.choose(this.number - 1)), this.list,
+        iconButton('right', 'Next difference', 'F', () => this.choose(this.number + 1))),
       html('div', { class: 'joined' }, iconButton('up', 'Previous event', '↑', () => this.move(-1)), iconButton('down', 'Next event', '↓', () => this.move(1))),
       this.slider, html('span', { class: 'hint' }, 'Keys and the slider step through both traces. A click moves only one.')), columns);
     this.sides = traces.map((trace, i) => new Side(columns, trace, 'AB'[i], () => this.show()));
     const openHelp = bindKeys([
-      ...steppingShortcuts((distance) => this.move(distance), () => this.sides[0].diagram.pageLength),
+      ...steppingShortcuts((distance) => this.move(distance), (direction) => this.move(direction * this.sides[0].diagram.pageLength)),
       { text: 'Next or previous difference', keys: { f: () => this.choose(this.number + 1), F: () => this.choose(this.number - 1) } },
     ], comparison.summary);
     this.fragment = new Fragment((parameters) => {
@@ -136,11 +140,10 @@ export class Comparison {
   show() {
     const { verdict, headline, summary, differences } = this.comparison;
     const difference = differences[this.number];
-    const details = (difference ? [difference.text] : summary.trim().split('\n')).map((text) => ({ label: '', text }));
+    fill(this.details, ...(difference ? [difference.text] : summary.trim().split('\n')).map((text) => html('p', {}, text)));
+    this.list.selectedIndex = this.number;
     const words = { same: 'SAME', differ: 'DIFFER', notComparable: 'NOTHING TO COMPARE' };
-    this.banner.show(this.number, {
-      tone: verdict === 'same' ? 'good' : 'warn', word: words[verdict], name: '', headline: this.number > 0 ? difference.title : headline, details,
-    });
+    this.banner.show({ tone: verdict === 'same' ? 'good' : 'warn', word: words[verdict], headline: this.number > 0 ? difference.title : headline });
     for (const side of this.sides) side.show();
     this.slider.max = String(Math.max(this.leader.run.count - 1, 0));
     this.slider.value = String(this.leader.step);

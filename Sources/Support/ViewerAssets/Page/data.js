@@ -8,10 +8,13 @@
  * @typedef {object} TraceData
  * @property {string} title The names of the input files.
  * @property {'conforms'|'violates'|'inconclusive'} verdict
- * @property {string} verdictLine The first line of the report.
+ * @property {string} [userTitle] The title that the user gave.
  * @property {string} [state] The word for a cluster's state.
  * @property {string} headline The sentence that says what the check found.
- * @property {string} [remarks] The sentences that follow a cluster's headline.
+ * @property {{title: string, items: ItemData[]}[]} report The sections of the report's first screen.
+ * @property {ItemData} [opening] The deciding line, and the period of the current or else the worst incident.
+ * @property {boolean} isFromLogs Whether the input is the output of programs, and not a trace or a model's states.
+ * @property {[id: string, name: string][]} ids The long IDs that the log pane replaces.
  * @property {Grade} grade The worse of the answers.
  * @property {AnswerData[]} answers Safety and availability; empty for a behavior.
  * @property {string} summary How much was checked.
@@ -82,6 +85,7 @@
  * @property {boolean} hasConditions Whether the diagnosis gives the servers' states between and after their events.
  * @property {TimelineData|null} timeline The history by time; null without timestamps.
  * @property {OverviewData} overview
+ * @property {UserMarkData[]} userMarks
  * @property {[step: number, time: number][]} strays The steps whose timestamps contradict their neighbours, each with a time for the axis.
  * @property {number[]} outline The elections and faults, which summarize a run without a finding.
  * @property {{property: string, step: number, finding: number}[]} violations The first step at which each property is violated.
@@ -102,6 +106,7 @@
  * @property {RateData[]} rates
  */
 
+/** @typedef {[from: number, to: number, label: string]} UserMarkData */
 /** @typedef {[from: number, to: number, errors: number, slowOperations: number]} RateData */
 
 /**
@@ -116,12 +121,19 @@
  */
 
 /**
- * A row of the overview.
+ * A sentence or a row of the report.
  * @typedef {object} EntryData
  * @property {string[]} cells
  * @property {number[]} period Its first and last time; empty without timestamps.
  * @property {number} step The event that stands for it.
+ * @property {PlaceData} [line]
  * @property {ClaimData[]} why
+ */
+
+/**
+ * An entry of the first screen; `run` is -1 if it belongs to no group.
+ * The cells are a label, a sentence and a note. The label of a `server` is its name, that of `past` an age, and that of a step its number.
+ * @typedef {EntryData & {kind: 'text'|'advice'|'evidence'|'server'|'past'|'step'|'wrongStep', run: number}} ItemData
  */
 
 /**

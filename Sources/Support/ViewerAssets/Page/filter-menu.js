@@ -2,6 +2,24 @@ import { fill, html } from './dom.js';
 import { grouped } from './format.js';
 import { range } from './sorted.js';
 
+/**
+ * A menu that Escape or a click elsewhere closes.
+ * @param {HTMLElement} summary
+ * @param {HTMLElement} menu
+ */
+export function dropDown(summary, menu) {
+  const element = html('details', { class: 'filter' }, summary, menu);
+  addEventListener('pointerdown', (event) => {
+    if (event.target instanceof Node && !element.contains(event.target)) element.open = false;
+  });
+  element.addEventListener('keydown', (event) => {
+    if (event.key !== 'Escape') return;
+    element.open = false;
+    summary.focus();
+  });
+  return element;
+}
+
 /** A drop-down list of check boxes. */
 export class FilterMenu {
   /**
@@ -15,16 +33,7 @@ export class FilterMenu {
     this.list = html('div', { class: 'menu', role: 'group', 'aria-label': title });
     /** @type {Map<number, HTMLInputElement>} */
     this.boxes = new Map();
-    const element = html('details', { class: 'filter' }, this.summary, this.list);
-    addEventListener('pointerdown', (event) => {
-      if (event.target instanceof Node && !element.contains(event.target)) element.open = false;
-    });
-    element.addEventListener('keydown', (event) => {
-      if (event.key !== 'Escape') return;
-      element.open = false;
-      this.summary.focus();
-    });
-    this.element = element;
+    this.element = dropDown(this.summary, this.list);
   }
 
   /**

@@ -40,3 +40,13 @@ export function clipped(text, length) {
   const kept = Math.max(length - 1, 2);
   return `${characters.slice(0, Math.ceil(kept / 2)).join('')}…${characters.slice(-Math.floor(kept / 2)).join('')}`;
 }
+
+/**
+ * A line's `file:line`.
+ * @param {import('./data.js').TraceData} trace
+ * @param {import('./data.js').PlaceData} place
+ * @param {boolean} [isShort] Whether to leave out what the names of the files share.
+ */
+export function placeName({ files }, { file, line, part }, isShort = false) {
+  return `${isShort ? files[file].shortName : files[file].name}:${line}${part ? `#${part}` : ''}`;
+}

@@ -8,28 +8,30 @@ import { button, html } from './dom.js';
 const KEY_NAMES = new Map([['ArrowUp', '↑'], ['ArrowDown', '↓'], ['ArrowLeft', '←'], ['ArrowRight', '→'], ['PageUp', 'PgUp'], ['PageDown', 'PgDn']]);
 
 /**
- * The shortcuts that move through the rows of a diagram.
+ * The shortcuts that move through the rows of a diagram or a list.
  * @param {(distance: number) => void} move
- * @param {() => number} pageLength
+ * @param {(direction: number) => void} turnPage
  * @returns {Shortcut[]}
  */
-export function steppingShortcuts(move, pageLength) {
+export function steppingShortcuts(move, turnPage) {
   const [back, forward] = [() => move(-1), () => move(1)];
   return [
-    { text: 'Next event', keys: { ArrowDown: forward, ArrowRight: forward, j: forward } },
-    { text: 'Previous event', keys: { ArrowUp: back, ArrowLeft: back, k: back } },
-    { text: 'Next or previous screen', keys: { PageDown: () => move(pageLength()), PageUp: () => move(-pageLength()) } },
-    { text: 'First or last event', keys: { Home: () => move(-Infinity), End: () => move(Infinity) } },
+    { text: 'Next event or line', keys: { ArrowDown: forward, ArrowRight: forward, j: forward } },
+    { text: 'Previous event or line', keys: { ArrowUp: back, ArrowLeft: back, k: back } },
+    { text: 'Next or previous screen', keys: { PageDown: () => turnPage(1), PageUp: () => turnPage(-1) } },
+    { text: 'First or last event or line', keys: { Home: () => move(-Infinity), End: () => move(Infinity) } },
   ];
 }
 
 /**
- * Whether the focused element needs the key itself.
+ * Whether the focused element needs the key itself, or the browser needs it to scroll the report or the page.
  * @param {KeyboardEvent} event
  */
 function isTaken({ target, key }) {
   if (!(target instanceof Element)) return false;
-  return target.matches('select, input[type=search]') || (key.length > 1 && target.matches('input[type=range], [tabindex]:not([role=listbox])'));
+  const { scrollHeight, clientHeight } = document.documentElement;
+  if (/^(Page|Home|End)/.test(key) && scrollHeight > clientHeight && !target.matches('[role=listbox]')) return true;
+  return target.matches('select, input[type=search]') || (key.length > 1 && target.matches('input[type=range], .report *, [tabindex]:not([role=listbox])'));
 }
 
 /**

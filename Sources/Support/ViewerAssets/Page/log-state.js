@@ -1,29 +1,41 @@
+import { QUOTED, allClaims } from './derivation.js';
 import { counted, grouped } from './format.js';
+import { LineDisplay } from './line-display.js';
 import { MergedLines } from './merged-lines.js';
 import { Search } from './search.js';
 import { partition } from './sorted.js';
 
 /** @typedef {{file: number, line: number, part: number}} Place */
 
+/** The number of lines that are shown on each side of a match, if the reader asks for them. */
+const AROUND = 3;
+
 /** What the reader has chosen in the log pane, and the rows and search results that follow from it. */
 export class LogState {
   /** @param {import('./view-state.js').ViewState} view Holds the query, the range and the hidden lanes, which the pane shares with the events. */
   constructor(view) {
     this.view = view;
-    /** @type {'closed'|'open'|'full'} */
-    this.size = 'closed';
+    this.display = new LineDisplay(view.trace);
+    /** Whether the rows show the lines as the files have them. */
+    this.showsOriginals = false;
     /** @type {Set<number>} The hidden writers that have no lane. */
     this.hiddenWriters = new Set();
     /** @type {Set<number>} */
     this.hiddenLevels = new Set();
     this.collapses = true;
-    /** Whether a search hides the other lines. */
-    this.showsOnlyMatches = true;
+    /** @type {'matches'|'around'|'all'} The lines that a search leaves. */
+    this.extent = 'matches';
     this.matchesCase = false;
     /** @type {Set<number>} The series whose repetitions are shown. */
     this.expanded = new Set();
     /** @type {Place|null} The current line, which the page may lack. */
     this.place = null;
+    /** @type {number|null} The time whose line becomes current, once the lines have loaded. */
+    this.wantedTime = null;
+    /** @type {Set<number>} The lines that the report and the current finding cite. */
+    this.cited = new Set();
+    /** @type {Set<number>} The lines around matches that do not follow the line before them. */
+    this.breaks = new Set();
     /** Whether the filters are to be lifted for the current line, once the lines have loaded. */
     this.mustReveal = false;
     /** Counts the requests to scroll to the current line. */
@@ -43,7 +55,7 @@ export class LogState {
     /** @type {Map<number, {count: number, last: number}>} The repetitions of each line that is the first shown of its series. */
     this.repetitions = new Map();
     /** What the search and the rows were computed from. */
-    this.inputs = { search: '', rows: '' };
+    this.inputs = { search: '', rows: '', cited: '' };
     /** @type {(line: number) => boolean} */
     this.isInRange = () => true;
   }
@@ -76,9 +88,9 @@ export class LogState {
     return hidden.has(member);
   }
 
-  /** Whether the rows are only the matches of the search. */
+  /** Whether the search hides lines. */
   get isSearchResult() {
-    return this.showsOnlyMatches && this.search !== null && this.search.kind === 'text';
+    return this.extent !== 'all' && this.search !== null && this.search.kind === 'text';
   }
 
   /**
@@ -92,12 +104,22 @@ export class LogState {
     this.moves++;
   }
 
+  /**
+   * Makes a line current or, without one, the first line from a time on; by default that is the last line.
+   * @param {Place|undefined} place
+   * @param {number} [time]
+   */
+  open(place, time = Infinity) {
+    Object.assign(this, { place: place || null, wantedTime: place ? null : time, moves: this.moves + 1 });
+  }
+
   /** Goes to the line of the current step, if that step has changed. */
   follow() {
-    const { run, step, isOverview } = this.view;
-    const followed = isOverview || run.count === 0 ? '' : `${run.index} ${step}`;
+    const { run, step } = this.view;
+    const followed = run.count === 0 ? '' : `${run.index} ${step}`;
     if (followed !== '' && followed !== this.followed) {
       this.place = { file: run.steps.file[step], line: run.steps.line[step], part: run.steps.part[step] || 0 };
+      this.wantedTime = null;
       this.moves++;
     }
     this.followed = followed;
@@ -107,11 +129,30 @@ export class LogState {
   prepare() {
     const { run, query, trace, scale, range } = this.view;
     const isSearching = query.trim() !== '';
-    if (this.merged?.run !== run) this.merged = trace.lines && (isSearching || this.size !== 'closed') ? new MergedLines(trace.lines, run) : null;
-    const search = JSON.stringify([run.index, this.merged !== null, query, this.matchesCase]);
-    if (search !== this.inputs.search) this.search = isSearching ? new Search(this.merged, run, query, this.matchesCase) : null;
+    if (this.merged?.run !== run) this.merged = trace.lines && (isSearching || this.view.showsLogs) ? new MergedLines(trace.lines, run) : null;
+    const search = JSON.stringify([run.index, this.merged !== null, query, this.matchesCase, run.zone.isLocal]);
+    if (search !== this.inputs.search) this.search = isSearching ? new Search(this.merged, run, query, this.matchesCase, this.display) : null;
     this.inputs.search = search;
     this.isInRange = this.merged && range ? this.merged.within(scale, range) : () => true;
+    if (!this.merged) return;
+    this.findCited(this.merged);
+    const { wantedTime, merged: { order, times } } = this;
+    if (wantedTime !== null && order.length > 0) this.goTo(order.find((line) => times[line] >= wantedTime) ?? order[order.length - 1]);
+    this.wantedTime = null;
+  }
+
+  /**
+   * @private
+   * @param {MergedLines} merged
+   */
+  findCited({ store, lineOfStep }) {
+    const { trace, marks, run, findingNumber } = this.view;
+    if (this.inputs.cited === `${run.index} ${findingNumber}`) return;
+    this.inputs.cited = `${run.index} ${findingNumber}`;
+    const places = trace.report.flatMap(({ items }) => items).flatMap(({ line, why }) => [
+      ...(line ? [line] : []), ...allClaims(why.filter((claim) => !claim.isBackground)).flatMap((claim) => claim.lines.slice(0, QUOTED))]);
+    this.cited = new Set([
+      ...places.map(({ file, line, part }) => store.find(file, line, part)), ...marks.filter(({ part }) => part !== 'context').map(({ step }) => lineOfStep[step])]);
   }
 
   /** Lifts the filters that hide the current line; returns whether the events are affected. */
@@ -124,7 +165,7 @@ export class LogState {
     const [wasHidden, wasOutside] = [hidden.delete(member), !this.isInRange(current)];
     this.hiddenLevels.delete(merged.store.level[current]);
     if (wasOutside) view.range = null;
-    if (this.isSearchResult && !this.search?.lines.includes(current)) this.showsOnlyMatches = false;
+    if (this.isSearchResult && !this.search?.lines.includes(current)) this.extent = 'all';
     return wasHidden || wasOutside;
   }
 
@@ -140,13 +181,13 @@ export class LogState {
     /** @type {(line: number) => boolean} */
     const passes = (line) => !hidden[store.writer[line]] && !this.hiddenLevels.has(store.level[line]) && this.isInRange(line);
     const describe = () => JSON.stringify([
-      this.inputs.search, hidden, [...this.hiddenLevels], view.range, view.scale.isTime, this.collapses, this.showsOnlyMatches, [...this.expanded]]);
+      this.inputs.search, this.inputs.cited, hidden, [...this.hiddenLevels], view.range, view.scale.isTime, this.collapses, this.extent, [...this.expanded]]);
     if (describe() !== this.inputs.rows) {
       this.matches = search ? search.lines.filter(passes) : [];
       this.findRows(merged, passes);
     }
     const isCollapsed = current >= 0 && this.rows[this.rowAt(current)] !== 3 * current + 1 && passes(current) && (!this.isSearchResult || this.matches.includes(current));
-    if (isCollapsed && this.size !== 'closed') {
+    if (isCollapsed && view.showsLogs) {
       this.expanded.add(store.series[store.head[current]]);
       this.findRows(merged, passes);
     }
@@ -161,20 +202,35 @@ export class LogState {
   findRows({ store, order }, passes) {
     const { series, head, gapsBefore, gapsAfter } = store;
     const showsGaps = !this.isSearchResult && gapsBefore.size + gapsAfter.size > 0;
-    const lines = this.isSearchResult ? this.matches : order.filter(passes);
+    const showsAround = this.isSearchResult && this.extent === 'around';
+    this.breaks = new Set();
+    const lines = showsAround ? this.aroundMatches(order.filter(passes)) : this.isSearchResult ? this.matches : order.filter(passes);
     /** The first shown line of each series. */
     const firsts = new Int32Array(store.count).fill(-1);
     this.rows = [];
     this.repetitions = new Map();
     this.lineCount = lines.length;
     for (const line of lines) {
-      const first = this.collapses ? firsts[series[line]] : -1;
+      // A cited line has a row of its own, and stands for the repetitions that follow it.
+      const first = this.collapses && !showsAround && !this.cited.has(line) ? firsts[series[line]] : -1;
       if (first < 0) firsts[series[line]] = line;
       else this.repetitions.set(first, { count: (this.repetitions.get(first)?.count ?? 1) + 1, last: line });
       if (showsGaps && gapsBefore.has(line)) this.rows.push(3 * line);
       if (first < 0 || this.expanded.has(series[head[line]])) this.rows.push(3 * line + 1);
       if (showsGaps && gapsAfter.has(line)) this.rows.push(3 * line + 2);
     }
+  }
+
+  /**
+   * The matches among some lines, with their neighbours.
+   * @private
+   * @param {number[]} lines
+   */
+  aroundMatches(lines) {
+    const [matches, isKept] = [new Set(this.matches), new Uint8Array(lines.length)];
+    lines.forEach((line, i) => matches.has(line) && isKept.fill(1, Math.max(i - AROUND, 0), i + AROUND + 1));
+    this.breaks = new Set(lines.filter((_, i) => i > 0 && isKept[i] && !isKept[i - 1]));
+    return lines.filter((_, i) => isKept[i]);
   }
 
   /**
@@ -213,7 +269,7 @@ export class LogState {
   expand(line, isExpanded) {
     if (!this.merged || !this.collapses) return;
     const { series, head } = this.merged.store;
-    const first = [...this.repetitions.keys()].find((one) => series[one] === series[line]);
+    const first = [...this.repetitions.keys()].filter((one) => series[one] === series[line] && one <= line).sort((a, b) => a - b).pop();
     if (first === undefined) return;
     if (isExpanded) this.expanded.add(series[head[line]]);
     else this.expanded.delete(series[head[line]]);

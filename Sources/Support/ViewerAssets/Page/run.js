@@ -1,6 +1,7 @@
 import { BITS } from './data.js';
-import { DAY, clock, grouped } from './format.js';
+import { grouped, placeName } from './format.js';
 import { partition } from './sorted.js';
+import { Zone } from './zone.js';
 
 /**
  * A stretch of a lane with one role, and for a leader one term, up to the next band.
@@ -53,6 +54,7 @@ export class Run {
     this.trace = trace;
     this.index = index;
     this.data = trace.runs[index];
+    this.zone = new Zone(this.data);
     this.steps = this.data.steps;
     this.lanes = this.data.lanes;
     /** The number of steps. Components take a step from 0 to `count - 1`, or -1 for the time before the first event. */
@@ -160,13 +162,13 @@ export class Run {
   /** @param {number} step */
   time(step) {
     const time = this.steps.time[step];
-    return time === null ? '' : clock(time);
+    return time === null ? '' : this.zone.clock(time);
   }
 
   /** @param {number} step */
   date(step) {
     const time = this.steps.time[step];
-    return (time !== null && this.data.dates[Math.floor(time / DAY)]) || '';
+    return time === null ? '' : `${this.zone.date(time)}${this.zone.isKnown && !this.zone.isLocal ? ' UTC' : ''}`;
   }
 
   /**
@@ -175,8 +177,8 @@ export class Run {
    * @param {boolean} [isShort] Whether to leave out what the names of the files share.
    */
   location(step, isShort = false) {
-    const [part, file] = [this.steps.part[step], this.trace.files[this.steps.file[step]]];
-    return `${isShort ? file.shortName : file.name}:${this.steps.line[step]}${part ? `#${part}` : ''}`;
+    const { file, line, part } = this.steps;
+    return placeName(this.trace, { file: file[step], line: line[step], part: part[step] }, isShort);
   }
 
   /**

@@ -8,9 +8,20 @@ const GREP_FORMS = new Map([
 ]);
 
 /**
+ * A word that the original of every match has, which spares rearranging most lines.
+ * @param {string} query
+ * @param {string[]} names What the pane shows in place of IDs.
+ */
+function neededWord(query, names) {
+  const literal = query.includes('|') ? '' : query.replace(/(.?[?*{]|[[(\\]).*/, '');
+  const words = (literal.match(/[a-z]{3,}/gi) || []).filter((word) => !names.some((name) => name.toLowerCase().includes(word.toLowerCase())));
+  return new RegExp(words.sort((a, b) => b.length - a.length)[0] || '', 'i');
+}
+
+/**
  * The result of the page's one search, before any filter.
  *
- * It finds lines by a regular expression. If no line matches, it finds a place such as `n1.log:63`, or else events by their sentences.
+ * It finds lines by a regular expression, in their original text and in what the log pane shows. If no line matches, it finds a place such as `n1.log:63`, or else events by their sentences.
  */
 export class Search {
   /**
@@ -18,8 +29,9 @@ export class Search {
    * @param {import('./run.js').Run} run
    * @param {string} query
    * @param {boolean} matchesCase
+   * @param {import('./line-display.js').LineDisplay} display
    */
-  constructor(merged, run, query, matchesCase) {
+  constructor(merged, run, query, matchesCase, display) {
     const flags = matchesCase ? '' : 'i';
     /** Why the query is not a regular expression; it is then searched as plain text. */
     this.problem = '';
@@ -30,8 +42,14 @@ export class Search {
       this.pattern = new RegExp(query.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'), flags);
     }
     const { pattern } = this;
+    const [needed, isTime] = [neededWord(query, display.names), /^\d\d:\d\d/.test(query)];
     /** The matching lines, in merged order. */
-    this.lines = merged ? merged.order.filter((line) => pattern.test(merged.store.text[line])) : [];
+    this.lines = !merged ? [] : merged.order.filter((line) => {
+      const { store, offset } = merged;
+      if (pattern.test(store.text[line])) return true;
+      if (isTime && !Number.isNaN(store.time[line]) && pattern.test(run.zone.clock(store.time[line] + offset))) return true;
+      return needed.test(store.text[line]) && pattern.test(display.text(store, line));
+    });
     /** @type {'text'|'place'|'sentence'} */
     this.kind = 'text';
     /** @type {number[]} The steps that were found by their sentences or their places, not by the text of their lines. */

@@ -8,15 +8,22 @@ const AXIS = 16;
 /** A strip is full at this many lines per period or more, as in the static timeline. */
 const FULL_MINIMUM = 50;
 /** The height of the strip of errors below a server's row. */
-const STRIP = 8;
+const STRIP = 5;
 const NAME_MAXIMUM = 32;
+/** The least and the greatest distance between two rows. */
+const [PITCH_MINIMUM, PITCH_MAXIMUM] = [15, 40];
+const PITCH = 26;
+/** A bar with more than this share of its row's height has room for a label. */
+const TALL = 0.7;
+/** A row with more bars in view has no labels beside them. */
+const BESIDE_MAXIMUM = 40;
 
 /**
  * Each style's colour, its share of a row's height, and the colour of its label.
  * @type {Record<string, [colour: string, share: number, ink?: string]>}
  */
 const LOOKS = {
-  unknown: ['ink-muted', 0], follower: ['follower', 0.28], learner: ['learner', 0.2], leaderless: ['bar-leaderless', 0.45], candidate: ['candidate', 0.62],
+  unknown: ['ink-muted', 0], follower: ['follower', 0.28], learner: ['learner', 0.2], leaderless: ['bar-leaderless', 0.45], candidate: ['candidate', 0.8, 'ink-on-colour'],
   leader: ['leader', 0.86, 'ink-on-colour'],  down: ['ink-muted', 0.8, 'surface'], possiblyDown: ['ink-muted', 0.8],
   removed: ['surface-hover', 0.8], silent: ['highlight', 0.8], paused: ['bar-paused', 0.8, 'ink-on-colour'], outage: ['bad', 0.8, 'ink-on-mark'],
   possibleOutage: ['bad', 0.8], unreachable: ['bar-unreachable', 0.8], cutOff: ['bar-unreachable', 0.8],
@@ -47,18 +54,19 @@ export class TimelineLayout {
    * @param {import('./timeline-scale.js').TimelineScale} scale
    * @param {Row[]} rows
    * @param {number} width
-   * @param {boolean} isTall
+   * @param {{height: number, isChosen: boolean}} room The rows grow to fill it only if the reader chose it.
    */
-  constructor(scale, rows, width, isTall) {
+  constructor(scale, rows, width, room) {
     this.scale = scale;
     this.rows = rows;
     this.width = width;
-    this.rowHeight = isTall ? (rows.length > 10 ? 15 : 20) : rows.length > 12 ? 5 : 14;
-    this.hasStrips = isTall;
-    this.left = clamp(20 + 6.2 * Math.max(0, ...rows.map((row) => Math.min(row.name.length, NAME_MAXIMUM))), 98, Math.max(width / 4, 98));
+    const pitch = clamp(Math.floor((room.height - TOP - AXIS) / Math.max(rows.length, 1)), PITCH_MINIMUM, room.isChosen ? PITCH_MAXIMUM : PITCH);
+    this.hasStrips = pitch >= PITCH_MINIMUM + STRIP && rows.some((row) => row.rates.length > 0);
+    this.rowHeight = Math.min(pitch - (this.hasStrips ? STRIP : 0), pitch > PITCH ? pitch - STRIP : 20);
+    this.left = clamp(20 + 6.6 * Math.max(0, ...rows.map((row) => Math.min(row.name.length, NAME_MAXIMUM))), 44, Math.max(width / 4, 70));
     /** The top of each row, and last the bottom of all. */
     this.tops = [TOP];
-    for (const row of rows) this.tops.push(this.bottom + this.rowHeight + (isTall && row.rates.length > 0 ? STRIP + 2 : 0));
+    for (let i = 0; i < rows.length; i++) this.tops.push(this.bottom + pitch);
   }
 
   get bottom() {
@@ -97,6 +105,8 @@ export class TimelineLayout {
    */
   find(x, y) {
     const number = this.rows.findIndex((_, i) => y >= this.tops[i] && y < this.tops[i + 1]);
+    const mark = y < TOP && this.scale.userMarks.find(([from, to]) => this.x(from) - 6 <= x && x <= this.x(to) + 6);
+    if (mark) return { title: mark[2], step: -1 };
     if (number < 0 || x < this.left) return undefined;
     const [row, value, slack] = [this.rows[number], this.value(x), 3 * this.perPixel];
     if (y > this.tops[number] + this.rowHeight) {
@@ -105,7 +115,7 @@ export class TimelineLayout {
     }
     const near = row.bars.filter((bar) => bar.from - slack <= value && value <= bar.to + slack);
     // A bar that is too narrow to point at wins over its wide neighbours.
-    const bar = near.find((one) => one.to - one.from < slack && LOOKS[one.style][1] > 0.7) || near.find((one) => one.from <= value && value <= one.to);
+    const bar = near.find((one) => one.to - one.from < slack && LOOKS[one.style][1] > TALL) || near.find((one) => one.from <= value && value <= one.to);
     return row.pins.find((pin) => Math.abs(pin.at - value) <= slack) || bar || near[0];
   }
 }
@@ -132,9 +142,8 @@ export class TimelinePainter {
     context.font = `11px ${this.style.fontFamily}`;
     context.textBaseline = 'middle';
     context.textAlign = 'right';
-    if (layout.rowHeight >= 12) {
-      layout.rows.forEach((row, i) => this.text(clipped(row.name, Math.floor((layout.left - 14) / 6)), layout.left - 8, layout.centre(i), 'ink'));
-    }
+    layout.rows.forEach((row, i) => this.text(clipped(row.name, Math.floor((layout.left - 14) / 6)), layout.left - 8, layout.centre(i), 'ink'));
+    if (this.scale.spansDays) this.text(this.run.zone.date(this.scale.start).slice(-5), layout.left - 8, layout.bottom + 9, 'ink-muted');
     context.beginPath();
     context.rect(layout.left, 0, layout.width - layout.left, layout.height);
     context.clip();
@@ -142,6 +151,7 @@ export class TimelinePainter {
     this.cuts();
     this.outages();
     this.axis();
+    this.userMarks();
     layout.rows.forEach((row, i) => this.row(row, layout.centre(i)));
     if (layout.hasStrips) this.strips();
     this.findings();
@@ -205,35 +215,68 @@ export class TimelinePainter {
     const { layout } = this;
     const bars = row.bars.filter((bar) => bar.to >= this.scale.start && bar.from <= this.scale.start + this.scale.span);
     // Narrow bars come last, so that their neighbours do not cover them.
-    const isNarrow = (/** @type {import('./timeline-rows.js').Bar} */ bar) => bar.to - bar.from < 2 * layout.perPixel && LOOKS[bar.style][1] > 0.7;
+    const isNarrow = (/** @type {import('./timeline-rows.js').Bar} */ bar) => bar.to - bar.from < 2 * layout.perPixel && LOOKS[bar.style][1] > TALL;
+    /** @type {number[][]} The parts of the row that a label must not cover. */
+    const taken = row.pins.map((pin) => [layout.x(pin.at) - 1, layout.x(pin.at) + 1]);
+    /** @type {{labels: string[], x: number, end: number, isThin: boolean}[]} */
+    const unlabelled = [];
     for (const bar of [...bars.filter((one) => !isNarrow(one)), ...bars.filter(isNarrow)]) {
       const [, share, ink = 'ink'] = LOOKS[bar.style];
-      const [x, end, height] = [Math.max(layout.x(bar.from), layout.left), Math.min(layout.x(bar.to), layout.width), Math.max(share * layout.rowHeight, 1)];
+      const [x, end] = [Math.max(layout.x(bar.from), layout.left), Math.min(layout.x(bar.to), layout.width)];
       const width = Math.max(end - x, isNarrow(bar) ? 3 : 1);
       this.bar(bar, Math.min(x, layout.width - width), y, width);
-      const label = height >= 11 && end - x > 12 && bar.labels.find((text) => this.context.measureText(text).width + 8 < end - x);
-      if (label) this.text(label, x + 4, y, bar.isGuess ? 'ink' : ink);
-      else if (bars.length < 20 && ['problem', 'outage', 'possibleOutage'].includes(bar.style)) this.labelBeside(bars, bars.indexOf(bar), y);
+      const label = share > TALL && end - x > 12 && bar.labels.find((text) => this.context.measureText(text).width + 8 < end - x);
+      if (label) this.text(label, x + 4, y, bar.isGuess || UNKNOWN.includes(bar.style) ? 'ink' : ink);
+      else if (bars.length <= BESIDE_MAXIMUM && !['leader', 'candidate', 'read', 'write'].includes(bar.style)) unlabelled.push({ labels: bar.labels, x, end: x + width, isThin: share <= TALL });
+      if (share > TALL) taken.push([x, x + width]);
     }
     for (const pin of row.pins) this.box(layout.x(pin.at) - 1, y - layout.rowHeight / 2, 2, layout.rowHeight, PIN_COLOURS.get(pin.kind) || 'ink');
+    const written = new Set();
+    for (const bar of unlabelled.sort((a, b) => Number(a.isThin) - Number(b.isThin) || (b.end - b.x) - (a.end - a.x))) {
+      if (!(bar.isThin && written.has(bar.labels[0])) && this.labelBeside(bar, y, taken)) written.add(bar.labels[0]);
+    }
   }
 
   /**
-   * Writes the longest label that has room after a bar, or before the first one.
-   * @param {import('./timeline-rows.js').Bar[]} bars In order.
-   * @param {number} i
+   * Writes the longest label that has room: on a thin bar, or else after or before its bar. Returns whether one had.
+   * @param {{labels: string[], x: number, end: number, isThin: boolean}} bar
    * @param {number} y
+   * @param {number[][]} taken
    */
-  labelBeside(bars, i, y) {
+  labelBeside({ labels, x, end, isThin }, y, taken) {
     const { layout } = this;
-    const [x, end, next] = [layout.x(bars[i].from), layout.x(bars[i].to), i + 1 < bars.length ? layout.x(bars[i + 1].from) : layout.width];
-    for (const label of bars[i].labels) {
+    for (const label of labels) {
       const width = this.context.measureText(label).width + 8;
-      const left = end + width < next ? end + 6 : i === 0 && x - width > layout.left ? x - width : null;
-      if (left === null) continue;
-      this.text(label, left, y, 'ink');
-      return;
+      const places = !isThin ? [end + 1, x - width - 1] : end - x > width + 32 ? [x + 16, (x + end - width) / 2] : [];
+      const left = places.find((one) => one >= layout.left && one + width <= layout.width && taken.every(([from, to]) => one + width <= from || one >= to));
+      if (left === undefined) continue;
+      taken.push([left, left + width]);
+      this.box(left, y - 6, width, 12, 'surface');
+      this.text(label, left + 4, y, isThin ? 'ink-muted' : 'ink');
+      return true;
     }
+    return false;
+  }
+
+  /** Draws the user's marks across all rows, with their labels above. */
+  userMarks() {
+    const { context, layout } = this;
+    const marks = this.scale.userMarks.map(([from, to, label]) => ({ x: layout.x(from), end: layout.x(to), label })).filter(({ x, end }) => end >= layout.left && x <= layout.width);
+    let free = layout.left;
+    marks.forEach(({ x, end, label }, i) => {
+      context.globalAlpha = 0.1;
+      this.box(x, 2, end - x, layout.bottom - 2, 'user-mark');
+      context.globalAlpha = 1;
+      for (const edge of [x, end]) this.box(Math.round(edge), 2, 1, layout.bottom - 2, 'user-mark');
+      const [start, width] = [Math.max(x, layout.left) + 4, context.measureText(label).width];
+      const [after, before] = [(marks[i + 1]?.x ?? layout.width) - start - 4, x - free - 8];
+      const isAfter = after >= Math.min(width, before);
+      const room = isAfter ? after : before;
+      const text = width <= room ? label : room > 30 ? clipped(label, Math.floor((label.length * room) / width) - 1) : '';
+      const length = context.measureText(text).width;
+      this.text(text, isAfter ? start : x - 4 - length, 9, 'user-mark');
+      free = isAfter ? start + length : x;
+    });
   }
 
   /** Draws each server's rate of errors, with slow operations on top; all strips have one scale. */
@@ -243,8 +286,8 @@ export class TimelinePainter {
     layout.rows.forEach((row, i) => {
       for (const [from, to, errors, slow] of row.rates) {
         const [x, width] = [layout.x(from), Math.max((to - from) / layout.perPixel - 0.5, 1)];
-        const unit = (1 + (STRIP - 1) * Math.sqrt((errors + slow) / busiest)) / (errors + slow);
-        const base = layout.tops[i + 1] - 2;
+        const unit = (1 + (STRIP - 2) * Math.sqrt((errors + slow) / busiest)) / (errors + slow);
+        const base = layout.tops[i] + layout.rowHeight + STRIP - 2;
         this.box(x, base - unit * errors, width, unit * errors, 'bar-errors');
         this.box(x, base - unit * (errors + slow), width, unit * slow, 'accent');
       }

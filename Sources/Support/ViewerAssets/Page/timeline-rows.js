@@ -33,6 +33,11 @@ export function timelineRows(scale) {
   const { timeline } = run.data;
   const servers = scale.isTime && timeline ? timeline.rows.map((row) => sceneRow(row, run.trace.texts))
     : [...outageRows(scale), ...run.servers.map((lane) => serverRow(scale, lane))];
+  const meanings = new Map(timelineLegend(scale, servers).map(([style, isGuess, meaning]) => [`${style} ${isGuess}`, meaning]));
+  // Every bar can be labelled in place.
+  for (const bar of servers.flatMap((row) => row.bars)) {
+    if (bar.labels.length === 0) bar.labels = [meanings.get(`${bar.style} ${Number(Boolean(bar.isGuess))}`) || bar.style];
+  }
   return [...servers, ...clientRows(scale)].slice(0, ROW_MAXIMUM);
 }
 

@@ -1,7 +1,9 @@
-import { DAY, clock, duration, grouped } from './format.js';
+import { DAY, duration, grouped } from './format.js';
 import { clamp } from './sorted.js';
 
 const SECOND = 1e6;
+/** The least room on each side of an incident. */
+const MARGIN_MINIMUM = 20 * SECOND;
 const TIME_INTERVALS = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 10800, 21600, 43200]
   .map((seconds) => Math.round(seconds * SECOND));
 
@@ -60,6 +62,10 @@ export class TimelineScale {
       this.minimum = Math.min(this.minimum, run.data.timeline.from);
       this.maximum = Math.max(this.maximum, run.data.timeline.to);
     }
+    /** The user's marks that are on the axis. */
+    this.userMarks = this.isTime ? run.data.userMarks.filter(([from, to]) => to >= this.minimum && from <= this.maximum) : [];
+    /** The first and the last value of the run. */
+    this.bounds = [this.minimum, this.maximum];
     const padding = Math.max((this.maximum - this.minimum) * 0.015, 0.5);
     this.minimum -= padding;
     this.maximum += padding;
@@ -82,6 +88,41 @@ export class TimelineScale {
     return this.span < this.maximum - this.minimum;
   }
 
+  get spansDays() {
+    return this.isTime && this.run.zone.date(this.bounds[0]) !== this.run.zone.date(this.bounds[1]);
+  }
+
+  /** The beginning and the end of the run in a few characters. */
+  get ends() {
+    if (!this.isTime) return this.bounds.map((value) => grouped(value));
+    return this.bounds.map((time) => (!this.spansDays ? this.run.zone.clock(time).slice(0, 8) : `${this.run.zone.date(time).slice(-5)} ${this.run.zone.clock(time).slice(0, 5)}`));
+  }
+
+  /**
+   * The part of the axis that shows a period with its surroundings; all of it if there is no period, or if the part would be most of it.
+   * @param {number[]} period
+   */
+  around([from, to]) {
+    const [first, last] = this.bounds;
+    const margin = Math.max((to - from) * 0.15, MARGIN_MINIMUM);
+    const [start, end] = [Math.max(from - margin, first), Math.min(to + margin, last)];
+    const padding = (end - start) * 0.015;
+    return start < end && end - start < (last - first) / 2 ? [start - padding, end + padding] : [this.minimum, this.maximum];
+  }
+
+  /** @param {number[]} range */
+  isPart([from, to]) {
+    return to - from < this.maximum - this.minimum;
+  }
+
+  /**
+   * Pans if a value is out of view.
+   * @param {number} value
+   */
+  reveal(value) {
+    if (value < this.start || value > this.start + this.span) this.moveTo(value - this.span / 2);
+  }
+
   /** @param {number} value */
   label(value) {
     return this.isTime ? this.moment(value) : `${this.run.unit} ${grouped(Math.round(value))}`;
@@ -99,13 +140,12 @@ export class TimelineScale {
 
   /**
    * A time of day, with its date if the run has several.
-   * @private
    * @param {number} time
    */
   moment(time) {
-    const { dates, timeline } = this.run.data;
-    const date = timeline && Math.floor(timeline.from / DAY) !== Math.floor(timeline.to / DAY) && dates[Math.floor(time / DAY)];
-    return `${date ? `${date.split(' ')[0]} ` : ''}${clock(time)}`;
+    const { zone } = this.run;
+    const date = !this.isTime || this.bounds.some((bound) => zone.date(bound) !== zone.date(time)) ? zone.date(time) : '';
+    return `${date && `${date} `}${zone.clock(time)}`;
   }
 
   /**
@@ -162,9 +202,11 @@ export class TimelineScale {
     };
     const interval = this.isTime ? TIME_INTERVALS.find((one) => one >= least) || round(DAY) : round(1);
     const ticks = [];
-    for (let value = Math.ceil(this.start / interval) * interval; value <= this.start + this.span; value += interval) {
-      const date = value % DAY === 0 && this.run.data.dates[value / DAY];
-      const time = date || (interval >= DAY ? `day ${value / DAY + 1}` : clock(value).slice(0, interval < SECOND ? 12 : 8));
+    const { zone } = this.run;
+    const offset = this.isTime ? zone.offset(this.start) : 0;
+    for (let value = Math.ceil((this.start + offset) / interval) * interval - offset; value <= this.start + this.span; value += interval) {
+      const date = this.isTime && (value + zone.offset(value)) % DAY === 0 && zone.date(value);
+      const time = date || (interval >= DAY && !zone.isKnown ? `day ${value / DAY + 1}` : zone.clock(value).slice(0, interval < SECOND ? 12 : interval < 60 * SECOND ? 8 : 5));
       ticks.push({ value, label: this.isTime ? time : grouped(value) });
     }
     return ticks;

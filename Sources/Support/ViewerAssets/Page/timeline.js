@@ -1,13 +1,19 @@
 import { button, fill, html, iconButton } from './dom.js';
+import { dropDown } from './filter-menu.js';
 import { clamp } from './sorted.js';
+import { Strip } from './strip.js';
 import { TimelineLayout, TimelinePainter, barLook } from './timeline-painter.js';
 import { timelineLegend, timelineRows } from './timeline-rows.js';
 
 /** A pointer that moves less than this many pixels clicks. */
 const DRAG_MINIMUM = 4;
+/** Unless the reader resizes it, the timeline takes at most this share of the window's height, as in page.css. */
+const HEIGHT_SHARE = 0.35;
+/** The key under which the browser remembers that the reader prefers local times. */
+const ZONE_KEY = 'raft-trace.local-times';
 
 /**
- * The history of the run. Pointing explains, a click selects the nearest event, and dragging selects a range.
+ * The history of the run. Pointing explains, a click selects the nearest event or line, and dragging selects a range.
  * The wheel zooms, and dragging with Shift pans.
  */
 export class Timeline {
@@ -17,59 +23,86 @@ export class Timeline {
    * @param {() => void} onZoom Called when only the visible part of the axis has changed.
    */
   constructor(container, state, onZoom) {
+    this.container = container;
     this.state = state;
     this.onZoom = onZoom;
     this.canvas = html('canvas', { role: 'img' });
     this.cursor = html('div', { class: 'cursor' });
     this.selection = html('div', { class: 'selection', hidden: true });
     this.tooltip = html('div', { class: 'tooltip', role: 'tooltip', hidden: true });
-    this.caption = html('span');
-    this.legend = html('span', { class: 'timeline-legend' });
+    this.caption = html('p', { class: 'caption' });
+    this.strip = new Strip(state, () => this.moved());
+    this.zones = this.zoneMenu();
+    this.legend = html('div', { class: 'timeline-legend' });
     this.rangeButton = button({ class: 'range', title: 'Show the whole run again (0)' }, () => this.zoom(0));
     this.axisButton = button({ class: 'axis', title: 'Switch the axis between timestamps and events' }, () => state.switchAxis());
     /** @type {TimelineLayout|null} */
     this.layout = null;
-    this.step = -1;
     /** What the canvas shows, besides the scale. */
     this.painted = '';
     container.classList.add('timeline');
-    fill(container, html('div', { class: 'plot' }, this.canvas, this.selection, this.cursor, this.tooltip), html('div', { class: 'zoom' },
+    this.controls = html('div', { class: 'timeline-controls' }, this.strip.element, this.rangeButton,
       html('div', { class: 'joined' },
         iconButton('minus', 'Zoom out', '-', () => this.zoom(0.5)), iconButton('fit', 'Show the whole run', '0', () => this.zoom(0)),
         iconButton('plus', 'Zoom in', '+', () => this.zoom(2))),
-      this.axisButton), html('p', { class: 'caption' }, this.rangeButton, this.legend, this.caption));
+      this.zones, this.axisButton, dropDown(html('summary', {}, 'Legend'), html('div', { class: 'menu' }, this.legend, this.caption)));
+    fill(container, html('div', { class: 'plot-frame' }, html('div', { class: 'plot' }, this.canvas, this.selection, this.cursor)), this.controls, this.tooltip);
     this.listenToWheel();
     this.listenToPointer();
-    new ResizeObserver(() => this.layout && this.canvas.clientWidth !== this.layout.width && this.draw()).observe(this.canvas);
+    // Drawing changes the size, which an observer must not do at once.
+    const observer = new ResizeObserver(() => requestAnimationFrame(() => this.layout && this.show()));
+    for (const element of [container, this.canvas]) observer.observe(element);
     matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.draw());
   }
 
-  /** Follows the state, and pans if the current step has moved out of view. */
+  /** @private */
+  zoneMenu() {
+    const { state } = this;
+    const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
+    const menu = html('select', { 'aria-label': 'Time zone' }, html('option', {}, 'UTC'), html('option', {}, timeZone || 'Local time'));
+    // A browser may deny a local file its storage.
+    const remember = (/** @type {() => void} */ action) => {
+      try { action(); } catch { /* The choice lasts until the page is closed. */ }
+    };
+    remember(() => { state.run.zone.wantsLocal = localStorage.getItem(ZONE_KEY) === 'true'; });
+    menu.addEventListener('change', () => {
+      remember(() => localStorage.setItem(ZONE_KEY, String(menu.selectedIndex === 1)));
+      state.chooseZone(menu.selectedIndex === 1);
+    });
+    return menu;
+  }
+
+  /**
+   * The height that the plot may take.
+   * @private
+   */
+  get room() {
+    const chosen = parseFloat(this.container.style.getPropertyValue('--size'));
+    return { height: (chosen || innerHeight * HEIGHT_SHARE) - this.controls.offsetHeight - 4, isChosen: chosen > 0 };
+  }
+
   show() {
-    const { scale, step } = this.state;
-    const value = scale.values[step];
-    const hasMoved = this.layout !== null && this.layout.scale === scale && step !== this.step;
-    if (hasMoved && (value < scale.start || value > scale.start + scale.span)) scale.moveTo(value - scale.span / 2);
-    this.step = step;
+    const { scale } = this.state;
+    if (this.container.hidden) return;
     if (!this.layout || this.layout.scale !== scale || this.painted !== this.content) this.draw();
     else this.placeOverlays(this.layout);
   }
 
   /**
-   * Zooms around the current step; a factor of 0 shows the whole run, and ends the selection of a range.
+   * Zooms around the current step or line; a factor of 0 shows the whole run, and ends the selection of a range.
    * @param {number} factor
    */
   zoom(factor) {
-    const { scale, step, isOverview, range } = this.state;
-    scale.zoom(factor, isOverview ? scale.start + scale.span / 2 : clamp(scale.values[step] || scale.start, scale.start, scale.start + scale.span));
+    const { scale, cursor, range } = this.state;
+    scale.zoom(factor, cursor >= scale.start && cursor <= scale.start + scale.span ? cursor : scale.start + scale.span / 2);
     if (factor === 0 && range) this.state.selectRange(null);
     else this.moved();
   }
 
   /** @private */
   get content() {
-    const { scale, isOverview, findingNumber } = this.state;
-    return [scale.start, scale.span, isOverview, findingNumber].join();
+    const { scale, findingNumber, run } = this.state;
+    return [scale.start, scale.span, findingNumber, run.zone.isLocal, this.canvas.clientWidth, this.room.height].join();
   }
 
   /** @private */
@@ -84,9 +117,9 @@ export class Timeline {
    * @param {TimelineLayout} layout
    */
   placeOverlays(layout) {
-    const { scale, step, range, isOverview } = this.state;
-    const x = layout.x(scale.values[step]);
-    this.cursor.hidden = isOverview || !(x >= layout.left && x <= layout.width);
+    const { scale, cursor, range } = this.state;
+    const x = layout.x(cursor);
+    this.cursor.hidden = !(x >= layout.left && x <= layout.width);
     this.cursor.style.left = `${x}px`;
     this.placeSelection(range && [layout.x(range[0]), layout.x(range[1])]);
     this.rangeButton.hidden = !range;
@@ -116,14 +149,16 @@ export class Timeline {
     fill(tooltip, ...lines.map((line) => html('div', {}, line)));
     tooltip.hidden = false;
     tooltip.style.left = '0';
-    Object.assign(tooltip.style, { left: `${clamp(x + 12, 0, canvas.clientWidth - tooltip.offsetWidth)}px`, top: `${y + 16}px` });
+    Object.assign(tooltip.style, { left: `${clamp(x + 12, 0, canvas.clientWidth - tooltip.offsetWidth)}px`, top: `${y + 16 + canvas.getBoundingClientRect().top - this.container.getBoundingClientRect().top}px` });
   }
 
   /** @private */
   listenToWheel() {
     this.canvas.addEventListener('wheel', (event) => {
       const { layout } = this;
-      if (!layout) return;
+      const { scrollHeight, clientHeight } = document.documentElement;
+      // If the page scrolls, the wheel is for that.
+      if (!layout || (scrollHeight > clientHeight && !event.ctrlKey)) return;
       event.preventDefault();
       layout.scale.zoom(Math.exp(-event.deltaY * (event.deltaMode === 0 ? 0.003 : 0.08)), layout.value(event.offsetX));
       layout.scale.moveTo(layout.scale.start + event.deltaX * layout.perPixel);
@@ -148,7 +183,7 @@ export class Timeline {
       if (drag && Math.abs(x - drag.x) >= DRAG_MINIMUM) drag.hasMoved = true;
       if (!drag || !drag.hasMoved) {
         const found = layout.find(x, y);
-        this.explain(x, y, [state.scale.label(layout.value(x)), ...(found ? [found.title] : [])]);
+        this.explain(x, y, [state.scale.label(layout.value(x)), ...(found ? [state.run.zone.text(found.title)] : [])]);
       } else if (drag.pans) {
         state.scale.moveTo(drag.start - (x - drag.x) * layout.perPixel);
         this.moved();
@@ -169,7 +204,8 @@ export class Timeline {
       drag = null;
       this.tooltip.hidden = true;
       if (!ended || !layout) return;
-      if (!ended.hasMoved) state.select(this.stepAt(layout, x, y));
+      if (!ended.hasMoved && state.showsLogs && state.scale.isTime) state.showTime(layout.find(x, y)?.at ?? layout.value(x));
+      else if (!ended.hasMoved) state.select(this.stepAt(layout, x, y));
       else if (!ended.pans) state.selectRange(between(layout, ended.x, x));
     });
   }
@@ -193,27 +229,40 @@ export class Timeline {
   /** @private */
   draw() {
     const { canvas } = this;
-    const { scale, marks, isOverview } = this.state;
+    const { scale, marks, run: { zone } } = this.state;
     const context = canvas.getContext('2d');
     if (!context) return;
     const rows = this.layout && this.layout.scale === scale ? this.layout.rows : timelineRows(scale);
-    const layout = new TimelineLayout(scale, rows, canvas.clientWidth, isOverview);
+    if (rows !== this.layout?.rows || zone.isLocal !== (this.zones.dataset.local === 'true')) this.describe(rows);
+    this.strip.showWindow();
+    const layout = new TimelineLayout(scale, rows, canvas.clientWidth, this.room);
     this.layout = layout;
     this.painted = this.content;
     canvas.style.height = `${layout.height}px`;
     canvas.width = layout.width * devicePixelRatio;
     canvas.height = layout.height * devicePixelRatio;
     context.scale(devicePixelRatio, devicePixelRatio);
-    new TimelinePainter(context, layout).paint(isOverview ? [] : marks);
-    // Above the events, the diagram's legend explains the facts.
-    fill(this.legend, ...timelineLegend(scale, rows).map(([style, isGuess, meaning]) => ({ meaning, look: barLook({ style, isGuess: isGuess > 0 }, 13) }))
-      .filter(({ look }) => isOverview || look.outline).map(({ meaning, look }) => html('span', {}, sample(look), meaning)));
+    new TimelinePainter(context, layout).paint(marks);
     this.placeOverlays(layout);
     canvas.setAttribute('aria-label', `Timeline of the servers’ roles, zoom ${Math.round((scale.maximum - scale.minimum) / scale.span)}×`);
+  }
+
+  /**
+   * Draws what does not depend on the zoom.
+   * @private
+   * @param {import('./timeline-rows.js').Row[]} rows
+   */
+  describe(rows) {
+    const { scale, run: { zone } } = this.state;
+    this.strip.draw(rows);
+    fill(this.legend, ...timelineLegend(scale, rows).map(([style, isGuess, meaning]) => html('span', {}, sample(barLook({ style, isGuess: isGuess > 0 }, 13)), meaning)));
+    this.zones.hidden = !zone.isKnown || zone.offsets.every((offset) => offset === 0);
+    this.zones.selectedIndex = Number(zone.isLocal);
+    this.zones.dataset.local = String(zone.isLocal);
     this.axisButton.textContent = scale.isTime ? 'by time' : `by ${scale.run.unit}`;
-    this.axisButton.disabled = !scale.hasTime;
-    const strips = layout.hasStrips && rows.some((row) => row.rates.length > 0) ? 'The strip below a server counts its warnings and errors (purple) and slow operations (blue). ' : '';
-    this.caption.textContent = `${isOverview ? 'Drag to select a period. ' : ''}${strips}${scale.caption}`;
+    this.axisButton.hidden = !scale.hasTime;
+    const strips = rows.some((row) => row.rates.length > 0) ? 'The strip below a server counts its warnings and errors (purple) and slow operations (blue). ' : '';
+    this.caption.textContent = `Drag to select a period. ${strips}${scale.caption}`;
   }
 }
 

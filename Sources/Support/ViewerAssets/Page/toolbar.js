@@ -5,17 +5,22 @@ import { rank } from './sorted.js';
 
 /** @typedef {import('./view-state.js').ViewState} ViewState */
 
-/** The controls for stepping, jumping, filtering and searching. */
+/** The tabs, and the controls for stepping, jumping, filtering and searching. */
 export class Toolbar {
   /**
    * @param {ViewState} state
-   * @param {() => void} onLogs Opens or closes the log pane.
+   * @param {HTMLElement} logTools
    */
-  constructor(state, onLogs) {
+  constructor(state, logTools) {
     this.state = state;
     /** @type {import('./run.js').Run|null} */
     this.run = null;
-    this.overview = button({ title: 'The final state, the incidents and the leaders (O)' }, () => state.choosePage(true), 'Overview');
+    this.logTools = logTools;
+    this.tabs = {
+      logs: button({ role: 'tab', title: 'The lines of all servers, merged by time (L)' }, () => state.chooseTab('logs'), 'Logs'),
+      messages: button({ role: 'tab', title: 'The messages between the servers' }, () => state.chooseTab('messages'), 'Messages'),
+      events: button({ role: 'tab', title: 'The steps, and the state after each (L)' }, () => state.chooseTab('events'), state.run.isBehavior ? 'States' : 'Events'),
+    };
     this.scopes = {
       story: button({ title: 'Only the events that explain the result (A)' }, () => state.chooseScope('story'), 'Story'),
       all: button({ title: 'Every event (A)' }, () => state.chooseScope('all'), 'All events'),
@@ -40,20 +45,22 @@ export class Toolbar {
     this.matches = html('span', { class: 'matches' });
     this.summary = html('span', { role: 'status' });
     this.matchCase = button({ class: 'link' }, () => state.chooseForLogs({ matchesCase: !state.logs.matchesCase }));
-    this.result = html('p', { class: 'search-result' }, this.summary, ' ', this.matchCase);
-    this.logs = button({ title: 'The lines of all servers, merged by time (L)' }, onLogs, 'Logs');
-    /** The controls that the overview has no use for. */
-    this.stepping = [
+    const extent = (/** @type {typeof state.logs.extent} */ name, /** @type {string} */ text) => button({}, () => state.chooseForLogs({ extent: name }), text);
+    this.extents = { matches: extent('matches', 'Only matches'), around: extent('around', 'Lines around'), all: extent('all', 'All lines') };
+    this.extentGroup = html('div', { class: 'joined' }, ...Object.values(this.extents));
+    this.result = html('div', { class: 'search-result' }, html('p', {}, this.summary, ' ', this.matchCase), this.extentGroup);
+    this.scopeGroup = html('div', { class: 'joined', role: 'group', 'aria-label': 'Events to show' }, ...Object.values(this.scopes));
+    this.eventTools = html('div', { class: 'tools' }, this.keys, this.servers.element, this.kinds.element);
+    this.stepping = html('div', { class: 'tools stepping' }, this.scopeGroup,
       html('div', { class: 'joined' }, iconButton('up', 'Previous event', '↑', () => state.move(-1)), iconButton('down', 'Next event', '↓', () => state.move(1))),
-      this.slider, this.position, this.election, this.keys, this.servers.element, this.kinds.element,
-    ];
+      this.slider, this.position, this.election);
     this.element = html('nav', { class: 'toolbar', 'aria-label': 'Steps and filters' },
-      html('div', { class: 'joined', role: 'group', 'aria-label': 'Events to show' }, state.hasOverview && this.overview, ...Object.values(this.scopes)),
-      this.logs, state.trace.runs.length > 1 && this.groups, ...this.stepping, html('div', { class: 'search' }, this.search, this.matches), this.result);
+      html('div', { class: 'joined', role: 'tablist' }, ...Object.values(this.tabs)), state.trace.runs.length > 1 && this.groups,
+      html('div', { class: 'search' }, this.search, this.matches), logTools, this.eventTools, this.stepping, this.result);
   }
 
   show() {
-    const { run, step, rows, scope, query, isOverview, logs } = this.state;
+    const { run, step, rows, scope, query, tab, showsLogs, logs } = this.state;
     if (run !== this.run) {
       this.run = run;
       this.groups.selectedIndex = run.index;
@@ -64,12 +71,18 @@ export class Toolbar {
       this.scopes.all.textContent = `All ${run.unit}s`;
       this.election.disabled = run.data.elections.length === 0;
     }
-    for (const [name, element] of Object.entries(this.scopes)) element.setAttribute('aria-pressed', String(!isOverview && name === scope));
-    this.overview.setAttribute('aria-pressed', String(isOverview));
-    for (const element of this.stepping) element.hidden = isOverview;
-    this.keys.hidden = isOverview || this.keys.length < 3;
+    for (const [name, element] of Object.entries(this.scopes)) element.setAttribute('aria-pressed', String(name === scope));
+    for (const [name, element] of Object.entries(this.tabs)) element.setAttribute('aria-selected', String(name === tab));
+    for (const [name, element] of Object.entries(this.extents)) element.setAttribute('aria-pressed', String(name === logs.extent));
+    this.tabs.messages.hidden = run.data.messages.length === 0;
+    this.tabs.events.disabled = run.count === 0;
+    this.stepping.hidden = this.eventTools.hidden = showsLogs;
+    this.logTools.hidden = !showsLogs;
+    this.scopeGroup.hidden = tab === 'messages';
+    this.extentGroup.hidden = !showsLogs || logs.search?.kind !== 'text';
+    this.keys.hidden = this.keys.length < 3;
     this.keys.value = String(this.state.key);
-    this.election.hidden = isOverview || run.servers.length === 0;
+    this.election.hidden = run.servers.length === 0;
     this.scopes.story.disabled = this.state.story.length === 0;
     this.position.textContent = `${run.isBehavior ? 'State' : 'Step'} ${grouped(run.number(step))} of ${grouped(run.number(run.count - 1))}`;
     this.slider.max = String(Math.max(rows.length - 1, 0));
@@ -84,6 +97,5 @@ export class Toolbar {
     this.result.hidden = !logs.search;
     if (this.summary.textContent !== logs.searchSummary) this.summary.textContent = logs.searchSummary;
     this.matchCase.textContent = logs.matchesCase ? 'Ignore case' : 'Match case';
-    this.logs.setAttribute('aria-pressed', String(logs.size !== 'closed'));
   }
 }

@@ -3,12 +3,9 @@ import { Run } from './run.js';
 import { clamp, neighbour, range, rank } from './sorted.js';
 import { TimelineScale } from './timeline-scale.js';
 
-/** The events of a row of the overview begin this long before its period, and end as long after it, in microseconds. */
-const CONTEXT = 1e6;
+/** @typedef {'story'|'all'|'past'|'messages'} Scope */
 
-/** @typedef {'story'|'all'|'past'} Scope */
-
-/** What the reader has chosen: the page, the group, the finding, the step, the zoom, the filters and the search. */
+/** What the reader has chosen: the tab, the group, the finding, the step, the zoom, the filters and the search. */
 export class ViewState {
   /**
    * @param {import('./data.js').TraceData} trace
@@ -18,9 +15,13 @@ export class ViewState {
     this.trace = trace;
     this.onChange = onChange;
     this.logs = new LogState(this);
-    this.findingNumber = trace.findings.length > 0 ? 0 : -1;
+    this.findingNumber = this.leadingFinding;
     this.run = new Run(trace, this.openingGroup);
-    this.isOverview = false;
+    this.showsLogs = false;
+    /** The place on the axis that the timeline last brought into view. */
+    this.shownCursor = NaN;
+    /** Whether a link has chosen the zoom, so that the timeline stays there. */
+    this.holdsZoom = false;
     /** @type {boolean|null} The reader's choice of axis. */
     this.wantsTime = null;
     this.scale = new TimelineScale(this.run, null);
@@ -48,16 +49,49 @@ export class ViewState {
     this.matchSet = new Set();
   }
 
-  /** The group of the first finding, or else the one with most elections and faults. */
+  /** The finding that the report is about; -1 if it is about a cluster's state. */
+  get leadingFinding() {
+    return this.trace.state === undefined && this.trace.findings.length > 0 ? 0 : -1;
+  }
+
+  /** The group that the report is about, or else the one with most elections and faults. */
   get openingGroup() {
-    const { findings, runs } = this.trace;
-    if (findings.length > 0 && findings[0].run >= 0) return findings[0].run;
+    const { findings, runs, opening } = this.trace;
+    const named = [findings[this.leadingFinding], opening, findings[0]].find((one) => one && one.run >= 0);
+    if (named) return named.run;
     return runs.reduce((best, run, i) => (run.outline.length > runs[best].outline.length ? i : best), 0);
   }
 
-  get hasOverview() {
-    const { state, findings, runs } = this.trace;
-    return (state !== undefined && findings.length > 0) || runs.some(({ overview }) => overview.leaders.length + overview.incidents.length > 0);
+  /** A violation's proof is clearest as a diagram, and a trace or a model has nothing but its events. */
+  get opensOnLogs() {
+    const { isFromLogs, verdict } = this.trace;
+    return (isFromLogs && verdict !== 'violates') || this.run.count === 0;
+  }
+
+  /** @returns {number[]} The part of the axis with the incident or the finding; empty if there is none. */
+  get openingPeriod() {
+    const { scale, run, marks, trace: { opening } } = this;
+    if (!scale.isTime) return [];
+    if (marks.length === 0) return opening?.run === run.index ? opening.period : [];
+    const values = marks.filter(({ part }) => part !== 'context').map(({ step }) => scale.values[step]);
+    return values.length > 0 ? [Math.min(...values), Math.max(...values)] : [];
+  }
+
+  get tab() {
+    return this.showsLogs ? 'logs' : this.scope === 'messages' ? 'messages' : 'events';
+  }
+
+  /** The place of the current line or step on the axis; NaN if it has none. */
+  get cursor() {
+    const { scale, logs: { merged, current } } = this;
+    if (!this.showsLogs) return scale.values[this.step] ?? NaN;
+    if (!merged || current < 0) return NaN;
+    return scale.isTime ? merged.times[current] : scale.values[merged.stepOfLine[current]] ?? NaN;
+  }
+
+  /** The steps at which a message is sent or arrives. */
+  get messageSteps() {
+    return [...new Set(this.run.data.messages.flatMap(([, , sent, ended]) => [sent, ended]))].filter((step) => step >= 0).sort((a, b) => a - b);
   }
 
   /** @returns {import('./data.js').FindingData|undefined} */
@@ -103,7 +137,7 @@ export class ViewState {
   /** Recomputes the rows, and moves to the nearest row if the step has lost its own. */
   refresh() {
     const { run, scope } = this;
-    const steps = scope === 'story' ? this.story : scope === 'past' ? run.past(this.anchor) : range(run.count);
+    const steps = scope === 'story' ? this.story : scope === 'past' ? run.past(this.anchor) : scope === 'messages' ? this.messageSteps : range(run.count);
     this.rows = steps.filter((step) => this.passesFilters(step));
     this.lanes = range(run.lanes.length).filter((lane) => !this.hiddenLanes.has(lane));
     if (this.rows.length > 0) this.step = this.rows[Math.max(rank(this.rows, this.step + 1) - 1, 0)];
@@ -111,18 +145,20 @@ export class ViewState {
   }
 
   /**
-   * Makes the first finding of a group, or a given one, current, with the group's opening step and scope.
+   * Makes a group and a finding current, with their opening step and scope.
    * @param {number} group
-   * @param {number} [finding]
+   * @param {number} finding
    */
-  open(group, finding = this.trace.findings.findIndex((one) => one.run === group)) {
+  open(group, finding) {
     if (group !== this.run.index) {
+      const { wantsLocal } = this.run.zone;
       this.run = new Run(this.trace, group);
+      this.run.zone.wantsLocal = wantsLocal;
       this.hiddenLanes.clear();
       this.key = -1;
       this.useAxis(this.wantsTime);
     }
-    if (finding >= 0) this.findingNumber = finding;
+    this.findingNumber = finding;
     const { story, localFinding } = this;
     this.scope = localFinding || story.length > 1 ? 'story' : 'all';
     this.step = localFinding ? localFinding.step : this.scope === 'story' ? story[0] : 0;
@@ -130,22 +166,20 @@ export class ViewState {
 
   /** @param {number} group */
   chooseGroup(group) {
-    this.open(group);
+    const own = this.leadingFinding < 0 ? -1 : this.trace.findings.findIndex((one) => one.run === group);
+    this.open(group, own < 0 ? this.leadingFinding : own);
+    this.scale.fit(this.scale.around(this.openingPeriod));
     this.refresh();
   }
 
-  /**
-   * @param {number} number Wraps around.
-   * @param {boolean} [keepsScope]
-   */
-  chooseFinding(number, keepsScope = true) {
+  /** @param {number} number Wraps around. */
+  chooseFinding(number) {
     const { findings } = this.trace;
     if (findings.length === 0) return;
-    const wasAll = keepsScope && this.scope === 'all';
-    const chosen = (number + findings.length) % findings.length;
+    const wasAll = this.scope === 'all';
+    const chosen = number < 0 ? findings.length - 1 : number % findings.length;
     this.open(findings[chosen].run < 0 ? this.run.index : findings[chosen].run, chosen);
     if (wasAll) this.scope = 'all';
-    this.isOverview = false;
     this.unhide(this.step);
     this.refresh();
   }
@@ -154,15 +188,30 @@ export class ViewState {
   chooseScope(scope) {
     this.scope = scope;
     this.anchor = this.step;
-    this.isOverview = false;
-    if (this.logs.size === 'full') this.logs.size = 'open';
+    this.showsLogs = false;
     this.refresh();
   }
 
-  /** @param {boolean} isOverview */
-  choosePage(isOverview) {
-    this.isOverview = isOverview && this.hasOverview;
-    if (this.logs.size === 'full') this.logs.size = 'open';
+  /** @param {'logs'|'messages'|'events'} tab The events open at the current line, or at the nearest event. */
+  chooseTab(tab) {
+    const { logs, cursor } = this;
+    const { merged, current, place } = logs;
+    const hasLeftStep = this.showsLogs && tab !== 'logs' && merged && current >= 0 && merged.lineOfStep[this.step] !== current;
+    if (hasLeftStep && this.run.count > 0) {
+      const step = merged.stepOfLine[current];
+      if (step >= 0 || !Number.isNaN(cursor)) this.step = step >= 0 ? step : this.scale.nearest(cursor);
+      if (!this.story.includes(this.step)) this.scope = 'all';
+    }
+    if (tab === 'messages') this.scope = 'messages';
+    if (tab === 'events' && this.scope === 'messages') this.scope = 'all';
+    this.showsLogs = tab === 'logs';
+    this.refresh();
+    if (hasLeftStep) logs.place = place;
+  }
+
+  /** @param {boolean} wantsLocal */
+  chooseZone(wantsLocal) {
+    this.run.zone.wantsLocal = wantsLocal;
     this.changed();
   }
 
@@ -193,21 +242,26 @@ export class ViewState {
     this.range = selected && [Math.floor(selected[0]), Math.ceil(selected[1])];
     if (this.range) {
       this.scale.fit(this.range, 0.1);
-      Object.assign(this, { scope: 'all', isOverview: false });
+      if (this.scope !== 'messages') this.scope = 'all';
       if (!this.isInRange(this.step)) this.step = 0;
+      this.holdsZoom = true;
     }
     this.refresh();
   }
 
   /**
-   * Shows the events of a row of the overview, at the first line that it cites.
-   * @param {import('./data.js').EntryData} entry
+   * Goes to the shown line that is nearest to a time.
+   * @param {number} time
    */
-  showEntry({ period, step }) {
-    if (period.length > 0 && this.scale.isTime) this.selectRange([period[0] - CONTEXT, period[1] + CONTEXT]);
-    if (step >= 0) this.select(step);
-    else if (this.rows.length === 0 && period.length > 0) this.select(this.scale.nearest(period[0]));
-    else this.choosePage(false);
+  showTime(time) {
+    const { logs } = this;
+    const { merged } = logs;
+    if (!merged) return;
+    const distance = (/** @type {number} */ line) => (Number.isNaN(merged.times[line]) ? Infinity : Math.abs(merged.times[line] - time));
+    const lines = logs.rows.filter((row) => row % 3 === 1).map((row) => Math.floor(row / 3));
+    if (lines.length > 0) logs.goTo(lines.reduce((best, line) => (distance(line) < distance(best) ? line : best)));
+    this.holdsZoom = true;
+    this.changed();
   }
 
   /**
@@ -225,7 +279,7 @@ export class ViewState {
    */
   select(step) {
     this.step = step;
-    this.isOverview = false;
+    this.logs.followed = '';
     if (this.rows[rank(this.rows, step)] === step) {
       this.changed();
       return;
@@ -261,14 +315,10 @@ export class ViewState {
     if (steps.length > 0) this.select(next === undefined ? steps[direction > 0 ? 0 : steps.length - 1] : next);
   }
 
-  /**
-   * The overview has no other place for the matches, so a search there opens the log pane.
-   * @param {string} query
-   */
+  /** @param {string} query */
   search(query) {
     this.query = query;
-    this.logs.showsOnlyMatches = true;
-    if (this.isOverview && query.trim() !== '' && this.logs.size === 'closed') this.logs.size = 'open';
+    if (this.logs.extent === 'all') this.logs.extent = 'matches';
     this.changed();
   }
 
@@ -293,28 +343,29 @@ export class ViewState {
     }
     const before = logs.matchesBefore(current);
     const line = matches[(before + (direction < 0 ? matches.length - 1 : Number(matches[before] === current))) % matches.length];
-    const step = this.isOverview ? -1 : merged.stepOfLine[line];
+    const step = this.showsLogs ? -1 : merged.stepOfLine[line];
     if (step >= 0) this.select(step);
-    else if (logs.size === 'closed') logs.size = 'open';
+    else this.showsLogs = true;
     logs.goTo(line);
     this.changed();
   }
 
-  /** @param {Partial<Pick<LogState, 'size'|'collapses'|'showsOnlyMatches'|'matchesCase'>>} choices */
+  /** @param {Partial<Pick<LogState, 'showsOriginals'|'collapses'|'extent'|'matchesCase'>>} choices */
   chooseForLogs(choices) {
     Object.assign(this.logs, choices);
     this.changed();
   }
 
   /**
-   * Opens the log pane at a line, and lifts the filters that hide it. The overview or the events stay visible.
+   * Opens the log pane at a line, and lifts the filters that hide it.
    * @param {number} file An index into the trace's `files`.
    * @param {number} line From 1.
    * @param {number} [part] Which entry or state of the line, from 1.
    */
   showLine(file, line, part = 0) {
     if (!this.trace.files[file]) return;
-    Object.assign(this.logs, { size: 'open', place: { file, line, part }, mustReveal: true, moves: this.logs.moves + 1 });
+    this.showsLogs = true;
+    Object.assign(this.logs, { place: { file, line, part }, mustReveal: true, moves: this.logs.moves + 1 });
     this.changed();
   }
 
@@ -339,6 +390,11 @@ export class ViewState {
       this.matches = merged && lines.size > 0 ? range(this.run.count).filter((step) => lines.has(merged.lineOfStep[step]))
         : (search?.steps || []).filter((step) => this.passesFilters(step));
       this.matchSet = new Set(this.matches);
+    }
+    const { cursor } = this;
+    if (!Number.isNaN(cursor)) {
+      if (cursor !== this.shownCursor && !this.holdsZoom) this.scale.reveal(cursor);
+      Object.assign(this, { shownCursor: cursor, holdsZoom: false });
     }
     this.onChange();
   }

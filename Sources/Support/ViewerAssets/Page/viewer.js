@@ -8,33 +8,29 @@ import { LogPane } from './log-pane.js';
 import { LogTable } from './log-table.js';
 import { MessageList } from './message-list.js';
 import { OperationList } from './operation-list.js';
-import { Overview } from './overview.js';
 import { PropertyList } from './property-list.js';
+import { Report } from './report.js';
 import { ServerTable } from './server-table.js';
 import { SourcePane } from './source-pane.js';
 import { SpaceTimeDiagram } from './space-time-diagram.js';
+import { Splitter } from './splitter.js';
 import { Timeline } from './timeline.js';
 import { Toolbar } from './toolbar.js';
 import { ViewState } from './view-state.js';
 
 /**
- * @param {import('./data.js').TraceData} trace
- * @param {import('./data.js').FindingData|undefined} finding
+ * @param {ViewState} state
  * @returns {import('./banner.js').BannerText}
  */
-function bannerText(trace, finding) {
+function bannerText({ trace, finding, findingNumber, leadingFinding, run }) {
   const word = trace.verdict.toUpperCase();
-  if (!finding) {
-    const details = [trace.remarks, trace.summary, trace.names].flatMap((text) => (text ? [{ label: '', text }] : []));
-    return { tone: trace.grade, word: trace.state ?? word, name: '', headline: trace.headline, answers: trace.answers, details };
+  const [safety] = trace.answers;
+  const aside = safety && trace.verdict !== 'violates' ? `${safety.question}: ${safety.text}` : '';
+  if (!finding || findingNumber === leadingFinding) {
+    return { tone: trace.grade, word: trace.state ?? word, name: finding?.severity === 'violation' ? finding.name : '', headline: run.zone.text(trace.headline), aside };
   }
-  const { name, headline } = finding;
-  const details = [...finding.details];
-  if (finding.run < 0) details.push({ label: 'Note:', text: 'this page holds no event for the lines that it cites.' });
-  else if (trace.runs.length > 1 && details.length > 0) details[0] = { label: `Group ${trace.runs[finding.run].group}. ${details[0].label}`, text: details[0].text };
-  if (finding.severity === 'violation') return { tone: 'bad', word, name, headline, answers: trace.answers, details };
-  if (finding.severity === 'result') return { tone: trace.grade, word, name, headline, details };
-  return { tone: trace.answers[1].grade === 'bad' ? 'bad' : 'warn', word: 'WARNING', name, headline, answers: trace.answers, details };
+  const isViolation = finding.severity === 'violation';
+  return { tone: isViolation ? 'bad' : 'warn', word: isViolation ? word : 'WARNING', name: finding.name, headline: run.zone.text(finding.headline), aside };
 }
 
 /** The page for one trace. */
@@ -52,27 +48,28 @@ export class Viewer {
       properties: panel('Properties', 'properties'), operations: panel('Open client operations', 'operations'),
     };
     this.state = state;
-    this.toolbar = new Toolbar(state, () => this.toggleLogs());
     this.legend = html('div', { class: 'legend' });
     this.extent = html('span', { class: 'extent' });
-    this.banner = new Banner({
-      title: trace.title, verdict: trace.findings[0]?.severity === 'warning' ? trace.verdictLine : '',
-      notices: trace.notices, noun: 'finding', choices: trace.findings.map((one) => `${one.name} – ${one.headline}`),
-      onChoose: (number) => state.chooseFinding(number), onHelp: () => openHelp(),
-    });
+    this.report = new Report(state);
+    this.banner = new Banner(() => openHelp(), (isCut) => { this.report.headline.hidden = !isCut && !trace.userTitle; });
     const { servers, logs, messages, properties, operations } = this.panels;
-    this.overview = new Overview(state);
+    const panels = html('div', { class: 'state', role: 'group', tabindex: 0, 'aria-label': 'State after the current step' },
+      servers.section, logs.section, properties.section, messages.section, operations.section);
     this.workspace = html('div', { class: 'workspace' },
       html('div', { class: 'events' }, diagram, html('div', { class: 'diagram-footer' }, this.legend, this.extent), source),
-      html('div', { class: 'state', role: 'group', tabindex: 0, 'aria-label': 'State after the current step' },
-        servers.section, logs.section, properties.section, messages.section, operations.section));
-    this.logSection = html('section', { class: 'log-pane', 'aria-label': 'Logs', hidden: true });
-    /** @type {LogPane|null} Null until it is first opened. */
-    this.logPane = null;
-    this.main = html('main', {}, this.overview.element, this.workspace, this.logSection);
-    root.append(this.banner.element, timeline, this.toolbar.element, this.main);
+      new Splitter(panels, 'state', 'right').element, panels);
+    this.logSection = html('section', { class: 'log-pane', 'aria-label': 'Logs' });
+    this.logPane = new LogPane(this.logSection, state);
+    this.toolbar = new Toolbar(state, this.logPane.tools);
+    this.splitters = [new Splitter(this.report.element, 'report', 'left'), new Splitter(timeline, 'timeline', 'up')];
+    const evidence = html('div', { class: 'evidence-pane' }, timeline, this.splitters[1].element, this.toolbar.element, this.logSection, this.workspace);
+    root.append(this.banner.element, html('main', { class: 'viewer' }, this.report.element, this.splitters[0].element, evidence));
+    // On a narrow page, what a link leads to is below the report.
+    this.report.element.addEventListener('click', ({ target }) => {
+      if (target instanceof Element && target.closest('a[href*="line="], a[href*="step="], a[href*="logs="]')) setTimeout(() => evidence.scrollIntoView({ block: 'nearest' }));
+    });
 
-    this.timeline = new Timeline(timeline, state, () => this.fragment.write(describe(state)));
+    this.timeline = new Timeline(timeline, state, () => this.writeFragment());
     this.diagram = new SpaceTimeDiagram(diagram, options);
     this.source = new SourcePane(source, { ...options, onShowLine: (file, line, part) => state.showLine(file, line, part) });
     this.servers = new ServerTable(servers.body);
@@ -83,7 +80,10 @@ export class Viewer {
     /** @type {import('./run.js').Run|null} */
     this.run = null;
     const openHelp = bindKeys(this.shortcuts(), `${trace.summary}\n${trace.names || ''}`);
-    this.fragment = new Fragment((parameters) => restore(state, parameters));
+    this.fragment = new Fragment((parameters) => {
+      if (parameters.get('logs') === 'full') for (const splitter of this.splitters) splitter.collapse(true);
+      restore(state, parameters);
+    });
     this.fragment.read();
   }
 
@@ -96,14 +96,15 @@ export class Viewer {
     /** @type {(direction: number) => () => void} */
     const cited = (direction) => () => state.jump(state.marks.filter((mark) => mark.number > 0).map((mark) => mark.step).sort((a, b) => a - b), direction);
     return [
-      ...steppingShortcuts((distance) => state.move(distance), () => this.diagram.pageLength),
+      ...steppingShortcuts((distance) => (state.showsLogs ? this.logPane : state).move(distance),
+        (direction) => (state.showsLogs ? this.logPane.list.turnPage(direction) : state.move(direction * this.diagram.pageLength))),
       { text: 'Next or previous finding', keys: { f: () => state.chooseFinding(state.findingNumber + 1), F: () => state.chooseFinding(state.findingNumber - 1) } },
       { text: 'Next or previous numbered event', keys: { m: cited(1), M: cited(-1) } },
       { text: 'Next or previous election', keys: { e: () => state.jump(state.run.data.elections, 1), E: () => state.jump(state.run.data.elections, -1) } },
       { text: 'All events, or only the story', keys: { a: () => state.chooseScope(state.scope === 'all' && state.story.length > 0 ? 'story' : 'all') } },
       { text: 'Only what the current event depends on', keys: { d: () => state.chooseScope(state.scope === 'past' && state.anchor === state.step ? 'all' : 'past') } },
-      { text: 'The overview, or the events', keys: { o: () => state.choosePage(!state.isOverview) } },
-      { text: 'Open or close the logs. There, → and ← expand and collapse repetitions, and Enter goes to a line’s event', keys: { l: () => this.toggleLogs() } },
+      { text: 'Hide or show the report', keys: { o: () => this.splitters[0].collapse(!this.report.element.hidden) } },
+      { text: 'The logs, or the events. In the logs, → and ← expand and collapse repetitions, and Enter goes to a line’s event', keys: { l: () => this.toggleLogs() } },
       { text: 'Search', keys: { '/': () => this.toolbar.search.focus() } },
       { text: 'Next or previous match', keys: { n: () => state.nextMatch(1), N: () => state.nextMatch(-1) } },
       { text: 'Zoom the timeline in, out, or to the whole run', keys: { '+': () => timeline.zoom(2), '-': () => timeline.zoom(0.5), 0: () => timeline.zoom(0) } },
@@ -112,9 +113,15 @@ export class Viewer {
 
   /** @private */
   toggleLogs() {
-    const opens = this.state.logs.size === 'closed';
-    this.state.chooseForLogs({ size: opens ? 'open' : 'closed' });
-    if (opens) this.logPane?.list.element.focus();
+    const opens = !this.state.showsLogs;
+    this.state.chooseTab(opens ? 'logs' : 'events');
+    if (opens) this.logPane.list.element.focus();
+  }
+
+  /** @private */
+  writeFragment() {
+    const { state } = this;
+    this.fragment.write(describe(state), `${state.tab} ${state.run.index} ${state.findingNumber}`);
   }
 
   /** Draws the page again, after the original lines have loaded. */
@@ -133,24 +140,24 @@ export class Viewer {
       for (const { section } of [this.panels.servers, this.panels.logs, this.panels.messages]) section.hidden = run.servers.length === 0;
       this.panels.operations.section.hidden = run.data.operations.length === 0;
     }
-    const finding = state.isOverview && trace.verdict !== 'violates' ? -1 : state.findingNumber;
-    this.banner.show(finding, bannerText(trace, trace.findings[finding]));
+    const text = bannerText(state);
+    this.report.headline.textContent = text.headline;
+    this.banner.show({ ...text, headline: trace.userTitle ?? text.headline });
+    this.report.show();
     this.toolbar.show();
+    // A hidden pane loses its place, so it must bring the current event or line into view again.
+    if (this.workspace.dataset.tab !== state.tab) [this.diagram.layout, this.logPane.shown.moves] = [null, -1];
+    this.workspace.dataset.tab = state.tab;
+    this.workspace.hidden = state.showsLogs;
+    this.logSection.hidden = !state.showsLogs;
     this.timeline.show();
-    this.fragment.write(describe(state));
-    this.workspace.hidden = state.isOverview;
-    this.overview.element.hidden = !state.isOverview;
-    // The diagram's height changes with the pane, so it must bring the current event into view again.
-    if (this.main.dataset.logs !== state.logs.size) this.diagram.layout = null;
-    this.main.dataset.logs = state.logs.size;
-    this.logSection.hidden = state.logs.size === 'closed';
-    if (!this.logSection.hidden) (this.logPane = this.logPane || new LogPane(this.logSection, state)).show();
-    if (state.isOverview) {
-      this.overview.show();
+    this.writeFragment();
+    if (state.showsLogs) {
+      this.logPane.show();
       return;
     }
     const extent = rows.length === run.count ? counted(run.count, run.unit) : `${grouped(rows.length)} of ${counted(run.count, run.unit)}`;
-    const scopes = { all: '', story: localFinding ? ' that explain it' : ': elections and faults', past: ` that ${run.name(state.anchor)} depends on` };
+    const scopes = { all: '', messages: ': messages', story: localFinding ? ' that explain it' : ': elections and faults', past: ` that ${run.name(state.anchor)} depends on` };
     this.extent.textContent = extent + scopes[state.scope];
     this.servers.show(run, step);
     this.logs.show(run, step, localFinding ? localFinding.indices : []);

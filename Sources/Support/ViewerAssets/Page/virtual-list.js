@@ -26,9 +26,12 @@ export class VirtualList {
     new ResizeObserver(() => this.draw()).observe(this.element);
   }
 
-  /** The number of rows that fit on the screen. */
-  get pageLength() {
-    return Math.max(Math.floor(this.element.clientHeight / ROW) - 1, 1);
+  /**
+   * Scrolls by a screen, and keeps one row in view.
+   * @param {number} direction
+   */
+  turnPage(direction) {
+    this.element.scrollTop += (direction * Math.max(Math.floor(this.element.clientHeight / ROW) - 1, 1) * ROW) / this.ratio;
   }
 
   /**
@@ -52,7 +55,7 @@ export class VirtualList {
     const [top, y, room] = [element.scrollTop * this.ratio, target * ROW, element.clientHeight - ROW];
     // The list scrolls as little as possible to a row next to the screen, and centres any other.
     const isNear = y >= top - 2 * ROW && y <= top + room + 2 * ROW;
-    if (target >= 0 && (y < top || y > top + room)) element.scrollTop = (isNear ? clamp(top, y - room, y) : y - room / 2) / this.ratio;
+    if (target >= 0 && (y < top || y > top + room)) element.scrollTop = (isNear ? clamp(top, y - room, y) : y - ROW * Math.floor(room / ROW / 2)) / this.ratio;
     this.drawn.clear();
     fill(this.window);
     this.draw();

@@ -6,8 +6,16 @@ struct DerivationJSON {
   let symbols: TraceSymbols
   let lines: SourceLines
 
-  func write(_ derivation: Derivation, to json: inout JSONWriter) {
-    json.objects("why", derivation.steps) { write($1, to: &$0) }
+  func write(_ derivation: Derivation?, to json: inout JSONWriter) {
+    json.objects("why", derivation?.steps ?? []) { write($1, to: &$0) }
+  }
+
+  /// Writes the members of `PlaceData`.
+  func write(_ position: SourcePosition, to json: inout JSONWriter) {
+    let place = symbols.located(position)
+    json.member("file", lines.number(of: place.file))
+    json.member("line", Int(place.line))
+    json.member("part", Int(place.state))
   }
 
   private func write(_ step: Derivation.Step, to json: inout JSONWriter) {
@@ -18,11 +26,7 @@ struct DerivationJSON {
     json.member("toConfirm", step.assumption?.confirmation)
     if step.isRepeated { json.member("isRepeated", true) }
     if step.isBackground { json.member("isBackground", true) }
-    json.objects("lines", step.lines.map(symbols.located)) { json, place in
-      json.member("file", lines.number(of: place.file))
-      json.member("line", Int(place.line))
-      json.member("part", Int(place.state))
-    }
+    json.objects("lines", step.lines) { write($1, to: &$0) }
     json.objects("premises", step.premises) { write($1, to: &$0) }
   }
 }

@@ -1,17 +1,9 @@
 import RaftTraceChecker
 import TraceFormat
 
-/// What happened to one group, for the page that opens if nothing is violated: its final state, incidents and leaders.
+/// The history of one group, which the page lists below the report: its final state, incidents, members and leaders.
 struct ViewerOverview {
-  /// A sentence or a row of the overview, which leads to its derivation and to the events of a period.
-  struct Entry {
-    var cells: [String]
-    var derivation: Derivation
-    /// The line whose event stands for the entry.
-    var line: SourcePosition?
-    /// Nanoseconds on the group's common clock; nil without timestamps.
-    var period: ClosedRange<Int64>?
-  }
+  typealias Entry = ViewerEntry
 
   /// The overview lists at most this many leaders, the latest ones.
   private static let leaderMaximum = 500
@@ -60,19 +52,12 @@ struct ViewerOverview {
     }
   }
 
-  var lines: [SourcePosition] { (states + incidents + changes + leaders).flatMap(\.derivation.lines) }
+  var lines: [SourcePosition] { (states + incidents + changes + leaders).flatMap(\.lines) }
 
   /// Writes the members of `OverviewData`.
   func write(to json: inout JSONWriter, run: ViewerRun, lines: SourceLines) {
-    func write(_ entry: Entry, to json: inout JSONWriter) {
-      json.member("cells", entry.cells)
-      json.member(
-        "period", entry.period.map { [$0.lowerBound, $0.upperBound].map { Int(run.clock.time($0)) } } ?? [])
-      json.member(
-        "step",
-        (entry.line.asList + entry.derivation.lines).lazy.compactMap { run.steps(at: $0).last }.first ?? -1)
-      DerivationJSON(symbols: words.sentences.symbols, lines: lines).write(entry.derivation, to: &json)
-    }
+    let derivations = DerivationJSON(symbols: words.sentences.symbols, lines: lines)
+    func write(_ entry: Entry, to json: inout JSONWriter) { entry.write(to: &json, run: run, derivations) }
     json.objects("states", states) { write($1, to: &$0) }
     json.objects("incidents", incidents) { write($1, to: &$0) }
     json.objects("changes", changes) { write($1, to: &$0) }

@@ -21,11 +21,11 @@ struct SourceLines {
   private var rankLimit = UInt64.max
   private var isFiltered = false
 
-  init(of runs: [ViewerRun], _ recording: ViewerRecording) {
+  init(of runs: [ViewerRun], _ recording: ViewerRecording, citing report: [SourcePosition]) {
     let symbols = recording.result.symbols
     let cited =
       recording.findings.flatMap { $0.marks.map(\.position) + ($0.derivation?.lines ?? []) }
-      + runs.flatMap(\.overview.lines)
+      + runs.flatMap(\.overview.lines) + report
     let periods = runs.flatMap { $0.overview.incidents.compactMap(\.period) }
     let ends = runs.flatMap { run in [run.times.first, run.times.last].compactMap { $0 ?? nil } }
     moments =

@@ -41,11 +41,7 @@ extension ScreenFrame {
   /// What to do to a cluster whose violation comes from a server's lost or damaged data.
   func repair(_ limits: ScreenLimits) -> TextPage {
     section { page in
-      let incidents = diagnosis.cluster?.incidents ?? []
-      let loss = incidents.first {
-        $0.cause?.warnings.contains(WarningKind.stateLost.name) == true || $0.cause == Cause.duplicateIdentity
-      }
-      guard let loss = loss?.widened(by: incidents), !loss.plan.steps.isEmpty else { return }
+      guard let loss = diagnosis.cluster?.incidents.lossOfState else { return }
       let lacksCause = diagnosis.story.map { if case .lostState = $0.cause { false } else { true } } ?? false
       if lacksCause || loss.isGuess && limits.notes > 0, let cause = IncidentSentences(loss, words).cause {
         page.paragraph(cause, hanging: 2)

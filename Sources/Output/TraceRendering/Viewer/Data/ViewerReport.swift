@@ -1,0 +1,211 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The sentences of the report's first screen, in sections, and the place at which the page opens.
+struct ViewerReport {
+  /// Decides how the page lays out an entry's cells; `ItemData` in data.js lists them.
+  enum Kind: String { case text, advice, evidence, server, past, step, wrongStep }
+
+  struct Item {
+    var kind: Kind
+    var entry: ViewerEntry
+    /// Nil if the line decides the group.
+    var group: GroupID?
+  }
+
+  /// The page lists at most this many steps of a story, and as many past incidents.
+  private static let rowMaximum = 40
+  private static let factMaximum = 4
+  /// The opening period includes the faults of servers that began at most this many nanoseconds before the incident.
+  private static let preludeMaximum: Int64 = 3_600_000_000_000
+
+  private var sections: [(title: String, items: [Item])] = []
+  /// The deciding line, and the period of the current or else the worst incident.
+  private var opening: Item?
+  private let words: StatisticsSentences
+  private let groups: [StatisticsReport.Group]
+  /// The clock of each of `groups` that an item has needed.
+  private var clocks: [Int: TimelineClock] = [:]
+
+  init(_ headline: Headline, _ diagnosis: Diagnosis, _ symbols: TraceSymbols) {
+    words = StatisticsSentences(forDiagrams: symbols)
+    groups = diagnosis.statistics?.groups ?? []
+    if let behavior = headline.behavior {
+      add(behavior)
+    } else if let story = headline.story {
+      add(story)
+      if diagnosis.story != nil, symbols.runKind != .test { addRepair(diagnosis.cluster?.incidents ?? []) }
+    } else if let cluster = headline.cluster {
+      add(cluster)
+    }
+    sections.removeAll(where: \.items.isEmpty)
+  }
+
+  var lines: [SourcePosition] { (sections.flatMap(\.items) + opening.asList).flatMap(\.entry.lines) }
+
+  /// Writes the members `report` and `opening` of `TraceData`.
+  func write(to json: inout JSONWriter, runs: [ViewerRun], _ derivations: DerivationJSON) {
+    func write(_ item: Item, to json: inout JSONWriter) {
+      let lines = item.entry.lines
+      let own = runs.firstIndex { $0.group == item.group }
+      let run = own ?? runs.firstIndex { run in lines.contains { !run.steps(at: $0).isEmpty } }
+      json.member("kind", item.kind.rawValue)
+      json.member("run", run ?? -1)
+      var entry = item.entry
+      if own == nil { entry.period = nil }
+      entry.write(to: &json, run: runs[run ?? 0], derivations)
+    }
+    json.objects("report", sections) { json, section in
+      json.member("title", section.title)
+      json.objects("items", section.items) { write($1, to: &$0) }
+    }
+    if let opening { json.object("opening") { write(opening, to: &$0) } }
+  }
+
+  private func item(_ kind: Kind, _ cells: String..., line: SourcePosition? = nil) -> Item {
+    Item(kind: kind, entry: ViewerEntry(cells: cells, line: line))
+  }
+
+  /// A paragraph, unless it has no text.
+  private func text(_ label: String = "", _ text: String?) -> [Item] {
+    text.flatMap { $0.isEmpty ? nil : item(.text, label, $0) }.asList
+  }
+
+  private func advice(for incident: Incident) -> [Item] {
+    incident.advice(words).map { item(.advice, $0.label, $0.text) }
+  }
+
+  private func evidence(_ facts: some Sequence<any Fact>) -> [Item] {
+    facts.prefix(Self.factMaximum).map { item(.evidence, "", words.sentence($0), line: $0.mainLine) }
+  }
+
+  private mutating func add(_ account: BehaviorAccount) {
+    let steps = account.steps.compactMap { account.words[$0] }.map { state in
+      var step = item(
+        state.number == account.wrongStep?.state ? .wrongStep : .step, "\(state.number)",
+        account.words.effect(of: state) + ".", account.words.label(of: state) ?? "", line: state.position)
+      step.group = account.group
+      return step
+    }
+    let conclusion =
+      account.findings.flatMap { text($0.label, $0.text) } + text("", account.ending)
+      + account.asides.flatMap { text($0.label, $0.text) }
+    sections = [("", text("", account.opening) + conclusion), ("States", steps)]
+    opening = steps.first { $0.kind == .wrongStep } ?? steps.last
+  }
+
+  private mutating func add(_ story: RunStory) {
+    func row(_ step: RunStory.Step) -> Item {
+      let caller = step.line?.caller.map { words.name($0) }.flatMap { step.sentence.contains($0) ? nil : $0 }
+      return item(step.isWrong ? .wrongStep : .step, "", step.sentence, caller ?? "", line: step.line)
+    }
+    let failures = story.failures.prefix(Self.rowMaximum).map(row)
+    let steps = story.steps(atMost: Self.rowMaximum).map(row)
+    let omitted = story.steps.count - steps.count
+    let conclusion: [[Item]] = [
+      text(story.cause?.label ?? "", story.cause?.text),
+      text("", (story.remarks + story.testerFaults.asList).joined(separator: " ")),
+      text("Rule:", story.rule), text("Hint:", story.advice),
+      text("Also violated:", story.alsoViolated.joined(separator: ", ")),
+      text("Also seen:", story.alsoSeen.joined(separator: " ")),
+    ]
+    let rest = text("", omitted > 0 ? "and \(Numerals.count(omitted, "more line"))" : nil)
+    sections = [("", failures + conclusion.flatMap { $0 }), ("Steps", steps + rest)]
+    opening = steps.first { $0.kind == .wrongStep } ?? failures.first ?? steps.last
+  }
+
+  /// Adds what an operator can do about the loss of state that led to a violation.
+  private mutating func addRepair(_ incidents: [Incident]) {
+    guard let loss = incidents.lossOfState else { return }
+    sections.append(("What to do", text("", loss.explanation(words)) + advice(for: loss)))
+  }
+
+  private mutating func add(_ account: ClusterAccount) {
+    let remarks = text("", account.remarks.joined(separator: " "))
+    let rows = account.rows.map { row in
+      placed(
+        item(.server, row.servers, row.condition, row.reason, line: row.line), claims: row.claims,
+        incident: row.claims.isEmpty ? row.incident : nil, near: account.group)
+    }
+    var (faults, leads, said) = ([Item](), [Item](), Set<String>())
+    for incident in account.current {
+      let says = IncidentSentences(incident, words)
+      guard said.insert(says.cause ?? "").inserted else { continue }
+      let label = says.cause == nil ? "" : leads.isEmpty ? "\(says.label):" : "Also:"
+      let lead = item(.text, label, says.cause ?? says.summary, line: says.line)
+      leads.append(placed(lead, incident: incident, near: account.group))
+      let quoted = says.decidingLine.map { [item(.evidence, "", $0.text, line: $0.position)] }
+      faults += leads.suffix(1) + (quoted ?? evidence(incident.isVague ? incident.evidence : []))
+      faults += advice(for: incident).filter { said.insert($0.entry.cells[1]).inserted }
+    }
+    for warning in account.warnings.withoutIncidents where said.insert(warning.kind.name).inserted {
+      var lead = placed(
+        item(.text, "Warning:", warning.sentence(words), line: warning.facts[0].mainLine),
+        near: groups.first { $0.group == warning.group } ?? account.group)
+      var builder = DerivationBuilder(words)
+      lead.entry.derivation = builder.derive(warning, facts: Self.factMaximum, in: groups)
+      faults += [lead] + evidence(warning.facts)
+      if account.current.allSatisfy(\.isVague), leads.allSatisfy({ $0.entry.cells[0] != "Warning:" }) {
+        faults.append(item(.advice, "What to do:", warning.advice(isTest: false)))
+      }
+      leads.append(lead)
+    }
+    if leads.isEmpty { faults = evidence(account.errors.map { $0 as any Fact }) }
+    if account.state != .noFault, let situation = account.group.situation {
+      faults += situation.survivor.map { text(words.label(of: $0), words.sentence($0)) } ?? []
+      faults += text("", words.request(forLogsOf: situation))
+    }
+    let shown = account.earlier(atMost: Self.rowMaximum)
+    let past = shown.map {
+      placed(item(.past, $0.age, $0.sentence, line: $0.line), incident: $0.incident, near: account.group)
+    }
+    let omitted = account.earlier.count - shown.count
+    sections = [
+      ("", remarks), (String((account.rowsTitle ?? "").dropLast()), rows), ("Diagnosis", faults),
+      (account.earlierTitle, past + text("", omitted > 0 ? "and \(Numerals.grouped(omitted)) more" : nil)),
+    ]
+    opening =
+      leads.first.map { widened($0, to: rows) } ?? rows.first ?? faults.first { $0.entry.line != nil }
+      ?? zip(shown, past).first { $0.0.place == 0 }?.1
+      ?? Item(kind: .text, entry: ViewerEntry(cells: []), group: account.group.group)
+    opening?.entry.derivation = nil
+  }
+
+  private func widened(_ lead: Item, to rows: [Item]) -> Item {
+    guard let period = lead.entry.period else { return lead }
+    let begins = rows.filter { $0.group == lead.group }.compactMap(\.entry.period?.lowerBound)
+    let begin = begins.filter { period.lowerBound &- $0 <= Self.preludeMaximum }.min() ?? .max
+    var item = lead
+    item.entry.period = min(begin, period.lowerBound)...period.upperBound
+    return item
+  }
+
+  /// The item with the group, the derivation and the period of its claims or its incident.
+  private mutating func placed(
+    _ item: Item, claims: [Claim] = [], incident: Incident? = nil, near main: StatisticsReport.Group
+  ) -> Item {
+    func holds(_ group: StatisticsReport.Group, _ claim: Claim) -> Bool {
+      guard let own = group.ledger?.claims.dropFirst(claim.id).first else { return false }
+      return own.kind == claim.kind && own.lines == claim.lines && own.says.subjects == claim.says.subjects
+    }
+    let owner = groups.firstIndex { group in
+      incident.map(group.incidents.contains) ?? claims.first.map { holds(group, $0) } ?? false
+    }
+    guard let number = owner ?? groups.firstIndex(where: { $0.group == main.group }) else { return item }
+    let group = groups[number]
+    let clock = clocks[number] ?? TimelineClock(group, marked: [])
+    clocks[number] = clock
+    var (item, builder) = (item, DerivationBuilder(words))
+    item.group = group.group
+    if owner != nil {
+      item.entry.derivation =
+        incident.map { builder.derive($0, in: group) }
+        ?? builder.derive("", from: claims.filter { holds(group, $0) }, in: group)
+    }
+    guard clock.scale == .time else { return item }
+    item.entry.period =
+      incident.map { clock.period(of: $0, in: group.history) }
+      ?? item.entry.line.flatMap { clock.at($0, of: nil) }.map { $0...$0 }
+    return item
+  }
+}
