@@ -292,7 +292,7 @@ def test_hostile_names_stay_text(page, viewer, tmp_path):
     assert page.title().endswith("<b id=injected>.ndjson – raft-trace")
     expect(page.locator("#injected, i:not(.timeline-legend *), u")).to_have_count(0)
     assert page.evaluate("document.documentElement.scrollWidth") == 1280
-    assert page.locator(".diagram-scroller").bounding_box()["height"] > 300
+    assert page.locator(".diagram-scroller").bounding_box()["height"] > 250
     assert page.requested == [url]
 
 

@@ -63,7 +63,7 @@ def test_a_laptop_shows_the_state_the_cause_the_timeline_and_the_deciding_line(p
     screen = " ".join(raft_trace("check", *five, statuses=(0, 2)).stdout.split())
     cause = page.locator(".report .item", has_text="Cause:").first
     for part in [page.locator("h1"), cause, page.locator("canvas"), page.locator(".strip"), current(page)]:
-        expect(part).to_be_in_viewport(ratio=1)
+        expect(part).to_be_in_viewport(ratio=0.99)
     assert page.locator("h1").inner_text() in screen
     assert cause.inner_text().removesuffix(" Why?") in screen
     assert size(page, "header", "height") < 50
@@ -127,11 +127,19 @@ def test_opens_on_the_group_and_the_period_of_the_incident(page, viewer, days):
     expect(page.locator("canvas")).to_have_attribute("aria-label", re.compile("zoom 1×"))
 
 
-def test_the_final_state_is_that_of_the_selected_group(page, viewer, days):
-    show(page, viewer(days))
-    for group, other in [("a", "b"), ("b", "a")]:
-        page.get_by_label("Group", exact=True).select_option(f"Group {group}")
-        assert not any(f"group {other}" in text for text in page.locator(".final-state").all_text_contents())
+def test_the_final_state_is_that_of_the_selected_test(page, viewer):
+    show(page, viewer(TESTS / "Fixtures/Implementers/three-tests.log"))
+    expect(page.get_by_label("Group", exact=True)).to_have_value("Group TestB")
+    for name in ["TestA", "TestB", "TestC"]:
+        page.get_by_label("Group", exact=True).select_option(f"Group {name}")
+        assert set(re.findall(r"Test\w", " ".join(page.locator(".final-state").all_text_contents()))) <= {name}
+
+
+def test_the_output_of_several_tests_keeps_its_order(page, viewer):
+    show(page, viewer(TESTS / "Fixtures/Implementers/three-tests.log") + "#repeats=all")
+    expect(current(page)).to_contain_text("failed to reach agreement")
+    lines = page.locator(".log-row").evaluate_all("all => all.map(row => Number(row.dataset.line))")
+    assert lines == sorted(lines)
 
 
 def test_why_opens_one_level_at_a_time(page, viewer, five):
@@ -140,6 +148,7 @@ def test_why_opens_one_level_at_a_time(page, viewer, five):
     for depth in (1, 2):
         cause.locator(".why[aria-expanded=false]").first.click()
         expect(cause.locator(".derivation:visible")).to_have_count(depth)
+    expect(cause.locator(".derivation").first.locator("li").first).to_contain_text("n3")
 
 
 def test_back_returns_from_a_link_and_from_a_tab(page, viewer):

@@ -39,7 +39,8 @@ package struct ViewerTrace {
     self.recording = recording
     self.runs = runs
     self.findings = findings.enumerated().map { PlacedFinding($1, in: runs, chosen: $0 == 0 ? chosen : []) }
-    firstScreen = ViewerReport(headline, recording.result.diagnosis, symbols)
+    let values = findings.first?.details.first { $0.label == "Values:" }?.text
+    firstScreen = ViewerReport(headline, values: values, recording.result.diagnosis, symbols)
     lines = SourceLines(of: runs, recording, citing: firstScreen.lines)
   }
 
@@ -94,6 +95,8 @@ package struct ViewerTrace {
       writeReport(to: &json)
       firstScreen.write(to: &json, runs: runs, DerivationJSON(symbols: context.symbols, lines: lines))
       json.member("isFromLogs", headline.behavior == nil && (context.isFromLogs || report.isGuess))
+      let isTest = context.symbols.runKind == .test || findings.contains { $0.finding.failedTest != nil }
+      json.member("isTest", isTest)
       writeIDs(words.sentences, to: &json)
       if let key = words.sentences.shortenedNames { json.member("names", key) }
       json.member("kinds", EventCategory.allCases.map(\.plural))

@@ -30,7 +30,7 @@ package struct ClusterAccount {
   }
 
   /// An incident that has ended, or several of one kind.
-  package struct Past {
+  package struct Past: Sendable {
     /// "31 h ago"; empty without timestamps.
     package var age: String
     package var sentence: String

@@ -19,6 +19,8 @@ package struct Derivation {
     package var isBackground = false
     /// The claim whose premises a short derivation leaves out.
     package var closedClaim: Int?
+    /// The claim that it states; nil for a fact.
+    package var claim: Int?
 
     fileprivate var allLines: [SourcePosition] { lines + premises.flatMap(\.allLines) }
   }
@@ -134,7 +136,7 @@ package struct DerivationBuilder {
       [.down, .unreachable].contains(claim.kind) && !claim.isCurrent ? claim.says.nanoseconds : nil
     let text =
       claim.clause(words) + (length.flatMap { $0 > 0 ? " for at least \(words.duration($0))" : nil } ?? "")
-    var step = Derivation.Step(text: text, basis: claim.basisName, rule: claim.rule)
+    var step = Derivation.Step(text: text, basis: claim.basisName, rule: claim.rule, claim: claim.id)
     step.isRepeated =
       !used[group, default: []].insert(claim.id).inserted && (opened != nil || !claim.premises.isEmpty)
     guard !step.isRepeated else { return step }

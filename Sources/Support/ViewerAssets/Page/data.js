@@ -14,6 +14,7 @@
  * @property {{title: string, items: ItemData[]}[]} report The sections of the report's first screen.
  * @property {ItemData} [opening] The deciding line, and the period of the current or else the worst incident.
  * @property {boolean} isFromLogs Whether the input is the output of programs, and not a trace or a model's states.
+ * @property {boolean} isTest
  * @property {[id: string, name: string][]} ids The long IDs that the log pane replaces.
  * @property {Grade} grade The worse of the answers.
  * @property {AnswerData[]} answers Safety and availability; empty for a behavior.
@@ -139,6 +140,7 @@
 /**
  * A step of a derivation.
  * @typedef {object} ClaimData
+ * @property {number} [id] The same for each use of one claim.
  * @property {string} text
  * @property {string} basis `observed`, `inferred`, `guessed`, or how a fact that is no claim relates to the sentence.
  * @property {string} [rule] Its name and summary.

@@ -46,7 +46,7 @@ export class Derivation {
   claim(claim) {
     const { state, roots } = this;
     // The data has the lines and premises of a claim only once.
-    const whole = (claim.isRepeated && allClaims(roots).find((one) => !one.isRepeated && one.text === claim.text)) || claim;
+    const whole = (claim.isRepeated && allClaims(roots).find((one) => !one.isRepeated && one.id === claim.id)) || claim;
     const { text, basis, rule, assuming, toConfirm = '', lines, premises } = whole;
     const next = new Derivation(state, premises, roots, rule);
     return html('li', {},
@@ -67,7 +67,7 @@ export class Derivation {
     const element = html('div', {}, ...places.slice(0, limit).map((line) => {
       const index = trace.lines?.find(line.file, line.line, line.part) ?? -1;
       if (!trace.lines || index < 0) return html('p', { class: 'quotation' }, html('b', {}, placeName(trace, line)));
-      return html('p', { class: 'quotation' }, html('a', { href: linkTo(state, { line }) }, placeName(trace, line)),
+      return html('p', { class: 'quotation' }, html('a', { href: linkTo(state, { run: state.run.index, line }) }, placeName(trace, line)),
         html('code', { title: trace.lines.text[index] }, state.logs.display.text(trace.lines, index)));
     }));
     if (places.length > limit) {

@@ -155,10 +155,11 @@ export class LogPane {
     html('span', { class: 'text' }, ...marked(this.spans(store, line), this.pattern)), badge || null, isNewDay && html('span', { class: 'day' }, date),
     html('span', { class: 'place' }, placeName(trace, { file, line: store.line[line], part: store.part[line] }, true)));
     element.addEventListener('click', ({ target }) => {
-      if (target === badge) logs.expand(line, !logs.isExpanded(line));
+      const isOnBadge = target instanceof Node && badge?.contains(target);
+      if (isOnBadge) logs.expand(line, !logs.isExpanded(line));
       else if (String(getSelection()) === '') logs.goTo(line);
       else return;
-      if (target !== badge) this.showsDetail = true;
+      if (!isOnBadge) this.showsDetail = true;
       this.state.changed();
     });
     return element;

@@ -28,8 +28,9 @@ export class MergedLines {
       if (this.times[i] > greatest[stream[i]]) greatest[stream[i]] = this.times[i];
       keys[i] = greatest[stream[i]];
     }
-    /** The lines in merged order. */
-    this.order = Array.from(keys.keys()).sort((a, b) => keys[a] - keys[b] || store.head[a] - store.head[b] || a - b);
+    /** The lines in merged order. The one file of a test has its order already, and its clock may restart with each test. */
+    this.order = Array.from(keys.keys());
+    if (!run.trace.isTest || run.trace.files.length > 1) this.order.sort((a, b) => keys[a] - keys[b] || store.head[a] - store.head[b] || a - b);
     /** Each line's position in `order`. */
     this.positions = new Int32Array(count);
     this.order.forEach((line, position) => { this.positions[line] = position; });

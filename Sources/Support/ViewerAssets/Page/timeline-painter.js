@@ -231,9 +231,30 @@ export class TimelinePainter {
       if (share > TALL) taken.push([x, x + width]);
     }
     for (const pin of row.pins) this.box(layout.x(pin.at) - 1, y - layout.rowHeight / 2, 2, layout.rowHeight, PIN_COLOURS.get(pin.kind) || 'ink');
+    this.labelCampaigns(bars, y);
     const written = new Set();
     for (const bar of unlabelled.sort((a, b) => Number(a.isThin) - Number(b.isThin) || (b.end - b.x) - (a.end - a.x))) {
       if (!(bar.isThin && written.has(bar.labels[0])) && this.labelBeside(bar, y, taken)) written.add(bar.labels[0]);
+    }
+  }
+
+  /**
+   * Labels each series of candidacies that are too short for labels of their own.
+   * @param {import('./timeline-rows.js').Bar[]} bars
+   * @param {number} y
+   */
+  labelCampaigns(bars, y) {
+    const { layout } = this;
+    const fits = (/** @type {string} */ text, /** @type {number} */ from, /** @type {number} */ to) => this.context.measureText(text).width + 8 < layout.x(to) - layout.x(from);
+    let [from, to, isLabelled] = [NaN, NaN, false];
+    for (const bar of bars.filter(({ style, isGuess }) => style === 'candidate' && !isGuess)) {
+      const start = Math.max(bar.from, this.scale.start);
+      if (!(start - to < layout.perPixel)) [from, isLabelled] = [start, false];
+      to = bar.to;
+      if (bar.labels.some((text) => fits(text, start, to))) isLabelled = true;
+      if (isLabelled || !fits('candidate', from, to)) continue;
+      this.text('candidate', layout.x(from) + 4, y, 'ink-on-colour');
+      isLabelled = true;
     }
   }
 

@@ -50,7 +50,7 @@ export class Timeline {
     this.listenToWheel();
     this.listenToPointer();
     // Drawing changes the size, which an observer must not do at once.
-    const observer = new ResizeObserver(() => requestAnimationFrame(() => this.layout && this.show()));
+    const observer = new ResizeObserver(() => requestAnimationFrame(() => this.show()));
     for (const element of [container, this.canvas]) observer.observe(element);
     matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.draw());
   }

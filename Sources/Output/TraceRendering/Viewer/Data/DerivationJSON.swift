@@ -20,6 +20,7 @@ struct DerivationJSON {
 
   private func write(_ step: Derivation.Step, to json: inout JSONWriter) {
     json.member("text", step.text)
+    if let claim = step.claim { json.member("id", claim) }
     json.member("basis", step.basis)
     json.member("rule", step.rule.map { "\($0.name): \($0.summary)" })
     json.member("assuming", step.assumption?.text)

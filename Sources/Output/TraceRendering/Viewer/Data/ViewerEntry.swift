@@ -12,6 +12,17 @@ struct ViewerEntry {
 
   var lines: [SourcePosition] { line.asList + (derivation?.lines ?? []) }
 
+  /// Replaces the claims that only say that the cause explains an effect, as the entry does, by their premises.
+  mutating func skipRestatements(of incident: Incident) {
+    let restated = Set(incident.explanations.map(\.id))
+    let steps = derivation?.steps.flatMap { step in
+      step.claim.map(restated.contains) == true && step.assumption == nil && !step.premises.isEmpty
+        ? step.premises : [step]
+    }
+    var seen: Set<Int> = []
+    derivation?.steps = (steps ?? []).filter { $0.claim.map { seen.insert($0).inserted } ?? true }
+  }
+
   /// Writes the members of `EntryData`.
   func write(to json: inout JSONWriter, run: ViewerRun, _ derivations: DerivationJSON) {
     json.member("cells", cells)

@@ -78,7 +78,7 @@ struct ViewerOverview {
     }
     derivation.steps += builder.list("", others, basis: "also seen").steps
     let cause = incident.explanation(words).map { (label: "\(incident.label):", text: $0) }
-    return Entry(
+    var entry = Entry(
       cells: [
         incident.headline(words),
         (cause.asList + incident.advice(words)).map { "\($0.label)\t\($0.text)" }.joined(separator: "\n"),
@@ -86,6 +86,8 @@ struct ViewerOverview {
       ],
       derivation: derivation, line: incident.lines.first,
       period: clock.scale == .time ? clock.period(of: incident, in: group.history) : nil)
+    entry.skipRestatements(of: incident)
+    return entry
   }
 
   private func leader(_ index: Int, of group: StatisticsReport.Group, _ clock: TimelineClock) -> Entry {

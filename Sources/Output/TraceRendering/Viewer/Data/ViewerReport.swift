@@ -27,13 +27,14 @@ struct ViewerReport {
   /// The clock of each of `groups` that an item has needed.
   private var clocks: [Int: TimelineClock] = [:]
 
-  init(_ headline: Headline, _ diagnosis: Diagnosis, _ symbols: TraceSymbols) {
+  /// - Parameter values: what a read that breaks linearizability could have returned.
+  init(_ headline: Headline, values: String?, _ diagnosis: Diagnosis, _ symbols: TraceSymbols) {
     words = StatisticsSentences(forDiagrams: symbols)
     groups = diagnosis.statistics?.groups ?? []
     if let behavior = headline.behavior {
       add(behavior)
     } else if let story = headline.story {
-      add(story)
+      add(story, values: values)
       if diagnosis.story != nil, symbols.runKind != .test { addRepair(diagnosis.cluster?.incidents ?? []) }
     } else if let cluster = headline.cluster {
       add(cluster)
@@ -94,7 +95,7 @@ struct ViewerReport {
     opening = steps.first { $0.kind == .wrongStep } ?? steps.last
   }
 
-  private mutating func add(_ story: RunStory) {
+  private mutating func add(_ story: RunStory, values: String?) {
     func row(_ step: RunStory.Step) -> Item {
       let caller = step.line?.caller.map { words.name($0) }.flatMap { step.sentence.contains($0) ? nil : $0 }
       return item(step.isWrong ? .wrongStep : .step, "", step.sentence, caller ?? "", line: step.line)
@@ -105,7 +106,7 @@ struct ViewerReport {
     let conclusion: [[Item]] = [
       text(story.cause?.label ?? "", story.cause?.text),
       text("", (story.remarks + story.testerFaults.asList).joined(separator: " ")),
-      text("Rule:", story.rule), text("Hint:", story.advice),
+      text("Values:", values), text("Rule:", story.rule), text("Hint:", story.advice),
       text("Also violated:", story.alsoViolated.joined(separator: ", ")),
       text("Also seen:", story.alsoSeen.joined(separator: " ")),
     ]
@@ -202,6 +203,7 @@ struct ViewerReport {
         incident.map { builder.derive($0, in: group) }
         ?? builder.derive("", from: claims.filter { holds(group, $0) }, in: group)
     }
+    if let incident { item.entry.skipRestatements(of: incident) }
     guard clock.scale == .time else { return item }
     item.entry.period =
       incident.map { clock.period(of: $0, in: group.history) }
