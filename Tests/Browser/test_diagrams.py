@@ -1,5 +1,7 @@
 """Measures the SVG diagrams as Chromium draws them."""
 
+import re
+
 import pytest
 
 from diagram_inputs import HOSTILE_NAMES, ROOT, samples, write_two_leaders
@@ -70,14 +72,24 @@ def test_a_sample_fits_a_page_and_is_legible(draw, measure, sample, view):
     assert_legible(diagram)
     if "minimized" in sample:
         assert diagram["width"] <= 1400
-        assert "--all" not in " ".join(diagram["texts"])
     else:
         assert_fits(diagram)
+    assert not re.search(r"(^| )--[a-z]", " ".join(diagram["texts"]))
 
 
 @pytest.mark.parametrize("recording", RECORDINGS, ids=lambda path: path.name)
 def test_the_timeline_of_a_recorded_cluster_is_legible(draw, measure, recording):
     assert_legible(measure(draw("timeline", *sorted(recording.glob("*.log.gz")))))
+
+
+def test_close_and_hostile_marks_stay_legible(draw, measure, tmp_path):
+    marks = tmp_path / "marks.txt"
+    labels = [f"step {number} {name}" for number, name in enumerate(HOSTILE_NAMES) if name.isprintable()]
+    marks.write_text("".join(f"07:00:44.2 {label}\n" for label in ["</text><script>", "long " * 60, *labels]))
+    diagram = measure(draw("timeline", "--marks", marks, *SAMPLES["etcd-two-leaders"]), "DejaVu Sans")
+    assert "</text><script>" in diagram["texts"]
+    assert diagram["scripts"] == 0
+    assert [pair for pair in diagram["overlaps"] if any(text.startswith(("step", "long", "<")) for text in pair)] == []
 
 
 def test_the_measurement_finds_small_overlapping_and_clipped_text(measure):

@@ -25,6 +25,7 @@ extension Render {
     let extent: StorySelector.Extent = all ? .all : .upTo(max ?? TraceSetGraph.eventMaximum)
     var graph = TraceSetGraph()
     var wasReadToEnd = true
+    var title: String?
     for paths in each ? self.input.files.map({ [$0] }) : [self.input.files] {
       let trace = each ? try CommandInput(paths, options: input.options, mappings: []) : input
       let files = try RereadableFiles(trace.files.paths)
@@ -38,11 +39,12 @@ extension Render {
           "\(name.isEmpty ? "the trace" : ReadingError.escape(name)) has no events to draw", .undecided)
       }
       graph.add(selection, symbols: result.symbols, name: Redaction.path(name))
+      title = try picture.notes(in: result).title
       wasReadToEnd = wasReadToEnd && result.wasReadToEnd
     }
     let fold = try layout.fold(ofServers: graph.serverNames)
     let drawn = try format.graph(layout) {
-      graph.drawing(fold: fold, nodeMaximum: layout.maxNodes, budget: $0)
+      graph.drawing(fold: fold, nodeMaximum: layout.maxNodes, title: title, budget: $0)
     }
     try drawn.write(to: output, protecting: input.protected)
     if !wasReadToEnd { throw ExitStatus.malformedInput.code }

@@ -16,12 +16,12 @@ struct Render: Subcommand {
         raft-trace render -o election.mmd --from t4 --to t6 trace.ndjson
 
       The trace is checked first. A diagram shows the events that explain the violation, or else the elections and faults, \
-      and states what it omits. --all, --max-events and the filters show more.
+      and of long logs the current incident. --all, --max-events and the filters show more.
       """)
 
   static let commonOptions = [
     "--output", "--view", "--since", "--until", "--from", "--to", "--server", "--all", "--max-events",
-    "--redact",
+    "--title", "--marks", "--redact",
   ]
   static let outputFormats = PictureFile.allValueStrings
 
@@ -43,7 +43,7 @@ struct Render: Subcommand {
 
   @Option(
     help:
-      "The diagram: state, space-time (or sequence) or timeline. (default: space-time for .mmd and for a client history, otherwise state)"
+      "The diagram: state, space-time (or sequence) or timeline. (default: space-time for .mmd and for a client history, timeline with --marks, otherwise state)"
   )
   var view: DiagramView?
 
@@ -51,7 +51,10 @@ struct Render: Subcommand {
 
   @OptionGroup(title: "Filters") var filter: FilterOptions
 
-  @Flag(help: "Draw all events, up to 20,000. By default, only those that explain the result are drawn.")
+  @Flag(
+    help:
+      "Draw all events, up to 20,000, or the whole timeline. By default, only those that explain the result are drawn."
+  )
   var all = false
 
   @Option(
@@ -80,7 +83,15 @@ struct Render: Subcommand {
       throw ValidationError(
         "--view \(view.rawValue) cannot be written as .\(format.rawValue). Use \(endings).")
     }
-    if view == .timeline, max != nil || filter.from != nil || filter.to != nil || filter.key != nil {
+    let isTimeline =
+      view == .timeline
+      || view == nil && picture.marks != nil && DiagramView.timeline.formats.contains(format)
+    if picture.marks != nil, format != .html, !isTimeline || isFolded {
+      throw ValidationError(
+        "--marks applies only to a timeline (--view timeline, as .svg or .png) and to the viewer.")
+    }
+    if isTimeline, format != .html, max != nil || filter.from != nil || filter.to != nil || filter.key != nil
+    {
       throw ValidationError(
         "--from, --to, --key and --max-events do not apply to a timeline. Use --since and --until.")
     }
@@ -95,28 +106,35 @@ struct Render: Subcommand {
       return
     }
     if isFolded { return try drawFolded(input, as: format) }
+    let marks = try picture.readMarks()
     let files = try RereadableFiles(input.files.paths)
     let result = try input.check(files, statistics: filter.window.statistics)
     guard result.report.events > 0 else { throw Console.fail("the trace has no events to draw", .undecided) }
 
-    let drawing: DrawnFile
+    let notes = try picture.notes(marks, in: result)
+    var drawing: DrawnFile
+    let omitsSome: Bool
     // A client history has no servers, and so no states.
     let isHistory = [.svg, .png].contains(format) && result.report.servers.isEmpty
-    switch view ?? (format == .mmd || isHistory ? .sequence : .state) {
+    switch view ?? (marks != nil ? .timeline : format == .mmd || isHistory ? .sequence : .state) {
     case .state:
-      let selection = try select(.stateGraph, result, input, files)
+      let selection = try select(.stateGraph, result, input, files, title: notes.title)
+      omitsSome = selection.omission.shown < selection.omission.total
       drawing = try stateGraph(selection, result.symbols, as: format)
     case .sequence:
-      let selection = try select(.sequenceDiagram, result, input, files)
+      let selection = try select(.sequenceDiagram, result, input, files, title: notes.title)
+      omitsSome = selection.omission.shown < selection.omission.total
       let bytes =
         format == .mmd
-        ? Array(
-          SequenceDiagram(selection, symbols: result.symbols, title: try picture.notes(in: result).title)
-            .mermaid().utf8)
+        ? Array(SequenceDiagram(selection, symbols: result.symbols).mermaid().utf8)
         : try format.bytes(of: SpaceTimeDiagram(selection, symbols: result.symbols).drawing)
       drawing = DrawnFile(bytes: bytes, summary: selection.omission.sentence)
-    case .timeline: drawing = try timeline(result, as: format)
+    case .timeline:
+      let page = try timeline(result, notes)
+      drawing = DrawnFile(bytes: try format.bytes(of: page.drawing), summary: page.summary)
+      omitsSome = page.omitsHistory
     }
+    if omitsSome, !all { drawing.summary += "; --all draws everything" }
     try drawing.write(to: output, protecting: input.protected)
     Console.say(ifInconclusive: result)
     if !result.wasReadToEnd { throw ExitStatus.malformedInput.code }
@@ -124,23 +142,25 @@ struct Render: Subcommand {
 
   /// Chooses the events to draw, based on the result of the check.
   private func select(
-    _ picture: PictureKind, _ result: CheckResult, _ input: CommandInput, _ files: RereadableFiles
+    _ picture: PictureKind, _ result: CheckResult, _ input: CommandInput, _ files: RereadableFiles,
+    title: String?
   ) throws -> EventSelection {
     let limit = max ?? (filter.isNarrowing ? picture.defaultMaximum : nil)
     let extent: StorySelector.Extent = all ? .all : limit.map { .upTo($0) } ?? .story
     let selector = StorySelector(
-      for: picture, of: result, filter: try filter.resolved(result), extent: extent)
+      for: picture, of: result, filter: try filter.resolved(result), extent: extent, title: title)
     let selection = try input.select(selector, files, result.symbols)
     guard selection.omission.total > 0 else { throw FilterOptions.noMatch }
     return selection
   }
 
-  private func timeline(_ result: CheckResult, as format: PictureFile) throws -> DrawnFile {
-    guard let page = TimelinePage(result, filter: try filter.resolved(result)) else {
+  private func timeline(_ result: CheckResult, _ notes: PictureNotes) throws -> TimelinePage {
+    guard let page = TimelinePage(result, filter: try filter.resolved(result), notes: notes, isWhole: all)
+    else {
       if filter.isNarrowing { throw FilterOptions.noMatch }
       throw Console.fail("there are no roles or terms to draw; try --view space-time", .undecided)
     }
-    return DrawnFile(bytes: try format.bytes(of: page.drawing), summary: page.summary)
+    return page
   }
 
   private var format: PictureFile {

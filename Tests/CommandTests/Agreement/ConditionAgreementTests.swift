@@ -57,7 +57,8 @@ struct ConditionAgreementTests {
   private func compare(svg: String, _ timeline: DrawnTimeline) {
     let length = (timeline.bars.map(\.to).max() ?? 0) - (timeline.bars.map(\.from).min() ?? 0)
     for bar in timeline.bars where bar.standing != .other && bar.to - bar.from > length / 100 {
-      #expect(svg.contains("<title>\(bar.server): \(bar.words)</title>"), "the SVG timeline lacks \(bar)")
+      let title = "<title>\(bar.server): \(bar.words)"
+      #expect(svg.contains(title + "<") || svg.contains(title + ";"), "the SVG timeline lacks \(bar)")
     }
   }
 

@@ -40,9 +40,11 @@ struct DrawnTimeline {
     let texts = page.trace.list("texts").map { $0.text ?? "" }
     bars = rows.flatMap { row -> [Bar] in
       guard let name = row["name"]?.text, servers.contains(name) else { return [] }
-      return row.list("bars").map(\.items).map {
+      // An incident is no condition; its words follow those of the fault that it explains.
+      return row.list("bars").map(\.items).filter { $0[2] != .string("problem") }.map {
         Bar(
-          server: name, words: String(texts[$0[5].number ?? 0].dropFirst(name.count + 2)),
+          server: name,
+          words: String(texts[$0[5].number ?? 0].dropFirst(name.count + 2).prefix { $0 != ";" }),
           from: $0[0].number ?? 0,
           to: $0[1].number ?? 0)
       }

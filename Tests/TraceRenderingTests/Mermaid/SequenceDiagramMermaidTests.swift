@@ -53,7 +53,7 @@ struct SequenceDiagramMermaidTests {
     let notes = text.matches(of: /Note over ([\w,]+: [^<\n]*)/).map(\.1)
     #expect(
       notes.prefix(5) == [
-        "a: 2031-04-08 23:59:58.000 UTC", "a,b: 1 s later", "a: 23:59:59.000", "a,b: 2 min 0 s later",
+        "a: 2031-04-08 23:59:58.000 UTC", "a,b: 1 s later", "a: 23:59:59.000", "a,b: 2 min later",
         "b: 2031-04-09 00:01:59.000 UTC",
       ], "\(text)")
   }

@@ -128,6 +128,6 @@ struct StateGraphTests {
   func empty() {
     let graph = StateGraphDOTTests.graph(SampleTrace())
     #expect(graph.nodes.isEmpty)
-    #expect(graph.dot().contains("Showing all 0 events"))
+    #expect(graph.summary == "showing all 0 events")
   }
 }

@@ -69,7 +69,7 @@ struct TimelineTests {
     }
     let svg = try #require(TimelinePage(try TraceChecker.check(sources: sources), filter: EventFilter()))
       .drawing.svg
-    #expect(svg.contains("probably down for 5 min 1 s, until the logs end") && !svg.contains("at most"))
+    #expect(svg.contains("probably down for 5 min, until the logs end") && !svg.contains("at most"))
   }
 
   @Test("A leadership without a duration still shows its term")
@@ -92,7 +92,7 @@ struct TimelineTests {
     let widths = svg.matches(of: /width="([\d.]+)"[^>]*fill="#(?:B84A00|F2BF99)"><title>Time without/)
       .compactMap { Double($0.1) }
     #expect(widths.count == 2 && widths.allSatisfy { $0 > 50 }, "\(widths)")
-    #expect(svg.contains(">4 d 23 h<") && svg.contains(">2024-01-08<"))
+    #expect(svg.contains(">4 days skipped<") && svg.contains(">2024-01-08<"))
   }
 
   @Test("One wrong timestamp does not stretch the axis", arguments: [2, 4])
@@ -115,13 +115,12 @@ struct TimelineTests {
       (
         "etcd-105-partition+quota",
         [
-          "<title>n1 was probably cut off from the other servers", "its size quota",
-          "warnings and errors logged",
+          "; n1 was probably cut off from the other servers", "its size quota",
         ]
       ),
       (
         "nomad-106-expired-certificate+add-member",
-        [">links of n1.global<", "its certificate had expired</title>"]
+        ["its certificate had expired</title>"]
       ),
       ("rabbitmq-132-healthy", ["of group RabbitMQ metadata store"]),
     ])
@@ -134,13 +133,13 @@ struct TimelineTests {
   }
 
   @Test(
-    "A guess is dashed and in the legend, and a diagram without one has neither",
+    "A guess is dashed and says so, and a diagram without one has neither",
     arguments: [("nomad-231-too-many-open-files", true), ("etcd-101-healthy", false)])
   func guesses(_ name: String, hasGuess: Bool) throws {
     let folder = packageRoot.appendingPathComponent("Tests/Clusters/Recordings/\(name)").path
     let logs = Platform.names(in: folder).filter { $0.hasSuffix(".log.gz") }.map { "\(folder)/\($0)" }
     let page = try #require(TimelinePage(try TraceChecker.check(paths: logs), filter: EventFilter()))
-    #expect(page.drawing.svg.contains(">probably down</text>") == hasGuess)
+    #expect(page.drawing.svg.contains("probably down") == hasGuess)
     #expect(page.drawing.svg.contains(#"stroke-dasharray="4 3""#) == hasGuess)
   }
 

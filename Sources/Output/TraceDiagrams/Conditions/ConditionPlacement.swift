@@ -27,6 +27,9 @@ package struct ConditionPlacement: Sendable {
   /// Whether the conditions come from the diagnosis.
   package var hasPeriods: Bool { !periods.isEmpty }
 
+  /// The time of the last line on the common clock; nil without periods.
+  var end: Int64? { periods.values.compactMap(\.last?.to).max() }
+
   init() {}
 
   package init(_ result: CheckResult, group: GroupID?) {
@@ -37,6 +40,11 @@ package struct ConditionPlacement: Sendable {
         (periods[id], shifts[id]) = (server.all, clock.shift(of: server.id))
       }
     }
+  }
+
+  /// The servers that have not been members since before a time.
+  func servers(removedBefore time: Int64) -> Set<ServerID> {
+    Set(periods.filter { $0.value.last.map { $0.state == .removed && $0.from < time } == true }.keys)
   }
 
   /// The changes at each row, in order, and as a last element those after all rows.

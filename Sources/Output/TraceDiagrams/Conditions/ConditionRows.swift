@@ -10,6 +10,8 @@ struct ConditionRows {
   let events: [SelectedEvent]
   let drawn: Set<Int>
   let pairing: MessagePairing
+  /// See `EventSelection.begin`.
+  let begin: Int64
   /// The places in display order.
   let order: [Int]
   /// The changes at each element of `order`, and after the last one; a fault has a note.
@@ -18,6 +20,7 @@ struct ConditionRows {
   init(_ selection: EventSelection) {
     let events = (selection.events + selection.background).sorted { $0.ordinal < $1.ordinal }
     let ordinals = Set(selection.events.map(\.ordinal))
+    begin = selection.begin
     pairing = MessagePairing(events.map(\.event))
     let order = DisplayOrder(events, pairing: pairing, byTime: true).places
     (self.events, self.order) = (events, order)
@@ -34,7 +37,9 @@ struct ConditionRows {
       if row < order.count, drawn.contains(order[row]) { (isInside, counts) = (true, [:]) }
       for i in changes[row].indices.reversed() {
         let change = changes[row][i].change
-        guard let period = change.period, period.state.isFault, isInside || period.from <= selection.end
+        guard let period = change.period, period.state.isFault, !period.isSequel || selection.isExhaustive,
+          begin == .max || period.to >= begin,
+          isInside || period.from <= selection.end
         else { continue }
         counts[change.server, default: 0] += 1
         if selection.isExhaustive || counts[change.server, default: 0] <= Self.noteMaximum {
@@ -49,30 +54,38 @@ struct ConditionRows {
     guard let first = order.firstIndex(where: drawn.contains),
       let last = order.lastIndex(where: drawn.contains)
     else { return nil }
+    guard begin == .max else {
+      // An incident is drawn from the state before it to the end of the logs.
+      let opening = order.indices.first { row in
+        events[order[row]].event.time.value?.nanoseconds ?? .min >= begin
+          || changes[row].contains { $0.change.time >= begin }
+      }
+      return min(first, opening ?? first)...order.count
+    }
     return first...max(last, changes.lastIndex { $0.contains { $0.note != nil } } ?? 0)
   }
 
   /// The notes of a diagram without lanes to draw on, by the ordinal of the drawn event that they precede.
   ///
   /// Such a diagram also says in words that a leader is no longer known to lead. The last notes have the key nil.
-  var notes: [Int?: [(server: ServerID, text: String)]] {
+  var notes: [Int?: [(change: ConditionPlacement.Change, text: String)]] {
     guard let range else { return [:] }
-    var notes: [Int?: [(server: ServerID, text: String)]] = [:]
+    var notes: [Int?: [(change: ConditionPlacement.Change, text: String)]] = [:]
     // A note that is not lasting is dropped if the server's condition changes again before the next drawn event.
-    var pending: [(server: ServerID, text: String, isLasting: Bool)] = []
+    var pending: [(change: ConditionPlacement.Change, text: String, isLasting: Bool)] = []
     for row in 0...range.upperBound {
       for (change, note) in changes[row] {
-        pending.removeAll { $0.server == change.server && !$0.isLasting }
-        if let note { pending.append((change.server, note, row > range.lowerBound)) }
+        pending.removeAll { $0.change.server == change.server && !$0.isLasting }
+        if let note { pending.append((change, note, row > range.lowerBound || change.time >= begin)) }
         guard let period = change.period, !period.state.isFault,
           period.state == .possiblyDown || period.state == .leader || change.role == .role(.leader)
         else { continue }
         let text = period.state == .unknown ? "is no longer known to lead" : "is " + period.condition.word
-        pending.append((change.server, text, false))
+        pending.append((change, text, false))
       }
       guard row == range.upperBound || drawn.contains(order[row]) else { continue }
       let ordinal = row < order.count && drawn.contains(order[row]) ? events[order[row]].ordinal : nil
-      (notes[ordinal], pending) = (pending.map { ($0.server, $0.text) }, [])
+      (notes[ordinal], pending) = (pending.map { ($0.change, $0.text) }, [])
     }
     return notes
   }

@@ -34,6 +34,9 @@ extension ServerTimeline.Condition {
     default: rawValue
     }
   }
+
+  /// The condition that looks alike, so that a legend needs only one of the two.
+  var family: Self { self == .leaderless ? .follower : self == .up ? .unknown : self }
 }
 
 extension ServerCondition {
@@ -48,10 +51,21 @@ extension ServerCondition {
     /// Whether the condition may have lasted longer.
     var isLowerBound = false
     var lastsUntilLogsEnd = false
+    /// Whether it is a guess that only prolongs the fault before it, and so needs no words of its own.
+    var isSequel = false
+    /// The report's words for the length, if it has an incident for this period.
+    var statedLength: String?
 
     var state: State { condition.state }
 
-    var length: String { (isLowerBound ? "at least " : "") + DurationWords.rough(to &- from) }
+    /// Rounded as the report does; a server measures its own pause exactly.
+    var length: String {
+      if let statedLength { return statedLength }
+      let length = to &- from
+      if isLowerBound { return "at least " + DurationWords.whole(length) }
+      if state == .paused || length < 2 * Interval.second { return DurationWords.rough(length) }
+      return lastsUntilLogsEnd ? DurationWords.whole(length) : DurationWords.about(length)
+    }
 
     /// The condition in words, the longest first: "down for 5 s, until the logs end".
     package var descriptions: [String] {

@@ -27,14 +27,27 @@ struct ServerPeriods {
     guard let timeline = group.timelines[.server(id)] else { return }
     func placed(_ period: ServerTimeline.Period) -> Period {
       let range = clock.range(of: period.during)
-      return Period(
+      var placed = Period(
         condition: period.condition == .up
           ? ServerCondition(.unknown) : ServerCondition(period.condition, isGuess: period.isGuess),
         from: range.lowerBound, to: range.upperBound, term: period.term, line: period.line,
         isLowerBound: period.isLowerBound,
         lastsUntilLogsEnd: period.during.end >= group.timelines.end && !group.history.isReplaced)
+      guard [.down, .unreachable, .cutOff].contains(period.condition), !placed.lastsUntilLogsEnd else {
+        return placed
+      }
+      let incident = group.incidents.first { incident in
+        guard let least = incident.atLeast, incident.victims == [.server(id)] else { return false }
+        return incident.period.overlaps(range) && (placed.to &- placed.from &- least).magnitude <= least / 10
+      }
+      placed.statedLength = incident?.statedLength
+      return placed
     }
     (all, downtimes) = (timeline.periods.map(placed), timeline.downtimes.mapValues(placed))
+    for i in all.indices.dropFirst() where all[i - 1].state.isFault && !all[i].lastsUntilLogsEnd {
+      let isBrief = all[i].state == all[i - 1].state || all[i].to &- all[i].from < Interval.second
+      all[i].isSequel = all[i].condition.isGuess && isBrief
+    }
     if let last = all.last, last.from == last.to, last.state == .unknown { all.removeLast() }
   }
 

@@ -19,7 +19,7 @@ struct FoldedGraphDOT {
     var page = GraphPage(width: 0)
     page.add(headline: graph.headline, isViolation: graph.nodes.contains { $0.finding != nil })
     if let explanation = graph.explanation { page.add(explanation: explanation) }
-    page.add(signs: graph.legend + signs, remarks: [summary.asSentence])
+    page.add(signs: graph.legend + signs, remarks: [(graph.summary + graph.omission).asSentence])
     let statements =
       graph.nodes.indices.map { "s\($0)\(attributes(graph.nodes[$0]).list);" }
       + graph.edges.map { "s\($0.source) -> s\($0.target)\(attributes($0).list);" }

@@ -7,6 +7,7 @@ struct GraphPage {
 
   private var heading = Label()
   private var legend = Label()
+  private var isBare = false
   private let textWidth: Int
 
   /// - Parameter width: the width of the nodes together, as far as it is known.
@@ -15,12 +16,16 @@ struct GraphPage {
   /// The height of everything but the nodes and edges.
   var height: Int { heading.height + legend.height + 60 }
 
+  /// An empty headline makes a bare diagram, to which no other text is added either.
   mutating func add(headline: String, isViolation: Bool) {
+    isBare = headline.isEmpty
+    guard !isBare else { return }
     let style = LabelStyle(size: 13, isBold: true, colour: isViolation ? Palette.proof : Palette.text)
     heading.add(headline, style, width: textWidth, lineMaximum: 6)
   }
 
   mutating func add(explanation: String) {
+    guard !isBare else { return }
     heading.add(space: 2)
     heading.add(explanation, LabelStyle(size: 10), width: textWidth, lineMaximum: 6)
   }
@@ -28,7 +33,8 @@ struct GraphPage {
   /// - Parameter remarks: sentences about what the diagram shows and omits, each on a line of its own.
   mutating func add(signs: [String], remarks: [String]) {
     legend.add(space: 6)
-    legend.add(signs.joined(separator: " "), .faint, width: textWidth)
+    guard !isBare else { return }
+    legend.add(signs.prefix(Legend.itemMaximum).joined(separator: " "), .faint, width: textWidth)
     for remark in remarks { legend.add(remark, .faint, width: textWidth) }
   }
 

@@ -29,7 +29,6 @@ struct StateCard {
       heading, LabelStyle(isBold: true, colour: accent == nil ? Palette.text : Palette.white),
       width: self.width, background: background)
     top.add(space: accent == nil ? 4 : 2)
-    if steps.isEmpty { top.add("before the first drawn event", .faint, width: self.width) }
     list(steps, maximum: listMaximum, endsInViolation: !violated.isEmpty)
     bottom.add(space: 2)
     bottom.add(table)
@@ -101,10 +100,10 @@ struct StateCard {
     badge.background = colour
     let room = width - 20
     top.add(space: 1)
-    add(mark.sentence, .bold, after: badge)
+    add(mark.sentence, mark.word == nil && mark.part == .warning ? LabelStyle() : .bold, after: badge)
     guard mark.part != .context else { return }
     let style = LabelStyle(colour: colour)
-    let text = "\(mark.word), " + VisibleText.keepingEnd(of: location, width: 48)
+    let text = (mark.word.map { $0 + ", " } ?? "") + VisibleText.keepingEnd(of: location, width: 48)
     for line in style.lines(text, width: room, maximum: 2) {
       top.add([Label.Cell(width: 20), Label.Cell(text: line, width: room, style: style)])
     }

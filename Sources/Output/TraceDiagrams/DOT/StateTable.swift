@@ -24,7 +24,7 @@ struct StateTable {
     variants = StateLogs.Variants(servers.lazy.map(\.log))
     nameWidth = (Set(servers.map(\.name)).map { LabelStyle.bold.width(of: $0) }.max() ?? 0) + 2
     widths = columns.map { column in
-      let texts = Set(servers.compactMap { $0.text(column).map(Self.abbreviated) }).map {
+      let texts = Set(servers.compactMap { $0.text(column) }).map {
         LabelStyle.bold.width(of: $0) + 3
       }
       return max(texts.max() ?? 0, LabelStyle.faint.width(of: column.heading))
@@ -100,10 +100,6 @@ struct StateTable {
     }
   }
 
-  private static func abbreviated(_ text: String) -> String {
-    text == Role.preCandidate.word ? "pre-cand." : text
-  }
-
   private func gutter(_ text: String) -> [Label.Cell] {
     showsLogs ? [Self.centred(text, .faint, width: 20)] : []
   }
@@ -111,7 +107,7 @@ struct StateTable {
   private static func cell(_ column: StateColumn, of row: StateRow, width: Int) -> Label.Cell {
     let value = row[column]
     guard value.isKnown else { return centred("?", .faint, width: width) }
-    var cell = centred(abbreviated(value.text), value.isChanged ? .bold : LabelStyle(), width: width)
+    var cell = centred(value.text, value.isChanged ? .bold : LabelStyle(), width: width)
     cell.background = column == .role ? background(of: row.server) : value.isChanged ? Palette.changed : nil
     cell.isDashed = column == .role && row.server.condition?.isGuess == true
     cell.border = value.isChanged || cell.isDashed ? Palette.text : nil

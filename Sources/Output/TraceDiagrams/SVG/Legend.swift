@@ -1,5 +1,9 @@
 /// Samples with their meanings, in as many rows as a width requires.
+///
+/// A diagram labels most things in place, and adds the rest in the order of importance.
 struct Legend {
+  /// Further items are dropped.
+  static let itemMaximum = 6
   private static let sampleWidth = 26.0
   private static let rowHeight = 22.0
 
@@ -7,7 +11,7 @@ struct Legend {
   typealias Sample = (_ left: Double, _ right: Double, _ y: Double, _ canvas: inout Canvas) -> Void
 
   let width: Double
-  private var entries: [(text: String, sample: Sample, x: Double, row: Int)] = []
+  private(set) var entries: [(text: String, sample: Sample, x: Double, row: Int)] = []
   /// The x coordinate at which the last row is free.
   private var end = 0.0
 
@@ -16,6 +20,7 @@ struct Legend {
   var height: Double { entries.last.map { Double($0.row + 1) * Self.rowHeight } ?? 0 }
 
   mutating func add(_ text: String, _ sample: @escaping Sample) {
+    guard entries.count < Self.itemMaximum else { return }
     let length = Self.sampleWidth + 6 + TextStyle.remark.width(of: text)
     var row = entries.last?.row ?? 0
     if end > 0, end + length > width { (row, end) = (row + 1, 0) }

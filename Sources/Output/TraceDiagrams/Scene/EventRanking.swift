@@ -10,6 +10,14 @@ struct EventRanking {
   /// A story of fewer events is filled up with routine events.
   private static let storyMinimum = 2
 
+  private static let repetitionMaximum = 4
+
+  private struct Repetition: Hashable {
+    let server: ServerID
+    let relevance: Relevance
+    let category: EventCategory
+  }
+
   /// The events that the filter admits, in the order of reading and with their marks.
   let events: [SelectedEvent]
   /// All events of the pool, in the order of reading.
@@ -45,11 +53,24 @@ struct EventRanking {
 
   /// The places of the most relevant events; only a marked event is separated from its exchange.
   ///
-  /// - Parameter limit: excludes the exchanges of this relevance and all less relevant ones.
-  func places(upTo maximum: Int, above limit: Relevance? = nil) -> [Int] {
+  /// - Parameters:
+  ///   - limit: excludes the exchanges of this relevance and all less relevant ones.
+  ///   - begin: excludes the exchanges that begin before this time, in nanoseconds, and then also repetitions.
+  func places(upTo maximum: Int, above limit: Relevance? = nil, since begin: Int64 = .min) -> [Int] {
     var chosen = Set(marked.prefix(maximum))
+    var repeats: [Repetition: Int] = [:]
     for exchange in exchanges where limit.map({ exchange.relevance < $0 }) ?? true {
+      guard events[exchange.places[0]].event.time.value?.nanoseconds ?? .min >= begin else { continue }
       let new = exchange.places.filter { !chosen.contains($0) }
+      if begin > .min, exchange.relevance > .landmark {
+        // A crash loop or a lasting campaign must not fill the page.
+        let event = events[exchange.places[0]].event
+        let key = Repetition(
+          server: event.server, relevance: exchange.relevance, category: event.kind.countedAs)
+        repeats[key, default: 0] += 1
+        let isError = if case .troubleReported = event.kind { true } else { false }
+        if repeats[key, default: 0] > (isError ? 1 : Self.repetitionMaximum) { continue }
+      }
       if chosen.count + new.count <= maximum { chosen.formUnion(new) }
     }
     return chosen.sorted()

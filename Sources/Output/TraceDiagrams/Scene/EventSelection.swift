@@ -15,6 +15,8 @@ public struct EventSelection: Sendable {
   /// The omitted events that show each server's state just before an event of `events`.
   var preceding: [SelectedEvent] = []
   var conditions = ConditionPlacement()
+  /// The time from which faults before the first drawn event are shown, in nanoseconds.
+  var begin = Int64.max
   /// The time up to which faults after the last drawn event are shown, in nanoseconds.
   var end = Int64.max
   /// Whether the trace has server logs.
@@ -56,18 +58,21 @@ extension EventSelection {
 
   /// The sentences below a diagram: the marked lines that it lacks, its group, and what it omits.
   func remarks(_ sentences: Sentences) -> [String] {
+    guard marks?.isBare != true else { return [] }
     let drawn = Set(
       events.compactMap(\.mark?.position) + places.compactMap { behavior?.steps[$0].state.position })
     let missing = (marks?.numbered ?? []).filter { !drawn.contains($0.position) }
-    var remarks = missing.prefix(3).map { "Not drawn: (\($0.number ?? 0)) \($0.sentence) (\($0.location))." }
+    var remarks = missing.prefix(3).map { "(\($0.number ?? 0)) \($0.location): \($0.sentence)." }
     if missing.count > 3 {
       remarks.append("\(Numerals.count(missing.count - 3, "more marked line")) not drawn.")
     }
     let group = events.first.flatMap {
-      omission.ofOtherGroups > 0 ? "Group \(sentences.name($0.event.group)). " : nil
+      omission.ofOtherGroups > 0 ? "Group \(sentences.name($0.event.group))." : nil
     }
-    let hint =
-      omission.shown < omission.total && !isExhaustive ? " Use --all to draw every \(omission.unit)." : ""
-    return remarks + sentences.shortenedNames.asList + [(group ?? "") + omission.sentence.asSentence + hint]
+    let extent = [
+      group, begin == .max ? omission.note : "The earlier part of the logs and routine events are not drawn.",
+    ]
+    .compactMap { $0 }.joined(separator: " ")
+    return remarks + sentences.shortenedNames.asList + (extent.isEmpty ? [] : [extent])
   }
 }

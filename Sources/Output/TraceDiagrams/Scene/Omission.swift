@@ -28,6 +28,12 @@ public struct Omission: Hashable, Sendable {
     return parts.joined(separator: "; ")
   }
 
+  /// What a diagram itself says about its extent; nil if it omits nothing.
+  var note: String? {
+    guard shown < total || filtered > 0 else { return nil }
+    return "Showing \(Numerals.grouped(shown)) of \(Numerals.count(total + filtered, unit))."
+  }
+
   private var share: String {
     let events = Numerals.count(total, unit)
     return shown == total ? events : "\(Numerals.grouped(shown)) of \(events)"

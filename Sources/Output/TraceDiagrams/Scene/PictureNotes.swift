@@ -26,13 +26,16 @@ package struct PictureNotes: Hashable, Sendable {
 }
 
 extension CheckResult {
-  /// The time that the timelines cover; nil if none of them has a time axis.
+  /// The time that the timelines can cover; nil if none of them has a time axis.
   package var drawnTimes: ClosedRange<WallTime>? {
-    let clocks = (diagnosis.statistics?.groups ?? []).map { TimelineClock($0, marked: []) }
+    let groups = diagnosis.statistics?.groups ?? []
+    let clocks = groups.map { TimelineClock($0, marked: []) }
     let ranges = clocks.filter { $0.scale == .time }.map(\.range)
     guard let first = ranges.map(\.lowerBound).min(), let last = ranges.map(\.upperBound).max() else {
       return nil
     }
-    return WallTime(nanoseconds: first)...WallTime(nanoseconds: last)
+    // A log may begin long before its first event.
+    let starts = groups.flatMap { $0.ledger?.all(.logShows) ?? [] }.map(\.during.begin).filter { $0 > 0 }
+    return WallTime(nanoseconds: starts.reduce(first, min))...WallTime(nanoseconds: last)
   }
 }

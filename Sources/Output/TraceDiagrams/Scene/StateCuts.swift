@@ -53,7 +53,16 @@ struct StateCuts {
     for (i, step) in path.steps.enumerated() {
       let part = step.step.mark?.part
       let cited = !step.violated.isEmpty ? 100 : part == .cause ? 90 : part == .proof ? 80 : nil
-      guard cited != nil || standing(step.servers) != shown else { continue }
+      guard cited != nil || standing(step.servers) != shown else {
+        // The evidence for a change belongs to the state of that change.
+        if part == .warning, let last = cuts.last, last.rank < 80, let time = step.time,
+          let earlier = path.steps[last.place].time,
+          time.nanoseconds &- earlier.nanoseconds < Thresholds.settling
+        {
+          cuts[cuts.count - 1].place = i
+        }
+        continue
+      }
       // Servers that fail at the same moment are one change.
       if let last = cuts.last, cited == nil, last.rank < 80, step.position == nil,
         path.steps[last.place].position == nil,

@@ -23,8 +23,8 @@ public struct StateGraph: Sendable {
   /// How a line that the report cites is marked.
   struct Mark: Hashable, Sendable {
     var number: Int
-    /// "proof", "cause", "suspect" or "warning".
-    var word: String
+    /// "proof", "cause" or "suspect"; nil for evidence.
+    var word: String?
     var sentence: String
     var part: StoryMark.Part
     /// What is cited in place of the step's line, such as the definition of an action.
@@ -135,9 +135,12 @@ public struct StateGraph: Sendable {
       rows: path.initial.map { StateRow($0) }, steps: path.opening, isInitial: true, violated: [])
     // The initial state gets a node only if the trace shows something about it. In a graph of changes, it
     // also needs events of its own, unless it is the only state.
+    let isFocused = selection.begin != .max
     var nodes =
-      isInitialKnown && !(path.showsOnlyChanges && !cuts.isEmpty && path.opening.isEmpty) ? [first] : []
-    if !nodes.isEmpty { nodes[0].title = "State 1" }
+      isFocused || isInitialKnown && !(path.showsOnlyChanges && !cuts.isEmpty && path.opening.isEmpty)
+      ? [first] : []
+    if !nodes.isEmpty { nodes[0].title = isFocused ? "Before" : "State 1" }
+    var day: String?
     var edges: [Edge] = []
     var start = 0
     for cut in cuts.sorted() {
@@ -148,11 +151,16 @@ public struct StateGraph: Sendable {
         steps: merged.map(\.step), isInitial: nodes.isEmpty, violated: merged.flatMap(\.violated))
       node.title = path.steps[cut].title ?? "State \(nodes.count + 1)"
       if isBehavior { node.violated = path.steps[cut].violated }
+      // A state is dated by its changes, and not by the lines that report them.
+      let changes = merged.filter { $0.step.importance != .cited }
       if selection.isFromLogs,
-        let time = (merged.last { $0.step.importance > .campaign } ?? merged.last)?.time
+        let time = (changes.last { $0.step.importance > .campaign } ?? merged.last)?.time
       {
-        let isSpread = (merged.last?.time ?? time).nanoseconds &- time.nanoseconds > 1_000_000_000
-        node.title += " at \(path.clock.time(time))" + (isSpread ? " and later" : "")
+        let isSpread = (changes.last?.time ?? time).nanoseconds &- time.nanoseconds > 1_000_000_000
+        // A date is given where it changes.
+        let moment = path.clock.date(time) == day ? path.clock.time(time) : path.clock.moment(time)
+        day = path.clock.date(time)
+        node.title = (isFocused ? "" : node.title + " at ") + moment + (isSpread ? " and later" : "")
       }
       if !nodes.isEmpty {
         let step = node.steps.removeLast()
@@ -172,17 +180,15 @@ public struct StateGraph: Sendable {
     let rows = nodes.flatMap { $0.rows.map(\.server) }
     citedIndices = selection.marks?.violatedIndices ?? []
     let showsAll = !selection.isFromLogs || !citedIndices.isEmpty
-    // A term that all servers share is in the title.
+    // A term that all servers share is in the title. After days without a line, only a leader's term is still known.
     let sharesTerm = selection.behavior?.steps[0].state.globalTerm != nil
     columns = (showsAll ? StateColumn.informative(about: rows) : StateColumn.mostlyKnown(about: rows)).filter
-    { $0 != .term || !sharesTerm }
+    { isFocused ? $0 == .role : $0 != .term || !sharesTerm }
     omission = selection.omission
     marks = selection.marks
     self.listMaximum = isBehavior ? 2 : listMaximum
     self.remark = remark
-    let merging = remark.isEmpty ? "" : " " + remark.dropFirst("; ".count).asSentence
-    let omitted = selection.remarks(path.labels.sentences)
-    remarks = omitted.dropLast() + [(omitted.last ?? "") + merging]
+    remarks = selection.remarks(path.labels.sentences)
   }
 
   /// All events between a node and the one before it.
@@ -207,8 +213,8 @@ extension StateGraph {
   var legend: [String] {
     [
       isBehavior
-        ? "Each box shows the state in its title. A step has the number of the state that it leads to. The main steps are bold."
-        : "Each state follows the events listed in it, and shows what the trace last said about each server.",
+        ? "A step has the number of the state that it leads to."
+        : "Each box lists events, and then the last known state of each server.",
       edges.contains(where: \.isCrash) ? "Dashed arrow: \(isBehavior ? "restart" : "crash")." : nil,
     ].compactMap { $0 }
   }

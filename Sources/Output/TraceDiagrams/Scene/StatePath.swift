@@ -56,7 +56,7 @@ struct StatePath {
       .filter { rows[$0.event.server] != nil && seen.insert($0.ordinal).inserted }
       .sorted { $0.ordinal < $1.ordinal }
     let order = DisplayOrder(events, pairing: MessagePairing(events.map(\.event)), byTime: true).places
-    initial = ids.map { StateSketch.Server(name: labels.name($0)) }
+    initial = ids.map { StateSketch.Server(name: labels.name($0), hasTermInRole: selection.begin != .max) }
     walk(order.map { (events[$0], rows[events[$0].event.server] ?? 0, drawn.contains(events[$0].ordinal)) })
     removeEmptyRows()
   }
@@ -92,16 +92,28 @@ struct StatePath {
       }
       servers[row].show(conditions[row])
     }
+    // Whether `initial` already holds the state just before the incident in focus.
+    var hasBegun = false
+    // How often each fault of a server has had a step.
+    var repeats = [[ServerCondition.State: Int]](repeating: [:], count: servers.count)
+    func reach(_ time: Int64?) {
+      if !hasBegun, steps.isEmpty, time ?? .min >= selection.begin { (initial, hasBegun) = (servers, true) }
+    }
     /// Applies the changes before an event or at it, with a step for each that no event states.
     func apply(at index: Int, isAtRow: Bool) {
       for change in changes[index] where change.isAtRow == isAtRow {
         guard let row = rows[change.server] else { continue }
+        reach(change.time)
         let earlier = conditions[row]
         conditions[row] = change.condition
         refresh(row)
-        guard !steps.isEmpty, index <= lastDrawn || change.time <= selection.end,
+        guard !steps.isEmpty || hasBegun, index <= lastDrawn || change.time <= selection.end,
           let step = step(change, after: earlier, row: row, servers)
         else { continue }
+        let fault = change.condition.flatMap { $0.state.isFault ? $0.state : nil }
+        if let fault { repeats[row][fault, default: 0] += 1 }
+        let count = (fault ?? earlier?.state).flatMap { repeats[row][$0] } ?? 0
+        if hasBegun, count > 2, change.period?.lastsUntilLogsEnd != true { continue }
         steps.append(step)
         taken.append(nil)
       }
@@ -109,7 +121,8 @@ struct StatePath {
     for (index, (selected, row, isDrawn)) in events.enumerated() {
       apply(at: index, isAtRow: false)
       // What a server did before the first step belongs to the initial state, whether it is drawn or not.
-      if steps.isEmpty {
+      reach(selected.event.time.value?.nanoseconds)
+      if steps.isEmpty, !hasBegun {
         servers[row].show(selected.before, log: selected.logBefore, labels: labels)
         servers[row].show(conditions[row])
         initial = servers
@@ -119,7 +132,9 @@ struct StatePath {
       apply(at: index, isAtRow: true)
       let step = isDrawn ? self.step(selected, number: opening.count + steps.count + 1, isOneFile) : nil
       let isCited = step?.mark != nil || selected.mark != nil
-      if steps.isEmpty, !isDrawn || (!isCited && !hasMoved.contains(row) && selected.onlyReveals) {
+      if steps.isEmpty, !hasBegun,
+        !isDrawn || selection.begin != .max || (!isCited && !hasMoved.contains(row) && selected.onlyReveals)
+      {
         initial = servers
         if let step { opening.append(step) }
       } else if let step {
@@ -140,6 +155,17 @@ struct StatePath {
       }
     }
     apply(at: events.count, isAtRow: false)
+    // The last state of an incident is the one that the title describes.
+    if hasBegun, let end = selection.conditions.end.map(WallTime.init(nanoseconds:)),
+      steps.last?.servers.map({ $0.text(.role) }) != servers.map({ $0.text(.role) })
+    {
+      let step = StateGraph.Step(
+        number: opening.count + steps.count + 1,
+        label: "the logs end, \(clock.moment(end).prefix { $0 != "." })",
+        location: "", witnesses: [], shortLocation: "", importance: .minor)
+      steps.append(Step(step: step, servers: servers, isCrash: false, onlyReveals: false, time: end))
+      taken.append(nil)
+    }
     markViolations(taken)
   }
 
@@ -149,6 +175,7 @@ struct StatePath {
   ) -> Step? {
     let phrase: String
     if let period = change.period, period.state.isFault {
+      if period.isSequel, !selection.isExhaustive { return nil }
       phrase = "is " + period.descriptions[0]
     } else if let ended = earlier?.state, [.paused, .unreachable, .cutOff].contains(ended),
       change.condition?.state.isFault != true
@@ -200,7 +227,7 @@ struct StatePath {
   private func mark(_ selected: SelectedEvent) -> StateGraph.Mark? {
     guard selection.marks == nil else {
       guard let mark = selected.mark, let number = mark.number else { return nil }
-      return StateGraph.Mark(number: number, word: mark.word, sentence: mark.sentence, part: mark.part)
+      return StateGraph.Mark(number: number, word: mark.role, sentence: mark.sentence, part: mark.part)
     }
     guard let number = selection.context.number(of: selected.event.position) else { return nil }
     let proof = violations.flatMap(\.proofs).first { $0.number == number }

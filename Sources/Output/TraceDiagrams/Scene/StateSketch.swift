@@ -17,6 +17,8 @@ package struct StateSketch: Hashable, Sendable {
     var isLogOutdated = false
     /// What the history shows in place of the role, such as "paused".
     var condition: ServerCondition?
+    /// Whether a leader's role includes its term, in a table that has no other column.
+    var hasTermInRole = false
   }
 
   var servers: [Server]
@@ -82,6 +84,8 @@ extension StateSketch.Server {
   /// The value of a column as text; nil if it is unknown.
   func text(_ column: StateColumn) -> String? {
     switch column {
+    case .role where hasTermInRole && leads && role == .role(.leader):
+      (condition?.word ?? Role.leader.word) + (term.lowerBound.map { ", term \($0)" } ?? "")
     case .role: condition?.word ?? role.word
     case .term: term.text
     case .vote: vote.value.map { $0 ?? "none" }

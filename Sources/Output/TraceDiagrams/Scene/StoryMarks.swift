@@ -7,6 +7,8 @@ package import TraceFormat
 package struct StoryMarks: Sendable {
   /// The number of further violations, of warnings, and of findings per warning that are marked.
   private static let listMaximum = 3
+  /// In characters.
+  private static let quotationMaximum = 140
 
   /// The violated property, or "Raft" for an event that no step explains; nil if nothing is violated.
   package private(set) var property: String?
@@ -18,6 +20,10 @@ package struct StoryMarks: Sendable {
   private(set) var rule: String?
   /// The cause with its label.
   private(set) var cause: String?
+  /// The user's title; empty for a bare diagram.
+  private let userTitle: String?
+  /// What the diagram of a cluster is about; nil for a violation, a test or a model.
+  private(set) var focus: Focus?
   /// What a read that is not linearizable returned, and what it could have returned.
   private var alternatives: String?
   /// The report's verdict, if the title is about something else.
@@ -42,7 +48,12 @@ package struct StoryMarks: Sendable {
   /// - Parameters:
   ///   - behavior: the model checker's behavior that is drawn, whose steps are then marked.
   ///   - includesWarnings: whether the warnings are marked even if there is a violation.
-  package init(_ result: CheckResult, behavior: DrawnBehavior? = nil, includesWarnings: Bool = false) {
+  ///   - title: replaces the report's sentence; see `PictureNotes`.
+  package init(
+    _ result: CheckResult, behavior: DrawnBehavior? = nil, includesWarnings: Bool = false,
+    title: String? = nil
+  ) {
+    userTitle = title
     let words = StatisticsSentences(forDiagrams: result.symbols)
     let lines = LinePlaces(result.symbols)
     let report = Headline(result)
@@ -54,6 +65,7 @@ package struct StoryMarks: Sendable {
     cause = report.story?.cause.map { "\($0.label) \($0.text)" }
     rule = report.story?.rule.map { "Rule: \($0)" }
     otherProperties = report.story?.alsoViolated ?? []
+    account = report.story?.failures.prefix(1).map(\.sentence) ?? []
     if let behavior {
       describe(behavior)
       for mark in behavior.marks { add(mark) }
@@ -70,8 +82,10 @@ package struct StoryMarks: Sendable {
       markConsequences(of: story, words, lines)
     }
     if let cluster = report.cluster { describe(cluster, words, lines) }
-    let hasIncident = report.cluster != nil && cause != nil
-    let shown = hasIncident ? result.diagnosis.unexplainedWarnings : result.diagnosis.warnings
+    var shown =
+      focus?.incidents.isEmpty == false ? result.diagnosis.unexplainedWarnings : result.diagnosis.warnings
+    // In long logs, a warning of days ago does not explain the title.
+    if focus?.begin != nil { shown = shown.filter((report.cluster?.warnings ?? []).contains) }
     if includesWarnings || !isViolation { mark(shown, words, lines) }
     if !isViolation { warnings += DeviationSentences.summary(of: result.report).map { [$0] } ?? [] }
     let cited = all.indices.filter { all[$0].part != .context && all[$0].part != .consequence }
@@ -97,40 +111,73 @@ package struct StoryMarks: Sendable {
   package var isViolation: Bool { property != nil }
 
   /// The first line of a diagram: "Violates ElectionSafety: n2 and n3 were both elected leader in term 2".
-  var title: String { property.map { "Violates \($0): \(headline)" } ?? headline }
+  var title: String { userTitle ?? property.map { "Violates \($0): \(headline)" } ?? headline }
+
+  /// Whether the diagram has no title and no prose.
+  var isBare: Bool { userTitle == "" }
 
   /// The sentences that follow the title.
   var explanation: [String] {
+    guard !isBare else { return [] }
     let others = otherProperties.isEmpty ? nil : "Also violated: \(otherProperties.joined(separator: ", "))."
     let further = furtherWarnings > 0 ? ["\(Numerals.count(furtherWarnings, "more warning")) not shown."] : []
-    let findings = [cause, alternatives, rule, others].compactMap { $0 }
+    let findings = [unsaidCause, alternatives, rule, others].compactMap { $0 }
     let unsaid = warnings.filter { !headline.lowercased().contains($0.lowercased()) }.map {
       "Warning: \($0)."
     }
-    return Array([account, findings, unsaid, further, verdict.asList].joined())
+    let lines = Array([account, findings, unsaid, further].joined())
+    // The state of a cluster is one paragraph, as in the report.
+    guard focus != nil else { return lines + verdict.asList }
+    return [(account + verdict.asList).joined(separator: " ")].filter { !$0.isEmpty }
+      + lines.dropFirst(account.count)
+  }
+
+  /// The cause, without its first sentence if that has hardly a word that the title lacks.
+  private var unsaidCause: String? {
+    func stems(_ text: some StringProtocol) -> Set<Substring> {
+      let words = text.lowercased().split { !$0.isLetter && !$0.isNumber }
+      return Set(words.filter { $0.count > 3 || $0.contains(where: \.isNumber) }.map { $0.prefix(5) })
+    }
+    guard let cause, let colon = cause.firstIndex(of: ":") else { return cause }
+    let end = cause.firstRange(of: ". ")?.upperBound ?? cause.endIndex
+    let said = stems(([title] + account).joined(separator: " ")).union(["proba"])
+    guard colon < end, stems(cause[colon..<end]).subtracting(said).count < 2 else { return cause }
+    return end < cause.endIndex && focus == nil ? String(cause[end...]) : nil
   }
 
   /// The log indices that the marked lines are about.
   var logIndices: [LogIndex] { all.flatMap(\.statements).compactMap(\.logIndex).uniqued }
 
-  /// Marks the first current incident, or else the most serious one.
+  /// Marks the line that decides each incident in focus, or one line for each voter that a quorum lacks.
   private mutating func describe(_ cluster: ClusterAccount, _ words: StatisticsSentences, _ lines: LinePlaces)
   {
     if !cluster.remarks.isEmpty { account = [cluster.remarks.joined(separator: " ")] }
-    let past = cluster.group.incidents.first { $0.cause != nil && !$0.isRoutine && !$0.isOngoing }
-    guard let incident = cluster.current.first ?? past else { return }
-    let says = IncidentSentences(incident, words)
+    let focus = Focus(cluster)
+    self.focus = focus
+    cause = focus.past.map { "\($0.age.hasSuffix(" ago") ? $0.age : "Earlier"): \($0.sentence)" }
+    guard let first = focus.incidents.first else { return }
+    let says = IncidentSentences(first, words)
     group = cluster.group.group
-    cause = cluster.current.isEmpty ? "Earlier: \(says.past)" : says.cause.map { "\(says.label): \($0)" }
-    let evidence = incident.evidence.prefix(Self.listMaximum).sorted {
-      $0.mainLine?.time?.nanoseconds ?? 0 < $1.mainLine?.time?.nanoseconds ?? 0
+    if focus.past == nil { cause = says.cause.map { "\(says.label): \($0)" } }
+    let missing = first.missingVoters.map(\.party)
+    let others = focus.incidents.dropFirst().filter { !$0.victims.contains(where: missing.contains) }
+    let evidence = ([first] + others).prefix(Self.listMaximum).flatMap { incident -> [any Fact] in
+      let line = IncidentSentences(incident, words).decidingLine?.position
+      let facts =
+        incident.evidence.filter { $0.mainLine == line } + incident.evidence.filter { $0.mainLine != line }
+      return Array(facts.prefix(min(max(incident.missingVoters.count, 1), Self.listMaximum)))
     }
-    for fact in evidence { mark(fact, "evidence", words, lines) }
+    for fact in evidence.sorted(by: {
+      $0.mainLine?.time?.nanoseconds ?? 0 < $1.mainLine?.time?.nanoseconds ?? 0
+    }) {
+      mark(fact, "evidence", words, lines)
+    }
   }
 
   private mutating func describe(_ behavior: DrawnBehavior) {
     (group, property) = (behavior.group, behavior.violatedRule)
     account = behavior.explanation.map { $0.label.isEmpty ? $0.text : "\($0.label) \($0.text)" }
+      .map { $0.last?.isLetter == true ? $0 + "." : $0 }
     if inconclusiveReason == nil {
       headline = isViolation ? behavior.headline : String(behavior.headline.asSentence.dropLast())
     }
@@ -186,6 +233,8 @@ package struct StoryMarks: Sendable {
     defer { furtherWarnings = found.count - warnings.count }
     for warning in found.filter({ $0.group == group }).prefix(Self.listMaximum) {
       warnings.append(words.title(warning))
+      // The heading quotes the tester.
+      if warning.kind == .testFailed, focus == nil, !account.isEmpty { continue }
       for fact in warning.facts.prefix(Self.listMaximum) { mark(fact, "warning", words, lines) }
     }
   }
@@ -194,9 +243,17 @@ package struct StoryMarks: Sendable {
     _ fact: any Fact, _ word: String, _ words: StatisticsSentences, _ lines: LinePlaces
   ) {
     guard let line = fact.mainLine, !isViolation || places[line] == nil else { return }
+    var sentence = words.clause(fact)
+    // Of a logged error, a diagram has room for the message, but not for its statistics.
+    if let problem = fact as? Problem, let open = sentence.firstIndex(of: "“"),
+      let close = sentence.lastIndex(of: "”"), open < close
+    {
+      let message = ClippedText.words(String(sentence[open..<close]), limit: Self.quotationMaximum)
+      sentence = "\(words.name(problem.reporter)) logs \(message)”"
+    }
     add(
       StoryMark(
-        position: line, server: fact.subject, part: .warning, word: word, sentences: [words.clause(fact)],
+        position: line, server: fact.subject, part: .warning, word: word, sentences: [sentence],
         location: lines.location(line, isNamed: true)))
   }
 

@@ -29,17 +29,19 @@ package struct StorySelector {
   private var tally = EventTally()
   private var ordinal = 0
 
-  /// - Parameter result: a check of the same events; it needs statistics to find the cause and the warnings.
+  /// - Parameters:
+  ///   - result: a check of the same events; it needs statistics to find the cause and the warnings.
+  ///   - title: replaces the report's sentence; see `PictureNotes`.
   package init(
     for picture: PictureKind, of result: CheckResult, filter: EventFilter = EventFilter(),
-    extent: Extent = .story
+    extent: Extent = .story, title: String? = nil
   ) {
     self.picture = picture
     self.extent = extent
     self.filter = filter
     symbols = result.symbols
     let reported = DrawnBehavior(result, group: filter.group)
-    marks = StoryMarks(result, behavior: reported)
+    marks = StoryMarks(result, behavior: reported, title: title)
     context = WitnessContext(ReportedViolation.all(in: result.report))
     isComplete = result.report.conformance?.completeEvents == result.report.events
     group = filter.group ?? marks.group ?? result.diagnosis.statistics?.groups.mostEventful(1).first?.group
@@ -97,10 +99,10 @@ package struct StorySelector {
       guard picture == .sequenceDiagram else {
         return selector.selection(upTo: picture.defaultMaximum, context: context)
       }
-      // The steps that only move messages are drawn if all of them fit.
+      // The steps that only move messages are drawn if the behavior is so short that their arrows do not tangle.
       return storyThatFits {
         selector.selection(
-          upTo: $0 >= behavior.steps.count ? $0 : min($0, selector.tellingCount), context: context)
+          upTo: min($0, 14) >= behavior.steps.count ? $0 : min($0, selector.tellingCount), context: context)
       }
     }
     var selection = selector.selection(upTo: maximum, context: context)
@@ -109,7 +111,20 @@ package struct StorySelector {
   }
 
   private func story(_ ranking: EventRanking, upTo maximum: Int) -> EventSelection {
-    selection(ranking, ranking.storyPlaces(upTo: maximum, eventCount: tally.total))
+    guard let begin = marks.focus?.begin, group == marks.group ?? group else {
+      return selection(ranking, ranking.storyPlaces(upTo: maximum, eventCount: tally.total))
+    }
+    let places = ranking.places(upTo: maximum, above: .routine, since: begin)
+    // An incident that no event shows is drawn after the latest election.
+    let elections = ranking.events.indices.filter { ranking.events[$0].becomes(.leader) }
+    let latest = elections.max { ranking.events[$0].displayKey < ranking.events[$1].displayKey }
+    var selection = selection(
+      ranking, places.isEmpty ? (latest ?? ranking.events.indices.last).asList : places)
+    selection.begin = begin
+    let former = conditions.servers(removedBefore: begin).subtracting(selection.events.map(\.event.server))
+    selection.background.removeAll { former.contains($0.event.server) }
+    selection.preceding.removeAll { former.contains($0.event.server) }
+    return selection
   }
 
   /// The longest story whose space-time diagram fits on a page; the numbered lines are kept even if they do not fit.

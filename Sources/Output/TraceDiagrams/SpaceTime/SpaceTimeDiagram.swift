@@ -1,3 +1,4 @@
+import RaftTraceChecker
 package import TraceFormat
 
 /// A run as an SVG diagram: one lane per server, roles as bands, and messages as arrows that take time.
@@ -12,7 +13,7 @@ package struct SpaceTimeDiagram {
   private let title: String
   private let summary: String
   private let heading: TextBlock
-  private let legend: Legend
+  let legend: Legend
   private let footer: TextBlock
 
   package init(_ selection: EventSelection, symbols: TraceSymbols) {
@@ -21,7 +22,7 @@ package struct SpaceTimeDiagram {
     let width = min(layout.width, SpaceTimeLayout.pageWidthMaximum) - 2 * Self.margin
     let remarks = selection.remarks(Sentences(forDiagrams: symbols))
     let steps = selection.marks?.numbered.map { "\($0.number ?? 0). \($0.sentence) (\($0.location))." } ?? []
-    title = selection.marks?.title ?? "Space-time diagram"
+    title = selection.marks.flatMap { $0.isBare ? nil : $0.title } ?? "Space-time diagram"
     summary = ((selection.marks?.explanation ?? []) + steps + remarks).joined(separator: " ")
     heading = selection.marks.map { TextBlock(heading: $0, width: width) } ?? TextBlock(width: width)
     legend = Self.legend(of: scene, layout, width: width)
@@ -100,28 +101,46 @@ package struct SpaceTimeDiagram {
       left: text.isLeftOfLane ? text.x - log.width : text.x, top: top + text.block.height, into: &canvas)
   }
 
-  /// Explains only what the diagram contains.
+  /// Explains what the diagram contains and does not label in place: roles, then lost messages and logs, then the rest.
   private static func legend(of scene: SpaceTimeScene, _ layout: SpaceTimeLayout, width: Double) -> Legend {
     var legend = Legend(width: width)
-    let bands = Set(scene.lanes.indices.flatMap { layout.stretches(of: $0).map(\.band) })
-    for band in SpaceTimeScene.Band.explained where bands.contains(band) {
+    let bands = Set(
+      scene.lanes.indices.flatMap(layout.stretches).filter {
+        $0.bottom - $0.top > 12 || $0.band.condition?.state.isUnknown != true
+      }.map(\.band))
+    func add(_ band: SpaceTimeScene.Band) {
       legend.add(band.meaning) { left, right, y, canvas in
         band.draw(from: (left, y), to: (right, y), into: &canvas)
       }
     }
-    for meaning in scene.arrows.map(\.meaning).uniqued {
-      guard let arrow = scene.arrows.first(where: { $0.meaning == meaning }) else { continue }
+    let texts = scene.notes.map(\.text) + scene.lanes.map(\.state)
+    let present = SpaceTimeScene.Band.explained.filter(bands.contains)
+    let shown = present.filter { band in
+      let isNamed =
+        band.condition.map { own in own.state.isFault && texts.contains { $0.contains(own.state.word) } }
+        ?? false
+      return !isNamed && present.first { $0.family == band.family } == band
+    }
+    let roles: [SpaceTimeScene.Band] = [.role(.leader), .role(.candidate), .role(.follower)]
+    shown.filter { roles.contains($0.family) }.forEach(add)
+    // The label of an ordinary arrow says whether it is a request or a reply.
+    let unusual = scene.arrows.filter { $0.course != .delivered || $0.isDuplicate }
+    for meaning in unusual.map(\.meaning).uniqued.sorted(by: { $0 == "lost" && $1 != "lost" }) {
+      guard let arrow = unusual.first(where: { $0.meaning == meaning }) else { continue }
       legend.add(meaning) { left, right, y, canvas in
         arrow.draw(from: (left, y), to: (right - 3, y), into: &canvas)
       }
     }
     let cells = layout.texts.compactMap(\.log).flatMap(\.cells)
-    for isCommitted in [false, true] where cells.contains(where: { $0.isCommitted || !isCommitted }) {
-      legend.add(isCommitted ? "committed" : "log entry with its term") { left, right, y, canvas in
+    if !cells.isEmpty {
+      let isCommitted = cells.contains(where: \.isCommitted)
+      legend.add("log entry with its term" + (isCommitted ? ", underlined if committed" : "")) {
+        left, right, y, canvas in
         LogStrip.drawBox(
           x: left + 6, y: y, width: right - left - 6, Term(1), isCommitted: isCommitted, into: &canvas)
       }
     }
+    shown.filter { !roles.contains($0.family) }.forEach(add)
     return legend
   }
 }

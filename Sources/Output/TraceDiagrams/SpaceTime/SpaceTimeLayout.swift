@@ -119,7 +119,7 @@ struct SpaceTimeLayout {
   }
 
   private mutating func pause(_ text: String) {
-    guard spacing > 1 else { return }
+    guard spacing > 1 || index == scene.items.count - 1 else { return }
     let y = max(cursor + 8, axisEnd, columnEnds.max() ?? 0, bandEnds.max() ?? 0) + 12
     pauses.append((text, y))
     cursor = y + 10
@@ -194,10 +194,10 @@ struct SpaceTimeLayout {
       block.add(note.text, TextStyle(), maximum: 4)
       return block
     }
-    block.add(note.text, TextStyle(colour: mark.part.colour, isBold: true), maximum: 24)
+    block.add(note.text, TextStyle(colour: mark.part.colour, isBold: mark.word != "evidence"), maximum: 24)
     let location = TextStyle.remark.clipped(mark.location, width: width)
-    let detail = mark.part == .context ? location : "\(mark.word) · \(location)"
-    for line in TextStyle.remark.width(of: detail) <= width ? [detail] : [mark.word, location] {
+    let detail = (mark.role.asList + [location]).joined(separator: " · ")
+    for line in TextStyle.remark.width(of: detail) <= width ? [detail] : mark.role.asList + [location] {
       block.add(line, .remark, maximum: 2)
     }
     return block

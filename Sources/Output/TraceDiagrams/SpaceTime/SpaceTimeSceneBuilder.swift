@@ -15,13 +15,13 @@ struct SpaceTimeSceneBuilder {
 
   /// In a cluster of more servers than this, a server gets a lane only if a drawn event involves it.
   private static let bystanderMaximum = 5
-  /// The shortest wait that is drawn, in nanoseconds.
-  private static let pauseMinimum: Int64 = 500_000_000
 
   private(set) var scene = SpaceTimeScene()
 
   private let rows: ConditionRows
   private let hasPeriods: Bool
+  /// The time of the last line, if an incident is drawn up to it.
+  private let end: Int64?
   private let participants: Participants
   private let words: SequenceWords
   private let clock: ClockWords
@@ -46,11 +46,14 @@ struct SpaceTimeSceneBuilder {
   init(_ selection: EventSelection, symbols: TraceSymbols) {
     rows = ConditionRows(selection)
     hasPeriods = selection.conditions.hasPeriods
+    end = selection.begin == .max ? nil : selection.conditions.end
     let events = rows.events
     let servers = Set(events.map(\.event.server))
     words = SequenceWords(selection, symbols: symbols)
     participants = Participants(
-      selection.events, bystanders: servers.count <= Self.bystanderMaximum ? servers.sorted() : [],
+      selection.events,
+      bystanders: servers.count <= Self.bystanderMaximum || selection.begin != .max && servers.count <= 9
+        ? servers.sorted() : [],
       sentences: words.labels.sentences)
     clock = ClockWords(symbols)
     lines = LinePlaces(symbols)
@@ -79,28 +82,35 @@ struct SpaceTimeSceneBuilder {
       range = range.lowerBound...last
     }
     for row in 0..<range.lowerBound { open(with: row) }
-    changeConditions(before: range.lowerBound, hasNotes: false)
+    changeConditions(before: range.lowerBound, hasNotes: false) { [begin = rows.begin] in $0 < begin }
     for lane in bands.indices {
       if lane >= participants.serverCount { bands[lane] = .idle }
       scene.lanes[lane].band = bands[lane]
       if let condition = conditions[lane], hasPeriods {
         scene.lanes[lane].state = condition.state == .unknown ? "" : condition.word
+      } else if rows.begin != .max, bands[lane] == .role(.follower) {
+        scene.lanes[lane].state = Role.follower.word
       }
     }
     // The changes of band before the first drawn event are now part of the lanes.
     scene.items = []
     pauses = findPauses(in: range)
     for row in range {
-      if row > range.lowerBound { changeConditions(before: row, hasNotes: true) }
+      let begin = row > range.lowerBound ? .min : rows.begin
+      changeConditions(before: row, hasNotes: true) { $0 >= begin }
       guard row < order.count else { break }
       let place = order[row]
       addPause(before: row, change: nil)
       scene.items += (arrows.arrivals[place] ?? []).map { .arrival($0) }
       let hasNote = drawn.contains(place) && (!arrows.shown.contains(place) || events[place].mark != nil)
       if hasNote { addNote(at: place) }
-      changeBand(at: row, isAtNote: hasNote || steps.contains(events[place].event.position))
+      let hasElection = !hasNote && drawn.contains(place) && addElection(at: place)
+      changeBand(at: row, isAtNote: hasNote || hasElection || steps.contains(events[place].event.position))
       scene.items += (arrows.departures[place] ?? []).map { .departure($0) }
       endBands(after: row)
+    }
+    if let text = pauses[Moment(row: .max, change: nil)] {
+      scene.items.append(.pause(text + ", the logs end"))
     }
     scene.axis = hasTimes ? scene.notes.lazy.compactMap(\.date).first ?? "time" : showsLines ? "line" : ""
   }
@@ -114,14 +124,15 @@ struct SpaceTimeSceneBuilder {
       if let latestTime, time &- latestTime > longest?.length ?? 0 { longest = (moment, time &- latestTime) }
       latestTime = time
       guard isDrawn else { return }
-      if let drawnTime, let longest, time &- drawnTime >= Self.pauseMinimum {
-        pauses[longest.moment] = DurationWords.text(time &- drawnTime) + " later"
+      // Beside a wait of hours, one of seconds is not worth a stripe.
+      if let drawnTime, let longest, time &- drawnTime >= (end.map { $0 &- rows.begin } ?? 0) / 100 {
+        pauses[longest.moment] = Wait.words(from: drawnTime, to: time)
       }
       (drawnTime, longest) = (time, nil)
     }
     for row in range {
       for (i, (change, note)) in rows.changes[row].enumerated()
-      where note != nil && !change.isAtRow && row > range.lowerBound
+      where note != nil && !change.isAtRow && (row > range.lowerBound || change.time >= rows.begin)
         && participants.lane(of: change.server) != nil
       {
         pass(Moment(row: row, change: i), at: change.time, isDrawn: true)
@@ -131,6 +142,9 @@ struct SpaceTimeSceneBuilder {
       pass(
         Moment(row: row, change: nil), at: time.nanoseconds,
         isDrawn: hasNote || drawn.contains(rows.order[row]))
+    }
+    if let drawnTime, let end {
+      pauses[Moment(row: .max, change: nil)] = Wait.words(from: drawnTime, to: end)
     }
     return pauses
   }
@@ -166,12 +180,22 @@ struct SpaceTimeSceneBuilder {
       isStanding ? (view.role.value?.word ?? "") + (view.term.value.map { " in term \($0)" } ?? "") : ""
   }
 
-  private mutating func addNote(at place: Int) {
+  /// Says that a server has become leader if only its next message shows that; returns whether it did.
+  private mutating func addElection(at place: Int) -> Bool {
+    let selected = events[place]
+    guard selected.step == nil, selected.becomes(.leader), let term = selected.after.term.value else {
+      return false
+    }
+    addNote(at: place, text: "leader in term \(term)")
+    return true
+  }
+
+  private mutating func addNote(at place: Int, text: String? = nil) {
     let (selected, event) = (events[place], events[place].event)
     guard let lane = participants.lane(of: event) else { return }
     let line = String(lines.location(event.position, isNamed: false).drop { $0 == ":" || $0 == " " })
     let note = SpaceTimeScene.Note(
-      lane: lane, text: words.note(selected), symbol: Self.symbol(of: selected), mark: selected.mark,
+      lane: lane, text: text ?? words.note(selected), symbol: Self.symbol(of: selected), mark: selected.mark,
       log: strip(of: selected, lane: lane),
       moment: hasTimes
         ? event.time.value.map(clock.time) : showsLines ? line : selected.step.map { "\($0.number)" },
@@ -243,8 +267,10 @@ struct SpaceTimeSceneBuilder {
     }
   }
 
-  private mutating func changeConditions(before row: Int, hasNotes: Bool) {
-    for (i, (change, note)) in rows.changes[row].enumerated() where !change.isAtRow {
+  private mutating func changeConditions(
+    before row: Int, hasNotes: Bool, at isDue: (_ time: Int64) -> Bool = { _ in true }
+  ) {
+    for (i, (change, note)) in rows.changes[row].enumerated() where !change.isAtRow && isDue(change.time) {
       addPause(before: row, change: i)
 
       apply(change, note: hasNotes ? note : nil)

@@ -12,6 +12,18 @@ extension SpaceTimeScene.Band {
       [false, true].map { Self.condition(ServerCondition(state, isGuess: $0)) }
     } + [.silent, .omitted, .waiting]
 
+  /// The band whose entry in a legend also explains this one.
+  var family: Self {
+    switch self {
+    case .campaigning, .role(.preCandidate): .role(.candidate)
+    case .condition(let condition):
+      [.leader: .role(.leader), .candidate: .role(.candidate), .follower: .role(.follower)][
+        condition.state.family]
+        ?? .condition(ServerCondition(condition.state.family))
+    default: self
+    }
+  }
+
   var meaning: String {
     switch self {
     case .role(let role): role.word

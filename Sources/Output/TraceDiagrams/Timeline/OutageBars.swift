@@ -10,9 +10,11 @@ struct OutageBars {
   private let cluster: ClusterTimeline
   private let clock: TimelineClock
   private let words: StatisticsSentences
+  private let incidents: [Incident]
 
   init(_ group: StatisticsReport.Group, _ clock: TimelineClock, _ words: StatisticsSentences) {
     (history, cluster, self.clock, self.words) = (group.history, group.timelines.cluster, clock, words)
+    incidents = group.incidents.filter { $0.impact == .noLeader }
     guard clock.scale == .time else { return }
     for index in history.leaderships.indices where history.leaderships[index].rivals.isEmpty {
       add(before: index)
@@ -28,6 +30,7 @@ struct OutageBars {
     let none = cluster.leaders.overlapping(Interval(end &- 1, end)).first { $0.condition == .nobody }
     let certain = none.map { end &- clock.range(of: $0.during).lowerBound } ?? 0
     guard let previous = leadership.predecessor.map({ history.leaderships[$0] }) else {
+      if isRoutineStart(until: end, length: certain) { return }
       return add(outage, possible: end &- certain, certain: end &- certain, end: end, ["no leader yet"])
     }
     guard previous.end?.isReelectionOfOnlyVoter != true else { return }
@@ -47,16 +50,24 @@ struct OutageBars {
       end: end, cause + [effect] + length.asList)
   }
 
+  /// Whether the time before the first leader is only that of the first election, which is no outage.
+  private func isRoutineStart(until end: Int64, length: Int64) -> Bool {
+    let hasStart = history.servers.contains { $0.processes.first?.start != nil }
+    return length < (hasStart ? Thresholds.longestTimeout : Thresholds.reaction)
+      && !incidents.contains { $0.period.lowerBound < end }
+  }
+
+  /// The bounds, rounded as the report rounds them.
   private static func length(atLeast lower: Int64?, atMost upper: Int64?) -> String? {
     switch (lower, upper) {
-    case (let lower?, let upper?) where upper &- lower <= lower / 10: "about \(DurationWords.rough(lower))"
-    case (let lower?, let upper?) where lower < upper / 100:
-      "at most \(DurationWords.rough(upper, roundingUp: true))"
-    case (let lower?, let upper?):
-      "\(DurationWords.rough(lower)) to \(DurationWords.rough(upper, roundingUp: true))"
-    case (let lower?, nil): "at least \(DurationWords.rough(lower))"
-    case (nil, let upper?) where upper > 0: "at most \(DurationWords.rough(upper, roundingUp: true))"
-    case (nil, _): nil
+    case (let lower?, let upper?) where upper &- lower <= lower / 10 && lower >= 2 * Interval.second:
+      DurationWords.about(lower)
+    case (let lower?, let upper?) where upper <= lower: DurationWords.text(lower)
+    case (let lower?, let upper?) where lower >= upper / 100:
+      "\(DurationWords.text(lower)) to \(DurationWords.text(atMost: upper))"
+    case (_, let upper?): upper > 0 ? "at most \(DurationWords.text(atMost: upper))" : nil
+    case (let lower?, nil): "at least \(DurationWords.whole(lower))"
+    case (nil, nil): nil
     }
   }
 
@@ -68,7 +79,7 @@ struct OutageBars {
     let certain = last.map { clock.range(of: $0.during).lowerBound } ?? end
     let elected = history.leaderships.last.flatMap { clock.at($0.start, of: $0.leader) } ?? .min
     let possible = bounds?.earliest.flatMap { $0 > elected ? $0 : nil } ?? bounds?.latest ?? certain
-    let length = DurationWords.rough(end &- (certain < end ? certain : possible))
+    let length = DurationWords.whole(end &- (certain < end ? certain : possible))
     let none = (last?.isGuess == true ? "probably " : "") + "no leader"
     let labels =
       certain < end

@@ -28,7 +28,7 @@ struct ServerRow {
       switch period.state {
       case .leader: described + (period.term.map { ["term \($0)", "\($0)"] } ?? [])
       case .candidate:
-        (hasTimes ? ["\(word) for \(DurationWords.rough(period.to &- period.from))"] : []) + [word]
+        (hasTimes ? ["\(word) for \(period.length)"] : period.descriptions) + [word]
       case .possiblyDown: [word]
       default: period.state.isFault && hasTimes ? described : []
       }
@@ -74,10 +74,13 @@ struct ServerRow {
       return pin(symbol, at, [verb, brief], verb, line: line)
     }
     guard downtime.state == .down else {
-      let length = DurationWords.rough(downtime.to &- downtime.from, roundingUp: true)
+      let length = DurationWords.text(atMost: downtime.to &- downtime.from)
       let at = ending.manner == .killed ? downtime.to : downtime.from
+      // A server that is still out after its restart was away for longer.
+      let staysOut = periods.all.first { $0.from >= downtime.to }?.state.isFault == true
       return pin(
-        symbol, at, [isLast ? verb : "\(verb); down for at most \(length)", brief], verb, line: line)
+        symbol, at, [isLast || staysOut ? verb : "\(verb); down for at most \(length)", brief], verb,
+        line: line)
     }
     let lengths =
       ["\(verb); \(downtime.condition.word) for \(downtime.length)"]

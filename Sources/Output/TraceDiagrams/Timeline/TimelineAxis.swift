@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import TraceFormat
 
 /// Converts the axis positions of a timeline to x coordinates.
@@ -11,10 +12,10 @@ struct TimelineAxis {
     var right: Double
   }
 
-  private static let cutWidth = 30.0
+  private static let cutWidth = 18.0
   private static let cutMaximum = 8
   /// A shorter quiet time is never cut, in nanoseconds.
-  private static let quietMinimum = 300e9
+  private static let quietMinimum = 120e9
   /// The least distance between two ticks, in pixels.
   private static let tickDistance = 95.0
   private static let second: Int64 = 1_000_000_000
@@ -31,15 +32,39 @@ struct TimelineAxis {
   var left: Double { sections[0].left }
   var right: Double { sections[sections.count - 1].right }
 
+  var range: ClosedRange<Int64> {
+    sections[0].range.lowerBound...sections[sections.count - 1].range.upperBound
+  }
+
   /// One axis for scenes of the same scale.
-  init(_ scenes: [TimelineScene], left: Double, right: Double) {
+  ///
+  /// - Parameter marked: further positions that must not be cut out.
+  init(_ scenes: [TimelineScene], marked: [Int64], left: Double, right: Double) {
     scale = scenes[0].scale
-    let moments = scenes.flatMap { scene in
-      [scene.range.lowerBound, scene.range.upperBound]
-        + scene.rows.flatMap { $0.bars.flatMap { [$0.from, $0.to] } + $0.pins.map(\.at) }
-    }.sorted()
-    let ranges = scale == .time ? Self.busyRanges(moments) : [moments[0]...moments[moments.count - 1]]
-    let lengths = ranges.map { max(Double($0.upperBound) - Double($0.lowerBound), 1) }
+    let first = scenes.map(\.range.lowerBound).min() ?? 0
+    let last = scenes.map(\.range.upperBound).max() ?? 0
+    let begin = min(scenes.map { $0.focus ?? $0.range.lowerBound }.min() ?? 0, last)
+    let rows = scenes.flatMap(\.rows)
+    let bars = rows.flatMap(\.bars)
+    let moments =
+      ([begin, last] + marked + bars.flatMap { [$0.from, $0.to] } + rows.flatMap(\.pins).map(\.at))
+      .filter((begin...last).contains).sorted()
+    // The end of the logs is drawn to scale if every fault there is wide enough to be seen.
+    let least = (Double(last) - Double(begin)) / 40
+    let isReadable =
+      scenes[0].focus != nil
+      && bars.allSatisfy { bar in
+        bar.to < begin || bar.style.state != nil && !bar.style.isTrouble
+          || Double(bar.to) - Double(bar.from) >= least
+      }
+    var ranges = scale == .time && !isReadable ? Self.busyRanges(moments) : [begin...last]
+    func length(_ range: ClosedRange<Int64>) -> Double {
+      max(Double(range.upperBound) - Double(range.lowerBound), 1)
+    }
+    let total = ranges.map(length).reduce(0, +)
+    ranges[0] = begin - Int64(min(Double(begin) - Double(first), total / 12))...ranges[0].upperBound
+    // Every section has room for the label of one tick.
+    let lengths = ranges.map { max(length($0), total / Double(max(2 * ranges.count, 9))) }
     let perUnit = (right - left - Self.cutWidth * Double(ranges.count - 1)) / lengths.reduce(0, +)
     var x = left
     for (range, length) in zip(ranges, lengths) {
@@ -73,7 +98,7 @@ struct TimelineAxis {
   /// The places where time is cut out, with its length.
   var cuts: [(left: Double, right: Double, label: String)] {
     zip(sections, sections.dropFirst()).map {
-      ($0.right, $1.left, DurationWords.rough($1.range.lowerBound &- $0.range.upperBound))
+      ($0.right, $1.left, DurationWords.whole($1.range.lowerBound &- $0.range.upperBound))
     }
   }
 

@@ -15,14 +15,14 @@ package struct TimelinePage {
   /// The timelines of the groups that the filter admits and that have lanes.
   init(
     _ report: StatisticsReport, symbols: TraceSymbols, filter: EventFilter = EventFilter(),
-    marks: StoryMarks? = nil
+    marks: StoryMarks? = nil, userMarks: [UserMark] = [], focus: Int64? = nil
   ) {
     let words = StatisticsSentences(forDiagrams: symbols)
     (self.marks, self.words) = (marks, words)
     let admitted = report.groups.filter { filter.group == nil || $0.group == filter.group }
     // A cluster's main group has its incidents, so it comes first.
     let ordered = admitted.filter { $0.situation != nil } + admitted.filter { $0.situation == nil }
-    let numbered = Array(marks?.numbered.prefix(Self.markMaximum) ?? [])
+    let numbered = marks?.isBare == true ? [] : Array(marks?.numbered.prefix(Self.markMaximum) ?? [])
     /// The group of the story, or the last of its lifetimes that has lines up to this one in the same log.
     func home(_ mark: StoryMark) -> GroupID? {
       guard let group = marks?.group, symbols.lifetimes.number(of: group) != nil else { return marks?.group }
@@ -40,21 +40,36 @@ package struct TimelinePage {
       TimelineSVG(
         group, words: words, isOnlyGroup: report.groups.count == 1, period: report.period,
         servers: filter.servers,
-        marks: numbered.filter { home($0) == group.group })
+        marks: numbered.filter { home($0) == group.group }, userMarks: userMarks, focus: focus)
     }.filter { !$0.scene.servers.isEmpty }
+    for i in groups.indices.dropLast() { groups[i].history = nil }
+    if marks?.isBare == true && groups.count == 1
+      || marks != nil && groups.map(\.title) == ["Roles and terms"]
+    {
+      groups[0].title = nil
+    }
     guard groups.count > 1, TimelineAxis.canShare(groups.map(\.scene)) else { return }
-    let axis = TimelineSVG.axis(of: groups.map(\.scene))
+    let axis = TimelineSVG.axis(of: groups)
     for i in groups.indices { groups[i].use(axis) }
   }
 
   /// The timelines of a check with statistics; nil if the filter's group, servers and period have no roles to show.
-  package init?(_ result: CheckResult, filter: EventFilter) {
+  ///
+  /// - Parameter isWhole: whether long logs are drawn from their beginning, and not from that of the current incident.
+  package init?(
+    _ result: CheckResult, filter: EventFilter, notes: PictureNotes = PictureNotes(), isWhole: Bool = false
+  ) {
     if let behavior = DrawnBehavior(result, group: filter.group) {
-      self.init(behavior, of: result, servers: filter.servers)
+      self.init(behavior, of: result, servers: filter.servers, title: notes.title)
       return
     }
     guard let report = result.diagnosis.statistics else { return nil }
-    let marks = StoryMarks(result, includesWarnings: true)
+    let marks = StoryMarks(result, includesWarnings: true, title: notes.title)
+    var focus =
+      marks.focus?.isCurrent == true && !isWhole && report.period.isUnbounded ? marks.focus?.begin : nil
+    if let first = notes.marks.first {
+      focus = focus.map { min($0, first.time.nanoseconds &- Thresholds.settling) }
+    }
     var filter = filter
     // Of several tests, only the one that failed is drawn.
     if filter.group == nil, report.groups.contains(where: { $0.group == marks.group }),
@@ -63,34 +78,43 @@ package struct TimelinePage {
     {
       filter.group = marks.group
     }
-    self.init(report, symbols: result.symbols, filter: filter, marks: marks)
+    self.init(
+      report, symbols: result.symbols, filter: filter, marks: marks, userMarks: notes.marks, focus: focus)
     if groups.isEmpty { return nil }
   }
 
-  private init(_ behavior: DrawnBehavior, of result: CheckResult, servers: [ServerID]) {
+  private init(_ behavior: DrawnBehavior, of result: CheckResult, servers: [ServerID], title: String?) {
     let (marks, words) = (
-      StoryMarks(result, behavior: behavior), StatisticsSentences(forDiagrams: result.symbols)
+      StoryMarks(result, behavior: behavior, title: title), StatisticsSentences(forDiagrams: result.symbols)
     )
     (self.marks, self.words) = (marks, words)
     let scene = TimelineScene(behavior, words: words)
     groups = [
-      TimelineSVG(scene, title: "Roles and terms", servers: servers, marks: marks.all, result.symbols)
+      TimelineSVG(scene, title: nil, servers: servers, marks: marks.isBare ? [] : marks.all, result.symbols)
     ]
   }
 
   /// The number of servers, or of groups if there are several, in words.
   package var summary: String {
-    guard groups.count == 1 else { return "showing the roles in " + Numerals.count(groups.count, "group") }
-    return "showing the roles of " + Numerals.count(groups[0].scene.servers.count, "server")
+    let subject =
+      groups.count == 1
+      ? "of " + Numerals.count(groups[0].scene.servers.count, "server")
+      : "in " + Numerals.count(groups.count, "group")
+    let unlabelled = groups.map(\.flags.unlabelledCount).max() ?? 0
+    return "showing the roles \(subject)" + (omitsHistory ? " during the current incident" : "")
+      + (unlabelled > 0 ? "; no room for the label of \(Numerals.count(unlabelled, "mark"))" : "")
   }
+
+  /// Whether the time before the current incident is only summarized.
+  package var omitsHistory: Bool { groups.contains { $0.history != nil } }
 
   package var drawing: Drawing {
     var canvas = Canvas()
     var y = 12.0
-    if let marks {
+    if let marks, !marks.isBare {
       let heading = TextBlock(heading: marks, width: Self.textWidth)
       heading.draw(x: Self.margin, top: 16, into: &canvas)
-      y += heading.height + 18
+      y += heading.height + 6
     }
     for group in groups {
       group.draw(at: y, into: &canvas)
@@ -99,12 +123,13 @@ package struct TimelinePage {
     let legend = legend
     legend.draw(x: Self.margin, top: y, into: &canvas)
     var footer = TextBlock(width: Self.textWidth)
-    for remark in remarks { footer.add(remark, .remark, maximum: 3) }
+    for remark in remarks where marks?.isBare != true { footer.add(remark, .remark, maximum: 3) }
     footer.draw(x: Self.margin, top: y + legend.height + 2, into: &canvas)
     y = drawFindings(at: y + legend.height + footer.height + 12, into: &canvas)
     let description = ["The role and term of each server over time."] + (marks?.explanation ?? [])
     return Drawing(
-      canvas: canvas, width: TimelineSVG.pageWidth, height: y + 8, title: marks?.title ?? "Roles and terms",
+      canvas: canvas, width: TimelineSVG.pageWidth, height: y + 8,
+      title: marks.flatMap { $0.isBare ? nil : $0.title } ?? "Roles and terms",
       description: description.joined(separator: " "))
   }
 
@@ -116,9 +141,6 @@ package struct TimelinePage {
       groups.contains(where: \.hasOverlappingLeaders)
         ? "Leaders of different terms may overlap because the servers' clocks differ, "
           + "or because the old leader had not yet logged the new term." : nil,
-      groups.contains(where: \.hasCuts)
-        ? "A gray stripe stands for the time above it, in which no role changed. --since and --until show one period to scale."
-        : nil,
       strays.isEmpty ? nil : "Timestamps that contradict their neighbors are ignored: \(named).",
       words.sentences.shortenedNames,
     ].compactMap { $0 }
@@ -126,51 +148,57 @@ package struct TimelinePage {
 
   /// Lists the marked lines, and returns the y coordinate below them.
   private func drawFindings(at top: Double, into canvas: inout Canvas) -> Double {
-    let (numbered, clock) = (marks?.numbered ?? [], ClockWords(words.sentences.symbols))
+    let (numbered, clock) = (
+      marks?.isBare == true ? [] : marks?.numbered ?? [], ClockWords(words.sentences.symbols)
+    )
     var y = top
     for mark in numbered.prefix(Self.markMaximum) {
       let time = mark.position.time.map { clock.time($0) + " " } ?? ""
-      var block = TextBlock(width: Self.textWidth - 28)
-      let detail = mark.part == .context ? mark.location : "\(mark.word), \(mark.location)"
-      block.add("\(time)\(mark.sentence) (\(detail))", TextStyle(), maximum: 8)
+      let source = TextStyle.remark.clipped(
+        (mark.role.asList + [mark.location]).joined(separator: " · "), width: 360)
+      var block = TextBlock(width: Self.textWidth - 44 - TextStyle.remark.width(of: source))
+      block.add(time + mark.sentence, TextStyle(), maximum: 8)
+      canvas.label(source, x: Self.margin + Self.textWidth, y: y + 8, .remark, anchor: .end)
       DiagramSymbol.mark(mark.number, mark.part).draw(x: Self.margin + 10, y: y + 8, into: &canvas)
       block.draw(x: Self.margin + 28, top: y, into: &canvas)
       y += block.height + 8
     }
     guard numbered.count > Self.markMaximum else { return y }
     let rest = Numerals.count(numbered.count - Self.markMaximum, "more line")
-    canvas.label("and \(rest) (raft-trace check --details)", x: Self.margin + 28, y: y + 8, .remark)
+    canvas.label("and \(rest)", x: Self.margin + 28, y: y + 8, .remark)
     return y + 20
   }
 
-  /// Explains only what the timelines contain.
-  private var legend: Legend {
+  /// Explains what the timelines contain and do not label in place: roles, then faults, then the rest.
+  var legend: Legend {
     var legend = Legend(width: Self.textWidth)
     let rows = groups.flatMap(\.rows)
-    let styles = Set(rows.flatMap(\.styles))
-    for style in styles.sorted(by: { $0.rank > $1.rank }) {
-      legend.add(style.word) { left, right, y, canvas in
+    let families = Dictionary(grouping: rows.flatMap(\.unnamedBars), by: \.style.family)
+    // The style with the widest bar stands for its family, but a fact goes before a guess.
+    let styles = families.values.compactMap { bars in
+      bars.max {
+        ($0.style == $0.style.family ? 1 : 0, $0.width) < ($1.style == $1.style.family ? 1 : 0, $1.width)
+      }?.style
+    }.sorted { $0.rank > $1.rank }
+    let isRole = { (style: TimelineStyle) in [.leader, .candidate, .follower].contains(style.family.state) }
+    for style in styles.filter(isRole) + styles.filter({ !isRole($0) }) {
+      legend.add(style.state == .leaderless ? "follower" : style.word) { left, right, y, canvas in
         style.draw(from: left, to: right, y: y, into: &canvas)
       }
     }
-    let symbols = Set(rows.flatMap { $0.row.pins.map(\.symbol) })
+    if rows.contains(where: { !$0.rates.isEmpty }) {
+      legend.add("warnings and errors logged") { left, _, y, canvas in
+        for (i, height) in [4.0, 11, 7].enumerated() {
+          canvas.rectangle(
+            x: left + 8 + 6 * Double(i), y: y + 6 - height, width: 5, height: height, fill: Palette.lightGrey)
+        }
+      }
+    }
+    let symbols = Set(rows.flatMap(\.unnamedSymbols))
     let meanings: [(DiagramSymbol, String)] = [
       (.crash, "crash"), (.stop, "shutdown"), (.restart, "restart"), (.membership, "membership change"),
     ]
     for (symbol, text) in meanings where symbols.contains(symbol) { legend.add(text, symbol: symbol) }
-    let rates = rows.flatMap(\.row.rates)
-    let strips = [
-      ("warnings and errors logged", Palette.purple, rates.contains { $0.errors > 0 }),
-      ("slow operations logged", Palette.blue, rates.contains { $0.slowOperations > 0 }),
-    ]
-    for (text, colour, isShown) in strips where isShown {
-      legend.add(text) { left, _, y, canvas in
-        for (i, height) in [4.0, 11, 7].enumerated() {
-          canvas.rectangle(
-            x: left + 8 + 6 * Double(i), y: y + 6 - height, width: 5, height: height, fill: colour)
-        }
-      }
-    }
     return legend
   }
 }

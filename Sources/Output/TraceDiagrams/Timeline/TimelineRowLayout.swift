@@ -9,7 +9,7 @@ import TraceFormat
 /// - A label is text on a bar.
 /// - A caption is text above the bars, for a pin or for a bar that is too narrow for its label. Captions are
 ///   stacked on up to `levelMaximum` levels.
-/// - The strip below the bars shows the rates of errors and slow operations.
+/// - The strip below the bars shows the rate of warnings and errors, if there are many.
 ///
 /// Each bar and pin offers alternative texts in its `labels`, the longest first. Lengths are in pixels.
 struct TimelineRowLayout {
@@ -17,6 +17,8 @@ struct TimelineRowLayout {
     var bar: TimelineScene.Bar
     var left: Double
     var right: Double
+    /// Whether a text on it or above it says what it is.
+    var isNamed = false
   }
 
   private struct Caption {
@@ -35,45 +37,64 @@ struct TimelineRowLayout {
   private static let levelMaximum = 2
   private static let levelHeight = 14.0
   private static let markHeight = 22.0
-  private static let stripHeight = 14.0
+  private static let stripHeight = 12.0
+  /// A row has a strip if its server logged this many lines in one period.
+  private static let stripMinimum = 10
 
   let row: TimelineScene.Row
   private let axis: TimelineAxis
   private let marks: [(mark: StoryMark, x: Double)]
   private var bars: [PlacedBar] = []
   private var pins: [(pin: TimelineScene.Pin, x: Double)] = []
-  private var labels: [(text: String, x: Double, colour: String)] = []
+  private var labels: [(text: String, span: ClosedRange<Double>, colour: String)] = []
+  let rates: [TimelineScene.Rate]
+  /// The symbols that have no caption.
+  private(set) var unnamedSymbols: Set<DiagramSymbol> = []
   private var captions: [Caption] = []
 
   /// - Parameter marks: the numbered lines of the row, with their axis positions.
   init(_ row: TimelineScene.Row, marks: [(mark: StoryMark, at: Int64)], on axis: TimelineAxis) {
     (self.row, self.axis) = (row, axis)
     self.marks = marks.map { ($0.mark, axis.x($0.at)) }.sorted { $0.x < $1.x }
+    let rates = row.rates.filter { $0.to > axis.range.lowerBound }
+    self.rates = rates.contains { $0.count >= Self.stripMinimum } ? rates : []
     mergeBars()
     placePins()
     for (i, (pin, x)) in pins.enumerated() {
       // If a later pin with text is close by, this caption tries the left side first.
       let isFollowed = pins[(i + 1)...].prefix { $0.x - x < 28 }.contains { !$0.pin.labels.isEmpty }
-      addCaption(pin.labels, at: x, TextStyle(size: 11), indent: 9, prefersLeft: isFollowed)
+      let isNamed = addCaption(pin.labels, at: x, TextStyle(size: 11), indent: 9, prefersLeft: isFollowed)
+      if !isNamed { unnamedSymbols.insert(pin.symbol) }
     }
-    // The longest bars get their words first.
-    for placed in bars.sorted(by: { $0.bar.to &- $0.bar.from > $1.bar.to &- $1.bar.from }) { label(placed) }
+    // What lasts until the end gets its words first, and then the longest bars.
+    func weight(_ i: Int) -> (Int, Int64) {
+      (bars[i].right >= axis.right ? 1 : 0, bars[i].bar.to &- bars[i].bar.from)
+    }
+    for i in bars.indices.sorted(by: { weight($0) > weight($1) }) {
+      let isNamed = label(bars[i])
+      bars[i].isNamed = isNamed
+    }
   }
 
   /// The distance from the top of the row to its middle line.
   var ascent: Double {
-    let levels = max((captions.map(\.level).max() ?? -1) + 1, row.pins.isEmpty ? 0 : 1)
-    return 14 + Double(levels) * Self.levelHeight + (marks.isEmpty ? 0 : Self.markHeight)
+    let levels = max((captions.map(\.level).max() ?? -1) + 1, pins.isEmpty ? 0 : 1)
+    return 16 + Double(levels) * Self.levelHeight + (marks.isEmpty ? 0 : Self.markHeight)
   }
 
-  var height: Double { ascent + (row.server == nil ? 10 : 14) + (row.rates.isEmpty ? 0 : Self.stripHeight) }
+  var height: Double { ascent + 14 + (rates.isEmpty ? 0 : Self.stripHeight) }
 
   /// The periods in which the row's server leads.
   var leaderships: [(term: Term?, left: Double, right: Double)] {
     bars.filter(\.bar.style.leads).map { ($0.bar.term, $0.left, $0.right) }
   }
 
-  var styles: Set<TimelineStyle> { Set(bars.map(\.bar.style)) }
+  /// The styles of the bars that can be seen and have no words in place, with their widths.
+  var unnamedBars: [(style: TimelineStyle, width: Double)] {
+    bars.filter { !$0.isNamed && $0.right - $0.left >= ($0.bar.style.family.state == .unknown ? 8 : 1) }.map {
+      ($0.bar.style, $0.right - $0.left)
+    }
+  }
 
   /// Shades the certain outages between two heights.
   func shade(from top: Double, to bottom: Double, into canvas: inout Canvas) {
@@ -92,16 +113,19 @@ struct TimelineRowLayout {
     canvas.label(
       style.clipped(row.name, width: axis.left - TimelineSVG.margin - 8), x: TimelineSVG.margin, y: y, style)
     drawRates(bottom: y + 11 + Self.stripHeight, busiest: busiest, into: &canvas)
-    for placed in bars.sorted(by: { $0.bar.style.rank < $1.bar.style.rank }) {
+    // An incident lies beneath the roles, which stay visible.
+    func layer(_ placed: PlacedBar) -> Int { placed.bar.style.isProblem ? -1 : placed.bar.style.rank }
+    for placed in bars.sorted(by: { layer($0) < layer($1) }) {
       placed.bar.style.draw(from: placed.left, to: placed.right, y: y, title: placed.bar.title, into: &canvas)
     }
-    for label in labels {
-      canvas.label(label.text, x: label.x, y: y, Self.barStyle.coloured(label.colour), anchor: .middle)
-    }
     drawMarks(y: y, top: top, into: &canvas)
-    for (pin, x) in pins { pin.symbol.draw(x: x, y: y - 16, into: &canvas) }
+    for label in labels {
+      let x = (label.span.lowerBound + label.span.upperBound) / 2
+      canvas.label(label.text, x: x, y: y, Self.barStyle.coloured(label.colour), anchor: .middle)
+    }
+    for (pin, x) in pins { pin.symbol.draw(x: x, y: y - 18, into: &canvas) }
     for caption in captions {
-      let middle = y - 17 - Double(caption.level) * Self.levelHeight
+      let middle = y - 19 - Double(caption.level) * Self.levelHeight
       if caption.level > 0 {
         canvas.line(x1: caption.x, y1: middle, x2: caption.x, y2: y - 9, stroke: Palette.grey)
       }
@@ -114,9 +138,11 @@ struct TimelineRowLayout {
 
   /// Bars narrower than a pixel are merged, and the most important one wins, so that a long run does not make a large file.
   private mutating func mergeBars() {
-    for bar in row.bars {
+    for bar in row.bars where bar.to > axis.range.lowerBound || bar.from == axis.range.lowerBound {
       let placed = PlacedBar(bar: bar, left: axis.x(bar.from), right: axis.x(bar.to))
-      guard let last = bars.last, placed.right - last.left < 1 else {
+      guard let last = bars.last, placed.right - last.left < 1, placed.left >= last.left,
+        placed.bar.style.isProblem == last.bar.style.isProblem
+      else {
         bars.append(placed)
         continue
       }
@@ -127,46 +153,61 @@ struct TimelineRowLayout {
 
   /// A pin that would cover the one before it moves aside, or is left out if that takes it too far from its moment.
   private mutating func placePins() {
-    for pin in row.pins {
+    for pin in row.pins where pin.at >= axis.range.lowerBound {
       let x = max(axis.x(pin.at), (pins.last?.x ?? 0) + 13)
       if x - axis.x(pin.at) < 27 { pins.append((pin, x)) }
     }
   }
 
-  /// Puts a text on a bar if one fits, and otherwise adds a caption if the bar needs one.
-  private mutating func label(_ placed: PlacedBar) {
-    let (bar, room) = (placed.bar, placed.right - placed.left - 4)
-    // A server's row may use a shorter text, because its pins state durations. Other rows have no pins, so
-    // they accept only the longest text.
-    let choices = row.server == nil ? Array(bar.labels.prefix(1)) : bar.labels
+  /// Puts a text on a bar if one fits, adds a caption for what is still unsaid, and returns whether the bar is explained.
+  private mutating func label(_ placed: PlacedBar) -> Bool {
+    let (bar, room, middle) = (placed.bar, placed.right - placed.left - 4, (placed.left + placed.right) / 2)
+    // A server's row may use a shorter text, because its pins state durations. The cluster's row has no pins, so
+    // it accepts only the longest text. In a server's row, an incident lies beneath other bars.
+    let choices = row.server == nil ? Array(bar.labels.prefix(1)) : bar.style.isProblem ? [] : bar.labels
     // `TextStyle.width` is an upper bound, so a tenth is taken off.
-    if let text = choices.first(where: { Self.barStyle.width(of: $0) * 0.9 < room }) {
-      return labels.append((text, (placed.left + placed.right) / 2, bar.style.textColour))
+    func span(_ text: String) -> ClosedRange<Double> {
+      let half = Self.barStyle.width(of: text) * 0.45
+      return middle - half...middle + half
     }
-    // A leadership needs no caption if it has a wider bar in the same term.
-    let isNamed = bars.contains {
-      $0.bar.style.leads && $0.bar.term == bar.term && $0.right - $0.left > room + 4
+    let text = choices.first { text in
+      span(text).upperBound - middle < room / 2 && !labels.contains { $0.span.overlaps(span(text)) }
     }
-    // In a server's row, only leaderships and pauses get captions.
-    guard bar.style.leads ? !isNamed : row.server == nil || bar.style.state == .paused else { return }
-    let colour =
-      switch bar.style {
-      case .server: Palette.text
-      case .problem: Palette.cause
-      case .outage, .possibleOutage: Palette.proof
+    if let text { labels.append((text, span(text), bar.style.textColour)) }
+    let colour = bar.style.isProblem ? Palette.cause : bar.style.state == nil ? Palette.proof : Palette.text
+    let style = Self.barStyle.coloured(colour)
+    if let text {
+      if let reason = bar.reason, !bar.style.isProblem, !text.hasSuffix(reason) {
+        addCaption([reason], at: placed.left, style, indent: 2)
       }
-    // A leadership's caption is its second text, such as "term 3".
-    let texts = bar.style.leads ? Array(bar.labels.dropFirst().prefix(1)) : bar.labels
-    addCaption(texts, at: placed.left, Self.barStyle.coloured(colour), indent: 2)
+      return bar.style.state.map { text.contains($0.word) || $0 == .removed } ?? true
+    }
+    if bar.style.leads {
+      // A leadership needs no caption if it has a wider bar in the same term.
+      let hasWider = bars.contains {
+        $0.bar.style.leads && $0.bar.term == bar.term && $0.right - $0.left > room + 4
+      }
+      // Its caption is its second text, such as "term 3".
+      if !hasWider { addCaption(Array(bar.labels.dropFirst().prefix(1)), at: placed.left, style, indent: 2) }
+      return hasWider
+    }
+    // The pin at the end of a process says that the server is down.
+    let hasPin = bar.style.state == .down && pins.contains { abs($0.x - placed.left) < 27 }
+    let needsCaption =
+      bar.style.state == nil || bar.reason != nil || bar.style.state == .paused
+      || bar.style.isTrouble && placed.right >= axis.right
+    let texts = hasPin && bar.reason != nil ? bar.reason.asList : bar.labels
+    return needsCaption && addCaption(texts, at: placed.left, style, indent: 2)
   }
 
   /// Adds the first of `texts` that fits to the right or left of `x`, on the lowest free level.
   ///
-  /// The caption is omitted if no text fits, or if the row already has 60 captions.
+  /// - Returns: false if no text fits, or if the row already has 60 captions.
+  @discardableResult
   private mutating func addCaption(
     _ texts: [String], at x: Double, _ style: TextStyle, indent: Double, prefersLeft: Bool = false
-  ) {
-    guard captions.count < 60 else { return }
+  ) -> Bool {
+    guard captions.count < 60 else { return false }
     let pins = self.pins.map(\.x)
     for text in texts {
       let width = style.width(of: text) * 0.9
@@ -176,32 +217,32 @@ struct TimelineRowLayout {
       for level in 0..<Self.levelMaximum {
         for left in prefersLeft ? sides.reversed() : sides
         where left >= axis.left - 8 && left + width <= TimelineSVG.pageWidth - 4 {
-          // A caption keeps 8 pixels from others on its level. Level 0 also holds the pins.
+          // A caption keeps 8 pixels from others on its level, and no line of a higher one crosses it.
+          // Level 0 also holds the pins.
           let isFree =
-            !captions.contains { $0.level == level && $0.left < left + width + 8 && left < $0.right + 8 }
-            && (level > 0 || !pins.contains { $0 + 6 > left + 1 && $0 - 6 < left + width - 1 })
+            !captions.contains { other in
+              other.level == level
+                ? other.left < left + width + 8 && left < other.right + 8
+                : other.level < level
+                  ? other.left < x && x < other.right : left < other.x && other.x < left + width
+            } && (level > 0 || !pins.contains { $0 + 6 > left + 1 && $0 - 6 < left + width - 1 })
           guard isFree else { continue }
-          return captions.append(
+          captions.append(
             Caption(text: text, x: x, left: left, right: left + width, level: level, style: style))
+          return true
         }
       }
     }
+    return false
   }
 
-  /// Errors stand on the strip's base line, with slow operations on top of them.
   private func drawRates(bottom: Double, busiest: Int, into canvas: inout Canvas) {
-    for rate in row.rates {
+    for rate in rates {
       let (left, right) = (axis.x(rate.from), axis.x(rate.to))
-      let total = Double(rate.count)
-      let share = (total / Double(busiest)).squareRoot()
-      let height = 1 + (Self.stripHeight - 2) * min(share, 1)
-      var y = bottom
-      for (count, colour) in [(rate.errors, Palette.purple), (rate.slowOperations, Palette.blue)]
-      where count > 0 {
-        let part = height * Double(count) / total
-        y -= part
-        canvas.rectangle(x: left, y: y, width: max(right - left - 0.5, 1), height: part, fill: colour)
-      }
+      let height = 1 + (Self.stripHeight - 3) * min((Double(rate.count) / Double(busiest)).squareRoot(), 1)
+      canvas.rectangle(
+        x: left, y: bottom - height, width: max(right - left - 0.5, 1), height: height,
+        fill: Palette.lightGrey)
     }
   }
 
@@ -210,7 +251,7 @@ struct TimelineRowLayout {
     var free = 0.0
     for (i, (mark, x)) in marks.enumerated() {
       let centre = min(max(x, free), axis.right - 22 * Double(marks.count - 1 - i))
-      canvas.shape([(centre, top + 14), (x, top + 28), (x, y + 10)], stroke: mark.part.colour)
+      canvas.shape([(centre, top + 14), (x, top + 28), (x, y - 3)], stroke: mark.part.colour)
       DiagramSymbol.mark(mark.number, mark.part).draw(x: centre, y: top + 14, into: &canvas)
       free = centre + 22
     }

@@ -1,14 +1,19 @@
 public import RaftTraceChecker
 import TraceFormat
 
-/// The history of one group over time: its outages, one lane per server, and its problems.
+/// The history of one group over time: its outages, and one lane per server.
 public struct TimelineSVG {
   static let pageWidth = 1200.0
   static let margin = 24.0
   private static let nameWidthMaximum = 220.0
 
   let scene: TimelineScene
-  private let title: String
+  /// Nil if the page's title says all.
+  var title: String?
+  private let userMarks: [UserMark]
+  private(set) var flags: UserMarkLayout
+  /// Nil if the whole time of the logs is drawn.
+  var history: HistoryStrip?
   private let clock: ClockWords
   /// The marks of each server's lane, with their axis positions.
   private var marks: [ServerID: [(mark: StoryMark, at: Int64)]] = [:]
@@ -19,10 +24,12 @@ public struct TimelineSVG {
     self.init(group, words: StatisticsSentences(forDiagrams: context.symbols), isOnlyGroup: isOnlyGroup)
   }
 
-  /// - Parameter servers: the servers whose lanes are drawn; all if empty.
+  /// - Parameters:
+  ///   - servers: the servers whose lanes are drawn; all if empty.
+  ///   - focus: the time before which the logs are only summarized in a strip.
   init(
     _ group: StatisticsReport.Group, words: StatisticsSentences, isOnlyGroup: Bool, period: Period? = nil,
-    servers: [ServerID] = [], marks: [StoryMark] = []
+    servers: [ServerID] = [], marks: [StoryMark] = [], userMarks: [UserMark] = [], focus: Int64? = nil
   ) {
     let symbols = words.sentences.symbols
     let subject = symbols.hasGuesses ? "Guessed roles and terms" : "Roles and terms"
@@ -36,25 +43,30 @@ public struct TimelineSVG {
       placed.server = mark.server ?? group.history.servers.first { $0.files.contains(mark.position.file) }?.id
       return placed
     }
-    self.init(
-      TimelineScene(group, words: words, marked: marks.map(\.position), period: period), title: title,
-      servers: servers, marks: placed, symbols)
+    let whole = TimelineScene(
+      group, words: words, marked: marks.map(\.position), userMarks: userMarks, period: period)
+    var scene = whole
+    if let focus { scene.focus(on: focus) }
+    self.init(scene, title: title, servers: servers, marks: placed, userMarks: userMarks, symbols)
+    if scene.focus != nil { history = HistoryStrip(whole) }
   }
 
   init(
-    _ scene: TimelineScene, title: String, servers: [ServerID], marks: [StoryMark], _ symbols: TraceSymbols
+    _ scene: TimelineScene, title: String?, servers: [ServerID], marks: [StoryMark],
+    userMarks: [UserMark] = [], _ symbols: TraceSymbols
   ) {
     var scene = scene
     if !servers.isEmpty { scene.keep { servers.contains(symbols.canonical($0)) } }
-    (self.scene, self.title, clock) = (scene, title, ClockWords(symbols))
+    (self.scene, self.title, self.userMarks, clock) = (scene, title, userMarks, ClockWords(symbols))
     for mark in marks {
       guard let server = mark.server.map(symbols.canonical),
         let at = scene.clock.at(mark.position, of: server), scene.range.contains(at)
       else { continue }
       self.marks[server, default: []].append((mark, at))
     }
-    axis = Self.axis(of: [scene])
-    use(axis)
+    axis = TimelineAxis([scene], marked: [], left: 0, right: 1)
+    flags = UserMarkLayout(on: axis)
+    use(Self.axis(of: [self]))
   }
 
   /// The diagram of all groups, one below the other.
@@ -63,20 +75,29 @@ public struct TimelineSVG {
   }
 
   /// An axis that leaves room for the names of the scenes' rows.
-  static func axis(of scenes: [TimelineScene]) -> TimelineAxis {
+  static func axis(of groups: [TimelineSVG]) -> TimelineAxis {
+    let scenes = groups.map(\.scene)
+    let times = groups.filter { $0.scene.scale == .time }.flatMap(\.userMarks).flatMap {
+      [$0.time] + $0.end.asList
+    }
+    let marked = groups.flatMap { $0.marks.values.joined().map(\.at) } + times.map(\.nanoseconds)
     let longest = scenes.flatMap(\.rows).map { TimelineRowLayout.nameStyle.width(of: $0.name) }.max() ?? 0
     return TimelineAxis(
-      scenes, left: margin + min(longest, nameWidthMaximum).rounded(.up) + 16, right: pageWidth - margin)
+      scenes, marked: marked, left: margin + min(max(longest, 40), nameWidthMaximum).rounded(.up) + 16,
+      right: pageWidth - margin)
   }
 
   mutating func use(_ axis: TimelineAxis) {
     self.axis = axis
+    flags = UserMarkLayout(userMarks, on: axis)
     rows = scene.rows.map { TimelineRowLayout($0, marks: $0.server.flatMap { marks[$0] } ?? [], on: axis) }
   }
 
-  var height: Double { 28 + rowsHeight + (hasSecondLine ? 44 : 32) }
+  var height: Double { axisBottom + (history == nil ? 0 : HistoryStrip.height) }
 
-  var hasCuts: Bool { axis.sections.count > 1 }
+  private var rowsTop: Double { 24 + flags.height + (axis.cuts.isEmpty ? 0 : 14) }
+
+  private var axisBottom: Double { rowsTop + rowsHeight + (hasSecondLine ? 44 : 30) }
 
   /// Whether the leaders of two terms are drawn at the same time.
   var hasOverlappingLeaders: Bool {
@@ -93,10 +114,12 @@ public struct TimelineSVG {
 
   func draw(at top: Double, into canvas: inout Canvas) {
     let style = TextStyle(size: 14, isBold: true)
-    canvas.label(style.clipped(title, width: 720), x: Self.margin, y: top + 12, style)
+    if let title { canvas.label(style.clipped(title, width: 720), x: Self.margin, y: top + 12, style) }
     canvas.label(caption, x: Self.pageWidth - Self.margin, y: top + 12, .remark, anchor: .end)
-    var y = top + 28
+    var y = top + rowsTop
     let bottom = y + rowsHeight
+    flags.draw(top: top + 24, bottom: bottom, into: &canvas)
+    history?.draw(top: top + axisBottom, below: axis, clock, into: &canvas)
     if !scene.outages.bars.isEmpty { rows[0].shade(from: y + rows[0].ascent, to: bottom, into: &canvas) }
     drawAxis(top: y, bottom: bottom, into: &canvas)
     let busiest = scene.servers.flatMap(\.rates).map(\.count).reduce(TimelineScene.Rate.fullMinimum, max)
@@ -108,14 +131,20 @@ public struct TimelineSVG {
 
   private var rowsHeight: Double { rows.reduce(4) { $0 + $1.height } }
 
-  private var hasSecondLine: Bool { hasCuts || axis.ticks(clock).contains { $0.date != nil } }
+  private var hasSecondLine: Bool { axis.ticks(clock).contains { $0.date != nil } }
 
   /// What the axis measures.
   private var caption: String {
     switch scene.scale {
     case .time:
       let clocks = "each server's own clock" + (scene.clock.isShifted ? ", some shifted by an estimate" : "")
-      return (clock.date(WallTime(nanoseconds: scene.range.lowerBound)).map { $0 + ", " } ?? "") + clocks
+      let dates = [axis.range.lowerBound, axis.range.upperBound].compactMap {
+        clock.date(WallTime(nanoseconds: $0))
+      }.uniqued
+      let days =
+        dates.dropLast().map { $0.prefix { $0 != " " } + " to " }.joined()
+        + (dates.last.map { $0 + ", " } ?? "")
+      return days + clocks
     case .states: return "the axis counts states"
     case .lines: return "no timestamps: the axis counts lines"
     case .terms: return "no timestamps: all terms have the same width"
@@ -123,18 +152,19 @@ public struct TimelineSVG {
   }
 
   private func drawAxis(top: Double, bottom: Double, into canvas: inout Canvas) {
-    for cut in axis.cuts {
+    let cuts = axis.cuts
+    let hasRoom = zip(cuts, cuts.dropFirst()).allSatisfy { $1.left - $0.left > 92 }
+    for cut in cuts {
       canvas.rectangle(
-        x: cut.left, y: top, width: cut.right - cut.left, height: bottom - top, fill: Palette.faintGrey)
-      for x in [cut.left, cut.right] {
-        canvas.line(x1: x, y1: top, x2: x, y2: bottom, stroke: Palette.grey, dashes: "3 3")
-      }
-      canvas.label(cut.label, x: (cut.left + cut.right) / 2, y: top - 3, .remark, anchor: .middle)
+        x: cut.left, y: top, width: cut.right - cut.left, height: bottom - top, fill: Palette.paleGrey)
+      canvas.label(
+        hasRoom ? cut.label + " skipped" : "+" + cut.label, x: (cut.left + cut.right) / 2, y: top - 7,
+        .remark, anchor: .middle)
     }
     var free = 0.0
     var date: String?
     for tick in axis.ticks(clock) {
-      canvas.line(x1: tick.x, y1: top, x2: tick.x, y2: bottom + 4, stroke: Palette.paleGrey)
+      canvas.line(x1: tick.x, y1: top, x2: tick.x, y2: bottom + 4, stroke: Palette.faintGrey)
       date = tick.date ?? date
       let half = TextStyle.remark.width(of: date ?? tick.label) / 2
       guard tick.x - half >= free, tick.x + half <= Self.pageWidth else { continue }

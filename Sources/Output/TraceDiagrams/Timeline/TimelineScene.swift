@@ -27,6 +27,8 @@ package struct TimelineScene {
     /// The line that shows its beginning.
     package var line: SourcePosition?
     var term: Term?
+    /// The cause of a fault or an incident, in a few words.
+    var reason: String?
   }
 
   /// Something that happened at one moment.
@@ -55,7 +57,7 @@ package struct TimelineScene {
 
   package struct Row {
     package var name: String
-    /// The server whose lane this is; nil for the rows of outages and problems.
+    /// The server whose lane this is; nil for the cluster's row.
     var server: ServerID?
     package var bars: [Bar] = []
     package var pins: [Pin] = []
@@ -68,22 +70,23 @@ package struct TimelineScene {
   package let clock: TimelineClock
   /// The part of the axis that is shown.
   package private(set) var range: ClosedRange<Int64>
-  /// The periods without a leader.
+  /// The periods without a leader, and the incidents of no particular server.
   package private(set) var outages: Row
   /// In natural order.
   private(set) var servers: [Row]
-  /// The broken links and the other incidents.
-  private(set) var problems: [Row] = []
+  /// The time before which `range` holds only a lead-in; nil if the earlier logs were not left out.
+  private(set) var focus: Int64?
 
   package var scale: Scale { clock.scale }
-  package var rows: [Row] { (outages.bars.isEmpty ? [] : [outages]) + servers + problems }
+  package var rows: [Row] { (outages.bars.isEmpty ? [] : [outages]) + servers }
 
   /// - Parameters:
   ///   - marked: further lines that the axis must cover.
+  ///   - userMarks: the axis also covers their times.
   ///   - period: the time to show; all of it if nil.
   package init(
     _ group: StatisticsReport.Group, words: StatisticsSentences, marked: [SourcePosition] = [],
-    period: Period? = nil
+    userMarks: [UserMark] = [], period: Period? = nil
   ) {
     let clock = TimelineClock(group, marked: marked)
     self.clock = clock
@@ -92,8 +95,11 @@ package struct TimelineScene {
     servers = ServerPeriods.all(in: group, clock).map { ServerRow($0, group.history, clock, words).row }
       .sorted { NaturalOrder.isBefore($0.name, $1.name) }
     guard clock.scale == .time else { return }
-    let incidents = IncidentRows(group: group, clock: clock, words: words)
-    problems = incidents.rows
+    let starts = group.ledger?.all(.logShows).map(\.during.begin).filter { $0 > 0 } ?? []
+    let earliest = userMarks.map(\.time.nanoseconds).filter { time in starts.contains { $0 <= time } }
+    range = earliest.reduce(range.lowerBound, min)...range.upperBound
+    let incidents = IncidentBars(group: group, clock: clock, words: words)
+    incidents.add(to: &servers, cluster: &outages)
     for i in servers.indices { servers[i].rates = servers[i].server.map(incidents.rates) ?? [] }
     if let period, !period.isUnbounded { clip(to: period) }
   }
@@ -108,15 +114,22 @@ package struct TimelineScene {
   /// Keeps only the lanes of some servers.
   mutating func keep(_ wanted: (ServerID) -> Bool) { servers.removeAll { $0.server.map(wanted) == false } }
 
+  /// Leaves out the time well before a moment, and the servers that were no longer members then.
+  mutating func focus(on begin: Int64) {
+    guard scale == .time, begin > range.lowerBound else { return }
+    clip(to: Period(since: WallTime(nanoseconds: begin &- max(range.upperBound &- begin, 0) / 8)))
+    servers.removeAll { $0.pins.isEmpty && $0.bars.allSatisfy { $0.style.state == .removed } }
+    focus = begin
+  }
+
   /// Leaves no lanes if the period lies outside of the logs.
   private mutating func clip(to period: Period) {
     let first = max(period.since?.nanoseconds ?? .min, range.lowerBound)
     let last = min(period.until?.nanoseconds ?? .max, range.upperBound)
-    guard first <= last else { return (outages.bars, servers, problems) = ([], [], []) }
+    guard first <= last else { return (outages.bars, servers) = ([], []) }
     range = first...last
     outages = outages.clipped(to: range)
     servers = servers.map { $0.clipped(to: range) }
-    problems = problems.map { $0.clipped(to: range) }.filter { !$0.bars.isEmpty }
   }
 }
 

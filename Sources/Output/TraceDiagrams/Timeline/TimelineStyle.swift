@@ -31,7 +31,7 @@ package enum TimelineStyle: Hashable {
     case .server(let condition): condition.meaning
     case .possibleOutage: "possibly no leader"
     case .outage: isGuess ? "probably no leader" : "no leader"
-    case .problem: isGuess ? "incident with a probable cause or effect" : "incident"
+    case .problem: isGuess ? "probable incident" : "incident"
     }
   }
 
@@ -39,7 +39,7 @@ package enum TimelineStyle: Hashable {
 
   var look: BarLook {
     let outage = BarLook(Palette.proof, thickness: 16)
-    let problem = BarLook(Palette.palePurple, border: Palette.cause, thickness: 16)
+    let problem = BarLook(Palette.palePurple, border: Palette.cause, thickness: 22)
     return switch self {
     case .server(let condition): condition.look
     case .possibleOutage: .unknown(Palette.proof, thickness: 16)
@@ -66,6 +66,20 @@ package enum TimelineStyle: Hashable {
   }
 
   var leads: Bool { state == .leader }
+
+  /// Whether a member is kept from taking part.
+  var isTrouble: Bool { state?.isFault == true && state != .removed }
+
+  var isProblem: Bool { if case .problem = self { true } else { false } }
+
+  /// The style whose entry in a legend also explains this one.
+  var family: TimelineStyle {
+    switch self {
+    case .server(let condition): .server(ServerCondition(condition.state.family))
+    case .possibleOutage, .outage: .outage(isGuess: false)
+    case .problem: .problem(isGuess: false)
+    }
+  }
 
   func draw(from: Double, to: Double, y: Double, title: String? = nil, into canvas: inout Canvas) {
     let widthMinimum = rank >= Self.server(ServerCondition(.paused)).rank ? 3.0 : 1

@@ -185,13 +185,7 @@ package struct IncidentSentences {
     }
   }
 
-  /// How long an incident that is over lasted: "about 6 s" if the logs show both of its ends closely enough.
-  private var length: String? {
-    guard let least = incident.atLeast, least >= Interval.second else { return nil }
-    let most = Interval(incident.period.lowerBound, incident.period.upperBound).length
-    return incident.isEndShown && most - least <= max(least / 4, Interval.second)
-      ? DurationWords.about(least) : "at least \(DurationWords.whole(least))"
-  }
+  private var length: String? { incident.statedLength }
 
   // MARK: - The line
 
@@ -219,6 +213,14 @@ package struct IncidentSentences {
 }
 
 extension Incident {
+  /// How long an incident that is over lasted: "about 6 s" if the logs show both of its ends closely enough.
+  package var statedLength: String? {
+    guard let least = atLeast, least >= Interval.second else { return nil }
+    let most = Interval(period.lowerBound, period.upperBound).length
+    return isEndShown && most - least <= max(least / 4, Interval.second)
+      ? DurationWords.about(least) : "at least \(DurationWords.whole(least))"
+  }
+
   /// What to put before the cause's sentence.
   package var label: String {
     isVague && cause != nil ? "Symptom" : isGuess && isCauseLogged ? "Probable cause" : "Cause"
@@ -242,7 +244,7 @@ extension DurationWords {
   package static func about(_ nanoseconds: Int64) -> String { "about \(whole(nanoseconds, isNearest: true))" }
 
   /// A duration in the largest unit of which it has two, rounded down unless `isNearest`.
-  static func whole(_ nanoseconds: Int64, isNearest: Bool = false) -> String {
+  package static func whole(_ nanoseconds: Int64, isNearest: Bool = false) -> String {
     let units: [(seconds: Int64, name: String)] = [(86_400, "days"), (3600, "h"), (60, "min"), (1, "s")]
     guard let unit = units.first(where: { nanoseconds / Interval.second >= 2 * $0.seconds }) else {
       return rough(nanoseconds)

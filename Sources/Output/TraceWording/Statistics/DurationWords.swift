@@ -19,7 +19,7 @@ package enum DurationWords {
   }
 
   /// The duration rounded up, for an upper bound.
-  static func text(atMost nanoseconds: Int64) -> String {
+  package static func text(atMost nanoseconds: Int64) -> String {
     let step: Int64 =
       switch nanoseconds {
       case ..<1_000: 1
@@ -33,7 +33,7 @@ package enum DurationWords {
   }
 
   /// A duration with two or three digits, for a diagram: `58 ms`, `1.7 s`, `3 min 20 s`, `2 d 3 h`.
-  package static func rough(_ nanoseconds: Int64, roundingUp: Bool = false) -> String {
+  package static func rough(_ nanoseconds: Int64) -> String {
     let day: Int64 = 86_400_000_000_000
     guard nanoseconds >= 1_000_000, nanoseconds < .max - day else { return text(nanoseconds) }
     let step: Int64 =
@@ -44,7 +44,7 @@ package enum DurationWords {
       case ..<(2 * day): 60_000_000_000
       default: day / 24
       }
-    let rounded = (nanoseconds + (roundingUp ? step - 1 : 0)) / step * step
+    let rounded = nanoseconds / step * step
     return rounded < 2 * day ? text(rounded) : "\(rounded / day) d \(rounded % day / (day / 24)) h"
   }
 

@@ -1,0 +1,47 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The incidents that a cluster's diagram is about, and the time from which it draws long logs.
+struct Focus: Sendable {
+  /// The most serious of the latest events, if no incident is current.
+  let past: ClusterAccount.Past?
+  /// The current incidents, or that of `past`.
+  let incidents: [Incident]
+  /// Whether the trouble lasts when the logs end.
+  let isCurrent: Bool
+  /// Nanoseconds on the common clock; nil if the logs have so little before it that they are drawn whole.
+  private(set) var begin: Int64?
+
+  init(_ cluster: ClusterAccount) {
+    let group = cluster.group
+    let unplanned = cluster.earlier.filter { $0.incident?.isPlanned != true }
+    func time(_ past: ClusterAccount.Past) -> Int64 { past.line?.time?.nanoseconds ?? 0 }
+    let latest = unplanned.map(time).max() ?? 0
+    let recent = unplanned.filter { time($0) >= latest &- Thresholds.recurrence }.min { $0.place < $1.place }
+    past = cluster.current.isEmpty ? recent : nil
+    incidents = cluster.current + (past?.incident).asList
+    isCurrent = !cluster.current.isEmpty || cluster.state != .noFault
+    guard case let clock = TimelineClock(group, marked: []), clock.scale == .time else { return }
+    var times = incidents.flatMap { [$0.period.lowerBound] + $0.missingVoters.map(\.fault.during.begin) }
+    if cluster.current.isEmpty {
+      times += (cluster.warnings.flatMap(\.evidence) + (past?.line).asList).compactMap(\.time?.nanoseconds)
+    }
+    if times.isEmpty, let last = group.history.leaderships.last {
+      times = clock.at(last.start, of: last.leader).asList
+    }
+    // A server that is still out belongs to the picture, whichever incident the report leads with.
+    let servers = ServerPeriods.all(in: group, clock)
+    let faults = servers.compactMap(\.all.last).filter {
+      isCurrent && $0.state.isFault && $0.state != .removed
+    }
+    guard let first = (times + faults.map(\.from)).min(),
+      first > clock.range.lowerBound &+ Thresholds.silence
+    else { return }
+    // A fault is often noticed late, so the time since a server's last sign of life belongs to it.
+    let doubts = servers.flatMap(\.all).filter { period in
+      (period.state.isUnknown || period.state == .silent) && period.to >= first &- Thresholds.reaction
+        && period.from >= first &- Thresholds.longestTimeout
+    }
+    begin = doubts.map(\.from).reduce(first, min) &- Thresholds.settling
+  }
+}

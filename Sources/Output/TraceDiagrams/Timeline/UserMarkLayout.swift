@@ -1,0 +1,59 @@
+import TraceFormat
+
+/// Places the user's marks above a timeline, each label on the lowest level that has room for it.
+struct UserMarkLayout {
+  private struct Flag {
+    var text: String
+    /// The moment or the period.
+    var span: ClosedRange<Double>
+    var label: ClosedRange<Double>
+    /// Nil if no level has room for the label.
+    var level: Int?
+  }
+
+  private static let style = TextStyle(size: 11, colour: Palette.blue, isBold: true)
+  private static let levelHeight = 17.0
+  private static let levelMaximum = 12
+  private static let labelWidthMaximum = 480.0
+
+  private var flags: [Flag] = []
+
+  init(_ marks: [UserMark] = [], on axis: TimelineAxis) {
+    // From the right, so that the labels of close marks form steps, which no line crosses.
+    for mark in marks.reversed() {
+      let (from, to) = (mark.time.nanoseconds, (mark.end ?? mark.time).nanoseconds)
+      guard axis.scale == .time, axis.range.overlaps(from...max(from, to)) else { continue }
+      let text = Self.style.clipped(mark.label, width: Self.labelWidthMaximum)
+      let (x, width) = (axis.x(from), Self.style.width(of: text))
+      let left = x + 4 + width <= TimelineSVG.pageWidth - 4 ? x + 4 : x - 4 - width
+      let label = left...left + width
+      let taken = Set(flags.filter { $0.label.overlaps(left - 8...left + width + 8) }.map(\.level))
+      let level = (0..<Self.levelMaximum).first { !taken.contains($0) }
+      flags.append(Flag(text: text, span: x...max(x, axis.x(to)), label: label, level: level))
+    }
+  }
+
+  var height: Double { Double((flags.compactMap(\.level).max() ?? -1) + 1) * Self.levelHeight }
+
+  var unlabelledCount: Int { flags.count { $0.level == nil } }
+
+  /// Draws the labels below `top`, and their lines and periods down to `bottom`.
+  func draw(top: Double, bottom: Double, into canvas: inout Canvas) {
+    func y(_ flag: Flag) -> Double { top + height - Double((flag.level ?? -1) + 1) * Self.levelHeight }
+    for flag in flags where flag.span.lowerBound < flag.span.upperBound {
+      canvas.rectangle(
+        x: flag.span.lowerBound, y: top + height, width: flag.span.upperBound - flag.span.lowerBound,
+        height: bottom - top - height, fill: Palette.faintBlue, title: flag.text)
+    }
+    for flag in flags {
+      let x = flag.span.lowerBound
+      canvas.line(x1: x, y1: y(flag) + 2, x2: x, y2: bottom, stroke: Palette.blue, width: 1.2)
+    }
+    for flag in flags where flag.level != nil {
+      let isLeft = flag.label.lowerBound < flag.span.lowerBound
+      canvas.label(
+        flag.text, x: isLeft ? flag.label.upperBound : flag.label.lowerBound, y: y(flag) + 8, Self.style,
+        anchor: isLeft ? .end : .start, hasHalo: true)
+    }
+  }
+}
