@@ -26,8 +26,9 @@ struct Focus: Sendable {
     if cluster.current.isEmpty {
       times += (cluster.warnings.flatMap(\.evidence) + (past?.line).asList).compactMap(\.time?.nanoseconds)
     }
-    if times.isEmpty, let last = group.history.leaderships.last {
-      times = clock.at(last.start, of: last.leader).asList
+    // Without a current fault, the title names the leader.
+    if times.isEmpty || !isCurrent, let last = group.history.leaderships.last {
+      times += clock.at(last.start, of: last.leader).asList
     }
     // A server that is still out belongs to the picture, whichever incident the report leads with.
     let servers = ServerPeriods.all(in: group, clock)

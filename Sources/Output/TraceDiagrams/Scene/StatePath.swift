@@ -71,7 +71,7 @@ struct StatePath {
 
   /// Applies the events and the changes of health in order, and records a step for each that is drawn.
   private mutating func walk(_ events: [(selected: SelectedEvent, row: Int, isDrawn: Bool)]) {
-    let isOneFile = Set(selection.events.map(\.event.position.file)).count == 1
+    let isOneFile = selection.begin == .max && Set(selection.events.map(\.event.position.file)).count == 1
     var servers = initial
     var hasMoved: Set<Int> = []
     // The event of each step; nil for a change of health.
@@ -161,7 +161,7 @@ struct StatePath {
     {
       let step = StateGraph.Step(
         number: opening.count + steps.count + 1,
-        label: "the logs end, \(clock.moment(end).prefix { $0 != "." })",
+        label: "the logs end",
         location: "", witnesses: [], shortLocation: "", importance: .minor)
       steps.append(Step(step: step, servers: servers, isCrash: false, onlyReveals: false, time: end))
       taken.append(nil)

@@ -165,6 +165,8 @@ package struct StoryMarks: Sendable {
       let line = IncidentSentences(incident, words).decidingLine?.position
       let facts =
         incident.evidence.filter { $0.mainLine == line } + incident.evidence.filter { $0.mainLine != line }
+      // The heading has the words of a past incident, so only a logged error adds to them.
+      guard focus.past == nil else { return Array(facts.filter { $0 is Problem }.prefix(1)) }
       return Array(facts.prefix(min(max(incident.missingVoters.count, 1), Self.listMaximum)))
     }
     for fact in evidence.sorted(by: {

@@ -87,7 +87,7 @@ extension TimelineScene.Bar {
   fileprivate mutating func explain(by incident: Self) {
     guard let reason = incident.reason else { return }
     self.reason = reason
-    labels = labels.filter { !$0.contains(",") }.map { "\($0): \(reason)" } + labels
+    labels = labels.filter { !$0.contains(",") && !$0.contains(reason) }.map { "\($0): \(reason)" } + labels
     title += "; " + incident.title
   }
 }

@@ -39,6 +39,8 @@ struct OutageBars {
     let upper = outage.atMost.flatMap {
       $0 < tenure &- tenure / 20 || $0 &- certain < Self.looseness ? $0 : nil
     }
+    // A handover within a few milliseconds is no outage.
+    if certain == 0, let upper, upper > 0, upper < Thresholds.instant { return }
     let length = Self.length(atLeast: certain > 0 ? certain : nil, atMost: upper)
     let effect =
       length.map { "\(certain > 0 ? (outage.isGuess ? "probably " : "") : "possibly ")no leader for \($0)" }
@@ -77,6 +79,8 @@ struct OutageBars {
     let bounds = outage.map { clock.bounds(of: $0.start, of: $0.previous?.leader) }
     let end = clock.range.upperBound
     let certain = last.map { clock.range(of: $0.during).lowerBound } ?? end
+    // The moment in which the last servers shut down is no outage.
+    if history.finalState.hasShutDown, end &- certain < Thresholds.shutdown { return }
     let elected = history.leaderships.last.flatMap { clock.at($0.start, of: $0.leader) } ?? .min
     let possible = bounds?.earliest.flatMap { $0 > elected ? $0 : nil } ?? bounds?.latest ?? certain
     let length = DurationWords.whole(end &- (certain < end ? certain : possible))

@@ -177,7 +177,7 @@ struct TimelineRowLayout {
     let colour = bar.style.isProblem ? Palette.cause : bar.style.state == nil ? Palette.proof : Palette.text
     let style = Self.barStyle.coloured(colour)
     if let text {
-      if let reason = bar.reason, !bar.style.isProblem, !text.hasSuffix(reason) {
+      if let reason = bar.reason, !bar.style.isProblem, !text.contains(reason) {
         addCaption([reason], at: placed.left, style, indent: 2)
       }
       return bar.style.state.map { text.contains($0.word) || $0 == .removed } ?? true
@@ -195,7 +195,7 @@ struct TimelineRowLayout {
     let hasPin = bar.style.state == .down && pins.contains { abs($0.x - placed.left) < 27 }
     let needsCaption =
       bar.style.state == nil || bar.reason != nil || bar.style.state == .paused
-      || bar.style.isTrouble && placed.right >= axis.right
+      || bar.style.isTrouble && placed.right >= axis.right && !hasPin
     let texts = hasPin && bar.reason != nil ? bar.reason.asList : bar.labels
     return needsCaption && addCaption(texts, at: placed.left, style, indent: 2)
   }
@@ -214,7 +214,9 @@ struct TimelineRowLayout {
       // The caption goes beside the whole group of pins near `x`.
       let near = pins.filter { abs($0 - x) < 28 } + [x]
       let sides = [(near.max() ?? x) + indent, (near.min() ?? x) - indent - width]
-      for level in 0..<Self.levelMaximum {
+      // Only as a last resort does the line of a mark cross a caption.
+      let levels = [true, false].flatMap { avoidsMarks in (0..<Self.levelMaximum).map { ($0, avoidsMarks) } }
+      for (level, avoidsMarks) in levels {
         for left in prefersLeft ? sides.reversed() : sides
         where left >= axis.left - 8 && left + width <= TimelineSVG.pageWidth - 4 {
           // A caption keeps 8 pixels from others on its level, and no line of a higher one crosses it.
@@ -226,7 +228,9 @@ struct TimelineRowLayout {
                 : other.level < level
                   ? other.left < x && x < other.right : left < other.x && other.x < left + width
             } && (level > 0 || !pins.contains { $0 + 6 > left + 1 && $0 - 6 < left + width - 1 })
-          guard isFree else { continue }
+          guard isFree, !avoidsMarks || !marks.contains(where: { left < $0.x && $0.x < left + width }) else {
+            continue
+          }
           captions.append(
             Caption(text: text, x: x, left: left, right: left + width, level: level, style: style))
           return true
