@@ -65,7 +65,8 @@ def test_a_laptop_shows_the_state_the_cause_the_timeline_and_the_deciding_line(p
     for part in [page.locator("h1"), cause, page.locator("canvas"), page.locator(".strip"), current(page)]:
         expect(part).to_be_in_viewport(ratio=0.99)
     assert page.locator("h1").inner_text() in screen
-    assert cause.inner_text().removesuffix(" Why?") in screen
+    expect(cause).to_contain_text("n3.global probably crashed or was killed.")
+    assert page.locator(".item.advice").first.inner_text().strip() in screen.replace("`", "")
     assert size(page, "header", "height") < 50
     assert page.locator(".log-list").evaluate(WHOLE_ROWS) >= 18
     expect(current(page)).to_have_class(re.compile("cited"))

@@ -62,7 +62,7 @@ def test_tutorial_example_gives_the_tutorial_diagram(page, server, tmp_path):
     expect(card(page, "Node0")).to_contain_text("leader, term 1")
 
     text = save(page, "Mermaid", tmp_path).read_text()
-    names = dict(re.findall(r"participant (\w+) as (\w+)", text))
+    names = {key: name or key for key, name in re.findall(r"participant (\w+)(?: as (\w+))?", text)}
     arrows = [
         (names[a], line, names[b], label) for a, line, b, label in re.findall(r"^ *(\w+)(--?>>)(\w+): (.*)", text, re.MULTILINE)
     ]

@@ -43,7 +43,9 @@ export class DiagramLayout {
     this.bars = this.packOperations(Math.floor(width / 2 / CLIENT_MINIMUM));
     this.barOfStep = new Map(this.bars.flatMap((bar) => [[bar.operation[0], bar], [bar.operation[1], bar]]));
 
-    this.showsTimes = run.hasTimes && width >= (run.trace.isFromLogs ? 500 : 700);
+    // An operator needs the times, unless long names need their room.
+    const needsTimes = run.trace.isFromLogs && run.lanes.every(({ name }) => name.length <= 10);
+    this.showsTimes = run.hasTimes && width >= (needsTimes ? 500 : 700);
     this.left = this.showsTimes ? TIME_WIDTH : 16 + 7 * String(run.count).length;
     this.servers = run.servers.filter((lane) => !options.lanes || options.lanes.includes(lane));
     const slots = this.bars.reduce((most, bar) => Math.max(most, bar.slot + 1), 0);

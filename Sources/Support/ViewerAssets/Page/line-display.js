@@ -7,7 +7,7 @@ const ERROR_KEY = /^(err|error|reason|cause|exception)$/i;
 const HEADER_KEY = /^[@$]?(ts|t|time|timestamp|date|level|lvl|severity|s|l|caller|logger|module|stream)$/i;
 /** What a text line may begin with: the header of syslog, a timestamp, and a level. */
 const SYSLOG = /^(?:[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:\.\d+)?|\d{4}-\d\d-\d\dT\S+) [\w.-]+ (?=[\w./-]+(?:\[\d+\])?: )/;
-const TIMESTAMP = /^(?:[\w./-]+\[\d+\]: )?\s*\[?\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)?\]?\s+(?:(?:\[(?:INFO|WARN|WARNING|ERROR)\]|(?:INFO|WARN|WARNING|ERROR|[IWE] \|)(?=\s))\s*)?/;
+const TIMESTAMP = /^(?:[\w./-]+\[\d+\]: )?\s*(?:raft)?\[?\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)?\]?\s+(?:(?:\[(?:INFO|WARN|WARNING|ERROR)\]|(?:(?:INFO|WARN|WARNING|ERROR):?|[IWE] \|)(?=\s))\s*)?/;
 
 /** @param {string} text The content of a JSON string; only escapes of printable ASCII are resolved. */
 function unescaped(text) {

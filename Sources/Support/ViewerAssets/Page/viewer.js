@@ -1,5 +1,6 @@
 import { Banner } from './banner.js';
 import { fill, html, panel } from './dom.js';
+import { dropDown } from './filter-menu.js';
 import { counted, grouped } from './format.js';
 import { Fragment, describe, restore } from './fragment.js';
 import { bindKeys, steppingShortcuts } from './keyboard.js';
@@ -48,7 +49,7 @@ export class Viewer {
       properties: panel('Properties', 'properties'), operations: panel('Open client operations', 'operations'),
     };
     this.state = state;
-    this.legend = html('div', { class: 'legend' });
+    this.legend = html('div', { class: 'legend menu' });
     this.extent = html('span', { class: 'extent' });
     this.report = new Report(state);
     this.banner = new Banner(() => openHelp(), (isCut) => { this.report.headline.hidden = !isCut && !trace.userTitle; });
@@ -56,7 +57,7 @@ export class Viewer {
     const panels = html('div', { class: 'state', role: 'group', tabindex: 0, 'aria-label': 'State after the current step' },
       servers.section, logs.section, properties.section, messages.section, operations.section);
     this.workspace = html('div', { class: 'workspace' },
-      html('div', { class: 'events' }, diagram, html('div', { class: 'diagram-footer' }, this.legend, this.extent), source),
+      html('div', { class: 'events' }, diagram, html('div', { class: 'diagram-footer' }, this.extent, dropDown(html('summary', {}, 'Symbols'), this.legend)), source),
       new Splitter(panels, 'state', 'right').element, panels);
     this.logSection = html('section', { class: 'log-pane', 'aria-label': 'Logs' });
     this.logPane = new LogPane(this.logSection, state);
