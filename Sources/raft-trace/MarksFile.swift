@@ -107,7 +107,7 @@ struct MarksFile {
       let isWhole =
         rest.first.map(separators.contains) ?? true || rest.hasPrefix(": ")
         || dashes.contains { rest.hasPrefix($0) }
-      guard isWhole, let bound = WindowOptions.bound(String(time)) else { continue }
+      guard isWhole, let bound = WindowOptions.bound(String(time), needsYear: false) else { continue }
       // In `07:00-07:05`, the second time is not an offset from UTC.
       if case .timeOfDay = bound, time.contains("-") { continue }
       // A date before a malformed time of day does not mean midnight.
@@ -133,13 +133,13 @@ struct MarksFile {
     return UserMark(time: start, end: end, label: Redaction.quotation(entry.label))
   }
 
-  /// Drops the parts of a date that the logs do not have.
+  /// Drops the parts of a date that the logs do not have, and supplies a missing year.
   private static func dated(_ bound: TimeWindow.Bound, like logs: ClosedRange<WallTime>, _ clock: ClockWords)
     -> TimeWindow.Bound
   {
     guard case .moment(let time) = bound else { return bound }
     guard let date = clock.date(logs.lowerBound) else { return .timeOfDay(time.nanoseconds % day) }
-    guard date.count == "MM-DD".count else { return bound }
+    guard [date, clock.date(time)].contains(where: { $0?.count == "MM-DD".count }) else { return bound }
     let moments = [logs.lowerBound, logs.upperBound].compactMap {
       WallTime(iso8601: String($0.iso8601.prefix(4) + time.iso8601.dropFirst(4)))
     }

@@ -45,7 +45,8 @@ struct PictureOptionsTests {
   func marks() throws {
     let sandbox = try Sandbox()
     let lines = [
-      "\u{FEFF}time,label", "# a comment", "", "07:00:44 deploy <v2>", "07:00:44.1..07:00:44.3\tpartition",
+      "\u{FEFF}time,label", "# a comment", "", "Nov 23 07:00:44 deploy <v2>",
+      "07:00:44.1..07:00:44.3\tpartition",
       "\"07:00:44.2\",\"kill, \"\"hard\"\"\"", "07:00:44-07:00:45 - stall", "[07:00:44] [ci] step",
       "2011-01-01T00:00:00Z long ago",
     ]

@@ -7,13 +7,13 @@ import TraceRendering
 struct PictureOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "The title. With '', a diagram has no title and no prose. (default: the report's sentence)",
+      "The title, or '' for none. A diagram without a title has no prose either. (default: the report's sentence)",
       valueName: "text"))
   var title: String?
 
   @Option(
     help: ArgumentHelp(
-      "Your own times and labels for the timeline. Each line is like '2026-11-23 07:00 deploy v2' or '07:00..07:05 partition'.",
+      "Add your own times and labels. They are drawn on the timeline. Each line is like '2026-11-23 07:00 deploy v2' or '07:00..07:05 partition'.",
       valueName: "file"), completion: .file())
   var marks: String?
 

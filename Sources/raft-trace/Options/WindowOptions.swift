@@ -74,8 +74,10 @@ struct WindowOptions: ParsableArguments {
   }
 
   /// A time as a report or a log prints it.
-  static func bound(_ text: String) -> TimeWindow.Bound? {
-    TimeWindow.Bound(text) ?? bound(asInLog: Array(text.utf8))
+  ///
+  /// - Parameter needsYear: false if the caller supplies the year of a date that has none.
+  static func bound(_ text: String, needsYear: Bool = true) -> TimeWindow.Bound? {
+    TimeWindow.Bound(text) ?? bound(asInLog: Array(text.utf8), needsYear: needsYear)
   }
 
   private static let units: [Substring: Double] = ["ms": 1e6, "s": 1e9, "m": 6e10, "h": 3.6e12, "d": 8.64e13]
@@ -94,9 +96,9 @@ struct WindowOptions: ParsableArguments {
   }
 
   /// A timestamp that was copied from a log, in any spelling whose meaning is certain.
-  private static func bound(asInLog text: [UInt8]) -> TimeWindow.Bound? {
+  private static func bound(asInLog text: [UInt8], needsYear: Bool) -> TimeWindow.Bound? {
     guard let time = Timestamp.read(text.span), time.end == text.count, !time.isAmbiguous else { return nil }
-    if time.hasYear { return .moment(WallTime(nanoseconds: time.nanoseconds)) }
+    if time.hasYear || time.hasDate && !needsYear { return .moment(WallTime(nanoseconds: time.nanoseconds)) }
     return time.hasDate ? nil : .timeOfDay(time.nanoseconds)
   }
 }

@@ -43,7 +43,7 @@ struct Render: Subcommand {
 
   @Option(
     help:
-      "The diagram: state, space-time (or sequence) or timeline. (default: space-time for .mmd and for a client history, timeline with --marks, otherwise state)"
+      "The diagram: state, space-time or timeline. The name sequence also means space-time. (default: space-time for .mmd and for a client history, timeline with --marks, otherwise state)"
   )
   var view: DiagramView?
 

@@ -73,14 +73,14 @@ struct StateTable {
         "A box in a log is an entry or a run of entries, with its term inside and its index above.",
         !cells.isEmpty
       ),
+      ("×: removed.", cells.contains(.removed)),
+      ("S: in a snapshot.", cells.contains(.snapshot)),
+      ("1a, 1b: same index and term, different commands.", !cells.isEmpty && !variants.isEmpty),
       (
         "A log that ends in ? may have changed since the trace showed it.",
         showsLogs && rows.contains { $0.server.isLogOutdated && $0.server.log.lastKnownIndex > .zero }
       ),
       ("The proof is about the indices in bold.", !cells.isEmpty && !cited.isEmpty),
-      ("×: removed.", cells.contains(.removed)),
-      ("S: in a snapshot.", cells.contains(.snapshot)),
-      ("1a, 1b: same index and term, different commands.", !cells.isEmpty && !variants.isEmpty),
     ]
     return signs.filter(\.1).map(\.0)
   }

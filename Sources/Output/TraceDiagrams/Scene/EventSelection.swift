@@ -61,8 +61,13 @@ extension EventSelection {
     guard marks?.isBare != true else { return [] }
     let drawn = Set(
       events.compactMap(\.mark?.position) + places.compactMap { behavior?.steps[$0].state.position })
-    let missing = (marks?.numbered ?? []).filter { !drawn.contains($0.position) }
-    var remarks = missing.prefix(3).map { "(\($0.number ?? 0)) \($0.location): \($0.sentence)." }
+    // The heading describes a past incident well enough without its line.
+    let cited = marks?.focus?.past == nil ? marks?.numbered ?? [] : []
+    let missing = cited.filter { !drawn.contains($0.position) }
+    var remarks = missing.prefix(3).map {
+      (missing.count < cited.count || marks?.isViolation == true ? "(\($0.number ?? 0)) " : "")
+        + "\($0.location): \($0.sentence)."
+    }
     if missing.count > 3 {
       remarks.append("\(Numerals.count(missing.count - 3, "more marked line")) not drawn.")
     }

@@ -63,7 +63,15 @@ struct TimelineRowLayout {
     for (i, (pin, x)) in pins.enumerated() {
       // If a later pin with text is close by, this caption tries the left side first.
       let isFollowed = pins[(i + 1)...].prefix { $0.x - x < 28 }.contains { !$0.pin.labels.isEmpty }
-      let isNamed = addCaption(pin.labels, at: x, TextStyle(size: 11), indent: 9, prefersLeft: isFollowed)
+      // A downtime that has room for its length does not need it in the caption too.
+      let hasRoom = bars.contains { placed in
+        placed.bar.from == pin.at && placed.bar.style.state == .down
+          && placed.bar.labels.contains {
+            $0.contains(" for ") && Self.barStyle.width(of: $0) < placed.right - placed.left
+          }
+      }
+      let texts = hasRoom ? pin.labels.map { String($0.prefix { $0 != ";" }) } : pin.labels
+      let isNamed = addCaption(texts, at: x, TextStyle(size: 11), indent: 9, prefersLeft: isFollowed)
       if !isNamed { unnamedSymbols.insert(pin.symbol) }
     }
     // What lasts until the end gets its words first, and then the longest bars.

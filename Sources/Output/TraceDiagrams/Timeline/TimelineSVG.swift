@@ -118,10 +118,11 @@ public struct TimelineSVG {
     canvas.label(caption, x: Self.pageWidth - Self.margin, y: top + 12, .remark, anchor: .end)
     var y = top + rowsTop
     let bottom = y + rowsHeight
-    flags.draw(top: top + 24, bottom: bottom, into: &canvas)
+    flags.shade(top: top + 24, bottom: bottom, into: &canvas)
     history?.draw(top: top + axisBottom, below: axis, clock, into: &canvas)
     if !scene.outages.bars.isEmpty { rows[0].shade(from: y + rows[0].ascent, to: bottom, into: &canvas) }
     drawAxis(top: y, bottom: bottom, into: &canvas)
+    flags.draw(top: top + 24, bottom: bottom, into: &canvas)
     let busiest = scene.servers.flatMap(\.rates).map(\.count).reduce(TimelineScene.Rate.fullMinimum, max)
     for row in rows {
       row.draw(top: y, busiest: busiest, into: &canvas)

@@ -37,14 +37,18 @@ struct UserMarkLayout {
 
   var unlabelledCount: Int { flags.count { $0.level == nil } }
 
-  /// Draws the labels below `top`, and their lines and periods down to `bottom`.
-  func draw(top: Double, bottom: Double, into canvas: inout Canvas) {
-    func y(_ flag: Flag) -> Double { top + height - Double((flag.level ?? -1) + 1) * Self.levelHeight }
+  /// Shades the periods from below the labels, which begin at `top`, down to `bottom`.
+  func shade(top: Double, bottom: Double, into canvas: inout Canvas) {
     for flag in flags where flag.span.lowerBound < flag.span.upperBound {
       canvas.rectangle(
         x: flag.span.lowerBound, y: top + height, width: flag.span.upperBound - flag.span.lowerBound,
         height: bottom - top - height, fill: Palette.faintBlue, title: flag.text)
     }
+  }
+
+  /// Draws the labels below `top`, and their lines down to `bottom`.
+  func draw(top: Double, bottom: Double, into canvas: inout Canvas) {
+    func y(_ flag: Flag) -> Double { top + height - Double((flag.level ?? -1) + 1) * Self.levelHeight }
     for flag in flags {
       let x = flag.span.lowerBound
       canvas.line(x1: x, y1: y(flag) + 2, x2: x, y2: bottom, stroke: Palette.blue, width: 1.2)
