@@ -5,9 +5,15 @@ struct ErlangSecret {
   let text: ScannedText
 
   /// The password in the term that begins at a word; it has one range for each of its lines.
-  func password(at word: Range<Int>) -> [Range<Int>] {
+  @inline(__always)
+  func password(at word: Range<Int>) -> [Range<Int>]? {
     if text.has("amqp_params_", at: word.lowerBound) { return password(ofRecord: word) }
-    guard text[word.lowerBound].isDigit, text.has("<<", at: word.lowerBound - 2) else { return [] }
+    guard text[word.lowerBound].isDigit, text.has("<<", at: word.lowerBound - 2) else { return nil }
+    return password(ofBinaryAt: word)
+  }
+
+  /// The password in a binary of numbers, or in `<<0,"user",0,"password">>`.
+  private func password(ofBinaryAt word: Range<Int>) -> [Range<Int>] {
     if text.has("0,", at: word.lowerBound), let user = text.quotedValue(at: word.upperBound + 1),
       let end = text.quoteEnd(at: user.upperBound), text.has(",0,", at: end)
     {

@@ -12,39 +12,60 @@ package struct ScannedText {
   package var count: Int { bytes.count }
 
   /// The byte at an offset; 0 outside the text.
-  package subscript(offset: Int) -> UInt8 { offset >= 0 && offset < bytes.count ? bytes[offset] : 0 }
-
-  /// Whether the byte at an offset is one of the characters.
-  package func has(oneOf characters: StaticString, at offset: Int) -> Bool {
-    self[offset].isOne(of: characters)
+  package subscript(offset: Int) -> UInt8 {
+    @inline(__always) get { UInt(bitPattern: offset) < UInt(bitPattern: bytes.count) ? bytes[offset] : 0 }
   }
 
+  // The tests below run for every word of a log. Inlined, a test of a literal is a comparison with a constant.
+
+  /// Whether the byte at an offset is one of the characters.
+  @inline(__always)
+  package func has(oneOf characters: StaticString, at offset: Int) -> Bool {
+    let byte = self[offset]
+    for i in 0..<characters.utf8CodeUnitCount where characters.utf8Start[i] == byte { return true }
+    return false
+  }
+
+  @inline(__always)
   package func has(_ text: StaticString, at offset: Int) -> Bool {
-    text.withUTF8Buffer { text in text.indices.allSatisfy { self[offset + $0] == text[$0] } }
+    self[offset] == text.utf8Start.pointee && hasRest(of: text, at: offset, ignoresCase: false)
   }
 
   /// Whether lowercase letters appear at an offset in any case.
+  @inline(__always)
   func has(letters: StaticString, at offset: Int) -> Bool {
-    letters.withUTF8Buffer { letters in
-      letters.indices.allSatisfy { self[offset + $0].lowercased == letters[$0] }
-    }
+    self[offset].lowercased == letters.utf8Start.pointee && hasRest(of: letters, at: offset, ignoresCase: true)
   }
 
+  private func hasRest(of text: StaticString, at offset: Int, ignoresCase: Bool) -> Bool {
+    for i in 1..<text.utf8CodeUnitCount {
+      let byte = self[offset + i]
+      if (ignoresCase ? byte.lowercased : byte) != text.utf8Start[i] { return false }
+    }
+    return true
+  }
+
+  @inline(__always)
   func isWord(_ letters: StaticString, _ word: Range<Int>) -> Bool {
     word.count == letters.utf8CodeUnitCount && has(letters: letters, at: word.lowerBound)
   }
 
-  /// Whether a range contains one of the lowercase words in any case.
-  func mentions(_ words: [StaticString], in range: Range<Int>) -> Bool {
-    words.contains { word in
-      let first = word.utf8Start.pointee
-      return range.dropLast(word.utf8CodeUnitCount - 1).contains {
-        bytes[$0].lowercased == first && has(letters: word, at: $0)
-      }
+  /// Whether a range contains a lowercase word in any case.
+  @inline(__always)
+  func mentions(_ word: StaticString, in range: Range<Int>) -> Bool {
+    var offset = range.lowerBound
+    while offset + word.utf8CodeUnitCount <= range.upperBound {
+      if has(letters: word, at: offset) { return true }
+      offset += 1
     }
+    return false
   }
 
+  /// Whether the text contains one of the lowercase words in any case.
+  func mentions(_ words: [StaticString]) -> Bool { words.contains { mentions($0, in: bytes.indices) } }
+
   /// The first offset from `start` on that is past the text or fails the condition.
+  @inline(__always)
   package func end(from start: Int, while condition: (Int) -> Bool) -> Int {
     var end = start
     while end < bytes.count, condition(end) { end += 1 }
@@ -52,15 +73,20 @@ package struct ScannedText {
   }
 
   /// The end of a run of letters, digits and the characters in `others`.
+  @inline(__always)
   package func endOfWord(from start: Int, with others: StaticString = "") -> Int {
     end(from: start) { bytes[$0].isAlphanumeric || has(oneOf: others, at: $0) }
   }
 
   /// The length of an escape such as `\n`, `\u003c` or `%2F`, whose letters belong to no word; 0 if there is none.
+  @inline(__always)
   package func escapeLength(at offset: Int) -> Int {
+    has(oneOf: "%\\", at: offset) ? lengthOfEscape(at: offset) : 0
+  }
+
+  private func lengthOfEscape(at offset: Int) -> Int {
     func areHexadecimal(_ range: Range<Int>) -> Bool { range.allSatisfy { self[$0].isHexadecimal } }
     if self[offset] == UInt8(ascii: "%") { return areHexadecimal(offset + 1..<offset + 3) ? 3 : 0 }
-    guard self[offset] == UInt8(ascii: "\\") else { return 0 }
     if has(oneOf: "nrt", at: offset + 1) { return 2 }
     return has("u00", at: offset + 1) && areHexadecimal(offset + 4..<offset + 6) ? 6 : 0
   }
@@ -71,6 +97,7 @@ package struct ScannedText {
 
   /// The text with edits that are in order and do not overlap.
   package func applying(_ edits: [Edit]) -> [UInt8] {
+    guard !edits.isEmpty else { return bytes }
     var (result, start): ([UInt8], Int) = ([], 0)
     for (range, replacement) in edits {
       result += bytes[start..<range.lowerBound]

@@ -46,15 +46,12 @@ struct SecretArgument {
     (["db.changeuserpassword"], [.init("db.changeuserpassword", skipping: 1)]),
   ]
 
-  /// The programs by their first byte, because every word of a text is looked up.
-  private static let byInitial: [[(name: StaticString, arguments: [SecretArgument])]] = {
-    let all = programs.flatMap { program in program.names.map { (name: $0, arguments: program.arguments) } }
-    return (0...UInt8.max).map { initial in all.filter { $0.name.utf8Start.pointee == initial } }
-  }()
+  private static let starts = BytePairs(programs.flatMap(\.names).map { ($0.utf8Start[0], $0.utf8Start[1]) })
 
   /// The secret arguments of the program that a word names; nil if it names none.
   static func all(ofProgram word: Range<Int>, in text: ScannedText) -> [SecretArgument]? {
-    byInitial[Int(text[word.lowerBound].lowercased)].first { text.isWord($0.name, word) }?.arguments
+    guard starts.mayContain(text[word.lowerBound], text[word.lowerBound + 1]) else { return nil }
+    return programs.first { $0.names.contains { text.isWord($0, word) } }?.arguments
   }
 
   func secret(after word: Range<Int>, in text: ScannedText) -> Range<Int>? {

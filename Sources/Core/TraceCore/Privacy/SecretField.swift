@@ -18,8 +18,8 @@ enum SecretField {
   /// Whether most values of such a field are no secrets.
   var isUsuallyHarmless: Bool { self == .login || self == .random || self == .uuid }
 
-  /// By their last byte, the endings of field names without punctuation, and the secret that each announces.
-  private static let endings: [[(letters: [UInt8], field: SecretField)]] = {
+  /// The endings of field names, and the secret that each announces.
+  private static let endings: NameEndings<SecretField> = {
     let table: [(String, SecretField)] = [
       (
         """
@@ -42,28 +42,26 @@ enum SecretField {
       ("authorization", .authorization), ("cookie cookies", .cookie),
       ("user username userinfo userpass login creds httpauth", .login),
     ]
-    let all = table.flatMap { names, field in list(names).map { (letters: $0, field: field) } }
-    return (0...UInt8.max).map { last in all.filter { $0.letters.last == last } }
+    return NameEndings(table)
   }()
 
   /// Names that are too short to be recognized inside a word or a sentence.
-  private static let words: [String: SecretField] = [
-    "pass": .password, "pwd": .password, "pw": .password, "auth": .key, "sig": .key, "psk": .token,
-  ]
+  private static func field(named word: Range<Int>, in text: ScannedText) -> Self? {
+    if text.isWord("pass", word) || text.isWord("pwd", word) || text.isWord("pw", word) { return .password }
+    if text.isWord("auth", word) || text.isWord("sig", word) { return .key }
+    return text.isWord("psk", word) ? .token : nil
+  }
 
   /// The keys of Consul's `tokens` block, which may be on lines of their own.
-  private static let consulTokens: Set<String> = [
+  private static let consulTokens: [StaticString] = [
     "master", "agent", "agent_master", "default", "replication", "dns", "config_file_service_registration",
   ]
 
-  private static let publicTokens = list("clustertoken pagetoken nexttoken continuationtoken fencingtoken")
-  private static let descriptions =
-    list("id ids accessor name type file path dir hash ttl useragent") + publicTokens
-  private static let blocks = list("tokens secrets passwords credentials")
-
-  private static func list(_ words: String) -> [[UInt8]] {
-    words.split(separator: " ").map { Array($0.utf8) }
-  }
+  private static let publicNames = "clustertoken pagetoken nexttoken continuationtoken fencingtoken"
+  private static let publicTokens = NameEndings(publicNames)
+  private static let descriptions = NameEndings(
+    "id ids accessor name type file path dir hash ttl useragent " + publicNames)
+  private static let blocks = NameEndings("tokens secrets passwords credentials")
 
   /// Classifies a name by its end; the words before it count too, as in `Unseal Key 1`.
   init?(ending name: Range<Int>, in text: ScannedText) {
@@ -71,11 +69,10 @@ enum SecretField {
     // Up to two trailing digits are ignored, so `keys_b64` matches the ending `keysb`.
     while last > name.upperBound - 3, text[last].isDigit { last -= 1 }
     if text.has(oneOf: "_-. ", at: last) { last -= 1 }
-    let endings = Self.endings[Int(text[last].lowercased)]
-    guard let known = endings.first(where: { Self.letters(of: text, upTo: last, endWith: $0.letters) }),
-      !Self.publicTokens.contains(where: { Self.letters(of: text, upTo: last, endWith: $0) })
+    guard let field = Self.endings.meaning(endingAt: last, in: text),
+      !Self.publicTokens.hasOne(endingAt: last, in: text)
     else { return nil }
-    self = known.field
+    self = field
   }
 
   /// Classifies a name that has a value.
@@ -93,43 +90,36 @@ enum SecretField {
     var start = name.upperBound
     while start > name.lowerBound, text[start - 1].isAlphanumeric { start -= 1 }
     guard name.upperBound - start <= 4 else { return nil }
-    let word = text.lowercased(start..<name.upperBound)
-    if word == "u", text.has("-", at: name.lowerBound) { return .login }
-    if word == "auth", text.has("--auth", at: name.lowerBound) { return .token }
-    guard mayBeProse else { return words[word] }
+    let word = start..<name.upperBound
+    if text.isWord("u", word), text.has("-", at: name.lowerBound) { return .login }
+    if text.isWord("auth", word), text.has("--auth", at: name.lowerBound) { return .token }
+    let field = field(named: word, in: text)
+    guard mayBeProse else { return field }
     // The name must not end a clause, as in "first pass: done" and in Go's `--- PASS: TestName`.
     let followsWord =
       text.has(" ", at: start - 1) && text[start - 2].isLetter || text.has("PASS", at: name.lowerBound)
-    return words[word] == .password && !followsWord ? .password : nil
+    return field == .password && !followsWord ? .password : nil
   }
 
   /// Classifies names such as `SECRET_KEY_BASE` and `acl.tokens.agent`.
   private static func field(within name: Range<Int>, in text: ScannedText) -> Self? {
-    if name.count > 6, text.mentions(["token", "secret", "password"], in: name) {
+    if name.count > 6,
+      text.mentions("token", in: name) || text.mentions("secret", in: name) || text.mentions("password", in: name)
+    {
       return isDescription(name, in: text) ? nil : .random
     }
-    return text.has(oneOf: " \\\"", at: name.upperBound) && consulTokens.contains(text.lowercased(name))
+    return text.has(oneOf: " \\\"", at: name.upperBound) && consulTokens.contains { text.isWord($0, name) }
       ? .uuid : nil
   }
 
   /// Whether the value of a name describes a secret or its owner, as that of `token_accessor` or `user_id` does.
   static func isDescription(_ name: Range<Int>, in text: ScannedText) -> Bool {
-    descriptions.contains { letters(of: text, upTo: name.upperBound - 1, endWith: $0) }
+    descriptions.hasOne(endingAt: name.upperBound - 1, in: text)
   }
 
   /// Whether all fields are secret in a block with this name.
   static func isBlock(_ name: Range<Int>, in text: ScannedText) -> Bool {
-    blocks.contains { letters(of: text, upTo: name.upperBound - 1, endWith: $0) }
-  }
-
-  private static func letters(of text: ScannedText, upTo last: Int, endWith ending: [UInt8]) -> Bool {
-    var offset = last
-    for letter in ending.reversed() {
-      if !text[offset].isAlphanumeric, text.has(oneOf: "_-. ", at: offset) { offset -= 1 }
-      guard text[offset].lowercased == letter else { return false }
-      offset -= 1
-    }
-    return true
+    blocks.hasOne(endingAt: name.upperBound - 1, in: text)
   }
 
   /// The part of the field's value that is secret.

@@ -15,10 +15,8 @@ package struct SecretMask {
   private var arguments: [SecretArgument] = []
   /// Whether the text has named a login module of JAAS, whose options `user_NAME` hold passwords.
   private var hasLoginModule = false
-  private lazy var mentionsKeys = text.mentions(
-    ["key", "unseal", "encrypt", "secret", "token"], in: 0..<text.count)
-  private lazy var hasHTTPDigest = text.mentions(
-    ["nonce=", "realm=", "digest username="], in: 0..<text.count)
+  private lazy var mentionsKeys = text.mentions(["key", "unseal", "encrypt", "secret", "token"])
+  private lazy var hasHTTPDigest = text.mentions(["nonce=", "realm=", "digest username="])
 
   private init(_ bytes: [UInt8]) {
     text = ScannedText(bytes)
@@ -50,42 +48,48 @@ package struct SecretMask {
         continue
       }
       let word = offset..<mask.text.endOfWord(from: offset, with: "_-.")
+      offset = word.upperBound
+      guard let secrets = mask.secrets(at: word) else { continue }
       // A key may begin before its first word, but not inside the previous secret.
-      let found = mask.secrets(at: word).map { $0.clamped(to: (ranges.last?.upperBound ?? 0)..<bytes.count) }
+      let found = secrets.map { $0.clamped(to: (ranges.last?.upperBound ?? 0)..<bytes.count) }
       ranges += found.filter { !$0.isEmpty && !mask.isPlaceholder($0) }
-      offset = max(word.upperBound, found.last?.upperBound ?? 0)
+      offset = max(offset, found.last?.upperBound ?? 0)
     }
     return ranges
   }
 
   /// The ranges of the secrets that begin in a word, or that follow it as its value.
-  private mutating func secrets(at word: Range<Int>) -> [Range<Int>] {
+  ///
+  /// Most words get nil, for which nothing is allocated or released.
+  private mutating func secrets(at word: Range<Int>) -> [Range<Int>]? {
     noteContext(word)
     if let secret = positions.secret(at: word) { return [secret] }
-    if case let parts = ErlangSecret(text: text).password(at: word), !parts.isEmpty { return parts }
+    if let parts = ErlangSecret(text: text).password(at: word), !parts.isEmpty { return parts }
     if let secret = TokenShape.token(in: word, of: text) ?? TokenShape.passwordHash(
       afterScheme: word, of: text)
       ?? privateKey(after: word) ?? URLPassword(text: text).password(after: word)
       ?? credentials(afterScheme: word)
-      ?? arguments.lazy.compactMap({ [text] in $0.secret(after: word, in: text) }).first
     {
       return [secret]
     }
+    for i in arguments.indices {
+      if let secret = arguments[i].secret(after: word, in: text) { return [secret] }
+    }
     if let secret = encodedSecret(at: word) { return [secret] }
     guard let (start, separator) = text.valueStart(ofName: word) ?? valueOfPair(named: word) else {
-      return valueInSentence(after: word).map { [$0] } ?? []
+      return valueInSentence(after: word).map { [$0] }
     }
     let isQuoted = text.quoteEnd(at: start) != nil
     // Kubernetes quotes the name of a missing object.
     if text.has("secret ", at: word.lowerBound), let name = text.quotedValue(at: start),
       let end = text.quoteEnd(at: name.upperBound), text.has(" not found", at: end)
     {
-      return []
+      return nil
     }
     let named = SecretField(name: word, in: text, mayBeProse: !isQuoted && separator == .colon)
     let needsContext = named == nil || named == .random || named == .uuid
     guard let field = needsContext ? fieldInContext(word, isQuoted: isQuoted) ?? named : named else {
-      return []
+      return nil
     }
     return values(at: start, of: field, separator)
   }
@@ -263,14 +267,19 @@ package struct SecretMask {
     return start..<text.end(from: start) { !text.has("-----END", at: $0) && text.quoteEnd(at: $0) == nil }
   }
 
+  /// A key of 128 bits has this many digits in Base64.
+  private static var encodedLengthMinimum: Int { 22 }
+
   /// The Base64 that begins at a word, if it is a key or encodes a secret.
   private mutating func encodedSecret(at word: Range<Int>) -> Range<Int>? {
     var start = word.lowerBound
     while text.has(oneOf: "+/", at: start - 1) { start -= 1 }
+    guard word.upperBound - start >= Self.encodedLengthMinimum || text.has(oneOf: "+/", at: word.upperBound)
+    else { return nil }
     // The rest of a run has been examined with its start.
     guard start == word.lowerBound || !text[start - 1].isAlphanumeric else { return nil }
     let digits = start..<text.endOfWord(from: start, with: "+/")
-    guard digits.count >= 22 else { return nil }
+    guard digits.count >= Self.encodedLengthMinimum else { return nil }
     let run = start..<text.end(from: digits.upperBound) { [text] in text.has("=", at: $0) }
     let encoded = EncodedText(text.bytes[run])
     if encoded.isPrivateKey || isKeyLine(run) || !Self.ranges(in: encoded.leadingText).isEmpty { return run }

@@ -13,7 +13,7 @@ struct SecretPosition {
 
   mutating func secret(at word: Range<Int>) -> Range<Int>? {
     defer { (beforePrevious, previous) = (previous, word) }
-    if word.count >= 9, text.mentions(["discovery"], in: word) { mentionsDiscovery = true }
+    if text.mentions("discovery", in: word) { mentionsDiscovery = true }
     if text.has("/", at: word.lowerBound - 1) || text.has(letters: "%2f", at: word.lowerBound - 3) {
       return isToken(inPath: word) ? word : nil
     }

@@ -39,19 +39,23 @@ struct TokenShape {
     .init("tskey-"), .init("crl-0-", punctuation: "+/="),
   ]
 
+  private static let starts = BytePairs(all.map { ($0.prefix.utf8Start[0], $0.prefix.utf8Start[1]) })
+
   /// The length of the shortest token in `all`, with its prefix.
   private static let lengthMinimum = 10
 
   /// The first token that begins in a word, at its start or after punctuation.
   static func token(in word: Range<Int>, of text: ScannedText) -> Range<Int>? {
-    for start in word.dropLast(lengthMinimum - 1)
+    guard word.count >= lengthMinimum else { return nil }
+    for start in word.lowerBound...word.upperBound - lengthMinimum
     where start == word.lowerBound || !text[start - 1].isAlphanumeric {
       if let token = webToken(at: start, of: text) ?? joinToken(at: start, of: text)
         ?? bootstrapToken(at: start, of: text)
       {
         return token
       }
-      for shape in all where shape.prefix.utf8Start.pointee == text[start] {
+      guard starts.mayContain(text[start], text[start + 1]) else { continue }
+      for shape in all {
         if let token = shape.token(at: start, of: text) { return token }
       }
     }

@@ -3,9 +3,13 @@ struct URLPassword {
   let text: ScannedText
 
   /// The password that follows a scheme or a user's name.
+  @inline(__always)
   func password(after word: Range<Int>) -> Range<Int>? {
     if text.has(letters: "%3a%2f%2f", at: word.upperBound) { return escapedPassword(at: word.upperBound + 9) }
-    guard text.has(":", at: word.upperBound) else { return nil }
+    return text.has(":", at: word.upperBound) ? password(afterColonOf: word) : nil
+  }
+
+  private func password(afterColonOf word: Range<Int>) -> Range<Int>? {
     if text.has("://", at: word.upperBound) { return password(at: word.upperBound + 3, scheme: word) }
     if text.has(":\\/\\/", at: word.upperBound) { return password(at: word.upperBound + 5, scheme: word) }
     if text.has(letters: "jdbc:oracle:", at: word.lowerBound - 12) {

@@ -16,11 +16,13 @@ struct RecentFingerprints {
     }
   }
 
-  /// A cache indexed by the line's length modulo 64.
-  private var entries = [Entry](repeating: Entry(), count: 64)
+  /// A cache indexed by the line's length and three of its letters.
+  private var entries = [Entry](repeating: Entry(), count: 256)
 
   mutating func fingerprint(of text: Span<UInt8>) -> ErrorWords.Fingerprint {
-    let place = text.count % entries.count
+    func letter(_ byte: UInt8) -> Int { byte.isLetter ? Int(byte) : 0 }
+    let letters = letter(text.byte(text.count / 2)) * 7 + letter(text.byte(text.count * 3 / 4)) * 31
+    let place = (text.count + letters + letter(text.byte(text.count - 3)) * 131) % entries.count
     if entries[place].matches(text) { return entries[place].fingerprint }
     var mask = [UInt8](repeating: 0xff, count: text.count)
     let fingerprint = ErrorWords.fingerprint(of: text) { ignored in

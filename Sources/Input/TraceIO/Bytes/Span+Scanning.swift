@@ -9,6 +9,15 @@ extension Span<UInt8> {
     return true
   }
 
+  /// Whether all bytes are spaces or visible ASCII characters.
+  @inline(never)
+  package var isPrintableASCII: Bool {
+    var highest: UInt8 = 0
+    // The compiler turns this loop into vector instructions.
+    for i in indices { highest = Swift.max(highest, self[unchecked: i] &- 0x20) }
+    return highest < 0x5f
+  }
+
   /// Whether the bytes begin with a text that is given in lower case.
   func matchesIgnoringCase(_ text: StaticString) -> Bool {
     guard text.utf8CodeUnitCount <= count else { return false }

@@ -21,6 +21,9 @@ struct KnownTexts {
   private var folded: [PayloadHash: PayloadHash] = [:]
   /// The length of the longest text that begins with each pair of bytes, in lower case.
   private var lengths: [UInt16: Int] = [:]
+  private var starts = BytePairs()
+  /// The number of changes so far.
+  private(set) var revision = 0
 
   mutating func add(_ word: ArraySlice<UInt8>, pseudonym: [UInt8], scope: Scope) {
     guard word.count >= 2 else { return }
@@ -38,6 +41,10 @@ struct KnownTexts {
     meanings[digest] = .value(value)
     noteStart(start, length: length)
   }
+
+  /// False if no known text begins at an offset.
+  @inline(__always)
+  func mayBegin(at start: Int, in text: ScannedText) -> Bool { starts.mayContain(text[start], text[start + 1]) }
 
   /// The known texts that begin at an offset and end at a boundary, the longest first.
   func matches(at start: Int, in text: ScannedText, ignoresCase: Bool, isBoundary: (Int) -> Bool) -> [(
@@ -60,6 +67,8 @@ struct KnownTexts {
   private mutating func noteStart(_ start: ArraySlice<UInt8>, length: Int) {
     let key = Self.key(start[start.startIndex], start[start.startIndex + 1])
     lengths[key] = max(lengths[key] ?? 0, length)
+    starts.insert(start[start.startIndex], start[start.startIndex + 1])
+    revision += 1
   }
 
   private static func key(_ first: UInt8, _ second: UInt8) -> UInt16 {

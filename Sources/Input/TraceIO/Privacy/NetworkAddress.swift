@@ -8,6 +8,9 @@ struct NetworkAddress {
 
   /// Recognizes the address that begins at an offset.
   init?(at start: Int, in text: ScannedText) {
+    guard text.has(oneOf: ".:", at: text.end(from: start) { $0 < start + 4 && text[$0].isHexadecimal }) else {
+      return nil
+    }
     if let end = Self.endOfVersion4(at: start, in: text) {
       (range, isVersion6) = (start..<end, false)
     } else if let end = Self.endOfVersion6(at: start, in: text) {
@@ -33,8 +36,7 @@ struct NetworkAddress {
     var offset = start
     for part in 0..<4 {
       let end = text.end(from: offset) { text[$0].isDigit }
-      guard (1...3).contains(end - offset),
-        text.bytes[offset..<end].reduce(0, { $0 * 10 + Int($1 & 15) }) < 256
+      guard (1...3).contains(end - offset), (offset..<end).reduce(0, { $0 * 10 + Int(text[$1] & 15) }) < 256
       else { return nil }
       if part == 3 { return end }
       guard text.has(oneOf: ".", at: end) else { return nil }

@@ -55,7 +55,7 @@ struct PrivateText {
 
   /// The replacement for the text at an offset: an address, a name seen before, a new name, or the value of a field.
   private func edit(at start: Int, _ table: inout PseudonymTable) -> ScannedText.Edit? {
-    let known = knownText(at: start, &table)
+    let known = table.known.mayBegin(at: start, in: text) ? knownText(at: start, &table) : nil
     guard isInWord[start] else { return known }
     if let address = NetworkAddress(at: start, in: text),
       address.range.upperBound >= known?.range.upperBound ?? 0
@@ -67,14 +67,13 @@ struct PrivateText {
     else {
       return known
     }
-    let labels = PseudonymTable.labels(at: start, in: text)
-    let word = start..<labels[labels.count - 1].upperBound
-    if let known, known.range.upperBound >= word.upperBound { return known }
-    if isFragment(word) { return (word, Array("*".utf8)) }
-    if let prefix = prefix(ofName: word, labels) {
-      return (word, table.name(Array(text.bytes[word]), prefix, .quotations))
+    let word = DottedWord(at: start, in: text)
+    if let known, known.range.upperBound >= word.range.upperBound { return known }
+    if isFragment(word.range) { return (word.range, Array("*".utf8)) }
+    if let prefix = prefix(ofName: word) {
+      return (word.range, table.name(Array(text.bytes[word.range]), prefix, .quotations))
     }
-    return known ?? field(named: word, &table)
+    return known ?? field(named: word.range, &table)
   }
 
   /// The replacement for a name or value that the table already has, if one begins at an offset.
@@ -127,53 +126,46 @@ struct PrivateText {
       || text.has(" … ", at: start - 5)
   }
 
-  /// The pseudonym prefix if a word looks like a host or a user; `labels` are its dotted parts.
-  private func prefix(ofName word: Range<Int>, _ labels: [Range<Int>]) -> PseudonymPrefix? {
-    let (start, end) = (word.lowerBound, word.upperBound)
+  /// The pseudonym prefix if a word looks like a host or a user.
+  private func prefix(ofName word: DottedWord) -> PseudonymPrefix? {
+    let (start, end) = (word.range.lowerBound, word.range.upperBound)
     if text.has(oneOf: "@", at: end), text[end + 1].isAlphanumeric,
-      isDomainName(PseudonymTable.labels(at: end + 1, in: text))
+      isDomainName(DottedWord(at: end + 1, in: text))
     {
       return .user
     }
-    if labels.count > 1, isPublic(labels) { return nil }
-    let last = labels[labels.count - 1]
     let hasPort = text.has(oneOf: ":", at: end) && text[end + 1].isDigit && text[end + 2].isDigit
-    let isDotted =
-      labels.count > 1 && text[last.lowerBound].isSmallLetter
-      && !CommonWords.fileEndings.contains(text.lowercased(last))
+    let isDottedWithPort =
+      hasPort && word.isDotted && text[word.last.lowerBound].isSmallLetter
+      && !CommonWords.fileEndings.contains(text.lowercased(word.last))
     // An Erlang node is `name@host`, but a Go module is `name@v1.2.3`.
     let isNode =
       text.has(oneOf: "@", at: start - 1) && start >= 2 && isInWord[start - 2] && !text[start].isDigit
       && !text[start + 1].isDigit
     let isHost =
-      isDomainName(labels) || isDotted && hasPort || isNode || isSyslogHost(word)
+      isDomainName(word) || isDottedWithPort || isNode || isSyslogHost(word.range)
       || text.has("://", at: start - 3) && !text.has(oneOf: "@", at: end)
         && (hasPort || !text.has(oneOf: ":", at: end))
       || text.has("dial tcp ", at: start - 9) || text.has(": lookup ", at: start - 9)
       || text.has("ip-", at: start) && text[start + 3].isDigit
-    return isHost ? .host : nil
+    return isHost && !(word.isDotted && CommonWords.publicDomains.contains(text.lowercased(word.domain))) ? .host : nil
   }
 
-  private func isDomainName(_ labels: [Range<Int>]) -> Bool {
-    let last = labels[labels.count - 1]
-    guard labels.count > 1,
+  private func isDomainName(_ word: DottedWord) -> Bool {
+    let last = word.last
+    guard word.isDotted, text[last.lowerBound].isLetter,
       text[last.lowerBound].isSmallLetter || !text.bytes[last].contains(where: \.isSmallLetter),
       !text.has(oneOf: "(=", at: last.upperBound), CommonWords.topLevelDomains.contains(text.lowercased(last))
     else { return false }
     // Java's packages are domain names in reverse.
-    return !["org", "com", "io", "java"].contains(text.lowercased(labels[0]))
-  }
-
-  private func isPublic(_ labels: [Range<Int>]) -> Bool {
-    let domain = labels[labels.count - 2].lowerBound..<labels[labels.count - 1].upperBound
-    return CommonWords.publicDomains.contains(text.lowercased(domain))
+    return !["org", "com", "io", "java"].contains(text.lowercased(word.first))
   }
 
   /// Whether a word appears between a time and `program[pid]:`.
   private func isSyslogHost(_ word: Range<Int>) -> Bool {
     guard text.has(oneOf: " ", at: word.lowerBound - 1), text.has(oneOf: " ", at: word.upperBound),
       text[word.lowerBound - 2].isDigit || text.has(oneOf: "Z", at: word.lowerBound - 2),
-      text.bytes[word].contains(where: \.isSmallLetter)
+      word.contains(where: { text[$0].isSmallLetter })
     else { return false }
     let program = text.endOfWord(from: word.upperBound + 1, with: "._-/")
     return text.has(oneOf: "[", at: program)
@@ -184,8 +176,12 @@ struct PrivateText {
   private func field(named word: Range<Int>, _ table: inout PseudonymTable) -> ScannedText.Edit? {
     let name =
       (text.has("--", at: word.lowerBound - 2) ? word.lowerBound - 2 : word.lowerBound)..<word.upperBound
-    guard let (start, separator) = text.valueStart(ofName: name) else { return nil }
-    let letters = text.lowercased(word).filter(\.isLetter)
+    // Digits at the end of a name are ignored.
+    var last = word.upperBound - 1
+    while last > word.lowerBound, !text[last].isLetter { last -= 1 }
+    guard Self.endings.hasOne(endingAt: last, in: text), let (start, separator) = text.valueStart(ofName: name)
+    else { return nil }
+    let letters = String(decoding: text.bytes[word].filter { $0.isLetter || $0 >= 0x80 }.map(\.lowercased), as: UTF8.self)
     let quoted = text.quotedValue(at: start)
     // After a colon and a space, a sentence may go on.
     let isCertain = quoted != nil || separator == .explicit || text.has(oneOf: ":", at: start - 1)
@@ -219,4 +215,5 @@ struct PrivateText {
   private static let valueFields: Set<String> = [
     "value", "val", "prevvalue", "payload", "command", "cmd", "data", "body",
   ]
+  private static let endings = NameEndings((hostFields + keyFields + valueFields + ["name"]).joined(separator: " "))
 }

@@ -156,34 +156,14 @@ struct PseudonymTable {
         edits.append((address.range, pseudonym(of: address, in: text)))
         offset = address.range.upperBound
       } else if text[offset].isAlphanumeric || text[offset] >= 0x80 {
-        let labels = Self.labels(at: offset, in: text)
+        var labels: [Range<Int>] = []
+        offset = DottedWord(at: offset, in: text) { labels.append($0) }.range.upperBound
         edits += self.edits(of: labels, in: text, prefix, scope)
-        offset = labels[labels.count - 1].upperBound
       } else {
         offset += 1
       }
     }
     return text.applying(edits)
-  }
-
-  /// The dot-separated parts of the word that begins at an offset; an address ends the word.
-  static func labels(at start: Int, in text: ScannedText) -> [Range<Int>] {
-    func isLetter(_ offset: Int) -> Bool {
-      text[offset].isAlphanumeric || text[offset] >= 0x80 && !text.has("…", at: offset)
-    }
-    func continues(after offset: Int) -> Bool {
-      isLetter(offset + 1) && NetworkAddress(at: offset + 1, in: text) == nil
-    }
-    var labels: [Range<Int>] = []
-    var offset = start
-    while true {
-      let end = text.end(from: offset + 1) {
-        isLetter($0) || text.has(oneOf: "-_", at: $0) && continues(after: $0)
-      }
-      labels.append(offset..<end)
-      guard text.has(oneOf: ".", at: end), continues(after: end) else { return labels }
-      offset = end + 1
-    }
   }
 
   /// Replaces the first label as the host, and the others, except file name endings, as its domain.

@@ -14,6 +14,9 @@ package struct QuotedLines {
     "\"jetstream\": {",
   ]
 
+  /// A line affects at most this many of the lines after it.
+  package static var reach: Int { max(keyLineMaximum, contextMaximum) }
+
   package init() {}
 
   /// Records a line that is not quoted.

@@ -24,6 +24,16 @@ package final class Redaction: Pseudonyms, Sendable {
     isActive ? String(decoding: quotation(Array(text.utf8)), as: UTF8.self) : SecretMask.masked(text)
   }
 
+  /// A number that grows whenever a name or a value is learned, which an earlier quotation may still show.
+  package static var revision: Int { withTable { $0.known.revision } ?? 0 }
+
+  /// A quotation without the names and values that were learned after it was made.
+  package static func renewed(_ quotation: String) -> String {
+    withTable {
+      String(decoding: PrivateText(Array(quotation.utf8), .quotation).redacted(with: &$0), as: UTF8.self)
+    } ?? quotation
+  }
+
   /// The parts of a piece of input that `quotation` would not show.
   package static func hiddenRanges(in bytes: [UInt8]) -> [Range<Int>] {
     SecretMask.ranges(in: bytes)
