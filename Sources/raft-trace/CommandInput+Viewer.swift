@@ -29,8 +29,8 @@ extension CommandInput {
     of result: CheckResult, _ files: RereadableFiles, anchors: [SourcePosition]? = nil,
     filter: EventFilter = EventFilter(), limit: Int? = nil, notes: PictureNotes = PictureNotes()
   ) throws -> ViewerTrace {
-    var recording = ViewerRecording(
-      of: result, anchors: anchors, filter: filter, limit: limit ?? ViewerRecording.defaultLimit)
+    let usual = result.files.allSatisfy(\.isLog) ? ViewerRecording.defaultLimitForLogs : ViewerRecording.defaultLimit
+    var recording = ViewerRecording(of: result, anchors: anchors, filter: filter, limit: limit ?? usual)
     _ = try read(files, symbols: result.symbols, reportsErrors: false) { events, batch in
       recording.add(events, dialect: batch.dialect)
     }
@@ -55,6 +55,8 @@ extension TraceInput.File {
   ///
   /// In a trace or a history, `--redact` could not find all keys and values.
   var isQuotable: Bool {
-    if case .mapped = format { true } else { !Redaction.isActive }
+    isLog || !Redaction.isActive
   }
+
+  fileprivate var isLog: Bool { if case .mapped = format { true } else { false } }
 }

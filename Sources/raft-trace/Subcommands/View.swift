@@ -38,7 +38,7 @@ struct View: Subcommand {
     help: ArgumentHelp(
       "Maximum number of events. Of a longer trace, the page keeps windows around the findings.",
       valueName: "count"))
-  var max = ViewerRecording.defaultLimit
+  var max: Int?
 
   @OptionGroup var picture: PictureOptions
 
@@ -49,7 +49,7 @@ struct View: Subcommand {
   private static let defaultOutput = "raft-trace.html"
 
   func validate() throws {
-    if max < 1 { throw ValidationError("--max-events must be at least 1.") }
+    if let max, max < 1 { throw ValidationError("--max-events must be at least 1.") }
     guard output == "-" || Self.isPageName(output) else {
       throw ValidationError(
         "-o needs a name that ends in .html or .htm, or - for standard output. 'raft-trace render' writes other formats."

@@ -61,12 +61,16 @@ package struct ViewerTrace {
   /// - Parameters:
   ///   - isWhole: false keeps only the lines of events and their neighbours.
   ///   - open: opens the file of a name at its start, or returns nil if it is not an input.
-  package mutating func readLines(isWhole: Bool = true, _ open: (String) throws -> ByteSource?) rethrows {
-    try lines.read(recording, isWhole: isWhole, open)
+  package mutating func readLines(
+    isWhole: Bool = true, limit: Int = defaultLineLimit, _ open: (String) throws -> ByteSource?
+  ) rethrows {
+    try lines.read(recording, isWhole: isWhole, limit: limit, open)
   }
 
   /// Nil if the user gave none; a page cannot be bare.
   var userTitle: String? { notes.isBare ? nil : notes.title.map { VisibleText.escaped($0) } }
+
+  package static let defaultLineLimit = 100_000
 
   private var unit: String { recording.behaviors.isEmpty ? "event" : "state" }
 

@@ -53,6 +53,8 @@ package struct ViewerRecording {
   }
 
   package static let defaultLimit = 100_000
+  /// In long server logs, nearly all events are about single entries, and their lines say as much.
+  package static let defaultLimitForLogs = 20_000
   private static let blockCount = 200
 
   let result: CheckResult

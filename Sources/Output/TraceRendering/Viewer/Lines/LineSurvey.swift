@@ -7,17 +7,19 @@ struct LineSurvey {
 
   private struct Source {
     var writers = LineWriters()
-    var latest: SourceLine?
+    var latest: (level: LogLevel, server: Int?)?
     var latestTime: Int64?
   }
 
   /// Further sources of an export are treated as one.
   private static let sourceMaximum = 1000
 
-  private let events: [SourceLine.Place: Event]
+  private let events: [Event]
+  private var eventPlaces: SortedKeys
   private var scanner: LogLineScanner?
   private var places = NumberedValues<LineSource?>()
   private var sources: [Source] = []
+  private var latestSource: (place: LineSource?, number: Int)?
   private var latestPlace: SourceLine.Place?
   private var lastLine = 0
   private var hasParts = false
@@ -25,7 +27,8 @@ struct LineSurvey {
 
   /// - Parameter calendar: nil for a trace, whose lines have no level, and no time but that of their events.
   init(of reader: LineReader, events: [SourceLine.Place: Event], calendar: LogCalendar?) {
-    self.events = events
+    let keys = events.keys.sorted { $0.key < $1.key }
+    (self.events, eventPlaces) = (keys.compactMap { events[$0] }, SortedKeys(keys.map(\.key)))
     scanner = calendar.map {
       LogLineScanner(
         calendar: $0, firstTime: events.values.compactMap(\.time).min(), preview: reader.preview())
@@ -41,9 +44,9 @@ struct LineSurvey {
   )? {
     guard place != latestPlace else { return nil }
     (latestPlace, lastLine, hasParts) = (place, max(lastLine, Int(place.line)), hasParts || place.part > 0)
-    let source = places.number(sources.count < Self.sourceMaximum ? origin.source?.place : nil)
-    if source == sources.count { sources.append(Source()) }
-    let (event, scanned) = (events[place], scanner?.scan(bytes, origin))
+    let source = number(of: origin.source?.place)
+    let event = eventPlaces.index(of: place.key).map { events[$0] }
+    let scanned = scanner?.scan(bytes, origin)
     var line = SourceLine(place: place, ordinal: count, length: bytes.count)
     count += 1
     (line.time, line.server, line.level) = (
@@ -61,8 +64,17 @@ struct LineSurvey {
       ordinal: line.ordinal, time: scanner == nil ? nil : line.time, server: event?.server,
       isDiagnostic: event?.isDiagnostic ?? false)
     line.stream = .init(source: UInt32(source), piece: UInt32(clamping: sources[source].writers.piece))
-    (sources[source].latest, sources[source].latestTime) = (line, line.time ?? sources[source].latestTime)
+    sources[source].latest = (line.level, line.server)
+    sources[source].latestTime = line.time ?? sources[source].latestTime
     return (line, sources[source].latestTime)
+  }
+
+  private mutating func number(of source: LineSource?) -> Int {
+    if let latestSource, latestSource.place == source { return latestSource.number }
+    let number = places.number(sources.count < Self.sourceMaximum ? source : nil)
+    if number == sources.count { sources.append(Source()) }
+    latestSource = (source, number)
+    return number
   }
 
   /// Adds what only the whole file shows: the server of a line without an event, and whether its pieces are separate logs.

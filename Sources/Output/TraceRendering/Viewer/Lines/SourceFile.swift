@@ -61,15 +61,17 @@ struct SourceFile {
     }
   }
 
-  private var indices: [SourceLine.Place: Int] {
-    Dictionary(zip(lines.lazy.map(\.place), 0...)) { first, _ in first }
+  /// The places of the lines in ascending order, and for each its index in `lines`.
+  private var places: (keys: SortedKeys, indices: [Int]) {
+    let sorted = zip(lines.map(\.place.key), 0...).sorted { $0.0 < $1.0 }
+    return (SortedKeys(sorted.map(\.0)), sorted.map(\.1))
   }
 
   /// Replaces the lengths of the entries with those of their records, to which a collector may have added much.
   mutating func measureRecords(from source: ByteSource) {
-    let indices = indices
+    var places = places
     Self.forEach(in: LineReader(source), hasStates: false) { place, bytes in
-      if let index = indices[place] { lines[index].length = bytes.count }
+      if let found = places.keys.index(of: place.key) { lines[places.indices[found]].length = bytes.count }
     }
   }
 
@@ -77,7 +79,7 @@ struct SourceFile {
   mutating func readTexts(from source: ByteSource) {
     guard let reader = hasLineRecords ? LineReader(source) : entries(of: source) else { return }
     reader.skipHole()
-    let indices = indices
+    var places = places
     let server = lines.allSatisfy { $0.server == lines[0].server } ? lines.first?.server : nil
     // The lines that are no entries follow the line before them, if the page holds the whole file.
     var othersLeft = hasLineRecords && lines.count == entryCount && entryCount > 0 ? entryCount + 100 : 0
@@ -85,17 +87,25 @@ struct SourceFile {
     var (quoted, latest, lastLine) = (QuotedLines(), -1, 0)
     Self.forEach(in: reader, hasStates: hasStates) { place, bytes in
       lastLine = Int(place.line)
-      guard indices[place] != nil || othersLeft > 0 else { return quoted.skip(bytes) }
+      let index = places.keys.index(of: place.key).map { places.indices[$0] }
+      guard index != nil || othersLeft > 0 else {
+        // The keys of parts are no measure of distance.
+        let isNear = !hasLineRecords || hasStates || places.keys.distance(toNextFrom: place.key) <= QuotedLines.reach
+        if isNear { quoted.skip(bytes) } else { quoted = QuotedLines() }
+        return
+      }
+      let revision = Redaction.revision
       let text = quoted.quotation(of: bytes.extracting(first: Self.lengthMaximum + Self.lookahead))
-      if let index = indices[place] {
+      if let index {
         // An entry of a document may hold several lines of the program.
         lines[index].text = Self.text(of: index == latest ? lines[index].text.utf8 + [0x0a] + text : text)
-        if index == latest { lines[index].length += bytes.count + 1 }
+        if index == latest { lines[index].length += bytes.count + 1 } else { lines[index].revision = revision }
         latest = index
       } else {
         var other = lines[max(latest, 0)]
         (other.place, other.time, other.wording, other.text) = (place, nil, 0, Self.text(of: text))
         (other.length, other.rank, other.server) = (bytes.count, max(other.rank, 1), server)
+        other.revision = revision
         others[latest, default: []].append(other)
         othersLeft -= 1
       }
@@ -112,7 +122,7 @@ struct SourceFile {
     while end > 0, end < bytes.count, bytes[end] & 0b1100_0000 == 0b1000_0000 { end -= 1 }
     let kept = bytes[..<end]
     var text = String(decoding: kept, as: UTF8.self)
-    if kept.contains(where: { $0 < 32 || $0 > 126 }) {
+    if !bytes.span.extracting(first: end).isPrintableASCII {
       if kept.last == UInt8(ascii: "\r") { text.unicodeScalars.removeLast() }
       text = text.split(separator: "\t", omittingEmptySubsequences: false)
         .map { VisibleText.escaped(String($0)) }.joined(separator: "\t")

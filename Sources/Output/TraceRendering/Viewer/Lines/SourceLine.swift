@@ -36,6 +36,8 @@ struct SourceLine {
   /// The lines with the highest ranks are left out first; one of rank 0 never is.
   var rank: UInt64 = 0
   var text = ""
+  /// What `--redact` knew before the text was quoted.
+  var revision = 0
 
   var shownLength: Int { min(length, SourceFile.lengthMaximum) }
 }

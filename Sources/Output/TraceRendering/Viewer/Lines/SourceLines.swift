@@ -3,10 +3,11 @@ import TraceFormat
 
 /// The lines of the input that the page holds: all of them, or as many of the most important ones as fit.
 struct SourceLines {
-  /// The most lines, and the most bytes of text before compression; while files are read, a quarter more are held.
-  private static let countMaximum = 400_000
-  private static let lengthMaximum = 96 << 20
+  /// For each line of the limit, this many bytes of text are held.
+  private static let meanLengthMaximum = 200
 
+  /// The most lines, and the most bytes of text before compression; while files are read, twice as many are held.
+  private var limit = (count: 0, length: 0)
   private(set) var files: [SourceFile] = []
   private var numbers: [FileID: Int] = [:]
   private var numbersOfPaths: [String: Int] = [:]
@@ -73,18 +74,22 @@ struct SourceLines {
   /// Reads each text file that `open` can provide.
   ///
   /// - Parameter isWhole: false keeps only the lines of events and their neighbours.
-  mutating func read(_ recording: ViewerRecording, isWhole: Bool, _ open: (String) throws -> ByteSource?)
-    rethrows
-  {
+  mutating func read(
+    _ recording: ViewerRecording, isWhole: Bool, limit count: Int, _ open: (String) throws -> ByteSource?
+  ) rethrows {
+    let count = min(count, 1 << 40)
+    limit = (count, max(count, ViewerTrace.defaultLineLimit) * Self.meanLengthMaximum)
     let (symbols, filter) = (recording.result.symbols, recording.filter)
     let words = Sentences(forDiagrams: symbols)
     let serverNumbers = symbols.servers.map {
       symbols.areClients($0) ? nil : servers.number(words.name(symbols.canonical($0)))
     }
     var events = [[SourceLine.Place: LineSurvey.Event]](repeating: [:], count: files.count)
-    for (position, line) in recording.eventLines.lines.sorted(by: { $0.key < $1.key }) {
+    var numbers: [FileID: Int?] = [:]
+    for (position, line) in recording.eventLines.lines {
       let place = symbols.located(position)
-      guard let number = numbersOfPaths[symbols.path(of: place.file)] else { continue }
+      if numbers[place.file] == nil { numbers[place.file] = .some(numbersOfPaths[symbols.path(of: place.file)]) }
+      guard case let number?? = numbers[place.file] else { continue }
       events[number][.init(place)] = (serverNumbers[Int(line.server.rawValue)], line.time, line.isDiagnostic)
     }
     let wanted = Set(filter.servers.map { serverNumbers[Int($0.rawValue)] })
@@ -102,12 +107,14 @@ struct SourceLines {
         files[i].measureRecords(from: source)
       }
     }
-    trim(count: Self.countMaximum, length: Self.lengthMaximum)
+    trim(count: limit.count, length: limit.length)
     for i in opened { if let source = try open(files[i].path) { files[i].readTexts(from: source) } }
     guard Redaction.isActive else { return }
     // A later line may have revealed that a word of an earlier one is a name.
     for i in files.indices {
-      for j in files[i].lines.indices { files[i].lines[j].text = Redaction.quotation(files[i].lines[j].text) }
+      for j in files[i].lines.indices where files[i].lines[j].revision < Redaction.revision {
+        files[i].lines[j].text = Redaction.renewed(files[i].lines[j].text)
+      }
     }
   }
 
@@ -131,8 +138,8 @@ struct SourceLines {
       guard line.rank < rankLimit else { return }
       files[file].lines.append(line)
       size = (size.count + 1, size.length + line.shownLength)
-      if size.count > Self.countMaximum / 4 * 5 || size.length > Self.lengthMaximum / 4 * 5 {
-        trim(count: Self.countMaximum, length: Self.lengthMaximum)
+      if line.rank > 0, size.count > 2 * limit.count || size.length > 2 * limit.length {
+        trim(count: limit.count, length: limit.length)
       }
     }
     (files[file].entryCount, files[file].hasLineRecords) = (survey.count, survey.hasLineRecords)
