@@ -40,13 +40,13 @@ struct CheckPass {
   }
 
   /// Takes in a whole input; the checker and the statistics each get a thread if the options allow it.
-  mutating func consider(_ input: inout TraceInput) {
+  mutating func consider(_ input: inout TraceInput, beside others: [TraceInput.Analysis] = []) {
     let (checker, collector, halfSteps) = (Separate(checker), Separate(collector), Separate(halfSteps))
     input.forEachBatch(
       passTo: [
         { checker.value.consider($0, in: $1) },
         { collector.value?.consider(halfSteps.value.filter($0, in: $1), dialect: $1.dialect) },
-      ],
+      ] + others,
       usesThreads: options.usesThreads)
     (self.checker, self.collector, self.halfSteps) = (checker.value, collector.value, halfSteps.value)
   }

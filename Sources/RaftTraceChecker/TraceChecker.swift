@@ -72,8 +72,15 @@ public struct TraceChecker {
     sources: [ByteSource], options: CheckOptions = CheckOptions(), symbols: TraceSymbols = TraceSymbols()
   ) throws(ReadingError) -> CheckResult {
     var input = try TraceInput(sources: sources, options: options.reading, symbols: symbols)
+    return check(&input, options: options, symbols: symbols, beside: [])
+  }
+
+  /// Checks an input, and passes its batches to other analyses too.
+  package static func check(
+    _ input: inout TraceInput, options: CheckOptions, symbols: TraceSymbols, beside others: [TraceInput.Analysis]
+  ) -> CheckResult {
     var pass = CheckPass(options, symbols: symbols)
-    pass.consider(&input)
+    pass.consider(&input, beside: others)
     return pass.finish(input)
   }
 }

@@ -40,6 +40,9 @@ struct CommandInput {
   ) throws -> TraceInput {
     let trace = try ProgressMeter.reading(files.paths) {
       try symbols.withOriginals {
+        if let kept = rereadable?.kept.take(), kept.symbols === symbols, let trace = try kept.replay(body) {
+          return trace
+        }
         var trace = try open(rereadable, symbols: symbols)
         try trace.forEachBatch(body)
         return trace
@@ -85,7 +88,11 @@ struct CommandInput {
     var checking = CheckOptions(reading: options, layers: layers, properties: properties)
     checking.statistics = statistics
     let result = try ProgressMeter.reading(files.paths) {
-      try TraceChecker.check(sources: rereadable?.sources() ?? files.open(), options: checking)
+      let symbols = TraceSymbols()
+      var trace = try open(rereadable, symbols: symbols)
+      rereadable?.kept = KeptTrace(symbols: symbols)
+      defer { rereadable?.kept?.input = trace }
+      return TraceChecker.check(&trace, options: checking, symbols: symbols, beside: (rereadable?.kept?.add).asList)
     }
     Redaction.apply(to: result.symbols)
     Console.say(errorsOf: result.files, refusals: result.refusals, continued: options.skipsBadLines)

@@ -18,7 +18,9 @@ enum Console {
   }
 
   /// Writes a line that is not a result: a warning, an error, progress.
-  static func say(_ text: String) { try? write(text + "\n", to: Platform.standardError) }
+  static func say(_ text: String) {
+    ProgressMeter.interrupting { try? write(text + "\n", to: Platform.standardError) }
+  }
 
   /// Says why a check is inconclusive, for commands that print no report.
   static func say(ifInconclusive result: CheckResult) {

@@ -4,6 +4,8 @@ import TraceFormat
 final class RereadableFiles {
   /// The name of each file in a report.
   let names: [String]
+  /// What the latest check has read.
+  var kept: KeptTrace?
   private let pipes: HeldPipes
 
   init(_ paths: [String]) throws {
