@@ -1,4 +1,4 @@
-"""Measures raft-trace beside ripgrep, jq and orjson on the same files, and prints Markdown tables."""
+"""Measures raft-trace beside ripgrep, jq, lnav and orjson on the same files, and prints Markdown tables."""
 
 import argparse
 import os
@@ -94,6 +94,19 @@ def peers(setup: Setup) -> Iterator[Row]:
         ]
 
 
+def viewer(setup: Setup) -> Iterator[Row]:
+    """CPU time and memory beside lnav, which merges the same logs by time and prints them."""
+    yield ["input", "lnav", "`check`", "`view`", "`view --redact`", "peak memory of `view`"]
+    cases = {"etcd debug logs": ETCD, "NATS, all debug lines repeated": NATS_DEBUG, "etcd, one repeated TLS error": TLS_ERRORS}
+    for title, system in cases.items():
+        paths = long_logs(system, LOG_MEGABYTES, setup.folder)
+        view: list[str | Path] = [setup.binary, "view", "--no-open", "--force", "-o", setup.folder / "viewer.html", *paths]
+        commands: list[list[str | Path]] = [["lnav", "-n", *paths], [setup.binary, "check", *paths], view, [*view, "--redact"]]
+        peer, *ours = measure([Command(words) for words in commands], min(setup.runs, 5))
+        ratios = [f"{ratio(cost.cpu, peer.cpu):.2f}×" for cost in ours]
+        yield [f"{title}, {size(paths)}", milliseconds(peer.cpu), *ratios, f"{max(cost.memory for cost in ours[1:]):.0f} MiB"]
+
+
 def cores(setup: Setup) -> Iterator[Row]:
     """Wall time on one and on two processors; the reports must be identical."""
     if len(os.sched_getaffinity(0)) < 2:
@@ -152,6 +165,7 @@ def model(setup: Setup) -> Iterator[Row]:
 
 TABLES: dict[str, Callable[[Setup], Iterator[Row]]] = {
     "peers": peers,
+    "viewer": viewer,
     "cores": cores,
     "growth": growth,
     "sizes": sizes,
@@ -162,7 +176,7 @@ TABLES: dict[str, Callable[[Setup], Iterator[Row]]] = {
 def machine() -> str:
     """The processor and the versions of the peers."""
     processor = re.search(r"model name\s*: (.*)", Path("/proc/cpuinfo").read_text())
-    tools = [subprocess.run([tool, "--version"], capture_output=True, text=True, check=True).stdout for tool in ("rg", "jq")]
+    tools = [subprocess.run([tool, "-V"], capture_output=True, text=True, check=True).stdout for tool in ("rg", "jq", "lnav")]
     names = [*(text.splitlines()[0] for text in tools), f"orjson {version('orjson')} on Python {platform.python_version()}"]
     return f"{processor[1] if processor else platform.machine()}, {len(os.sched_getaffinity(0))} cores; {', '.join(names)}."
 
