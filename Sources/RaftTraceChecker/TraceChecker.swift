@@ -77,7 +77,8 @@ public struct TraceChecker {
 
   /// Checks an input, and passes its batches to other analyses too.
   package static func check(
-    _ input: inout TraceInput, options: CheckOptions, symbols: TraceSymbols, beside others: [TraceInput.Analysis]
+    _ input: inout TraceInput, options: CheckOptions, symbols: TraceSymbols,
+    beside others: [TraceInput.Analysis]
   ) -> CheckResult {
     var pass = CheckPass(options, symbols: symbols)
     pass.consider(&input, beside: others)

@@ -6,30 +6,39 @@ extension CommandInput {
   /// Checks the trace, writes the viewer page, and prints its path and how many events and lines it holds.
   ///
   /// - Returns: whether the input was read to its end.
-  func writeViewer(to output: String, limit: Int?, filter: FilterOptions, notes: PictureOptions) throws
-    -> Bool
-  {
+  func writeViewer(
+    to output: String, limit: Int?, lineLimit: Int = ViewerTrace.defaultLineLimit, filter: FilterOptions,
+    notes: PictureOptions
+  ) throws -> Bool {
     let marks = try notes.readMarks()
-    let files = try RereadableFiles(files.paths)
-    let result = try check(files, statistics: filter.window.statistics)
-    guard result.report.events > 0 else { throw Console.fail("the trace has no events to show", .undecided) }
-    let trace = try viewerTrace(
-      of: result, files, filter: filter.resolved(result), limit: limit, notes: notes.notes(marks, in: result))
-    let page = ViewerPage(trace)
+    // The check reads the files once and the lines twice, and composing the page takes as long as a pass.
+    let (result, trace, page) = try ProgressMeter.reading(files.paths, passes: 4) {
+      let files = try RereadableFiles(files.paths)
+      let result = try check(files, statistics: filter.window.statistics)
+      guard result.report.events > 0 else {
+        throw Console.fail("the trace has no events to show", .undecided)
+      }
+      let trace = try viewerTrace(
+        of: result, files, filter: filter.resolved(result), limit: limit, lineLimit: lineLimit,
+        notes: notes.notes(marks, in: result))
+      return (result, trace, ViewerPage(trace))
+    }
     let summary = trace.extent + (page.lineExtent.map { ", and \($0) of the input" } ?? "")
     try DrawnFile(bytes: page.bytes, summary: summary).write(to: output, protecting: protected)
     Console.say(ifInconclusive: result)
     return result.wasReadToEnd
   }
 
-  /// Reads a checked trace again: for the events that the viewer keeps, and for the lines.
+  /// Chooses the events of a checked trace that the viewer keeps, and reads the files again for the lines.
   ///
   /// - Parameter anchors: the differences of a comparison, whose page holds only the lines around its events.
   func viewerTrace(
     of result: CheckResult, _ files: RereadableFiles, anchors: [SourcePosition]? = nil,
-    filter: EventFilter = EventFilter(), limit: Int? = nil, notes: PictureNotes = PictureNotes()
+    filter: EventFilter = EventFilter(), limit: Int? = nil, lineLimit: Int = ViewerTrace.defaultLineLimit,
+    notes: PictureNotes = PictureNotes()
   ) throws -> ViewerTrace {
-    let usual = result.files.allSatisfy(\.isLog) ? ViewerRecording.defaultLimitForLogs : ViewerRecording.defaultLimit
+    let usual =
+      result.files.allSatisfy(\.isLog) ? ViewerRecording.defaultLimitForLogs : ViewerRecording.defaultLimit
     var recording = ViewerRecording(of: result, anchors: anchors, filter: filter, limit: limit ?? usual)
     _ = try read(files, symbols: result.symbols, reportsErrors: false) { events, batch in
       recording.add(events, dialect: batch.dialect)
@@ -43,7 +52,7 @@ extension CommandInput {
       recording,
       title: names.joined(separator: ", ") + more, notes: notes)
     let quotable = Set(result.files.filter(\.isQuotable).map(\.name))
-    try trace.readLines(isWhole: anchors == nil) { name in
+    try trace.readLines(isWhole: anchors == nil, limit: lineLimit) { name in
       try files.names.firstIndex(of: name).flatMap { quotable.contains(name) ? try files.source($0) : nil }
     }
     return trace

@@ -92,7 +92,8 @@ struct CommandInput {
       var trace = try open(rereadable, symbols: symbols)
       rereadable?.kept = KeptTrace(symbols: symbols)
       defer { rereadable?.kept?.input = trace }
-      return TraceChecker.check(&trace, options: checking, symbols: symbols, beside: (rereadable?.kept?.add).asList)
+      return TraceChecker.check(
+        &trace, options: checking, symbols: symbols, beside: (rereadable?.kept?.add).asList)
     }
     Redaction.apply(to: result.symbols)
     Console.say(errorsOf: result.files, refusals: result.refusals, continued: options.skipsBadLines)

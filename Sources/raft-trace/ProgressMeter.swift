@@ -48,11 +48,15 @@ enum ProgressMeter {
   /// Runs work that reads these files, with a bar that counts the bytes read.
   ///
   /// - Parameter passes: the length of the whole work, in passes over the files.
-  static func reading<Result>(_ paths: [String], passes: Int = 1, during work: () throws -> Result) rethrows -> Result {
+  static func reading<Result>(_ paths: [String], passes: Int = 1, during work: () throws -> Result) rethrows
+    -> Result
+  {
     let total = paths.reduce(Int?.some(0)) { sum, path in
       let status = path == "-" ? Platform.status(of: Platform.standardInput) : Platform.status(of: path)
       return status.flatMap { status in status.kind == .regular ? sum.map { $0 + status.length } : nil }
     }
-    return try showing({ ProgressBar(done: $0 / passes, of: total, .bytes) }, during: work)
+    // The number of passes is an estimate, which must not complete the bar early.
+    let maximum = passes > 1 ? total.map { $0 - $0 / 100 } ?? .max : .max
+    return try showing({ ProgressBar(done: min($0 / passes, maximum), of: total, .bytes) }, during: work)
   }
 }

@@ -273,6 +273,28 @@ def test_keeps_errors_and_cited_lines_if_not_all_fit(page, viewer, tmp_path):
     expect(page.locator(".matches")).to_contain_text(str(sum("became leader" in line for file in TWO_LEADERS for line in lines_of(file))))
 
 
+def test_a_flood_of_one_message_gives_way_to_rare_lines(viewer, tmp_path):
+    flood = [entry(f"10:{i // 60 % 60:02}:{i % 60:02}.0", "served a request", number=f"{i}") for i in range(3600)]
+    flood[1800] = entry("10:30:00.0", "reloaded the certificates")
+    files = extended(tmp_path, n1=flood)
+    assert decompressed(viewer(*files)).count("served a request") == 3599
+    text = decompressed(viewer("--max-lines", "2000", *files))
+    assert "reloaded the certificates" in text
+    assert "became leader" in text
+    assert 1000 <= text.count("served a request") < 2000
+
+
+def test_a_key_is_masked_if_its_first_line_is_left_out(viewer, tmp_path):
+    early = [entry("10:00:00.0", "padding")] * 2500 + ["2026-11-23T10:00:00Z INFO -----BEGIN RSA PRIVATE KEY-----"]
+    late = ["2026-11-23T10:00:05Z ERROR kept SEKRET5abcdefgh", "2026-11-23T10:00:05Z ERROR -----END RSA PRIVATE KEY-----"]
+    files = extended(tmp_path, n1=early + late)
+    # The first server's events are before the period, so another log has one within it.
+    files[1].write_text(files[1].read_text() + entry("10:00:06.0", "raft.node: 1 lost leader 2 at term 9") + "\n")
+    text = decompressed(viewer("--since", "2026-11-23T10:00:03Z", *files))
+    assert "ERROR kept [masked]" in text
+    assert "BEGIN RSA" not in text
+
+
 def test_secrets_and_names_are_absent_from_the_decompressed_page(viewer, tmp_path):
     planted = [
         entry("10:00:00.0", "early mention of ledgerdb"),

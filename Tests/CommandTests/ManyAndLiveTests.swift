@@ -90,4 +90,17 @@ struct ManyAndLiveTests {
     #expect(outcome.output.hasSuffix("kB/s\r\u{1B}[K"))
     #expect(try sandbox.text(of: "report").hasPrefix("CONFORMS"))
   }
+
+  @Test("The bar of view is erased before its result is printed")
+  func progressOfView() throws {
+    let sandbox = try Sandbox()
+    try sandbox.write(Self.header + Self.leads("n1"), to: "trace")
+    let outcome = try sandbox.run(
+      """
+      mkfifo slow
+      (cat trace; until grep -qs kB/s terminal; do sleep 0.05; done) >slow &
+      script -qfec 'raft-trace view --no-open -o page.html slow' terminal
+      """, environment: ["TERM": "xterm"])
+    #expect(outcome.output.contains("kB/s\r\u{1B}[Kpage.html: "))
+  }
 }

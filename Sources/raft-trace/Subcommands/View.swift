@@ -36,9 +36,15 @@ struct View: Subcommand {
   @Option(
     name: .customLong("max-events"),
     help: ArgumentHelp(
-      "Maximum number of events. Of a longer trace, the page keeps windows around the findings.",
+      "Maximum number of events. Of a longer trace, the page keeps windows around the findings. (default: 20000 for server logs, otherwise 100000)",
       valueName: "count"))
   var max: Int?
+
+  @Option(
+    help: ArgumentHelp(
+      "Maximum number of the input's lines. Of longer logs, the page keeps errors, rare lines and those around incidents.",
+      valueName: "count"))
+  var maxLines = ViewerTrace.defaultLineLimit
 
   @OptionGroup var picture: PictureOptions
 
@@ -50,6 +56,7 @@ struct View: Subcommand {
 
   func validate() throws {
     if let max, max < 1 { throw ValidationError("--max-events must be at least 1.") }
+    if maxLines < 1 { throw ValidationError("--max-lines must be at least 1.") }
     guard output == "-" || Self.isPageName(output) else {
       throw ValidationError(
         "-o needs a name that ends in .html or .htm, or - for standard output. 'raft-trace render' writes other formats."
@@ -73,7 +80,8 @@ struct View: Subcommand {
   func run() throws {
     if output == Self.defaultOutput, !overwrite.force { try Self.requireReplaceableDefault() }
     let input = try input.resolved(output: overwrite.output(output), marks: picture.marks)
-    let wasReadToEnd = try input.writeViewer(to: output, limit: max, filter: filter, notes: picture)
+    let wasReadToEnd = try input.writeViewer(
+      to: output, limit: max, lineLimit: maxLines, filter: filter, notes: picture)
     if !noOpen, output != "-", Platform.status(of: output)?.kind == .regular {
       if let problem = Browser.open(file: output) { Console.say("Open the file in a browser; \(problem).") }
     }

@@ -149,7 +149,7 @@ def measure_logs(browser: Browser, viewer: Path) -> None:
 
 def write_viewer(binary: Path, viewer: Path, inputs: list[Path]) -> Path:
     start = time.perf_counter()
-    command: list[Path | str] = [binary, "view", "--no-open", "-o", viewer, *inputs]
+    command: list[Path | str] = [binary, "view", "--no-open", "--max-lines", "400000", "-o", viewer, *inputs]
     extent = subprocess.run(command, check=True, capture_output=True, text=True).stderr.split(": ")[-1].strip()
     sizes = f"{sum(file.stat().st_size for file in inputs) / 1e6:.1f} MB to {viewer.stat().st_size / 1e6:.1f} MB"
     print(f"write: {extent}, {sizes}, {time.perf_counter() - start:.1f} s")

@@ -8,7 +8,9 @@ package struct BytePairs: Sendable {
     for (first, second) in pairs { insert(first, second) }
   }
 
-  package mutating func insert(_ first: UInt8, _ second: UInt8) { rows[Int(first & 31)] |= 1 << UInt32(second & 31) }
+  package mutating func insert(_ first: UInt8, _ second: UInt8) {
+    rows[Int(first & 31)] |= 1 << UInt32(second & 31)
+  }
 
   @inline(__always)
   package func mayContain(_ first: UInt8, _ second: UInt8) -> Bool {

@@ -34,7 +34,8 @@ package struct ScannedText {
   /// Whether lowercase letters appear at an offset in any case.
   @inline(__always)
   func has(letters: StaticString, at offset: Int) -> Bool {
-    self[offset].lowercased == letters.utf8Start.pointee && hasRest(of: letters, at: offset, ignoresCase: true)
+    self[offset].lowercased == letters.utf8Start.pointee
+      && hasRest(of: letters, at: offset, ignoresCase: true)
   }
 
   private func hasRest(of text: StaticString, at offset: Int, ignoresCase: Bool) -> Bool {

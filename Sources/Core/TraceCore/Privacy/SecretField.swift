@@ -104,7 +104,8 @@ enum SecretField {
   /// Classifies names such as `SECRET_KEY_BASE` and `acl.tokens.agent`.
   private static func field(within name: Range<Int>, in text: ScannedText) -> Self? {
     if name.count > 6,
-      text.mentions("token", in: name) || text.mentions("secret", in: name) || text.mentions("password", in: name)
+      text.mentions("token", in: name) || text.mentions("secret", in: name)
+        || text.mentions("password", in: name)
     {
       return isDescription(name, in: text) ? nil : .random
     }

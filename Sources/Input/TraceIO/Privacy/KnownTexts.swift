@@ -44,7 +44,9 @@ struct KnownTexts {
 
   /// False if no known text begins at an offset.
   @inline(__always)
-  func mayBegin(at start: Int, in text: ScannedText) -> Bool { starts.mayContain(text[start], text[start + 1]) }
+  func mayBegin(at start: Int, in text: ScannedText) -> Bool {
+    starts.mayContain(text[start], text[start + 1])
+  }
 
   /// The known texts that begin at an offset and end at a boundary, the longest first.
   func matches(at start: Int, in text: ScannedText, ignoresCase: Bool, isBoundary: (Int) -> Bool) -> [(

@@ -148,7 +148,8 @@ struct PrivateText {
         && (hasPort || !text.has(oneOf: ":", at: end))
       || text.has("dial tcp ", at: start - 9) || text.has(": lookup ", at: start - 9)
       || text.has("ip-", at: start) && text[start + 3].isDigit
-    return isHost && !(word.isDotted && CommonWords.publicDomains.contains(text.lowercased(word.domain))) ? .host : nil
+    return isHost && !(word.isDotted && CommonWords.publicDomains.contains(text.lowercased(word.domain)))
+      ? .host : nil
   }
 
   private func isDomainName(_ word: DottedWord) -> Bool {
@@ -179,9 +180,11 @@ struct PrivateText {
     // Digits at the end of a name are ignored.
     var last = word.upperBound - 1
     while last > word.lowerBound, !text[last].isLetter { last -= 1 }
-    guard Self.endings.hasOne(endingAt: last, in: text), let (start, separator) = text.valueStart(ofName: name)
+    guard Self.endings.hasOne(endingAt: last, in: text),
+      let (start, separator) = text.valueStart(ofName: name)
     else { return nil }
-    let letters = String(decoding: text.bytes[word].filter { $0.isLetter || $0 >= 0x80 }.map(\.lowercased), as: UTF8.self)
+    let letters = String(
+      decoding: text.bytes[word].filter { $0.isLetter || $0 >= 0x80 }.map(\.lowercased), as: UTF8.self)
     let quoted = text.quotedValue(at: start)
     // After a colon and a space, a sentence may go on.
     let isCertain = quoted != nil || separator == .explicit || text.has(oneOf: ":", at: start - 1)
@@ -215,5 +218,6 @@ struct PrivateText {
   private static let valueFields: Set<String> = [
     "value", "val", "prevvalue", "payload", "command", "cmd", "data", "body",
   ]
-  private static let endings = NameEndings((hostFields + keyFields + valueFields + ["name"]).joined(separator: " "))
+  private static let endings = NameEndings(
+    (hostFields + keyFields + valueFields + ["name"]).joined(separator: " "))
 }

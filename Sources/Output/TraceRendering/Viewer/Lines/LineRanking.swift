@@ -28,7 +28,9 @@ struct LineRanking {
   ///   - events: the keys of the places of the page's events.
   ///   - moments: the times at which incidents begin and end, and those of cited lines, in nanoseconds and in order.
   init(cited: Set<Int64>, events: Set<Int64>, moments: [Int64]) {
-    (self.cited, self.events, self.moments) = (SortedKeys(cited.sorted()), SortedKeys(events.sorted()), SortedKeys(moments))
+    (self.cited, self.events, self.moments) = (
+      SortedKeys(cited.sorted()), SortedKeys(events.sorted()), SortedKeys(moments)
+    )
   }
 
   /// Whether a line is cited or has an event of the page, or optionally is a neighbour of such a line.
@@ -50,7 +52,8 @@ struct LineRanking {
     let toEvent = events.distance(from: line.place.key)
     let toMoment = time.map { moments.distance(from: $0) / 1_000_000 }
     let isRare =
-      line.level > .routine ? Self.isRare(line.wording, &counts.others) : Self.isRare(line.wording, &counts.routine)
+      line.level > .routine
+      ? Self.isRare(line.wording, &counts.others) : Self.isRare(line.wording, &counts.routine)
     let isNews = isRare && line.level > .routine
     let isAround = toMoment ?? .max <= Self.momentRadius || toEvent <= Self.eventRadius
     let own: Class =

@@ -90,7 +90,8 @@ struct SourceFile {
       let index = places.keys.index(of: place.key).map { places.indices[$0] }
       guard index != nil || othersLeft > 0 else {
         // The keys of parts are no measure of distance.
-        let isNear = !hasLineRecords || hasStates || places.keys.distance(toNextFrom: place.key) <= QuotedLines.reach
+        let isNear =
+          !hasLineRecords || hasStates || places.keys.distance(toNextFrom: place.key) <= QuotedLines.reach
         if isNear { quoted.skip(bytes) } else { quoted = QuotedLines() }
         return
       }
@@ -99,7 +100,11 @@ struct SourceFile {
       if let index {
         // An entry of a document may hold several lines of the program.
         lines[index].text = Self.text(of: index == latest ? lines[index].text.utf8 + [0x0a] + text : text)
-        if index == latest { lines[index].length += bytes.count + 1 } else { lines[index].revision = revision }
+        if index == latest {
+          lines[index].length += bytes.count + 1
+        } else {
+          lines[index].revision = revision
+        }
         latest = index
       } else {
         var other = lines[max(latest, 0)]

@@ -88,7 +88,9 @@ struct SourceLines {
     var numbers: [FileID: Int?] = [:]
     for (position, line) in recording.eventLines.lines {
       let place = symbols.located(position)
-      if numbers[place.file] == nil { numbers[place.file] = .some(numbersOfPaths[symbols.path(of: place.file)]) }
+      if numbers[place.file] == nil {
+        numbers[place.file] = .some(numbersOfPaths[symbols.path(of: place.file)])
+      }
       guard case let number?? = numbers[place.file] else { continue }
       events[number][.init(place)] = (serverNumbers[Int(line.server.rawValue)], line.time, line.isDiagnostic)
     }
