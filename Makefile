@@ -24,7 +24,7 @@ PROGRAM = $(if $(RAFT_TRACE),,release)
 home    = $(if $(filter ~ ~/%,$(firstword $1)),$(HOME)$(subst <start>~,,<start>$1),$1)
 TARGET  = $(call home,$(DESTDIR))$(call home,$(PREFIX))
 
-.PHONY: demo test test-swift test-browser test-recordings test-clusters test-live-etcd test-spark spark-tools test-go go-tools benchmark fuzz fuzz-briefly sanitize images tools release install uninstall package test-package client lint build without-graphviz protobuf dependencies clean
+.PHONY: demo test quick test-swift test-browser test-recordings test-clusters test-live-etcd test-spark spark-tools test-go go-tools benchmark fuzz fuzz-briefly sanitize images tools release install uninstall package test-package client lint build without-graphviz protobuf dependencies clean
 
 demo: dependencies
 	$(BUILD) --product raft-trace
@@ -41,6 +41,10 @@ test: test-swift test-browser test-recordings
 test-swift: release
 	$(TUNED) $(BUILD) $(OPTIMIZED) --product raft-tracePackageTests
 	$(TESTS)
+
+# The tests of one file, without optimization: make quick TEST=SecretMaskTests
+quick: dependencies
+	@SWIFT=$(SWIFT) Tests/quick $(TEST)
 
 test-browser: tools $(PROGRAM)
 	$(PYTOOL)/pytest -q Tests/Browser
@@ -171,4 +175,4 @@ protobuf:
 	cd Sources/Input/SpecTraces/FizzBee && protoc --swift_out . fizzbee.proto
 
 clean:
-	rm -rf .build .build-fuzz .build-sanitize .build-without-graphviz .build-client .build-browser .build-spark .build-benchmark .build-clusters .build-package .build-actionlint dist raft-trace-demo*
+	rm -rf .build .build-quick .build-fuzz .build-sanitize .build-without-graphviz .build-client .build-browser .build-spark .build-benchmark .build-clusters .build-package .build-actionlint dist raft-trace-demo*

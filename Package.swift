@@ -13,6 +13,15 @@ let strict: [SwiftSetting] = [
 /// No other build gets any of the flags below. Documentation/Performance.md gives the reason for each flag.
 let isTuned = Context.environment["RAFT_TRACE_TUNED"] != nil
 
+/// The one test target that `make quick` builds. It becomes a library of a small runner.
+///
+/// `swift test` would build all test targets, and index all sources to look for XCTest cases.
+let quickTarget = Context.environment["RAFT_TRACE_QUICK"]
+let quickRunner: [Target] =
+  quickTarget.map {
+    [.executableTarget(name: "QuickRunner", dependencies: [.target(name: $0)], path: "Tests/QuickRunner")]
+  } ?? []
+
 func tuned(_ flags: String...) -> [SwiftSetting] {
   isTuned ? [.unsafeFlags(flags, .when(configuration: .release))] : []
 }
@@ -63,6 +72,7 @@ let analyses =
     "TraceDiagnosis", "TraceStatistics", "TraceProperties", "TraceMinimization",
   ]
 let checker = analyses + ["RaftTraceChecker"]
+let readers: [Target.Dependency] = ["LoggedErrors", "ServerLogs", "SpecTraces", "SystemTraces"]
 let rendering = checker + ["TraceWording", "TraceReports", "TraceDiagrams"]
 
 let graphviz = TargetDependencyCondition.when(traits: ["Graphviz"])
@@ -78,7 +88,11 @@ func library(
 }
 
 func tests(_ name: String, _ dependencies: [Target.Dependency], exclude: [String] = []) -> Target {
-  .testTarget(name: name, dependencies: dependencies, exclude: exclude, swiftSettings: strict + unoptimized)
+  name == quickTarget
+    ? .target(
+      name: name, dependencies: dependencies, path: "Tests/\(name)", exclude: exclude, swiftSettings: strict)
+    : .testTarget(
+      name: name, dependencies: dependencies, exclude: exclude, swiftSettings: strict + unoptimized)
 }
 
 let package = Package(
@@ -177,10 +191,12 @@ let package = Package(
 
     .target(
       name: "RaftTraceTestSupport",
-      dependencies: ["CArchive", "TraceFormat", "RaftModel", "RaftTraceChecker"],
+      dependencies: checker + readers + ["CArchive"],
       path: "Tests/RaftTraceTestSupport", swiftSettings: strict + unoptimized),
-    tests("TraceFormatTests", ["TraceFormat", "RaftTraceTestSupport"]),
-    tests("RaftModelTests", ["TraceFormat", "RaftModel", "RaftTraceTestSupport"], exclude: ["Scenarios"]),
+    tests("TraceFormatTests", inlined + readers + ["TraceFormat", "RaftTraceTestSupport"]),
+    tests(
+      "RaftModelTests", ["TraceCore", "TraceFormat", "RaftModel", "RaftTraceTestSupport"],
+      exclude: ["Scenarios"]),
     tests("RaftTraceCheckerTests", checker + ["RaftTraceTestSupport"]),
     tests(
       "TraceRenderingTests",
@@ -188,7 +204,7 @@ let package = Package(
     tests("GraphvizLayoutTests", [.target(name: "GraphvizLayout", condition: graphviz)]),
     tests("ExplorerServerTests", ["ExplorerServer", "RaftTraceTestSupport"]),
     // The command tests only run the program. Depending on its target would give them its flags for the linker.
-    tests("CommandTests", ["RaftTraceTestSupport"] + (isTuned ? [] : ["raft-trace"])),
-  ],
+    tests("CommandTests", ["RaftTraceTestSupport"] + (isTuned || quickTarget != nil ? [] : ["raft-trace"])),
+  ] + quickRunner,
   swiftLanguageModes: [.v6]
 )
