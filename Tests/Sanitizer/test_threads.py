@@ -56,6 +56,19 @@ def test_server_logs():
     assert run("check", *logs).returncode == 0
 
 
+@pytest.mark.parametrize("command", [["check"], ["view", "--no-open", "-o", "page.html"]], ids=lambda words: words[0])
+def test_long_server_logs(command):
+    """Each file is long enough to have its order examined and its blocks scanned on threads of its own."""
+    logs = []
+    for file in sorted((SAMPLES / "etcd-leader-killed").glob("n?.log")):
+        lines = file.read_text().splitlines()
+        time = json.loads(lines[-1])["ts"]
+        padding = [json.dumps({"level": "debug" if i % 50 else "warn", "ts": time, "msg": f"request {i}"}) for i in range(12_000)]
+        logs.append(Path(file.name))
+        logs[-1].write_text("\n".join(lines + padding) + "\n")
+    assert run(*command, *logs).returncode == 0
+
+
 def test_each():
     names = ["etcd-two-leaders", "etcd-leader-killed", "etcd-certificate-expired", "nats-double-vote"]
     assert run("check", "--each", "--jobs", 4, *(SAMPLES / name for name in names)).returncode == 1

@@ -1,7 +1,7 @@
 /// Passes warnings and errors to the error log, with the server and the time that events of these lines would have.
 extension TextLogReader: ErrorKeepingReader {
   package var loggedErrors: FileErrors {
-    var errors = writers.errors(of: file, time: time(ofError:))
+    var errors = writers.errors(of: file, time: { time(ofError: $0) })
     errors.hasUnreadLines = tally.unreadElectionLines.count > 0
     if let source = owners.sourceOwner.source ?? lines.origin.source, source.kind == .collector,
       !source.name.isEmpty,
@@ -14,9 +14,11 @@ extension TextLogReader: ErrorKeepingReader {
     return errors
   }
 
-  mutating func keep(_ candidate: ErrorLog.Candidate, _ bytes: Span<UInt8>, _ line: LineReader.Line) {
+  mutating func keep(
+    _ candidate: ErrorLog.Candidate, _ bytes: Span<UInt8>, _ line: LineReader.Line, _ stamp: LineHeader.Stamp?
+  ) {
     var position = SourcePosition(file: file, line: UInt32(clamping: lineOffset + line.number))
-    position.time = time(ofError: bytes).map { WallTime(nanoseconds: $0) }
+    position.time = time(ofError: bytes, stamp).map { WallTime(nanoseconds: $0) }
     let sourceOwner = owners.sourceOwner
     let stated = lastReading.followsRule ? facts.server : nil
     let server =
@@ -29,9 +31,10 @@ extension TextLogReader: ErrorKeepingReader {
   }
 
   /// The time of a line in nanoseconds, by the clock that the file's events use (see `hasCollectorTimes`).
-  private func time(ofError bytes: Span<UInt8>) -> Int64? {
+  private func time(ofError bytes: Span<UInt8>, _ stamp: LineHeader.Stamp? = nil) -> Int64? {
     let time = LineHeader.time(
-      of: bytes, lines.origin, hasCollectorTimes: hasCollectorTimes, calendar: &symbols.calendar)
+      of: bytes, stamp: stamp, lines.origin, hasCollectorTimes: hasCollectorTimes, calendar: &symbols.calendar
+    )
     if time?.isLocal == true { symbols.hasLocalTimes = true }
     return time?.nanoseconds
   }

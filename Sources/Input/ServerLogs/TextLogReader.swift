@@ -97,6 +97,8 @@ public struct TextLogReader: TraceReader {
   var evidence = WriterEvidence()
   /// Nil until the file has turned out to be long.
   private var scan: BlockScan?
+  /// Has the results of the same scan for most lines, once lines can be skipped.
+  private var ahead: ScanAhead<BlockScan>?
   /// Whether the lines are read only to survey them, so that their errors are not kept.
   var isTrial = false
   /// The servers that were given the membership which the mapping declares.
@@ -125,13 +127,19 @@ public struct TextLogReader: TraceReader {
     carried = CarriedValues(variableCount: mapping.variables.count)
   }
 
+  /// Starts the part of `prepare` that other threads can do.
+  package func beginPreparing() {
+    lines.unwrap(.cautious)
+    lines.beginExamination()
+  }
+
   /// Puts the lines in order and announces their clusters; call it for all files of an input before reading any.
   ///
   /// - Returns: what the order stage saw of the lines, at the first call.
   @discardableResult
   package func prepare() -> ExaminedLines? {
     let mapping = matcher.mapping
-    lines.unwrap(.cautious)
+    beginPreparing()
     // The author of a mapping wants to see its lines where they are in the file.
     let examined = lines.restoreOrder { !recordsEvents && OwnerSurvey.showsOneServerPerSource($0, mapping) }
     guard let examined else { return nil }
@@ -145,7 +153,7 @@ public struct TextLogReader: TraceReader {
   package func continued() -> TextLogReader? {
     guard let seam = seams?.seam, let next = seams?.next else { return nil }
     var reader = self
-    (reader.lines, reader.tally) = (next, ReadingTally())
+    (reader.lines, reader.tally, reader.ahead) = (next, ReadingTally(), nil)
     reader.writers.beginFile()
     reader.seams?.advance()
     reader.lineOffset += max(tally.lines, latestLine)
@@ -224,7 +232,7 @@ public struct TextLogReader: TraceReader {
         let position = SourcePosition(file: file, line: UInt32(clamping: lineOffset + line.number))
         let role = writers.enter(bytes, lines.origin, at: position)
         if role == .component { writers.errorLog.skip(through: bytes, number: lineOffset + line.number) }
-        let hit = scan?.examine(bytes)
+        let hit = ahead?.finding(ofLine: line.number) ?? scan?.examine(bytes)
         let (number, wasPasted) = (lineOffset + line.number, owners.pasted.isActive)
         let keepsErrors = !isTrial && role == .program
         var error =
@@ -249,7 +257,7 @@ public struct TextLogReader: TraceReader {
               server: owners.sourceOwner.server)
           }
           if let error = isFailedStart && !isTrial ? writers.errorLog.failedStart(error) : error {
-            keep(error, bytes, line)
+            keep(error, bytes, line, hit?.stamp)
           }
         }
         if let joined = frames.folds?.replacement(at: tally.lines - 1) {
@@ -313,8 +321,10 @@ public struct TextLogReader: TraceReader {
 
   private mutating func skipIrrelevantLines() {
     let lines = lines
+    if ahead == nil { ahead = lines.scanAhead(with: scan) }
     lines.skipLines { block, number in
-      guard let run = scan?.irrelevantLines(in: block), run.lineCount > 0 else { return (0, 0) }
+      let known = ahead?.irrelevantLines(from: number + 1, unreadCount: block.count)
+      guard let run = known ?? scan?.irrelevantLines(in: block), run.lineCount > 0 else { return (0, 0) }
       tally.lines += run.lineCount
       tally.linesWithoutEvents += run.lineCount
       (latestLine, lastReading) = (number + run.lineCount, .otherShape)

@@ -1,9 +1,15 @@
 /// Reads the rotated files of one log in sequence with one reader, if they continue each other.
 extension TraceInput {
+  /// The most files whose order is examined at the same time, each with up to 10 MB of memory.
+  private static let examinedAtOnce = 5
+
   /// Prepares the readers of all server logs, and makes each file of a `FileSequence` wait for the one before it.
   mutating func linkLogFiles() {
     var logs: [LogFile] = []
     for number in files.indices {
+      for upcoming in sources[number...].prefix(Self.examinedAtOnce) {
+        (upcoming.reader as? TextLogReader)?.beginPreparing()
+      }
       guard let examined = (sources[number].reader as? TextLogReader)?.prepare(), files.count > 1,
         let log = files[number].format.logFile(sources[number].lines, number: number, examined: examined)
       else { continue }

@@ -58,7 +58,8 @@ import Testing
       let line = lines[first]
       let plain = BlockScan.Hit(
         header: LineHeader(line.span), hasMappingWord: Self.has(filter.words, in: line),
-        hasCauseWord: Self.has(CauseFilter.builtIn.routineKeywords, in: line))
+        hasCauseWord: Self.has(CauseFilter.builtIn.routineKeywords, in: line),
+        stamp: LineHeader(line.span)?.level ?? .routine > .routine ? LineHeader.Stamp(line.span) : nil)
       #expect(scan.examine(line.span) == plain, "line \(first)")
       offset += line.count + 1
     }
@@ -74,6 +75,8 @@ import Testing
       return line + "\n"
         + String(repeating: #"{"level":"debug",\#(time),"msg":"request stats"}\#n"#, count: 60)
     }.joined()
+    // Only what follows the first blocks is scanned on another thread.
+    #expect(text.utf8.count > 2 * LineReader.probeLength)
     // The scan needs a buffer in which no line can be too long.
     let results = try [1 << 20, 4000].map { lengthMaximum in
       let lines = LineReader(ByteSource(bytes: Array(text.utf8)), lineLengthMaximum: lengthMaximum)

@@ -13,14 +13,26 @@ extension LineHeader {
     return Timestamp.first(in: line, limit: 64)
   }
 
+  /// A line's own timestamp, after any prefix of a collector.
+  struct Stamp: Equatable {
+    fileprivate let start: Int
+    fileprivate let own: Timestamp?
+
+    init(_ line: Span<UInt8>) {
+      start = line.byte(0).is("{") ? 0 : LinePrefix.contents(of: line)?.lowerBound ?? 0
+      own = timestamp(of: line.extracting(start...))
+    }
+  }
+
   /// The time of a line, and whether it lacks a zone.
   ///
   /// - Parameter hasCollectorTimes: whether the log's events use a collector's clock; nil if that is not known.
   static func time(
-    of bytes: Span<UInt8>, _ origin: LineOrigin, hasCollectorTimes: Bool?, calendar: inout LogCalendar
+    of bytes: Span<UInt8>, stamp: Stamp? = nil, _ origin: LineOrigin, hasCollectorTimes: Bool?,
+    calendar: inout LogCalendar
   ) -> (nanoseconds: Int64, isLocal: Bool)? {
-    let start = bytes.byte(0).is("{") ? 0 : LinePrefix.contents(of: bytes)?.lowerBound ?? 0
-    let own = timestamp(of: bytes.extracting(start...))
+    let stamp = stamp ?? Stamp(bytes)
+    let (start, own) = (stamp.start, stamp.own)
     if hasCollectorTimes == true || own == nil && hasCollectorTimes == nil {
       let outer =
         origin.time ?? (start == 0 ? nil : LineEnvelope.time(of: bytes).map { Int64(bitPattern: $0) })

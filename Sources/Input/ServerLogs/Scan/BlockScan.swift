@@ -2,25 +2,15 @@
 ///
 /// Such a line states a level below warning, and has no keyword of the mapping or of a cause. One search covers many lines and
 /// the keywords of both.
-struct BlockScan {
+struct BlockScan: BlockScanner {
   /// What the mapping and the error log both need to know about a line that is not skipped.
   struct Hit: Equatable {
     let header: LineHeader?
     let hasMappingWord: Bool
     /// Whether it has a word of a cause that counts below level warning.
     let hasCauseWord: Bool
-  }
-
-  /// Whole lines at the start of a block.
-  struct Run: Equatable {
-    var lineCount = 0
-    /// The range of the last line, without its newline.
-    var last = 0..<0
-    var length = 0
-
-    mutating func addLine(endingAt newline: Int) {
-      (lineCount, last, length) = (lineCount + 1, length..<newline, newline + 1)
-    }
+    /// Set for a warning or an error, whose time the error log needs.
+    var stamp: LineHeader.Stamp?
   }
 
   private static let sampleLength = 32 << 10
@@ -37,8 +27,8 @@ struct BlockScan {
     search = BlockSearch([filter.words, causes.routineKeywords], sample: sample)
   }
 
-  mutating func irrelevantLines(in block: Span<UInt8>) -> Run {
-    var run = Run()
+  mutating func irrelevantLines(in block: Span<UInt8>) -> LineRun {
+    var run = LineRun()
     // Each step covers at most as many lines as all before it, so that little is searched in vain if hits are frequent.
     while true {
       var next = run
@@ -62,9 +52,10 @@ struct BlockScan {
   /// Examines a line that is not part of a run.
   mutating func examine(_ line: Span<UInt8>) -> Hit {
     let sets = search.sets(in: line)
+    let header = headers.header(atStartOf: line) ?? parseHeader(of: line)
     return Hit(
-      header: headers.header(atStartOf: line) ?? parseHeader(of: line), hasMappingWord: sets & 1 != 0,
-      hasCauseWord: sets & 2 != 0)
+      header: header, hasMappingWord: sets & 1 != 0, hasCauseWord: sets & 2 != 0,
+      stamp: header?.level ?? .routine > .routine ? LineHeader.Stamp(line) : nil)
   }
 
   private mutating func isRoutine(_ range: Range<Int>, in block: Span<UInt8>) -> Bool {

@@ -25,7 +25,7 @@ public final class LineReader {
   package static let probeLength = 256 << 10
 
   /// The bytes of one read are searched several times, so they should stay in the processor's cache.
-  private static let readLengthMaximum = 128 << 10
+  static let readLengthMaximum = 128 << 10
 
   /// The length in bytes of the buffer, which grows with the longest line.
   public var bufferLength: Int { buffer.count }
@@ -38,9 +38,13 @@ public final class LineReader {
   var mayUnwrap = true
   /// If set, `next` leaves out the lines that repeat earlier ones.
   var copies: CopyFilter?
+  /// Set between `beginExamination` and `restoreOrder`.
+  var examination: OrderExamination?
 
   let lineLengthMaximum: Int
   private let source: ByteSource
+  /// If set, the source is read through it.
+  private var scanned: (any ScannedStream)?
   /// If set, this reader takes its lines from a stage that unwraps or reorders them, not from the source.
   private var stage: (any EntryReader)?
   /// With a stage, the number and the origin of each unread line in the buffer.
@@ -92,6 +96,7 @@ public final class LineReader {
   /// Continues at another reader's position; that reader must not be used again.
   private init(continuing other: LineReader) {
     (source, stage, marks, unwrapping) = (other.source, other.stage, other.marks, other.unwrapping)
+    scanned = other.scanned
     (lineLengthMaximum, readLength) = (other.lineLengthMaximum, other.readLength)
     (buffer, unread, number) = (other.buffer, other.unread, other.number)
     (sourceHasEnded, failure, mayUnwrap) = (other.sourceHasEnded, other.failure, false)
@@ -146,6 +151,17 @@ public final class LineReader {
     }
   }
 
+  /// Lets another thread scan the rest of the source; nil if there is none, or if a stage delivers the lines.
+  package func scanAhead<Scanner>(with scanner: @autoclosure () -> Scanner?) -> ScanAhead<Scanner>? {
+    guard stage == nil, scanned == nil, !sourceHasEnded, let scanner = scanner() else { return nil }
+    let ahead = ScanAhead(source, scanner, lineCount: number + buffer[unread].count { $0 == 0x0a })
+    scanned = ahead
+    return ahead
+  }
+
+  /// The digest of the next line, if a scan has computed it.
+  var digestOfNextLine: LineDigest? { stage == nil ? scanned?.digest(ofLine: number + 1) : nil }
+
   /// Skips whole lines at the start of the buffered bytes, unless a stage delivers the lines.
   ///
   /// - Parameter choose: gets the bytes and the number of the latest line, and says how many lines and bytes to skip.
@@ -155,16 +171,17 @@ public final class LineReader {
     let skipped = buffer.withUnsafeBufferPointer {
       choose(Span(_unsafeElements: $0).extracting(unread), number)
     }
-    number += skipped.count
-    var length = skipped.length
+    var (count, length) = skipped
     if let copies, skipped.count > 0 {
       // The last of these lines shows whether the time has gone back among them.
       let end = unread.lowerBound + length
       let last = buffer[unread.lowerBound..<end - 1].lastIndex(of: 0x0a).map { $0 + 1 } ?? unread.lowerBound
       (unread, length) = (last..<unread.upperBound, end - last)
+      (number, count) = (number + count - 1, 1)
       copies.skip(skipped.count - 1)
       _ = copies.findsCopy(atStartOf: self)
     }
+    number += count
     unread = unread.lowerBound + length..<unread.upperBound
   }
 
@@ -198,7 +215,7 @@ public final class LineReader {
     let text = prefix(length)
     let copy = LineReader(continuing: self)
     (copy.buffer, copy.unread) = (text, text.indices)
-    (copy.sourceHasEnded, copy.failure) = (true, nil)
+    (copy.sourceHasEnded, copy.failure, copy.scanned) = (true, nil, nil)
     copy.copies = copies.map { CopyFilter(clock: $0.clock) }
     return copy
   }
@@ -345,7 +362,7 @@ public final class LineReader {
       let end = unread.upperBound
       let room = end..<min(buffer.count, end + Self.readLengthMaximum)
       let count = try buffer.withUnsafeMutableBufferPointer { (buffer) throws(ReadingError) in
-        try source.read(
+        try (scanned ?? source as any ByteStream).read(
           into: UnsafeMutableRawBufferPointer(UnsafeMutableBufferPointer(rebasing: buffer[room])))
       }
       unread = unread.lowerBound..<end + count

@@ -58,7 +58,15 @@ package struct LineClock {
 
   /// The time of the next line in nanoseconds; nil if it has no stamp of the clock's kind.
   mutating func time(of text: Span<UInt8>, _ origin: LineOrigin) -> Int64? {
-    guard let stamp = stamp(of: text, origin) else { return nil }
+    stamp(of: text, origin).flatMap { time(of: $0) }
+  }
+
+  /// The time of the next line, which no collector has wrapped.
+  mutating func time(of digest: LineDigest) -> Int64? {
+    digest.stamp.flatMap { Kind($0) == kind ? time(of: $0) : nil }
+  }
+
+  private mutating func time(of stamp: Timestamp) -> Int64? {
     var time = stamp.nanoseconds
     if let latest, !stamp.hasYear || stamp.isAmbiguous || latest.stamp.isAmbiguous {
       guard let distance = latest.stamp.distance(to: stamp) else { return nil }
@@ -77,6 +85,18 @@ package struct LineClock {
     var stamp = Timestamp(nanoseconds: time, end: 0, spelling: .iso)
     stamp.hasYear = !year2000.contains(time)
     return stamp
+  }
+}
+
+/// What the order stage needs of a line that no collector has wrapped; it depends only on the text.
+struct LineDigest {
+  let stamp: Timestamp?
+  let fingerprint: UInt64
+
+  init(of text: Span<UInt8>) {
+    (stamp, fingerprint) = (
+      Timestamp.first(in: text), LineClock.ofCollector.fingerprint(of: text, LineOrigin())
+    )
   }
 }
 

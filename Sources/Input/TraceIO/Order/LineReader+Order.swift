@@ -2,8 +2,15 @@
 extension LineReader {
   /// How much of an export or of data in memory is examined; it has to be buffered.
   private static let bufferedLengthMaximum = 1 << 20
-  /// Lines may be tiny, and the work grows with their number.
-  private static let examinedLineMaximum = 1 << 18
+
+  /// Starts the work of `restoreOrder`, which for a long file goes on in the background.
+  package func beginExamination() {
+    guard !isGrowing, !unwrapping.wasExamined, examination == nil else { return }
+    let again = reopened()
+    examination = OrderExamination(
+      of: again ?? preview(length: Self.bufferedLengthMaximum), clock: LineClock(for: preview()),
+      isSeparate: again != nil && Platform.status(of: name)?.kind == .regular)
+  }
 
   /// Makes the lines come oldest first and once each, as far as their timestamps determine that; has an effect only once, before the first is read.
   ///
@@ -11,16 +18,11 @@ extension LineReader {
   /// - Returns: the clock and the fingerprints of the lines; nil if they are growing or were examined before.
   @discardableResult
   package func restoreOrder(isFromOneServer: (LineReader) -> Bool) -> ExaminedLines? {
-    guard !isGrowing, !unwrapping.wasExamined else { return nil }
+    beginExamination()
+    guard let examination = examination.take() else { return nil }
     unwrapping.wasExamined = true
-    let clock = LineClock(for: preview())
-    var (timed, length) = (TimedLines(clock: clock), 0)
-    examinedLines().forEachLine { text, origin in
-      timed.append(text, origin)
-      length += text.count + 1
-      return length < OrderedEntries.examinedLengthMaximum && timed.lines.count < Self.examinedLineMaximum
-    }
-    let plan = OrderPlan(timed, author: .program(joinsPieces: true))
+    let (clock, result) = (examination.clock, examination.result())
+    let (timed, plan, length) = (result.timed, result.plan, result.length)
     // A file may have misplaced pieces beyond the examined lines, so it is sampled throughout.
     let isLonger = length >= (isUnwrapped ? Self.bufferedLengthMaximum : OrderedEntries.examinedLengthMaximum)
     if !plan.keepsInput || isLonger && timed.logCount == 1 && OrderSamples(of: name).showPieces {
@@ -70,17 +72,14 @@ extension LineReader {
     return refusal
   }
 
-  /// The first lines, without moving this reader; a file is opened again so that they need no memory.
-  private func examinedLines() -> LineReader {
+  /// Another reader of a long file, so that examining its first lines needs no memory.
+  private func reopened() -> LineReader? {
     let start = prefix(Self.probeLength)
-    guard start.count == Self.probeLength else { return preview() }
-    if !isUnwrapped, !InputPath.isPipe(name), let source = try? ByteSource(path: name),
-      case let again = LineReader(source),
-      again.prefix(Self.probeLength) == start
-    {
-      return again
-    }
-    return preview(length: Self.bufferedLengthMaximum)
+    guard start.count == Self.probeLength, !isUnwrapped, !InputPath.isPipe(name),
+      let source = try? ByteSource(path: name)
+    else { return nil }
+    let again = LineReader(source)
+    return again.prefix(Self.probeLength) == start ? again : nil
   }
 }
 

@@ -23,14 +23,27 @@ final class CopyFilter {
     fileprivate var cursor = LineReader.Cursor()
 
     mutating func next() -> Line? {
-      var line: Line?
       var clock = clock
+      defer { self.clock = clock }
+      return next { Line($0, $1, &clock) }
+    }
+
+    /// The fingerprints of the first lines, which cost much less than their times.
+    func fingerprints(count: Int) -> [UInt64] {
+      var (rest, fingerprints) = (self, [UInt64]())
+      while fingerprints.count < count, let next = rest.next({ Line.fingerprint(of: $0, $1, clock) }) {
+        fingerprints.append(next)
+      }
+      return fingerprints
+    }
+
+    private mutating func next<Value>(_ describe: (Span<UInt8>, LineOrigin) -> Value) -> Value? {
+      var value: Value?
       let place = place
-      while line == nil, cursor.length < Self.lengthMaximum,
-        lines.peek(at: &cursor, { if $1.source?.place == place { line = Line($0, $1, &clock) } })
+      while value == nil, cursor.length < Self.lengthMaximum,
+        lines.peek(at: &cursor, { if $1.source?.place == place { value = describe($0, $1) } })
       {}
-      self.clock = clock
-      return line
+      return value
     }
   }
 
@@ -64,13 +77,13 @@ final class CopyFilter {
   }
 
   /// Moves on to the next line of the file.
-  private func enter(_ text: Span<UInt8>, _ origin: LineOrigin) -> Line {
+  private func enter(_ text: Span<UInt8>, _ origin: LineOrigin, _ digest: LineDigest?) -> Line {
     if origin.source != source {
       source = origin.source
       log = logs[source?.place]
       if log == nil, logs.count < Self.logMaximum { beginLog() }
     }
-    let line = Line(text, origin, &clock)
+    let line = Line(text, origin, &clock, digest)
     // A heading such as `==> n2.log <==` begins the log of another server.
     if line.isBanner, log != nil, text.matches(" <==", at: text.count - 4) { beginLog() }
     return line
@@ -80,7 +93,8 @@ final class CopyFilter {
   func findsCopy(atStartOf lines: LineReader) -> Bool {
     var line: Line?
     var cursor = LineReader.Cursor()
-    guard lines.peek(at: &cursor, { line = enter($0, $1) }), let line, let log else { return false }
+    let digest = lines.digestOfNextLine
+    guard lines.peek(at: &cursor, { line = enter($0, $1, digest) }), let line, let log else { return false }
     func lookAhead() -> LookAhead { LookAhead(lines: lines, place: source?.place, clock: clock) }
     // Equal times of day may be from different days or runs.
     let isInOverlap = clock.hasDates && log.overlaps.isCopy(line, lookAhead)
@@ -94,11 +108,20 @@ final class CopyFilter {
 }
 
 extension CopyFilter.Line {
-  fileprivate init(_ text: Span<UInt8>, _ origin: LineOrigin, _ clock: inout LineClock) {
-    let process = origin.source?.process.reduce(UInt64(0)) { $0 &* 257 &+ UInt64($1) } ?? 0
-    let time = clock.time(of: text, origin)
+  fileprivate init(
+    _ text: Span<UInt8>, _ origin: LineOrigin, _ clock: inout LineClock, _ digest: LineDigest? = nil
+  ) {
+    let time = if let digest { clock.time(of: digest) } else { clock.time(of: text, origin) }
     self.init(
-      fingerprint: clock.fingerprint(of: text, origin) ^ process, time: time, length: text.count,
+      fingerprint: digest?.fingerprint ?? Self.fingerprint(of: text, origin, clock), time: time,
+      length: text.count,
       isBanner: time == nil && text.matches("==> "))
+  }
+
+  fileprivate static func fingerprint(of text: Span<UInt8>, _ origin: LineOrigin, _ clock: LineClock)
+    -> UInt64
+  {
+    let process = origin.source?.process.reduce(UInt64(0)) { $0 &* 257 &+ UInt64($1) } ?? 0
+    return clock.fingerprint(of: text, origin) ^ process
   }
 }

@@ -27,9 +27,8 @@ struct Doubling {
     if line.length > 0, !isActive, count >= searched, line.time ?? .min <= latestTime,
       let original = recent.suffix(Self.reach).lastIndex(where: { $0.line.fingerprint == line.fingerprint })
     {
-      let lines = recent[original...].map(\.line) + Array(lookAhead().prefix(2 * Self.reach))
       let isAtStart = count == recent.count && recent[..<original].allSatisfy { $0.line.time == nil }
-      multiplicity = Self.multiplicity(of: lines, isAtStart: isAtStart)
+      multiplicity = Self.multiplicity(of: recent[original...].map(\.line), lookAhead(), isAtStart: isAtStart)
       if !isActive { searched = count + 2 * Self.reach }
     }
     if isActive,
@@ -50,12 +49,18 @@ struct Doubling {
   }
 
   /// How often the rarest of the first different lines with a time occurs; 1 if they are too few to tell.
-  private static func multiplicity(of lines: [CopyFilter.Line], isAtStart: Bool) -> Int {
+  private static func multiplicity(
+    of earlier: [CopyFilter.Line], _ later: CopyFilter.LookAhead, isAtStart: Bool
+  ) -> Int {
+    let fingerprints = earlier.map(\.fingerprint) + later.fingerprints(count: 2 * reach)
+    var lines = (earlier: earlier.makeIterator(), later: later.prefix(2 * reach).makeIterator())
     var sample: [CopyFilter.Line] = []
     var rarest = Int.max
-    for line in lines where line.time != nil && sample.count < sampleCount {
-      guard !sample.contains(where: { $0.fingerprint == line.fingerprint }) else { continue }
-      rarest = min(rarest, lines.count { $0.fingerprint == line.fingerprint })
+    while sample.count < sampleCount, let line = lines.earlier.next() ?? lines.later.next() {
+      guard line.time != nil, !sample.contains(where: { $0.fingerprint == line.fingerprint }) else {
+        continue
+      }
+      rarest = min(rarest, fingerprints.count { $0 == line.fingerprint })
       if rarest == 1 { return 1 }
       sample.append(line)
     }
@@ -63,7 +68,7 @@ struct Doubling {
     let isEnough = isVaried || isAtStart && sample.count >= varietyMinimum
     // A process that starts twice in one second repeats a block of lines, but not each line at once.
     let isBlock =
-      lines[0].fingerprint != lines[1].fingerprint && sample.allSatisfy { $0.time == sample[0].time }
+      fingerprints[0] != fingerprints[1] && sample.allSatisfy { $0.time == sample[0].time }
     return isEnough && !isBlock ? rarest : 1
   }
 }
