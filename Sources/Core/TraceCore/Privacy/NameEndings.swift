@@ -1,14 +1,14 @@
 /// A table of the endings of field names, which match in any case and with any punctuation between their letters.
 ///
 /// So `apikey` is an ending of `X-Api-Key` and of `API key`.
-package struct NameEndings<Meaning: Sendable>: Sendable {
+struct NameEndings<Meaning: Sendable>: Sendable {
   private var entries: [(letters: Range<Int>, meaning: Meaning)] = []
   /// The letters of all endings, each from its last to its first.
   private var letters: [UInt8] = []
   private var lastLetters = BytePairs()
 
   /// - Parameter table: endings of two or more lowercase letters, separated by spaces, and what they mean.
-  package init(_ table: [(String, Meaning)]) {
+  init(_ table: [(String, Meaning)]) {
     for (endings, meaning) in table {
       for ending in endings.utf8.split(separator: UInt8(ascii: " ")) {
         let start = letters.count
@@ -21,7 +21,7 @@ package struct NameEndings<Meaning: Sendable>: Sendable {
 
   /// The meaning of the first ending in the table whose last letter is at an offset.
   @inline(__always)
-  package func meaning(endingAt last: Int, in text: ScannedText) -> Meaning? {
+  func meaning(endingAt last: Int, in text: ScannedText) -> Meaning? {
     let last = Self.letter(at: last, in: text)
     guard lastLetters.mayContain(text[last], text[Self.letter(at: last - 1, in: text)]) else { return nil }
     return search(from: last, in: text)
@@ -48,10 +48,10 @@ package struct NameEndings<Meaning: Sendable>: Sendable {
 }
 
 extension NameEndings<Void> {
-  package init(_ endings: String) { self.init([(endings, ())]) }
+  init(_ endings: String) { self.init([(endings, ())]) }
 
   @inline(__always)
-  package func hasOne(endingAt last: Int, in text: ScannedText) -> Bool {
+  func hasOne(endingAt last: Int, in text: ScannedText) -> Bool {
     meaning(endingAt: last, in: text) != nil
   }
 }

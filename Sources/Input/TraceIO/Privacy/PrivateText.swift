@@ -177,14 +177,8 @@ struct PrivateText {
   private func field(named word: Range<Int>, _ table: inout PseudonymTable) -> ScannedText.Edit? {
     let name =
       (text.has("--", at: word.lowerBound - 2) ? word.lowerBound - 2 : word.lowerBound)..<word.upperBound
-    // Digits at the end of a name are ignored.
-    var last = word.upperBound - 1
-    while last > word.lowerBound, !text[last].isLetter { last -= 1 }
-    guard Self.endings.hasOne(endingAt: last, in: text),
-      let (start, separator) = text.valueStart(ofName: name)
-    else { return nil }
-    let letters = String(
-      decoding: text.bytes[word].filter { $0.isLetter || $0 >= 0x80 }.map(\.lowercased), as: UTF8.self)
+    guard mayNameField(word), let (start, separator) = text.valueStart(ofName: name) else { return nil }
+    let letters = text.lowercased(word).filter(\.isLetter)
     let quoted = text.quotedValue(at: start)
     // After a colon and a space, a sentence may go on.
     let isCertain = quoted != nil || separator == .explicit || text.has(oneOf: ":", at: start - 1)
@@ -209,6 +203,14 @@ struct PrivateText {
     return table.value(PayloadHash(of: bytes.span)).map { (value, $0) }
   }
 
+  /// A quick test of the last two letters of a word.
+  private func mayNameField(_ word: Range<Int>) -> Bool {
+    guard let last = word.last(where: { text[$0].isLetter }),
+      let previous = (word.lowerBound..<last).last(where: { text[$0].isLetter })
+    else { return false }
+    return Self.lastLetters.mayContain(text[last], text[previous])
+  }
+
   /// The endings of the names of fields that hold a host, without punctuation.
   private static let hostFields = [
     "host", "hostname", "fqdn", "addr", "address", "endpoint", "nodename", "servername", "membername", "pod",
@@ -218,6 +220,7 @@ struct PrivateText {
   private static let valueFields: Set<String> = [
     "value", "val", "prevvalue", "payload", "command", "cmd", "data", "body",
   ]
-  private static let endings = NameEndings(
-    (hostFields + keyFields + valueFields + ["name"]).joined(separator: " "))
+  private static let lastLetters = BytePairs(
+    (hostFields + keyFields + valueFields + ["name"]).map { Array($0.utf8.reversed()) }.map { ($0[0], $0[1]) }
+  )
 }
