@@ -9,7 +9,7 @@ struct PrivacyTests {
   private static let addresses = ["zebra.acmecorp.com", "172.19.44.2", "[fd00:abcd::33]"]
   private static let planted = [
     "zebra", "okapi", "quokka", "eastern", "acme", "172.19", "fd00", "walrus", "narwhal", "gibbon", "SEKRET",
-    "ibex", "tapir", "marmot", "dingo",
+    "ibex", "tapir", "marmot", "dingo", "lemur", "bongo",
   ]
 
   /// Errors about peers that are no servers of the trace; the first names one without saying that it is a host.
@@ -17,6 +17,7 @@ struct PrivacyTests {
     "ibex is behind, and ETCDCTL_USER=root:SEKRET", "dial tcp: lookup ibex on 172.19.0.10:53: no such host",
     "java.net.UnknownHostException: tapir", "connect to marmot:2380: connection refused",
     "no route to host from dingo-7, tokens { agent = 'SEKRET' }",
+    "rejected “host”=lemur range_1_end=bongo",
   ]
 
   private static func planting(in text: String) -> String {
