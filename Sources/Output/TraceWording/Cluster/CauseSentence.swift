@@ -18,13 +18,10 @@ struct CauseSentence {
   var isGuess = false
   let words: StatisticsSentences
 
-  /// All sentences of the row; the values of one line are stated only if it is about a single server.
-  var text: String { ([opening + "."] + remarks).joined(separator: " ") }
-
   /// The first sentence without its full stop.
   var opening: String { sentence(templates.first ?? "", isGuess: isGuess) }
 
-  /// The sentences after the first.
+  /// The sentences after the first; the values of one line are stated only if it is about a single server.
   var remarks: [String] {
     let detail = cause.detail.map { $0.isValue ? words.quotation($0.text) : words.escaped($0.text) }.joined()
     return templates.dropFirst().map { sentence($0, isGuess: false) + "." }
