@@ -197,7 +197,9 @@ let package = Package(
     tests(
       "RaftModelTests", ["TraceCore", "TraceFormat", "RaftModel", "RaftTraceTestSupport"],
       exclude: ["Scenarios"]),
-    tests("RaftTraceCheckerTests", checker + ["RaftTraceTestSupport"]),
+    tests(
+      "RaftTraceCheckerTests", checker + ["RaftTraceTestSupport"],
+      exclude: ["KillMatrix/README.md", "Minimization/README.md"]),
     tests(
       "TraceRenderingTests",
       rendering + ["TraceRendering", "RaftTraceTestSupport"]),

@@ -1,4 +1,4 @@
-"""Records real clusters under faults, and scores raft-trace against what really happened. See Documentation/Testing.md."""
+"""Records real clusters under faults, and scores raft-trace against what really happened. See README.md."""
 
 import argparse
 import os

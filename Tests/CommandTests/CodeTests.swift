@@ -31,9 +31,10 @@ struct CodeTests {
     #expect(try PackageFile.text("Documentation/Properties.md").contains("### \(name.rawValue)\n"))
   }
 
-  @Test("Each warning is in the manual", arguments: WarningKind.all)
+  @Test("The manual quotes each warning", arguments: WarningKind.all)
   func warningPage(_ kind: WarningKind) throws {
-    #expect(try PackageFile.text("Documentation/Warnings.md").contains("**`\(kind.name)`**"))
+    #expect(
+      try PackageFile.text("Documentation/Warnings.md").contains("**`\(kind.name)`** “\(kind.summary)”"))
   }
 
   @Test(
@@ -56,18 +57,9 @@ struct CodeTests {
     #expect(ReplayRequirement.allCases.contains { $0.step == step })
   }
 
-  @Test("Each requirement of the replay appears in the documentation", arguments: ReplayRule.all)
-  func requirementRow(_ requirement: ReplayRule) throws {
-    let step = "[\(requirement.stepName)](../\(requirement.stepFile))"
-    let consequences = [
-      requirement.harm.map { "**Violation.** \($0)" },
-      requirement.harmlessness.map { "**Deviation.** \($0)" },
-      requirement.dialectParameter.map { "Dialect: `\($0)`." },
-    ].compactMap { $0 }.joined(separator: " ")
+  @Test("Each requirement of the replay says why breaking it matters or not", arguments: ReplayRule.all)
+  func requirementConsequence(_ requirement: ReplayRule) {
     #expect(requirement.harm != nil || requirement.harmlessness != nil)
-    let row =
-      "| `\(requirement.name)` | \(step) | \(requirement.formula) | \(requirement.reference) | \(consequences) |"
-    #expect(try PackageFile.text("Documentation/Properties.md").contains("\n\(row)\n"), "\(row)")
   }
 
   /// The modules that a file imports.

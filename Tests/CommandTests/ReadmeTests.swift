@@ -40,7 +40,9 @@ struct ReadmeTests {
 
   @Test(
     "The commands of the guides print what they show, one after the other",
-    arguments: ["Mappings", "Guides/AddALogFormat", "Guides/DebugARaftLab", "Guides/ReadACounterexample"])
+    arguments: [
+      "Mappings", "Lifetimes", "Guides/AddALogFormat", "Guides/DebugARaftLab", "Guides/ReadACounterexample",
+    ])
   func guideToMappings(page: String) throws {
     let blocks = try Self.blocks(in: PackageFile.text("Documentation/\(page).md"))
     #expect(!blocks.isEmpty)

@@ -30,7 +30,7 @@ struct MinimizationTable {
     for line in table.summary { print("\n" + line) }
     guard arguments.contains("--write") else { return }
     let text = (table.header + table.lines + [""] + table.summary + [""]).joined(separator: "\n")
-    try Document(root.appending(path: "Documentation/MinimizationTable.md")).replace(
+    try Document(root.appending(path: "Tests/RaftTraceCheckerTests/Minimization/README.md")).replace(
       knowsMutations ? "catalogue" : "raft only", with: text)
   }
 

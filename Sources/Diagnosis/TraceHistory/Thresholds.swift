@@ -1,4 +1,4 @@
-/// Every threshold of the diagnosis, with its reason.
+/// The shared thresholds of the diagnosis, with their reasons.
 ///
 /// Durations are in nanoseconds.
 ///

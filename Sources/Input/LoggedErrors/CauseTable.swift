@@ -2,6 +2,10 @@ import BuiltInMappings
 package import MappingSyntax
 
 /// The causes that errors are classified by, the most specific first.
+///
+/// Phrases match whole words, and not a part of a name or a path. A line about a client or a workload, such as a Nomad task,
+/// never shows a failure of the server. If a cause and a mapping's `trouble` mean the same, either one makes a warning count
+/// for incidents, `stats` and warnings.
 package final class CauseTable: Sendable {
   /// The row that an error matches.
   package struct Match: Hashable, Sendable {

@@ -3,6 +3,11 @@ package import TraceCore
 /// The end of a server's process, as systemd or the kernel logged it.
 ///
 /// It is no event, so it can change a diagnosis but never a verdict.
+///
+/// The kernel's line must have the server's process ID. A unit must have the name of the tag or the program, as
+/// `nats.service`, `nats-server.service` and `nats@1.service` do. In the journal of a single program, the unit that started
+/// it counts too. A description, as in `Stopped A store.`, is learned from the line before it. Lines before the server's
+/// first are not read, and neither are those of `journalctl -o cat`, which have no tag.
 package struct ProcessExit: Hashable, Sendable {
   package enum Manner: Sendable {
     /// It ended without a failure, or after it was asked to stop.

@@ -4,6 +4,11 @@ public import RaftModel
 ///
 /// The search is breadth-first, so it finds a shortest counterexample. The result is the same in every run and for every
 /// number of threads.
+///
+/// `explore` checks every step, including those that lead to a known state. It evaluates only the invariants whose
+/// `concerns` include an aspect of the step, and a property's count in the report is the number of such steps. It also
+/// reuses the encoding of unchanged servers, and in unmutated Raft it attempts no step that must exceed the bounds.
+/// FastPathTests verifies, for every invariant and mutant, that these shortcuts change no result.
 public struct Explorer<System: TransitionSystem>: Sendable {
   public var system: System
   /// The number of threads that expand states.

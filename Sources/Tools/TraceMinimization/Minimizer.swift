@@ -4,6 +4,11 @@ public import TraceFormat
 /// Reduces a trace to a small one that shows the same violation.
 ///
 /// It checks many candidates, so it takes a `RecordedTrace`, which is held in memory.
+///
+/// A violation of `Linearizability` or `AckedSurvives` is minimized by removing whole operations. Removing a write could
+/// make a correct read look stale, so a read is kept only together with every write that could explain it. A failed write is
+/// kept if the proof depends on its failure and the failure is reported after the last read. The original history is
+/// therefore not linearizable up to the last response that the result keeps.
 public struct Minimizer {
   /// How the minimizer searches for a smaller trace.
   public enum Approach: String, CaseIterable, Sendable {

@@ -8,6 +8,20 @@ package import TraceCore
 ///
 /// In the files under Rules, `s` is a slot (an index into `servers`). A `settle` method checks a value that a
 /// line shows and then stores it. A `misses` method returns the failed requirements (`NearMiss`).
+///
+/// These sequences are accepted:
+///
+/// - A server may crash after changing its state but before logging the change. It may therefore restart with more than its
+///   last line showed, if the last message, an untraced message, an election or a leader's next entry explains the
+///   difference.
+/// - Background events may come between the receipt of a message and the step-down that it causes, and may still show the
+///   old term and role. These are `persisted`, `applied`, `snapshotTaken`, `observed`, client events and diagnostics. The
+///   server's next other event must show the step-down.
+/// - A state shown *before* an event may precede the whole step. If the trace has no log events, the log may grow before a
+///   commit. If it has neither role changes nor messages, a leader may step down before it truncates its log or appends an
+///   entry of a later term.
+/// - State that a server recovered at its start, or received in a snapshot, counts as committed even if its commit index is
+///   lower.
 package struct Replay {
   let symbols: TraceSymbols
   var servers: [ReplayedServer] = []

@@ -27,15 +27,16 @@ struct KillMatrixTests {
     }
     let text = KillMatrix(rows).report(notes: KillMatrixNotes.notes)
     try expectGolden(text, "Tests/Goldens/KillMatrix.txt")
-    let documented = try PackageFile.text("Documentation/KillMatrix.md")
+    let documented = try PackageFile.text("Tests/RaftTraceCheckerTests/KillMatrix/README.md")
     let begin = "<!-- matrix -->\n"
     let parts = documented.components(separatedBy: begin)
     try #require(parts.count == 2)
     if ProcessInfo.processInfo.environment["RECORD"] == "1" {
       try (parts[0] + begin + text).write(
-        toFile: "\(PackageFile.root)/Documentation/KillMatrix.md", atomically: true, encoding: .utf8)
+        toFile: "\(PackageFile.root)/Tests/RaftTraceCheckerTests/KillMatrix/README.md", atomically: true,
+        encoding: .utf8)
     } else {
-      #expect(parts[1] == text, "Documentation/KillMatrix.md differs from Tests/Goldens/KillMatrix.txt")
+      #expect(parts[1] == text, "README.md differs from Tests/Goldens/KillMatrix.txt")
     }
   }
 

@@ -20,7 +20,7 @@ struct ProgressTests {
     arguments: MutationCatalogue.progress.indices)
   func mutant(_ number: Int) throws {
     let mutation = MutationCatalogue.progress[number]
-    let documented = try PackageFile.text("Documentation/KillMatrix.md")
+    let documented = try PackageFile.text("Tests/RaftTraceCheckerTests/KillMatrix/README.md")
     for seed: UInt64 in 1...5 {
       let run = TimedModelRun(mutation.init(options: ModelOptions()), faults: .scripted, seed: seed)
       #expect(run.recording.check().verdict != .violates, "\(mutation), seed \(seed)")

@@ -40,7 +40,7 @@ struct MinimizationTableTests {
     return found
   }
 
-  /// A part of the table of `Documentation/MinimizationTable.md`, small enough for every day.
+  /// A part of the table of `README.md`, small enough for every day.
   @Test("Some shorter runs give the same results as before")
   func subset() throws {
     let depths = try KnownDepths(table: PackageFile.text("Tests/Goldens/ShortestTraces.txt"))

@@ -1,6 +1,9 @@
 import TraceCore
 
 /// Chooses the advice for an incident's cause and program, and keeps the steps that fit what the ledger knows.
+///
+/// With two cluster IDs, a server is replaced only if it is alone with its ID, began in term 0 and never had a leader, and
+/// the logs of the others show theirs.
 struct Planner {
   let ledger: Ledger
   let seen: Observations

@@ -3,6 +3,9 @@ package import TraceCore
 /// What the servers' logs say about the health of one cluster: its errors, its incidents, and what is needed next.
 ///
 /// A process logs its errors for all its Raft groups, so only a cluster's main group has a situation.
+///
+/// Noise is no evidence: connections that fail while a cluster starts or a server leaves, and unknown warnings that occur
+/// only in shutdowns or in starts that go on.
 package struct Situation: Sendable {
   /// The errors that have a cause, folded into problems, in order; then the noise without a cause.
   package var problems: [Problem] = []

@@ -2,6 +2,15 @@ import TraceCore
 
 extension Rule {
   /// The last leader still leads if the logs would show a successor.
+  ///
+  /// The history collects every line that shows a leader. Besides elections, this rule and others use these:
+  ///
+  /// - a vote is refused because the voter has a leader: That is the last known leader. After three refusals it probably
+  ///   leads, and the candidate is left out.
+  /// - a vote request in term 518 with a last entry of term 12: The candidate has had no working leader for about 506 terms.
+  /// - a step-down, or either end of a transfer: The server led until then, and why it stopped.
+  /// - a step-down after several followers fell silent at once, and briefly: The leader or its network probably stalled.
+  /// - a reply to entries with a higher term: The receiver probably led, and the sender deposed it.
   static let leaderInOffice = Rule(name: "LeaderInOffice") { seen, ledger in
     if let incumbent = seen.incumbent, let elected = ledger.all(.elected).last {
       let office = Office(server: incumbent.leader, term: incumbent.term, seen: seen, ledger: ledger)

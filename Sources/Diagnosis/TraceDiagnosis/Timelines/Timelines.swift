@@ -1,6 +1,10 @@
 package import TraceCore
 
 /// What the ledger ends in: one answer for each moment, about each server and about the cluster.
+///
+/// A server's periods do not overlap, and reach the last line of any log. Its own lines and its followers' give its roles,
+/// and its faults cover them. After its last line it has a role, or is down, only if a claim says so. The cluster's timeline
+/// says who leads, and whether a quorum is left and writes are possible at the end.
 package struct Timelines: Sendable {
   package private(set) var servers: [ServerTimeline] = []
   package private(set) var cluster = ClusterTimeline()

@@ -3,6 +3,9 @@ import TraceCore
 /// Finds a server that starts no election, that does not request or count its votes, or whose elections keep ending in a split vote.
 ///
 /// Raft §5.2 and Figure 2 (Followers, Candidates).
+///
+/// Votes count as split if, since the last leader, another candidate refused a server in seven elections, or in four whose
+/// intervals are within 10%.
 struct ElectionWatch {
   private struct Campaign {
     var term: Term

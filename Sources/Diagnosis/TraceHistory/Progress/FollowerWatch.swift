@@ -3,6 +3,9 @@ import TraceCore
 /// Finds a follower that rejects matching entries, does not commit or apply, or times out although it hears from its leader.
 ///
 /// Raft §5.2, §5.3 and Figure 2 (AppendEntries RPC, All Servers, Followers).
+///
+/// A timeout is early if the follower requests votes within one heartbeat interval of answering its leader. Applying has
+/// stalled if lastApplied stays below the commit index for 1 s.
 struct FollowerWatch {
   /// The requests that the server has answered in its leader's term.
   private struct Contact {

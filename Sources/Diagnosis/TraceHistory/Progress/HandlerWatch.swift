@@ -1,6 +1,9 @@
 import TraceCore
 
 /// Pairs a server's responses with its requests, and finds a server that has stopped answering.
+///
+/// When the trace ends, a server has answered nothing for 1 s since a request that it may not ignore. Without `rpc` numbers
+/// or timestamps, 10 requests are needed. A deadlock is suggested only if the server has also stopped sending.
 struct HandlerWatch {
   struct Request {
     var message: Message

@@ -4,6 +4,17 @@ import TraceCore
 ///
 /// Raft §5.1 to §5.4.2 and Figure 2 (Leaders). Replies may be late, so only the reply to a request that was sent after the leader
 /// knew better counts against it.
+///
+/// - `LeaderSilent`: A leader that waits for no reply is idle. Or it sends a follower nothing for 200 ms and twice its
+///   heartbeat interval, until that follower starts an election.
+/// - `StaleLeader`: After a reply with a later term, a leader repeatedly sends requests of its old term. The same holds
+///   after a later leader's request, unless a line shows the old leader in a later term.
+/// - `FollowerStuck`: Repeatedly, a leader does not lower prevLogIndex after a rejection, sends an installed snapshot again,
+///   or withholds entries; or a follower rejects a request that follows its last entry. In a failed test, so does lowering
+///   prevLogIndex by one entry at a time. Those rejections add up over all leaderships since the follower last accepted a
+///   request.
+/// - `CommitStalled`: A majority repeatedly acknowledges an entry of the leader's term that leaderCommit does not reach, or
+///   a follower repeatedly accepts a leaderCommit that its own commit index does not reach.
 struct LeaderWatch {
   private struct Call {
     var previous: LogIndex?

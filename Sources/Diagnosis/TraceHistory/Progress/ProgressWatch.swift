@@ -4,6 +4,14 @@ package import TraceCore
 ///
 /// Raft guarantees progress only while a majority is connected. So each rule rests either on messages that were delivered, or on
 /// a step that needs no network, such as a timeout. Every duration is measured on one server's clock.
+///
+/// *Idle* means for 3 s, and twice the longest wait before any election in the trace. *Repeatedly* means 10 times over 0.5
+/// s, or 30 times without timestamps. Unless the test failed, `NoElection` needs 6 s, and `TimerNotReset` and a leader's
+/// silence toward one follower must happen three times. Votes must be refused, not requested or not counted twice since the
+/// last leader, or five times at one server.
+///
+/// In a complete trace that has restarts and did not fail, early elections and split votes are no missing steps, because a
+/// simulator fires timers at random.
 package struct ProgressWatch {
   /// So many refused or uncounted votes are reported even if a leader was elected after them.
   private static let habitMinimum = 5

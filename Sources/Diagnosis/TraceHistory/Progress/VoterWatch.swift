@@ -3,6 +3,8 @@ import TraceCore
 /// Finds votes that a server refuses although Figure 2 grants them.
 ///
 /// Raft §5.2, §5.4.1. A request of the server's own may be logged after the refusal that it explains.
+///
+/// A server may refuse while it has a leader, if it keeps its term.
 struct VoterWatch {
   private struct Refusal {
     var request: HandlerWatch.Request

@@ -2,6 +2,23 @@
 ///
 /// A line that names no server belongs to the only server that its source has shown. It waits if it comes from a new process that
 /// has not logged its name yet, and has no owner if its source has shown several servers. The stage never guesses.
+///
+/// If a process exits before it logs its ID, the first of these cases applies:
+///
+/// 1. If the processes before and after it name the same server, its lines are assigned to that server.
+/// 2. If `{sequence}` shows that its lines come from one process, and it took part in the protocol, it is checked as a
+///   separate server. Its name is the file and first line, such as `n1@368`.
+/// 3. Its start, timeout and diagnostic events go to the file's server, and its other lines are dropped.
+///
+/// In the log of a known program, a line without a unit or container counts as the server's as follows:
+///
+/// - with a time: if its time and level are punctuated like those of a line that the mapping or the program's signs
+///   recognize.
+/// - the continuation of an error: if that error does.
+/// - a panic or an exception: always.
+/// - other text: unless the server goes on to a step of Raft without a restart.
+///
+/// A passage that names no server and fails to reach the log's own member ID was pasted from another member, and is skipped.
 struct LineOwnership {
   enum Answer {
     case server(ServerID)

@@ -2,6 +2,11 @@
 ///
 /// It works on lines and not on events, because owners, conditions and carried values all depend on the order of lines. The
 /// order is a guess, so the checker withdraws any violation that depends on it. A file that shows no impossible order is left as is.
+///
+/// An impossible order is one in which no server writes, such as a term that goes back. Such ties are sorted by the
+/// program's timestamps and sequence numbers, or else into the usual order of a process and its elections. This applies to
+/// the whole export if its first 256 KiB show such an order, at a cost of four bytes per line, and otherwise from the first
+/// timestamp that does.
 final class TieOrder: InstantOrder {
   /// Whether an instant had an order in which no server writes its lines.
   private(set) var isShuffled = false

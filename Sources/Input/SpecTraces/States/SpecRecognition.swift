@@ -1,6 +1,13 @@
 /// Recognizes variables with new names by their first change.
 ///
 /// Until then a variable has its initial value, so the earlier states can be completed without having been kept.
+///
+/// - `role`: Words such as `Follower` or `Secondary`.
+/// - `currentTerm`: A number that first rises when its server campaigns.
+/// - `votedFor`: A value that first changes to a candidate.
+/// - `log`: An empty sequence that first gains a record with its leader's term.
+/// - `commitIndex`: A number with `commit` in its name that first rises at a leader.
+/// - `messages`: An empty collection that gains a Raft request before there is a leader.
 struct SpecRecognition {
   /// The unused variables that have not changed yet.
   private var unchanged: [SpecPlace]

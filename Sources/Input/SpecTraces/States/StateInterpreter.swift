@@ -3,6 +3,14 @@
 /// Each step is derived from the difference between two states, never from Raft's rules, so that a faulty specification's trace
 /// shows what it really did. A server's events within a step have the order of the model's own traces: received messages, term,
 /// vote, role, log, commit index, sent messages.
+///
+/// - Payloads are compared without the order of their elements, because TLC's JSON writes sets and sequences alike.
+/// - With one global term, a leader has the term of its election, and followers have none.
+/// - A commit point with a term and an index counts only at a server whose log holds that entry.
+/// - A message is delivered in the step that handles it, not in an earlier one that only adopts its term, such as
+///   `UpdateTerm`.
+/// - A message is lost if it leaves the network without changing its destination, and either the action's name says so or
+///   the message should have had an effect. Otherwise it was handled.
 public struct StateInterpreter {
   /// The assumptions that the checker may make about the specification, given its states so far.
   public private(set) var dialect: SourceDialect

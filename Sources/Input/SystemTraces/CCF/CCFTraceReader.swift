@@ -10,6 +10,22 @@
 /// - Only signatures (entries that sign the log before them) can be committed, so a leader may correctly
 ///   leave an entry uncommitted although a quorum holds it.
 /// - A truncation shows only in the next line.
+///
+/// CCF differs from the paper in these details:
+///
+/// - Signatures. Only signature entries can be committed, so a server can safely drop the entries after the last signature.
+///   Truncating at a step-down does not violate LeaderAppendOnly, but truncating while leading does.
+/// - Votes. No event shows the voter's last committable entry, so VoteUpToDate uses its last committed entry as a lower
+///   bound.
+/// - Some messages are ignored, even if they have a later term (`mayIgnoreAnswers`): AppendEntries responses at a server
+///   that is not leader, vote responses from an unknown member, and TimeoutNow from another term.
+/// - Some requests get no response: those that begin or end before the commit index, and those that conflict with a log that
+///   was not truncated when the term began.
+/// - Followers commit their own signatures up to the leader's commit index. In versions with a known bug, this could go
+///   beyond the end of the request. StateMachineSafety still detects the consequences.
+/// - Memberships are active from their entry until a later one is committed. Several are read as a joint configuration of
+///   the oldest and the newest.
+/// - A removed server keeps voting and may lead until the entry that records its committed removal is itself committed.
 public struct CCFTraceReader: TraceReader, TaggedLineReader {
   /// Incomplete once a line could not be read, and unordered once the clock went backwards.
   public private(set) var dialect: SourceDialect

@@ -2,6 +2,17 @@
 ///
 /// Only lines of the same log are compared. Small steps back are left as they are, because threads do not log in the order of
 /// their clock readings. Documentation/Order.md lists the arrangements that are restored.
+///
+/// Pieces are left where they are in these cases:
+///
+/// - They cover the same period with different lines, or their lines name more than one server for one source.
+/// - The piece with the earlier times has the higher terms, or has none and ends long before the other begins, as after a
+///   clock was set back.
+/// - A collector's timestamps confirm the file's order.
+/// - The timestamps have no date, or headings such as `==> n1.log <==` name the pieces.
+///
+/// For an export with one entry per line, 256 KiB decide its direction and 1 MiB whether it has pieces. An uncompressed file
+/// or pipe of up to 128 MiB is also sampled throughout.
 struct OrderPlan {
   /// Who chose the order of the lines.
   enum Author: Equatable {

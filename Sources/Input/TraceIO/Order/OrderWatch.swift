@@ -3,6 +3,10 @@
 /// A new part of the file begins where a term or an index decreases and the timestamps do not confirm the order. The checker does
 /// not compare the order of events in different parts. Neither sign alone begins a part, so that a clock that was set back or a
 /// term that was lost cannot hide a violation.
+///
+/// After `progressGoesBack`, `timeGoesBack` or `stepsUnordered`, a violation that needs the order of two lines with equal or
+/// falling timestamps makes the verdict inconclusive. After any of these or `filesNotAdjacent`, `--complete` does not apply
+/// to the log: a step without a line is the warning `MissingStep`, except after `progressGoesBack`.
 package struct OrderWatch {
   /// A server's term and indexes in a group, as one line shows them.
   package struct Progress {

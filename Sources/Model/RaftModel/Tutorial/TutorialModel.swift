@@ -1,7 +1,17 @@
 /// A specification of FizzBee's Raft tutorial as a transition system.
 ///
 /// A *thread* is a running action, and a *yield point* is a place where it can be interrupted. A step runs
-/// one thread to its next yield point. `Documentation/Tutorial.md` has the rules and compares state counts.
+/// one thread to its next yield point. `Documentation/Tutorial.md` compares state counts.
+///
+/// The steps follow FizzBee's semantics:
+///
+/// - In a serial context, a thread can be interrupted after a simple statement, once the step has assigned something.
+///   Control flow and calls are not separate steps, and `atomic` around a call does not make the called function atomic.
+/// - An action that ends with an `atomic` block takes one more, empty step to finish.
+/// - `parallel for` chooses any remaining iteration. If the last one assigns nothing, and nothing after it does, FizzBee
+///   drops the step. A *RaftFull* candidate that has lost its election and chooses itself last therefore never finishes.
+/// - A thread can crash at any interruption point. A server crash ends all threads, and discards the state that is not
+///   durable. A server that is waiting for a response does not crash.
 public struct TutorialModel: Sendable {
   public let specification: TutorialSpecification
   public let bounds: TutorialBounds

@@ -1,6 +1,10 @@
 import TraceFormat
 
 /// Searches for a short run in which a counterexample's wrong step leads to the same violation.
+///
+/// To build a run, `minimize` turns each printed step into a rule: the conditions under which it was taken, and the
+/// assignments that compute its outcome. It then removes and reorders steps, and lets servers change places. A step is
+/// enabled only under conditions in which the original shows it. Snapshots and membership changes are not re-executed.
 final class ShorterBehavior: ReductionProblem {
   typealias Element = SpecRerun.Move
 

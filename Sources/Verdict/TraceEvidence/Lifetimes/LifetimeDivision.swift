@@ -4,6 +4,10 @@ import TraceCore
 ///
 /// A class begins a lifetime only if lines show a forced recovery, a restore, or the wipe of all members. After any other reset
 /// it stays in the lifetime before it as a separate scope, and the question is left open.
+///
+/// etcd's restore shows as a start in term 1 with several entries of term 1. A wipe shows as an empty start of every member,
+/// followed by a first election. New IDs on the same hosts show as a new cluster ID, or as servers with no earlier member in
+/// the same log or under the same host name.
 struct LifetimeDivision {
   struct Lifetime {
     /// Nil for the first lifetime.

@@ -4,6 +4,13 @@ import TraceCore
 ///
 /// Without a reset, all of them are. Otherwise two epochs belong together only if their elections or the positions of their
 /// resets show it, and the two sides of a reset only if a member survived it.
+///
+/// Two leaders of a term also have two readings in these cases:
+///
+/// - Servers recover older state, as after a restore of their files.
+/// - A leader has restarted in between, and its program does not log whether a start is blank.
+/// - One log shows a server to vote or lead, and that server's own log, from its first start on, does not.
+/// - A new server follows a leader whose log is missing or cut, and the other side does not know the new server.
 struct LifetimeProof {
   private(set) var classes: EpochClasses
   private(set) var survivors: [Survivor] = []

@@ -1,6 +1,9 @@
 import TraceCore
 
 /// What a lifetime's lines show about the one that it succeeds: what was lost, and whether both are running.
+///
+/// The loss is the entries that were committed beyond the recovered log, or else the terms that the recovered servers never
+/// reached. A split has ended if the earlier members stop, or if the new servers follow one of them again.
 struct LifetimeSuccession {
   let earlier: [ServerEpoch]
   let later: [ServerEpoch]

@@ -4,6 +4,14 @@ import TraceCore
 ///
 /// This compares the timestamps of different servers, and so may only put a violation in doubt (law 3). Equal names, IDs and
 /// leaders do not remove the doubt, because a rebuild from the same configuration repeats them.
+///
+/// A violation that needs the logs on both sides of a gap stands in these cases:
+///
+/// - Other logs cover the time in between. Lines that are no events count too.
+/// - The gap is at most 10 seconds, and the later log does not begin with a start that shows neither state nor members.
+/// - The survivor of a wipe restarts after the gap in the term in which its earlier log ends.
+/// - One log shows a survivor of the other's wipe, their votes agree, and a single offset between the clocks fits their
+///   common events.
 struct PeriodDivision {
   /// The lines of one server in one file.
   private struct Log {

@@ -4,6 +4,12 @@ import TraceCore
 ///
 /// Each rule needs lines that connect the survivor with the time after the reset; a late timestamp is no evidence (law 3). Two
 /// rules reject such lines unless durations fit them, each measured by one server's own clock from a common event.
+///
+/// These two rules are:
+///
+/// - The wiped server follows its earlier leader again without an election, and the survivor's log lasts that long.
+/// - The wiped server fails to reach a member and then hears from it, and that member restarts with its state in between.
+///   This rule is for programs whose followers log no election.
 struct SurvivorSearch {
   let classes: EpochClasses
   let hasAllLogs: Bool

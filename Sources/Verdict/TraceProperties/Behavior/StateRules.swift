@@ -4,6 +4,19 @@ import TraceCore
 ///
 /// A specification may have other quorums than majorities, or state that is not yet durable. So most of these findings are
 /// not proven on their own.
+///
+/// Each item gives what the states show, and when the step is then wrong:
+///
+/// - a vote for a less up-to-date log, or an entry after another predecessor than its leader had: always.
+/// - an election or a commit without a majority, or a commit that needs a server of a later term: if it leads to a violation
+///   of safety, or is the last step and the invariant's name has `Quorum` or `Majority`.
+/// - an atomic election with a stale log; a lost term, vote or entry; a miscounted vote; a commit of an old term or by a
+///   follower: if it leads to a violation.
+/// - a membership change that is too large or too early: if it precedes a violation of safety that no other step explains.
+///
+/// A majority is one of the server's configuration, before or after the step. The states prove nothing about majorities if
+/// an action or an unused variable suggests a membership that was not read. Where the messages are known, the replay
+/// requires majorities, also of a specification with flexible quorums.
 struct StateRules {
   private typealias Act = BehaviorIndex.Act
 

@@ -8,6 +8,19 @@ package import TraceCore
 /// - The state on a line was read after all earlier responses of the server were built.
 ///
 /// The rules need every message of a server since its start. `OutdatedTerms` applies to all traces.
+///
+/// With the state on some lines, a follower's commit index must not pass what the requests that it accepted have matched.
+/// Its log must end with an entry that a message brought, its vote must agree with its responses, and a server in the role
+/// of leader needs its votes.
+///
+/// A vote request must not claim an entry that no message brought, except one of term 1 with which the cluster may have been
+/// founded. One that shows less than the candidate has acknowledged is a deviation with two readings, unless a voter with a
+/// longer log grants it; it is then the first wrong step.
+///
+/// If two servers apply different commands at one index, the replay works back from each `applied` line: to a heartbeat that
+/// was accepted without its previous entry, a request whose entry was not stored, or a commit beyond what the requests had
+/// matched. It blames a step only if one of the two servers has one, and remembers 4,096 indices. Such a heartbeat alone, or
+/// a gap between applied indices, proves nothing. It is named as the probable cause if the tester reports an `apply error`.
 package struct MessageReplay {
   /// An event with the indices of its server in `servers` and of its group in `groups`.
   struct Line {

@@ -8,6 +8,10 @@ package import TraceCore
 /// leader, which may have been elected again, sends a request of its old term with its current log, snapshot or commit index.
 /// Read literally, such a message shows a second vote or a commit that never happened. The checks therefore see it without the
 /// misleading fields.
+///
+/// Once the sender has shown a later term, such a request does not prove what was in the log or committed in its own term.
+/// Neither does the commit index of a follower that accepts it. The replay of messages still requires that the sender
+/// learned the commit index from a leader, or had a quorum for it in a term that it led.
 package struct OutdatedTerms {
   /// What a server's own messages show about its terms.
   struct Sender {

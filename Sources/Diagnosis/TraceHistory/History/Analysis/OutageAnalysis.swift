@@ -7,6 +7,14 @@ import TraceCore
 ///
 /// The beginning of a log gives no bound, unless the cluster begins there. One server's time without a leader
 /// is not an outage, because that server may be partitioned.
+///
+/// Each bound starts at a moment that these lines show:
+///
+/// - upper: the last moment at which the old leader still served: its own lines; a follower's last message from it; 250 ms
+///   before peers lost their connections; the followers' election timers; the start of a stall; its last contact with a
+///   quorum.
+/// - lower: the first moment at which it no longer did: its own end; closed or refused connections; the follower whose loss
+///   left it without a majority.
 package struct OutageAnalysis {
   private let evidence: GroupEvidence
   /// The terms that had a leader; nil if others may have had one too.

@@ -2,6 +2,9 @@ import TraceCore
 
 extension WarningKind {
   /// A working leader was forced to step down.
+  ///
+  /// A higher term made a leader step down after at least 1 s in office, or this happened three times. It does not count if
+  /// the leader had already been replaced, or if its successor had just restarted.
   public static let disruptiveServer = WarningKind(
     name: "DisruptiveServer", category: .unstableLeader,
     summary: "a working leader was forced to step down",

@@ -2,6 +2,9 @@ import TraceCore
 
 extension WarningKind {
   /// Elections followed each other rapidly.
+  ///
+  /// Three terms began within 10 s (`stats --storm-window`), and none had a leader that lasted or committed. Terms after a
+  /// crash, shutdown or transfer do not count.
   public static let electionStorm = WarningKind(
     name: "ElectionStorm", category: .noLeader,
     summary: "elections followed each other rapidly",

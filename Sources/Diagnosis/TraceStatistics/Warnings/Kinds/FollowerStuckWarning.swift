@@ -2,6 +2,9 @@ import TraceCore
 
 extension WarningKind {
   /// A follower does not catch up.
+  ///
+  /// A follower rejects 10 requests over 0.5 s without a lower prevLogIndex (30 without timestamps; 5 s if it later succeeds).
+  /// Or a snapshot fails. Or its log stalls while a peer's grows, which `check` lists after `DisruptiveServer`.
   public static let followerStuck = WarningKind(
     name: "FollowerStuck", category: .noProgress,
     summary: "a follower does not catch up",

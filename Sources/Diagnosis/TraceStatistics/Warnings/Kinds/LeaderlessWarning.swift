@@ -2,6 +2,9 @@ import TraceCore
 
 extension WarningKind {
   /// A server has no leader.
+  ///
+  /// The cluster or a server has no leader when the logs end, even if they end in an ordinary election. Or a log that ends
+  /// earlier ends in failed elections, or a server reported for 10 s that it had no leader.
   public static let leaderless = WarningKind(
     name: "Leaderless", category: .noLeader,
     summary: "a server has no leader",

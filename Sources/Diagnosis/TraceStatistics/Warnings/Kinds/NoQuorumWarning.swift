@@ -2,6 +2,10 @@ import TraceCore
 
 extension WarningKind {
   /// A server could not reach a quorum.
+  ///
+  /// Two elections in a row get no reply, a server reports that too few peers respond, a majority is down for 5 s, or the
+  /// cluster has no quorum when the logs end. It is not raised before a new cluster's first leader, or while the whole cluster
+  /// shuts down.
   public static let noQuorum = WarningKind(
     name: "NoQuorum", category: .noLeader,
     summary: "a server could not reach a quorum",

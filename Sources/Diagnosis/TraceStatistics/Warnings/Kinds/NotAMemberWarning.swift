@@ -2,6 +2,9 @@ import TraceCore
 
 extension WarningKind {
   /// A server is not a cluster member.
+  ///
+  /// A server reports that it is not a voter and the logs end without a leader, or a peer rejects it more than once as a
+  /// non-voter.
   public static let notAMember = WarningKind(
     name: "NotAMember", category: .noLeader,
     summary: "a server is not a cluster member",

@@ -2,6 +2,10 @@ import TraceCore
 
 extension WarningKind {
   /// A server stalled or had a slow disk.
+  ///
+  /// A server reported a slow disk, a stall or late heartbeats. Or a leader that logs heartbeats sent nothing for 1 s and 20
+  /// times its usual interval before it was replaced. Heartbeats that were late by less than the election timeout count only
+  /// before a leader change, or if the logs show no term of that leader.
   public static let slowServer = WarningKind(
     name: "SlowServer", category: .unstableLeader,
     summary: "a server stalled or had a slow disk",

@@ -2,6 +2,9 @@
 ///
 /// One equal line proves nothing: a program may log a line twice in one instant, and two servers may log the same. So the filter
 /// looks ahead before it drops the first.
+///
+/// A copy has the same source, text and timestamp, and the lines after it are repeated too. A single line that a program
+/// logs twice counts twice.
 final class CopyFilter {
   /// A line without its text.
   struct Line {
