@@ -13,7 +13,7 @@ let strict: [SwiftSetting] = [
 /// No other build gets any of the flags below. Documentation/Performance.md gives the reason for each flag.
 let isTuned = Context.environment["RAFT_TRACE_TUNED"] != nil
 
-/// The one test target that `make quick` builds. It becomes a library of a small runner.
+/// The one test target that `make quick` builds, as a library of a small runner.
 ///
 /// `swift test` would build all test targets, and index all sources to look for XCTest cases.
 let quickTarget = Context.environment["RAFT_TRACE_QUICK"]

@@ -1,7 +1,7 @@
 import Dispatch
 
 /// Examines blocks of lines; what it finds must depend only on the text.
-package protocol BlockScanner {
+package protocol BlockScanner: SendableMetatype {
   associatedtype Finding
 
   /// The run of lines at the start of a block that need no further attention.
