@@ -29,7 +29,7 @@ struct AdviceTests {
     ("etcd-member-copied", "two servers used the same name, ID or address", "member remove"),
     ("etcd-only-member-terminated", "who sent the signal", "remove"),
     ("etcd-wal-owned-by-root", "`chown -R USER DATA_DIR`", "amaged"),
-    ("k3s-address-changed", "address of the server has changed", "peers file"),
+    ("k3s-address-changed", "address of the server has changed", "peers.json"),
     ("nats-disk-filled", "stopped Raft, because its disk is full", "is down"),
     ("nats-reservation-refused", "nats-1", "disk"),
     ("nats-stream-without-quorum", "could not reach a quorum", "read-only"),

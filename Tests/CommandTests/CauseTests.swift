@@ -39,7 +39,7 @@ struct CauseTests {
     ),
     ("etcd-crash-loop", ["“unexpected removal of unknown remote peer", "3 times in a row"], "unrecognized"),
     ("etcd-address-not-local", ["“listen tcp 192.0.2.61:2380: bind: cannot assign"], "Deprecated"),
-    ("etcd-nospace-alarm", ["The cluster refuses writes", "etcdctl alarm disarm"], "Writes are possible"),
+    ("etcd-nospace-alarm", ["The cluster refuses writes", "etcdctl alarm disarm"], "NO FAULT"),
     (
       "etcd-one-round-two-peers-down",
       ["no route to host", "1 of 3 votes", "add the logs of 27f4b8c1d05e6a93"], "To check more"
@@ -52,7 +52,7 @@ struct CauseTests {
     ),
     (
       "etcd-quota-exceeded", ["refuses writes, because the database has reached its size quota"],
-      "Writes are possible"
+      "NO FAULT"
     ),
     ("etcd-removed-member-exits", ["n3 was removed from the cluster", "a new `--data-dir`"], "n3 is down"),
     (

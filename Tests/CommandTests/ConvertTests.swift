@@ -34,7 +34,7 @@ struct ConvertTests {
     let outcome = try Sandbox().run(
       "raft-trace convert samples/etcd-two-leaders/n?.log -o c.ndjson && raft-trace stats --details c.ndjson")
     #expect(outcome.status == 0)
-    #expect(!outcome.output.contains("c.ndjson has no line"))
+    #expect(outcome.output.contains(/Missing input +None\./), "\(outcome)")
   }
 
   @Test("A report on a converted history prints values, not hashes")

@@ -62,7 +62,9 @@ struct RecoveryTests {
     let (text, status) = try check("\(system)-rolling-wipe", "--details *.gz")
     #expect(status != 1)
     #expect(!text.contains("lifetime"), "\(text)")
-    #expect(!text.contains("are removed") && !text.contains("is removed"), "\(text)")
+    // The details have each removal as history, so only the first screen shows whether one still counts.
+    let screen = try check("\(system)-rolling-wipe").text
+    #expect(!screen.contains("removed"), "\(screen)")
   }
 
   @Test("A minimized proof does not blame the survivor's restart")

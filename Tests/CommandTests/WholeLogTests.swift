@@ -20,10 +20,11 @@ struct WholeLogTests {
       #expect(outcome.status == 1, "\(command)")
       #expect(outcome.output.contains("n2.log:19") && outcome.output.contains("OneVotePerTerm"), "\(command)")
       #expect(outcome.output.contains("n2 voted for n3, although it had already voted for n1"), "\(command)")
-      #expect(!outcome.output.contains("SuspectedSecondVote"), "\(command)")
+      #expect(!outcome.output.contains("may have voted twice"), "\(command)")
       #expect(outcome.output.count { $0 == "\n" } <= 24, "\(command)")
     }
-    #expect(try sandbox.run("raft-trace check a.ndjson").status == 0)
+    let unproved = try sandbox.run("raft-trace check a.ndjson")
+    #expect(unproved.status == 0 && unproved.output.contains("may have voted twice"), "\(unproved)")
   }
 
   @Test(

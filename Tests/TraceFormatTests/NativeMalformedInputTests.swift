@@ -69,7 +69,7 @@ struct NativeMalformedInputTests {
     for _ in 0..<200 {
       let reading = NativeReading((0..<500).map { _ in UInt8.random(in: 0...255, using: &random) })
       #expect(reading.events == [])
-      #expect(reading.errors.allSatisfy { $0.line != nil })
+      #expect(!reading.errors.isEmpty && reading.errors.allSatisfy { $0.line != nil })
     }
   }
 

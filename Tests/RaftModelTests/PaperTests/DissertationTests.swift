@@ -44,7 +44,7 @@ struct TransferTests {
     var late = cluster
     try cluster.deliver(.timeoutNow, from: n1, to: n2, again: true)
     #expect(cluster[n2].role == .candidate && cluster[n2].currentTerm == Term(2))
-    #expect(cluster.messages(.requestVoteRequest).allSatisfy { $0.isTransfer })
+    #expect(Set(cluster.messages(.requestVoteRequest).map { $0.isTransfer }) == [true])
     try cluster.deliver(.timeoutNow, from: n1, to: n2)
     #expect(cluster[n2].currentTerm == Term(2), "the second copy is of an earlier term")
 

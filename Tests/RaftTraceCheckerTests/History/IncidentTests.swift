@@ -93,6 +93,7 @@ import TraceFormat
 
   @Test func theShutdownOfAProcessEndsAllItsGroups() throws {
     let run = try Incident("rabbitmq-rolling-restart")
+    #expect(run.groups.count > 1)
     for group in run.groups {
       #expect(run.ends(group.history) == ["n1": [.shutdown], "n2": [.shutdown], "n3": [.shutdown]])
       #expect(group.history.leaderships.allSatisfy { $0.end?.reason.isPlanned ?? true })
@@ -115,7 +116,7 @@ import TraceFormat
   func plannedOperationRaisesNoWarning(name: String) throws {
     let run = try Incident(recording: name)
     #expect(run.warnings.isEmpty)
-    #expect(run.groups.allSatisfy { $0.history.finalState.hasLeader == true })
+    #expect(!run.groups.isEmpty && run.groups.allSatisfy { $0.history.finalState.hasLeader == true })
   }
 
   @Test func membershipChangesAreReportedOnceAndInOrder() throws {
@@ -162,6 +163,7 @@ import TraceFormat
   /// n1 restarted without its data, and twice led a metadata store of its own before it joined again.
   @Test func aWipedServerDoesNotDeposeTheLeaderOfTheClusterThatItRejoins() throws {
     let run = try Incident("rabbitmq-wiped")
+    #expect(!run.groups.isEmpty)
     for group in run.groups {
       let leaders = group.history.leaderships.map { run.result.symbols.displayName($0.leader) }
       #expect(leaders == ["rabbit@n1", "rabbit@n2"] && group.history.finalState.hasLeader == true)

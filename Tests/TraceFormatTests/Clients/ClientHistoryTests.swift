@@ -109,6 +109,7 @@ struct ClientHistoryTests {
     let edn = Array(
       "{:process 0, :type :invoke, :f :cas, :value [1 \"a\\\"b\"], :x #{1 #_2 3} :y #inst \"1\"}\n".utf8)
     let json = Array(#"{"client":1,"f":"put","k":"a","v":[1,2],"invoke":1,"done":2,"ok":true}"#.utf8)
+    var errorCount = 0
     for _ in 0..<2_000 {
       for (text, syntax) in [(edn, ClientHistoryReader.Syntax.edn), (json, .json)] {
         var bytes = Array((text + text).prefix(Int.random(in: 0...2 * text.count, using: &random)))
@@ -117,8 +118,9 @@ struct ClientHistoryTests {
         }
         let reading = ClientReading(bytes, syntax)
         #expect(reading.errors.allSatisfy { $0.line != nil }, "seed \(seed)")
-        _ = FormatTable().formats.filter { $0.name == "jepsen" || $0.name == "clients" }
+        errorCount += reading.errors.count
       }
     }
+    #expect(errorCount > 500)
   }
 }

@@ -98,20 +98,30 @@ struct EtcdWALTests {
   }
 
   @Test(
-    "A changed byte is reported with its record, and earlier records are kept", arguments: [UInt64(4), 5])
-  func corrupted(seed: UInt64) {
-    var random = SeededRandom(seed: seed)
+    "A changed byte is reported with its record, and earlier records are kept",
+    arguments: [UInt8(0x01), 0x04, 0x80, 0xff])
+  func corrupted(flipping bits: UInt8) {
     let log = Self.log
-    for _ in 0..<1_000 {
-      var bytes = log.bytes
-      // The frames by which the format is recognized stay.
-      let place = Int.random(in: log.ends[1]..<bytes.count, using: &random)
-      bytes[place] ^= UInt8.random(in: 1...255, using: &random)
-      let reading = DurableReading(bytes)
-      let before = log.ends.count { $0 <= place }
-      let kept = Self.story.filter { Int($0.split(separator: " ")[0])! <= before }
-      #expect(Array(reading.story.prefix(kept.count)) == kept, "seed \(seed), byte \(place)")
-      #expect(reading.errors.allSatisfy { $0.line == before + 1 }, "seed \(seed), byte \(place)")
+    // The frames by which the format is recognized stay.
+    for record in 3...log.ends.count {
+      let kept = Self.story.filter { Int($0.split(separator: " ")[0])! < record }
+      let (start, end) = (log.ends[record - 2], log.ends[record - 1])
+      // A frame has eight bytes of length, two of type, the check sum and the data, and then padding.
+      let (checked, padding) = (start + 10, start + 8 + Int(log.bytes[start]))
+      for place in start..<end {
+        var bytes = log.bytes
+        bytes[place] ^= bits
+        let reading = DurableReading(bytes)
+        let lines = reading.errors.map { $0.line }
+        if place < checked {
+          // No check sum covers these: a greater length looks like a torn write, and a type like another type.
+          #expect(reading.story.starts(with: kept) && lines.allSatisfy { $0 == record }, "byte \(place)")
+        } else if place < padding {
+          #expect(lines == [record] && reading.story == kept, "byte \(place)")
+        } else {
+          #expect(lines.isEmpty && reading.story == Self.story, "byte \(place)")
+        }
+      }
     }
   }
 

@@ -54,12 +54,15 @@ struct OVSDBFileTests {
   func fuzz(seed: UInt64) {
     var random = SeededRandom(seed: seed)
     let whole = Array(Self.file(Self.records).utf8)
+    var errorCount = 0
     for _ in 0..<1_000 {
       var bytes = whole
       let place = Int.random(in: 14..<bytes.count, using: &random)
       bytes[place] = UInt8.random(in: 0...255, using: &random)
       let reading = DurableReading(Array(bytes.prefix(Int.random(in: place...bytes.count, using: &random))))
       #expect(reading.errors.allSatisfy { $0.line != nil }, "seed \(seed), byte \(place)")
+      errorCount += reading.errors.count
     }
+    #expect(errorCount > 100)
   }
 }

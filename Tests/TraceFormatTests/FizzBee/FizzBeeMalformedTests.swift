@@ -84,10 +84,13 @@ struct FizzBeeMalformedTests {
   func bundles(seed: UInt64) {
     var random = ReadingRandom(seed: seed)
     let bundle = path.bundle
+    var refused = (nodes: 0, links: 0)
     for _ in 0..<80 {
-      _ = FizzBeeReading(random.mutated(bundle.nodes), name: "/nowhere/nodes_errors.pb")
-      _ = FizzBeeReading(random.mutated(bundle.links))
+      let nodes = FizzBeeReading(random.mutated(bundle.nodes), name: "/nowhere/nodes_errors.pb")
+      if !nodes.errors.isEmpty { refused.nodes += 1 }
+      if !FizzBeeReading(random.mutated(bundle.links)).errors.isEmpty { refused.links += 1 }
     }
+    #expect(refused.nodes > 40 && refused.links > 40)
   }
 
   @Test("Mutilated paths end with positions and without a crash", arguments: 1...UInt64(6))

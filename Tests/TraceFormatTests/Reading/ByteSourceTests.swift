@@ -23,8 +23,8 @@ import TraceFormat
   @Test func `Bytes in memory come out as they are`() {
     let bytes: [UInt8] = [0, 1, 0x1f, 0x0a, 0xff]
     #expect(ReadingOutcome(ByteSource(bytes: bytes)).holds(bytes))
-    #expect(ReadingOutcome(ByteSource(bytes: [])) == ReadingOutcome(ByteSource(bytes: [])))
-    #expect(ReadingOutcome(ByteSource(bytes: [])).bytes.isEmpty)
+    let empty = ReadingOutcome(ByteSource(bytes: []))
+    #expect(empty.bytes.isEmpty && empty.error == nil)
   }
 
   @Test(arguments: [[UInt8]([0x1f]), [0x1f, 0x8c], [0x28], [0x28, 0xb5], [0x28, 0xb5, 0x2f, 0xfe]])
