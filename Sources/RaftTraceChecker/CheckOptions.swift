@@ -7,7 +7,9 @@ public struct CheckOptions: Sendable {
   public var reading: ReadingOptions
   public var layers: Set<CheckLayer>
   /// The properties to report; nil reports all.
-  public var properties: [PropertyName]?
+  public var propertyKinds: [PropertyKind]?
+  /// The properties to check.
+  package var catalogue = PropertyKind.all
   /// How to analyze leaders, elections and progress in the same pass; nil checks only safety, which is faster.
   public var statistics: StatisticsOptions? = StatisticsOptions()
   /// Whether a long input is checked on other threads while it is read; the result is the same.
@@ -15,11 +17,11 @@ public struct CheckOptions: Sendable {
 
   public init(
     reading: ReadingOptions = ReadingOptions(), layers: Set<CheckLayer> = Set(CheckLayer.allCases),
-    properties: [PropertyName]? = nil
+    properties: [EarlyPropertyName]? = nil
   ) {
     self.reading = reading
     self.layers = layers
-    self.properties = properties
+    propertyKinds = properties?.map { PropertyKind($0) }
     usesThreads = Platform.processorCount > 1
   }
 }

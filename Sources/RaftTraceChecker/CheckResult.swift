@@ -45,7 +45,7 @@ public struct CheckResult {
 
   /// The violations of properties, then the events that no step of Raft explains.
   public var violations: [NamedViolation] {
-    let ofProperties = report.violations.map { named($0.property.rawValue, $0.group, $0.witnesses) }
+    let ofProperties = report.violations.map { named($0.kind.name, $0.group, $0.witnesses) }
     let ofSteps = report.ownRefutations.map { refutation in
       let name = refutation.nearMisses.first?.rule.name ?? ConformanceDescription.name
       return named(name, refutation.group, refutation.causes + [refutation.witness])
@@ -77,11 +77,11 @@ extension CheckPass {
     // Releasing affects the whole process, so the many small checks of a test suite or a fleet leave it out.
     let isLarge = input.files.reduce(0) { $0 + $1.tally.events } > 10_000
     if isLarge { Allocator.releaseFreeMemory() }
-    let whole = checker.finishInput(isStrict: options.properties != nil)
+    let whole = checker.finishInput(isStrict: options.propertyKinds != nil)
     // Replacing the checker frees its memory, just before the statistics need the most.
     (excuses, checker) = (checker.excuses, EventChecker(symbols: symbols, layers: []))
     if isLarge { Allocator.releaseFreeMemory() }
-    let report = options.properties.map(whole.restricted(to:)) ?? whole
+    let report = options.propertyKinds.map { whole.restricted(to: $0) } ?? whole
     let assumedStarts = input.files.flatMap { file in
       file.tally.assumedStarts.map {
         SourcePosition(file: symbols.file(file.name), line: UInt32(clamping: $0))

@@ -20,13 +20,8 @@ public struct TraceChecker {
     checker = EventChecker(symbols: symbols, layers: layers)
   }
 
-  /// The descriptions of all properties, in the order of `PropertyName`.
-  public static var descriptions: [PropertyDescription] { PropertySet.descriptions }
-
-  /// The description of a property.
-  public static func description(of name: PropertyName) -> PropertyDescription {
-    PropertySet.description(of: name)
-  }
+  /// The descriptions of all properties, in the order of `PropertyKind.all`.
+  public static var descriptions: [PropertyDescription] { PropertyKind.all.map { PropertyDescription($0) } }
 
   /// Takes in the events of a batch, with its gaps and assumed restarts.
   public mutating func consider(_ events: [TraceEvent], in batch: TraceInput.Batch) {

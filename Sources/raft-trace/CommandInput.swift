@@ -83,9 +83,10 @@ struct CommandInput {
   /// Under `--redact`, the result's symbols show pseudonyms.
   func check(
     _ rereadable: RereadableFiles? = nil, layers: Set<CheckLayer> = Set(CheckLayer.allCases),
-    properties: [PropertyName]? = nil, statistics: StatisticsOptions? = nil
+    properties: [PropertyKind]? = nil, statistics: StatisticsOptions? = nil
   ) throws -> CheckResult {
-    var checking = CheckOptions(reading: options, layers: layers, properties: properties)
+    var checking = CheckOptions(reading: options, layers: layers)
+    checking.propertyKinds = properties
     checking.statistics = statistics
     let result = try ProgressMeter.reading(files.paths) {
       let symbols = TraceSymbols()

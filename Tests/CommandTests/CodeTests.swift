@@ -21,14 +21,14 @@ struct CodeTests {
       }
   }
 
-  @Test("A property is a file, a struct and a description of one name", arguments: PropertyName.allCases)
-  func propertyFile(_ name: PropertyName) throws {
-    let description = TraceChecker.description(of: name)
-    #expect(description.name == name)
+  @Test("A property is a file, a struct and a description of one name", arguments: PropertyKind.all)
+  func propertyFile(_ kind: PropertyKind) throws {
+    let description = PropertyDescription(kind)
+    #expect(PropertyKind.all.count { $0 == kind } == 1)
     let text = try PackageFile.text(description.sourceFile)
-    #expect(text.contains("struct \(name.rawValue)Property: FactProperty"))
+    #expect(text.contains("struct \(kind.name)Property: FactProperty"))
     #expect(text.contains("\n/// Raft "), "names the section of the paper")
-    #expect(try PackageFile.text("Documentation/Properties.md").contains("### \(name.rawValue)\n"))
+    #expect(try PackageFile.text("Documentation/Properties.md").contains("### \(kind.name)\n"))
   }
 
   @Test("The manual quotes each warning", arguments: WarningKind.all)
@@ -39,10 +39,10 @@ struct CodeTests {
 
   @Test(
     "Each property is violated in a test and held or not observable in another",
-    arguments: PropertyName.allCases)
-  func propertyTests(_ name: PropertyName) throws {
+    arguments: PropertyKind.all)
+  func propertyTests(_ kind: PropertyKind) throws {
     let tests = try Self.files(in: "Tests/RaftTraceCheckerTests/Properties").map(\.text).joined()
-    let member = ".\(name.rawValue.prefix(1).lowercased())\(name.rawValue.dropFirst())"
+    let member = ".\(kind.name.prefix(1).lowercased())\(kind.name.dropFirst())"
     #expect(tests.contains("[\(member)") || tests.contains(", \(member)"), "violated")
     #expect(
       tests.contains("expectHeld(\(member)") || tests.contains("status(\(member)) == (violated")

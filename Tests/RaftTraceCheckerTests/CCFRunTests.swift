@@ -102,7 +102,7 @@ struct CCFRunTests {
     let report = try check(Self.run)
     expectNoAlarm(report)
     for name in [
-      PropertyName.electionSafety, .leaderHasQuorum, .commitQuorum, .leaderCompleteness, .logMatching,
+      PropertyKind.electionSafety, .leaderHasQuorum, .commitQuorum, .leaderCompleteness, .logMatching,
       .prevLogConform, .followerCommitBound, .commitCurrentTerm, .stateMachineSafety, .leaderAppendOnly,
     ] {
       #expect(report.status(name) == .held, "\(name)")
@@ -325,7 +325,7 @@ struct CCFScenarioTests {
     let report = try TestTrace(paths: [file]).check()
     expectNoAlarm(report)
     for name in [
-      PropertyName.electionSafety, .termMonotonic, .logWellFormed, .leaderAppendOnly, .logMatching,
+      PropertyKind.electionSafety, .termMonotonic, .logWellFormed, .leaderAppendOnly, .logMatching,
       .commitMonotonic, .commitCurrentTerm, .commitLeLast, .committedNeverOverwritten, .stateMachineSafety,
       .prevLogConform, .followerCommitBound, .commitQuorum,
     ] {

@@ -7,7 +7,7 @@ import TraceFormat
 struct ConformanceVerdictTests {
   private static func property(_ status: PropertyStatus) -> PropertyResult {
     PropertyResult(
-      name: .electionSafety, status: status, facts: status == .notObservable ? 0 : 3,
+      kind: .electionSafety, status: status, facts: status == .notObservable ? 0 : 3,
       violationCount: status == .violated ? 1 : 0, missing: [])
   }
 

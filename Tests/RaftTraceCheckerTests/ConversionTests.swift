@@ -7,7 +7,7 @@ import TraceFormat
 struct ConversionTests {
   /// Everything that a report concludes, with the original lines that it names.
   private func conclusions(_ result: CheckResult) -> [String] {
-    let properties = result.report.properties.map { "\($0.name) \($0.status) \($0.facts) \($0.missing)" }
+    let properties = result.report.properties.map { "\($0.kind) \($0.status) \($0.facts) \($0.missing)" }
     let replay = result.report.conformance.map { "\($0.status)" } ?? ""
     return ["\(result.verdict) \(result.wasReadToEnd) \(replay) \(result.servers)"] + properties
       + result.violations.map { "\($0)" }

@@ -5,7 +5,7 @@ import TraceFormat
 
 /// Expects that exactly these properties are violated; if there are none, the replay must accept the trace too.
 func expectViolations(
-  _ expected: Set<PropertyName>, _ report: CheckReport, _ comment: Comment? = nil,
+  _ expected: Set<PropertyKind>, _ report: CheckReport, _ comment: Comment? = nil,
   sourceLocation: SourceLocation = #_sourceLocation
 ) {
   #expect(report.violated == expected, comment, sourceLocation: sourceLocation)
@@ -23,7 +23,7 @@ func expectNoAlarm(
 
 /// Expects exactly these violations, however the lines of different servers are merged.
 func expectViolations(
-  _ expected: Set<PropertyName>, _ trace: TraceBuilder, sourceLocation: SourceLocation = #_sourceLocation
+  _ expected: Set<PropertyKind>, _ trace: TraceBuilder, sourceLocation: SourceLocation = #_sourceLocation
 ) {
   let report = trace.check()
   expectViolations(expected, report, sourceLocation: sourceLocation)
@@ -39,7 +39,7 @@ func expectViolations(
 
 /// Expects that nothing is violated and that the property was decided.
 func expectHeld(
-  _ name: PropertyName, _ trace: TraceBuilder, sourceLocation: SourceLocation = #_sourceLocation
+  _ name: PropertyKind, _ trace: TraceBuilder, sourceLocation: SourceLocation = #_sourceLocation
 ) {
   expectViolations([], trace, sourceLocation: sourceLocation)
   #expect(trace.check().status(name) == .held, sourceLocation: sourceLocation)
@@ -47,7 +47,7 @@ func expectHeld(
 
 /// Expects that nothing is violated because nothing of the property was observable.
 func expectNotObservable(
-  _ name: PropertyName, _ trace: TraceBuilder, sourceLocation: SourceLocation = #_sourceLocation
+  _ name: PropertyKind, _ trace: TraceBuilder, sourceLocation: SourceLocation = #_sourceLocation
 ) {
   expectViolations([], trace, sourceLocation: sourceLocation)
   #expect(trace.check().status(name) == .notObservable, sourceLocation: sourceLocation)
@@ -56,12 +56,12 @@ func expectNotObservable(
 extension CheckReport {
   /// The violated properties and the rules that the replay found broken, each with its lines.
   var alarms: [String] {
-    violations.map { "\($0.property) at \($0.witnesses.map(\.position.line))" }
+    violations.map { "\($0.kind) at \($0.witnesses.map(\.position.line))" }
       + (conformance?.refutations ?? []).map { "\($0.nearMisses.map(\.rule.name)) at \($0.position.line)" }
   }
 
   /// The lines that witness the violations of a property, as `file:line`.
-  func witnesses(of name: PropertyName, _ symbols: TraceSymbols) -> [String] {
-    violations.filter { $0.property == name }.flatMap(\.witnesses).map { symbols.describe($0.position) }
+  func witnesses(of name: PropertyKind, _ symbols: TraceSymbols) -> [String] {
+    violations.filter { $0.kind == name }.flatMap(\.witnesses).map { symbols.describe($0.position) }
   }
 }

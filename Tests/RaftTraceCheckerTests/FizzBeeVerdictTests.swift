@@ -22,7 +22,7 @@ struct FizzBeeVerdictTests {
     for file in ["error-graph.json", "console.txt", "nodes_errors.pb"] {
       let path = try ExternalFolder.traces.path("fizzbee/\(run)/\(file)")
       let report = try TestTrace(paths: [path]).check()
-      #expect(Set(report.violations.map(\.property.rawValue)).sorted() == expected, "\(run)/\(file)")
+      #expect(Set(report.violations.map(\.kind.name)).sorted() == expected, "\(run)/\(file)")
       if expected.isEmpty { expectNoAlarm(report, "\(run)/\(file)") }
     }
   }

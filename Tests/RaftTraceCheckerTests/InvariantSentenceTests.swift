@@ -7,11 +7,11 @@ import Testing
 struct InvariantSentenceTests {
   @Test(
     "A property of facts and the invariant of its name say the same",
-    arguments: PropertyName.allCases.filter { !$0.isAboutClients })
-  func sentences(_ name: PropertyName) throws {
-    let fact = PropertySet.description(of: name)
+    arguments: EarlyPropertyName.allCases.map { PropertyKind($0) }.filter { !$0.isAboutClients })
+  func sentences(_ kind: PropertyKind) throws {
+    let fact = PropertyDescription(kind)
     let invariant = try #require(
-      InvariantCatalogue.named(fact.name.rawValue), "\(fact.name) has no invariant")
+      InvariantCatalogue.named(kind.name), "\(kind) has no invariant")
     #expect(invariant.sentence == fact.sentence)
     #expect(invariant.reference == fact.reference)
   }

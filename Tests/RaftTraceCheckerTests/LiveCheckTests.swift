@@ -69,12 +69,12 @@ private final class Watch {
       let places = violation.witnesses.map {
         result.symbols.describe($0.position).replacing(folder, with: "")
       }
-      return ([violation.property.rawValue] + places).joined(separator: " ")
+      return ([violation.kind.name] + places).joined(separator: " ")
     }
     return switch finding {
     case .violation(let violation), .confirmation(let violation): words(violation)
-    case .suspicion(let violation, let excuse): "unless \(excuse): \(violation.property.rawValue)"
-    case .withdrawal(let violation): "withdrawn: \(violation.property.rawValue)"
+    case .suspicion(let violation, let excuse): "unless \(excuse): \(violation.kind.name)"
+    case .withdrawal(let violation): "withdrawn: \(violation.kind.name)"
     case .refutation(let refutation): "refuted: \(refutation.position.line)"
     case .warning(let warning): "warning: \(warning.name.rawValue)"
     case .leader(let index, let group):

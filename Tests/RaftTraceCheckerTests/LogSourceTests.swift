@@ -51,7 +51,7 @@ struct LogSourceTests {
       """
     let report = try check([("all.log", log)])
     #expect(report.servers.count == 1)
-    #expect(report.violations.map(\.property) == [.termMonotonic])
+    #expect(report.violations.map(\.kind) == [.termMonotonic])
   }
 
   @Test("An election win that names no server, pasted after a follower's lines, makes no second leader")
@@ -103,7 +103,7 @@ struct LogSourceTests {
         """
       )
     ])
-    #expect(report.properties.first { $0.name == .electionSafety }?.status == .held)
+    #expect(report.properties.first { $0.kind == .electionSafety }?.status == .held)
   }
 
   @Test("A server that rejoins under another name does not inherit the earlier server's history")

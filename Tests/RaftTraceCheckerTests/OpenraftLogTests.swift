@@ -49,7 +49,7 @@ struct OpenraftLogTests {
     #expect(result.verdict == .conforms)
     #expect(result.diagnosis.warnings.isEmpty)
     #expect(result.diagnosis.statistics?.groups.first?.leaders.count == 2)
-    #expect(result.report.properties.first { $0.name == .electionSafety }?.status == .notObservable)
+    #expect(result.report.properties.first { $0.kind == .electionSafety }?.status == .notObservable)
   }
 
   @Test("In a build with one leader per term, the same run is a violation")

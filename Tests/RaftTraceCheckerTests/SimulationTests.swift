@@ -12,13 +12,13 @@ struct SimulationTests {
 
   @Test("Runs that show all of it conform, and decide every property")
   func whole() {
-    var decided: Set<PropertyName> = []
+    var decided: Set<PropertyKind> = []
     for seed in Self.seeds {
       let trace = SimulatedCluster.run(seed: seed)
       expectNoAlarm(trace.check(), "seed \(seed)")
-      decided.formUnion(trace.check().properties.filter { $0.status == .held }.map(\.name))
+      decided.formUnion(trace.check().properties.filter { $0.status == .held }.map(\.kind))
     }
-    #expect(Set(PropertyName.allCases.filter { !$0.isAboutClients }).subtracting(decided).isEmpty)
+    #expect(Set(PropertyKind.all.filter { !$0.isAboutClients }).subtracting(decided).isEmpty)
   }
 
   /// A trace that omits single events cannot claim to be complete.

@@ -132,8 +132,8 @@ public struct TraceBuilder {
 
 extension CheckReport {
   /// How a property ended.
-  public func status(_ name: PropertyName) -> PropertyStatus? { properties.first { $0.name == name }?.status }
+  public func status(_ name: PropertyKind) -> PropertyStatus? { properties.first { $0.kind == name }?.status }
 
   /// The names of the violated properties.
-  public var violated: Set<PropertyName> { Set(properties.filter { $0.status == .violated }.map(\.name)) }
+  public var violated: Set<PropertyKind> { Set(properties.filter { $0.status == .violated }.map(\.kind)) }
 }

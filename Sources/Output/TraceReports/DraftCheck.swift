@@ -22,7 +22,7 @@ public struct DraftCheck: DraftJudge {
     let sentences = Sentences(symbols: symbols)
     let violations = report.violations.map { violation in
       DraftObjection(
-        rule: violation.property.rawValue, sentence: sentences.title(of: violation),
+        rule: violation.kind.name, sentence: sentences.title(of: violation),
         lines: violation.witnesses.map(\.position), isOfTwoLines: violation.clash.isOfTwoLines)
     }
     let refutations = report.ownRefutations.map { refutation in

@@ -42,12 +42,12 @@ public struct ReportContext {
   package var failingWarnings: Set<String>?
   /// The number of files that were not read at all, such as a damaged archive or a log in an unknown format.
   var refusedCount = 0
-  /// Returns a property's description, which is defined next to the property.
-  public var describe: (PropertyName) -> PropertyDescription
+  /// Describes the properties of the first releases; a later one always has its own description.
+  public var describe: (EarlyPropertyName) -> PropertyDescription
 
   public init(
     symbols: TraceSymbols, inputs: [Input],
-    describe: @escaping (PropertyName) -> PropertyDescription = TraceChecker.description(of:)
+    describe: @escaping (EarlyPropertyName) -> PropertyDescription = TraceChecker.description(of:)
   ) {
     self.symbols = symbols
     self.inputs = inputs
@@ -59,6 +59,10 @@ public struct ReportContext {
     self.init(symbols: result.symbols, inputs: result.files.map(Input.init))
     diagnosis = result.diagnosis
     refusedCount = result.refusals.count
+  }
+
+  package func description(of kind: PropertyKind) -> PropertyDescription {
+    EarlyPropertyName(rawValue: kind.name).map(describe) ?? PropertyDescription(kind)
   }
 
   /// The number of files that were not read, or not to their end.

@@ -32,7 +32,7 @@ package enum ReportedViolation: Sendable {
   /// The property's name, or "Raft" for a non-conforming line.
   package var name: String {
     switch self {
-    case .property(let violation): violation.property.rawValue
+    case .property(let violation): violation.kind.name
     case .step: "Raft"
     }
   }
@@ -40,7 +40,7 @@ package enum ReportedViolation: Sendable {
   /// The argument of `explain` and `--only`.
   package var rule: String {
     switch self {
-    case .property(let violation): violation.property.rawValue
+    case .property(let violation): violation.kind.name
     case .step: ConformanceDescription.name
     }
   }

@@ -26,7 +26,8 @@ public import TraceProperties
 @_documentation(visibility: internal) public typealias PossibleRivals = TraceProperties.PossibleRivals
 @_documentation(visibility: internal) public typealias PropertyDescription = TraceProperties
   .PropertyDescription
-@_documentation(visibility: internal) public typealias PropertyName = TraceProperties.PropertyName
+@available(*, deprecated, message: "Use PropertyKind, which also has the properties that are added later.")
+@_documentation(visibility: internal) public typealias PropertyName = TraceProperties.EarlyPropertyName
 @_documentation(visibility: internal) public typealias PropertyResult = TraceProperties.PropertyResult
 @_documentation(visibility: internal) public typealias PropertyStatus = TraceProperties.PropertyStatus
 @_documentation(visibility: internal) public typealias ReportedDiagnostics = TraceProperties

@@ -5,7 +5,7 @@ package import TraceFormat
 /// A later event is never a cause. Where only timestamps of different servers give the order, the cause is not certain.
 struct CauseSearch {
   /// The properties that correct servers violate after one of them has lost persistent state.
-  private static let needsDurability: Set<PropertyName> = [
+  private static let needsDurability: Set<PropertyKind> = [
     .electionSafety, .oneVotePerTerm, .voteDurable, .termMonotonic, .logMatching, .commitMonotonic,
     .commitLeLast,
     .committedNeverOverwritten, .leaderCompleteness, .stateMachineSafety, .stateHashAgrees, .identityStable,
@@ -37,7 +37,7 @@ struct CauseSearch {
   }
 
   func cause(of violation: Violation) -> ViolationStory.Cause {
-    if Self.needsDurability.contains(violation.property) {
+    if Self.needsDurability.contains(violation.kind) {
       let story = proof + context
       let losses = discontinuities.filter { loss in
         // A later line of the same log gives the order even if the clocks disagree.
@@ -198,8 +198,10 @@ struct CauseSearch {
       let last = violation.witnesses.last { end in
         (violation.witnesses + proof).allSatisfy { isNotAfter($0.line, end.line) }
       }
-      guard let last, !proof.contains(where: { $0.position == last.position }) else { return nil }
-      return (step(last, .context), violation.clash)
+      guard let last, let clash = violation.wordedClash,
+        !proof.contains(where: { $0.position == last.position })
+      else { return nil }
+      return (step(last, .context), clash)
     }
     return ordered(ends.map(\.step)).map(\.position).uniqued.flatMap { line in
       ends.filter { $0.step.position == line }

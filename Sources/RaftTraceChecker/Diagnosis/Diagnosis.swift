@@ -90,7 +90,7 @@ public struct Diagnosis: Sendable {
     // A loss that is proven is no longer a suspicion.
     warnings.removeAll { warning in
       warning.kind == .suspectedLostWrites
-        && report.violations.contains { $0.group == warning.group && $0.property.isAboutCommittedEntries }
+        && report.violations.contains { $0.group == warning.group && $0.kind.isAboutCommittedEntries }
     }
     Self.merge(Self.suspicions(report, assumedStarts), into: &warnings)
     let refuted = Set(report.conformance?.refutations.map(\.position) ?? [])
@@ -169,7 +169,7 @@ public struct Diagnosis: Sendable {
   }
 }
 
-extension PropertyName {
+extension PropertyKind {
   /// Whether a violation means that a committed entry was lost or replaced.
   var isAboutCommittedEntries: Bool {
     [

@@ -67,7 +67,7 @@ public struct ViolationStory: Sendable {
 
   /// Nil if the report has no proof of a violation.
   init?(_ report: CheckReport, _ statistics: StatisticsReport?) {
-    var seen: Set<PropertyName> = []
+    var seen: Set<PropertyKind> = []
     let search: CauseSearch
     var isConsequence: (Violation) -> Bool
     if let refutation = report.leadingRefutation {
@@ -84,15 +84,15 @@ public struct ViolationStory: Sendable {
       search = CauseSearch(proof: violation.witnesses, in: violation.group, report, statistics)
       (subject, cause) = (.violation(violation), search.cause(of: violation))
       steps = search.steps(cause, withContext: true)
-      seen = [violation.property]
+      seen = [violation.kind]
       let lines = Set(steps.map(\.position))
       isConsequence = { $0.witnesses.contains { lines.contains($0.position) } }
       if case .unknown = cause { isConsequence = { _ in false } }
     } else {
       return nil
     }
-    consequences = report.violations.filter { isConsequence($0) && seen.insert($0.property).inserted }
+    consequences = report.violations.filter { isConsequence($0) && seen.insert($0.kind).inserted }
     damage = search.damage(of: consequences)
-    others = report.violations.filter { seen.insert($0.property).inserted }
+    others = report.violations.filter { seen.insert($0.kind).inserted }
   }
 }

@@ -18,5 +18,5 @@ package enum Announcement: Sendable {
   /// An earlier violation or suspicion that later lines have explained.
   case withdrawal(Violation)
   /// Further violations of a property are counted but not kept; nil stands for the replay.
-  case limitReached(PropertyName?)
+  case limitReached(PropertyKind?)
 }

@@ -11,7 +11,7 @@ struct ViolationAnnouncer {
   private var refutedLines: Set<SourcePosition> = []
   private var deviatedRules: Set<ReplayRule> = []
   /// The properties whose limit on listed violations has been announced; nil stands for the replay.
-  private var exhausted: Set<PropertyName?> = []
+  private var exhausted: Set<PropertyKind?> = []
 
   /// Compares a report of the lines so far with the earlier announcements, and returns what has changed.
   ///
@@ -37,7 +37,7 @@ struct ViolationAnnouncer {
     }
     let full = Self.fullLists(of: report)
     // A violation that is missing from a full list may only have been displaced, so it is not withdrawn.
-    let withdrawn = missing.filter { !full.contains(announced[$0].violation.property) }
+    let withdrawn = missing.filter { !full.contains(announced[$0].violation.kind) }
     news += withdrawn.map { .withdrawal(announced[$0].violation) }
     for i in withdrawn.reversed() { announced.remove(at: i) }
     news += report.deviations.filter { deviatedRules.insert($0.rule).inserted }.map { .deviation($0) }
@@ -50,7 +50,7 @@ struct ViolationAnnouncer {
   /// those with the same clash, and last those with two leaders in the same term or with a common line.
   private func partners(of violations: [Violation]) -> [Int?] {
     let likenesses: [(Violation, Violation) -> Bool] = [
-      { $0 == $1 }, { $0.clash == $1.clash },
+      { $0 == $1 }, { $0.clash == $1.clash && $0.words == $1.words },
       { a, b in
         if case .twoLeaders(_, _, let first) = a.clash, case .twoLeaders(_, _, let second) = b.clash {
           return first == second
@@ -64,7 +64,7 @@ struct ViolationAnnouncer {
       for (i, violation) in violations.enumerated() where partners[i] == nil {
         let place = free.firstIndex { number in
           let earlier = announced[number].violation
-          return earlier.property == violation.property && earlier.group == violation.group
+          return earlier.kind == violation.kind && earlier.group == violation.group
             && isAlike(earlier, violation)
         }
         partners[i] = place.map { free.remove(at: $0) }
@@ -74,10 +74,10 @@ struct ViolationAnnouncer {
   }
 
   /// The properties with more violations than the report lists; a nil element stands for the replay.
-  private static func fullLists(of report: CheckReport) -> [PropertyName?] {
-    let properties: [PropertyName?] = report.properties.filter { property in
-      property.violationCount > report.violations.count { $0.property == property.name }
-    }.map(\.name)
+  private static func fullLists(of report: CheckReport) -> [PropertyKind?] {
+    let properties: [PropertyKind?] = report.properties.filter { property in
+      property.violationCount > report.violations.count { $0.kind == property.kind }
+    }.map(\.kind)
     let replayIsFull = report.conformance.map { $0.refutationCount > $0.refutations.count } ?? false
     return properties + (replayIsFull ? [nil] : [])
   }

@@ -2,8 +2,8 @@ import TraceFormat
 
 /// The violation that a minimized trace must still show, because a different one may be a different bug.
 public enum ViolationTarget: Hashable, Sendable {
-  /// A property, and the kind of contradiction.
-  case property(PropertyName, ClashKind)
+  /// A property, and the kind of contradiction; a later property has the most similar name of the first releases.
+  case property(EarlyPropertyName, ClashKind)
   /// A non-conforming event, identified by the failed requirement of the closest matching action.
   case step(ReplayRequirement)
 
@@ -18,12 +18,12 @@ public enum ViolationTarget: Hashable, Sendable {
         $0.firstUnexplained == first.position && $0.group == first.group
       }
       if let harm, first.trigger == nil {
-        targets.append(.property(harm.property, harm.clash.kind))
+        targets.append(.property(harm.kind.releasedAs, harm.clash.kind))
       } else if let nearest = first.nearMisses.first {
         targets.append(.step(nearest.requirement))
       }
     }
-    targets += report.violations.map { .property($0.property, $0.clash.kind) }
+    targets += report.violations.map { .property($0.kind.releasedAs, $0.clash.kind) }
     targets += (report.conformance?.refutations ?? []).compactMap(\.nearMisses.first).map {
       .step($0.requirement)
     }
@@ -39,9 +39,9 @@ public enum ViolationTarget: Hashable, Sendable {
   }
 
   /// The report's instances of a `property` target; empty for a `step` target.
-  func violations(in report: CheckReport) -> [Violation] {
+  package func violations(in report: CheckReport) -> [Violation] {
     guard case .property(let name, let kind) = self else { return [] }
-    return report.violations.filter { $0.property == name && $0.clash.kind == kind }
+    return report.violations.filter { $0.kind.releasedAs == name && $0.clash.kind == kind }
   }
 
   /// The report's instances of a `step` target; empty for a `property` target.
@@ -78,10 +78,10 @@ public enum ViolationTarget: Hashable, Sendable {
     return .step(nearest.requirement)
   }
 
-  /// The name of the property, or the exact name of the requirement that a report shows to fail.
+  /// The exact name of the property or requirement that a report shows to fail.
   package func name(in report: CheckReport) -> String {
     switch self {
-    case .property(let name, _): name.rawValue
+    case .property(let name, _): violations(in: report).first?.kind.name ?? name.rawValue
     case .step(let requirement):
       refutations(in: report).first?.nearMisses.first?.rule.name ?? requirement.rawValue
     }

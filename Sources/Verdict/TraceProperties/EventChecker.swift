@@ -19,9 +19,12 @@ package struct EventChecker {
   package private(set) var excuses: [Violation: PossibleExcuse] = [:]
 
   /// Begins a check with the given layers, for events whose numbers `symbols` resolves.
-  package init(symbols: TraceSymbols, layers: Set<CheckLayer> = Set(CheckLayer.allCases)) {
+  package init(
+    symbols: TraceSymbols, layers: Set<CheckLayer> = Set(CheckLayer.allCases),
+    catalogue: [PropertyKind] = PropertyKind.all
+  ) {
     self.symbols = symbols
-    joined = LayerChecker(symbols: symbols, layers: layers)
+    joined = LayerChecker(symbols: symbols, layers: layers, catalogue: catalogue)
     stage = LifetimeStage(symbols: symbols)
   }
 

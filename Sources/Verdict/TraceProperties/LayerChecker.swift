@@ -26,11 +26,11 @@ struct LayerChecker {
   private(set) var excuses: [Violation: PossibleExcuse] = [:]
 
   /// Begins a check with the given layers, for events whose numbers `symbols` resolves.
-  init(symbols: TraceSymbols, layers: Set<CheckLayer> = Set(CheckLayer.allCases)) {
+  init(symbols: TraceSymbols, layers: Set<CheckLayer>, catalogue: [PropertyKind]) {
     self.symbols = symbols
     slots = ServerSlots(symbols: symbols)
     messages = MessageReplay(symbols: symbols)
-    properties = layers.contains(.facts) ? PropertySet() : nil
+    properties = layers.contains(.facts) ? PropertySet(catalogue) : nil
     replay = layers.contains(.conformance) ? Replay(symbols: symbols) : nil
     partialReplay = layers.contains(.conformance) ? PartialReplay(symbols: symbols) : nil
   }
@@ -200,14 +200,14 @@ struct LayerChecker {
     releaseHeldLines()
     let names = ServerNames(symbols: symbols, nameless: nameless)
     let findings = properties?.finish(names, adding: MessageProperties(messages)) ?? []
-    for (_, found) in findings { excuses.merge(found.excuses) { first, _ in first } }
-    let results = findings.map { PropertyResult($0, $1) }
+    for found in findings { excuses.merge(found.excuses) { first, _ in first } }
+    let results = findings.map { PropertyResult($0) }
     let ofCompleteSources = replay?.result
     let conformance = ofCompleteSources.map { messages.result(with: partialReplay?.result(with: $0) ?? $0) }
     var report = CheckReport(
       verdict: Verdict(results, conformance), events: events, servers: slots.servers,
       groups: slots.groupCount,
-      properties: results, violations: findings.flatMap { $1.violations }, conformance: conformance)
+      properties: results, violations: findings.flatMap(\.violations), conformance: conformance)
     report.lineOrder = LineOrder(symbols)
     report.excuse(messages.outdatedTerms)
     report.excuse(killedInstances.found)
@@ -229,13 +229,13 @@ struct LayerChecker {
 }
 
 extension PropertyResult {
-  fileprivate init(_ description: PropertyDescription, _ findings: Findings) {
+  fileprivate init(_ findings: Findings) {
     let status: PropertyStatus =
       findings.violationCount > 0 ? .violated : findings.facts > 0 ? .held : .notObservable
     self.init(
-      name: description.name, status: status, facts: findings.facts, violationCount: findings.violationCount,
+      kind: findings.property, status: status, facts: findings.facts, violationCount: findings.violationCount,
       missing: status != .notObservable
-        ? [] : findings.lacking.isEmpty ? description.needs : findings.lacking)
+        ? [] : findings.lacking.isEmpty ? findings.property.text.needs : findings.lacking)
     if status == .notObservable { gaveUp = findings.abandonment }
   }
 }

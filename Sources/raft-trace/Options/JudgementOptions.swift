@@ -34,7 +34,7 @@ struct JudgementOptions: ParsableArguments {
   }
 
   /// The properties to report; nil for all.
-  var properties: [PropertyName]? {
+  var properties: [PropertyKind]? {
     get throws { try only.isEmpty ? nil : only.compactMap { try CheckName($0).property } }
   }
 

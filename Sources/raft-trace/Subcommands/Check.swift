@@ -114,8 +114,8 @@ struct Check: Subcommand {
   }
 
   func checkOptions() throws -> CheckOptions {
-    var options = try CheckOptions(
-      reading: input.reading(), layers: judgement.layers, properties: judgement.properties)
+    var options = try CheckOptions(reading: input.reading(), layers: judgement.layers)
+    options.propertyKinds = try judgement.properties
     options.statistics = statistics
     return options
   }

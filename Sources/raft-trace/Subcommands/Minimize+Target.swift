@@ -38,7 +38,10 @@ extension Minimize {
     switch CheckName.named(name) {
     // Some requirements have the same name as the property that they protect.
     case .property(let property):
-      return { $0.name == property.rawValue || requirement.map(ViolationTarget.step) == $0 }
+      return { target in
+        (target.layer == .facts ? target.name(in: report) : target.name) == property.name
+          || requirement.map(ViolationTarget.step) == target
+      }
     case .conformance: return { $0.layer == .conformance }
     case nil: break
     }

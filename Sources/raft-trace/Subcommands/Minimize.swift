@@ -162,7 +162,7 @@ struct Minimize: Subcommand {
     else { return minimization }
     Console.say(
       "raft-trace: \(minimization.after.events) lines are needed to show \(minimization.target.name(in: report)); "
-        + "minimizing the violation of \(harm.name) instead (use --only \(minimization.target.name(in: report)) to override)"
+        + "minimizing the violation of \(harm.name(in: report)) instead (use --only \(minimization.target.name(in: report)) to override)"
     )
     return other
   }

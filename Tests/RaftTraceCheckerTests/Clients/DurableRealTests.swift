@@ -12,8 +12,8 @@ struct DurableRealTests {
     try TestTrace(paths: cluster.files(endingIn: suffixes)).check()
   }
 
-  private func violated(_ report: CheckReport) -> [PropertyName] {
-    report.properties.filter { $0.status == .violated }.map(\.name)
+  private func violated(_ report: CheckReport) -> [PropertyKind] {
+    report.properties.filter { $0.status == .violated }.map(\.kind)
   }
 
   @Test(
@@ -25,7 +25,7 @@ struct DurableRealTests {
       #expect(violated(report).contains(.stateMachineSafety) || violated(report).contains(.logMatching))
     } else {
       #expect(report.verdict == .conforms)
-      #expect(report.properties.first { $0.name == .logMatching }?.status == .held)
+      #expect(report.properties.first { $0.kind == .logMatching }?.status == .held)
     }
   }
 
@@ -35,7 +35,7 @@ struct DurableRealTests {
   func clients(cluster: RealCluster) throws {
     let report = try check(cluster, ["client.jsonl.gz"])
     if !cluster.losesData { expectNoAlarm(report) }
-    #expect(report.properties.first { $0.name == .linearizability }?.status == .notObservable)
+    #expect(report.properties.first { $0.kind == .linearizability }?.status == .notObservable)
   }
 
   @Test("NATS gave the places of acknowledged messages to others")

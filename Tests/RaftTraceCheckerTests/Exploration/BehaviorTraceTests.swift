@@ -63,7 +63,7 @@ struct WrongRaftTests {
   @Test("The property that the rule serves is violated", arguments: WrongRaft.all)
   func violation(_ wrong: WrongRaft) throws {
     let model = RaftModel(rules: wrong.rules, serverCount: 3)
-    var others: Set<PropertyName> = []
+    var others: Set<PropertyKind> = []
     for seed in UInt64(1)...100 {
       var options = SimulationOptions()
       options.seed = seed
@@ -77,6 +77,6 @@ struct WrongRaftTests {
       if violated.contains(wrong.property) { return }
       others.formUnion(violated)
     }
-    Issue.record("\(wrong.property) is not violated, but \(others.map(\.rawValue).sorted())")
+    Issue.record("\(wrong.property) is not violated, but \(others.map(\.name).sorted())")
   }
 }

@@ -5,7 +5,7 @@ import TraceFormat
 /// Rafts that are wrong in one rule, and the property of a trace that shows it.
 struct WrongRaft: CustomStringConvertible, Sendable {
   var description: String
-  var property: PropertyName
+  var property: PropertyKind
   var rules: any RaftRules
 
   static let all: [WrongRaft] = [
@@ -29,7 +29,7 @@ struct WrongRaft: CustomStringConvertible, Sendable {
     WrongRaft("leaders cut their logs", .leaderAppendOnly, LeaderCutsLog(options: options)),
   ]
 
-  private init(_ description: String, _ property: PropertyName, _ rules: any RaftRules) {
+  private init(_ description: String, _ property: PropertyKind, _ rules: any RaftRules) {
     self.description = description
     self.property = property
     self.rules = rules

@@ -10,15 +10,15 @@ struct ClientPropertyTests {
     return try TestTrace(sources: sources).check()
   }
 
-  private func status(_ name: PropertyName, _ report: CheckReport) -> PropertyStatus? {
-    report.properties.first { $0.name == name }?.status
+  private func status(_ name: PropertyKind, _ report: CheckReport) -> PropertyStatus? {
+    report.properties.first { $0.kind == name }?.status
   }
 
-  private func expectHeld(_ name: PropertyName, _ report: CheckReport) {
+  private func expectHeld(_ name: PropertyKind, _ report: CheckReport) {
     #expect(status(name, report) == .held && report.verdict == .conforms)
   }
 
-  private func expectNotObservable(_ name: PropertyName, _ report: CheckReport) {
+  private func expectNotObservable(_ name: PropertyKind, _ report: CheckReport) {
     #expect(status(name, report) == .notObservable)
     expectNoAlarm(report)
   }
@@ -161,7 +161,7 @@ struct ClientPropertyTests {
     for i in 0..<70 { history += ["\(i) ok write \(i)"] }
     history += ["0 invoke read nil", "0 ok read 3"]
     let report = try check(jepsen(history))
-    let result = report.properties.first { $0.name == .linearizability }
+    let result = report.properties.first { $0.kind == .linearizability }
     #expect(result?.status == .held)
   }
 }

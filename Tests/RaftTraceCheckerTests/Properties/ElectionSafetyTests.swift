@@ -85,7 +85,7 @@ struct ElectionSafetyTests {
     var trace = TraceBuilder { $0.mixesClusters = true }
     trace.role("a1", .leader, term: 2)
     trace.role("b1", .leader, term: 2)
-    let result = try #require(trace.check().properties.first { $0.name == .electionSafety })
+    let result = try #require(trace.check().properties.first { $0.kind == .electionSafety })
     #expect(result.status == .notObservable)
     #expect(result.missing == ["whether conflicting lines belong to the same cluster"])
     trace.role("b1", .leader, term: 3)

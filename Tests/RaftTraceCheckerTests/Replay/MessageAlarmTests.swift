@@ -22,7 +22,7 @@ import TraceFormat
         let report = recording.check()
         let found = "\(report.conformance?.departures.first as Any) \(report.violations.first as Any)"
         #expect(report.verdict != .violates && report.deviations.isEmpty, "seed \(seed), \(form): \(found)")
-        testedCommits += report.properties.first { $0.name == .commitQuorum }?.facts ?? 0
+        testedCommits += report.properties.first { $0.kind == .commitQuorum }?.facts ?? 0
       }
       recording.dialect.isComplete = seed.isMultiple(of: 2)
       if seed.isMultiple(of: 3) { recording.dialect.durability = .atOnce }

@@ -59,6 +59,6 @@ struct NativeTraceTests {
       call(1, #""action":"write","key":"k","value":"v1""#), answer(1),
       call(2, #""action":"write","key":"k","value":"v2""#), answer(2), call(3, #""action":"read","key":"k""#),
       answer(3, #","value":"v1""#))
-    #expect(report.properties.filter { $0.status == .violated }.map(\.name) == [.linearizability])
+    #expect(report.properties.filter { $0.status == .violated }.map(\.kind) == [.linearizability])
   }
 }

@@ -22,7 +22,7 @@ struct StateSequenceCheckTests {
     let report = checker.finish()
     let refutations = report.conformance?.departures ?? []
     return report.violations.map { violation in
-      "\(violation.property) at \(violation.witnesses.map { symbols.describe($0.position) })"
+      "\(violation.kind) at \(violation.witnesses.map { symbols.describe($0.position) })"
     }
       + refutations.map { refutation in
         "\(symbols.describe(refutation.position)) \(refutation.shown): \(refutation.nearMisses.map { $0.requirement })"
@@ -61,7 +61,7 @@ struct StateSequenceCheckTests {
     for seed in 1...10 as ClosedRange<UInt64> {
       var walk = RaftTLAWalk(serverCount: 3, seed: seed, namesActions: false, keepsVotes: false)
       let alarms = try check(walk.states(steps: 400))
-      if alarms.contains(where: { $0.hasPrefix("oneVotePerTerm") }) { found += 1 }
+      if alarms.contains(where: { $0.hasPrefix("OneVotePerTerm") }) { found += 1 }
     }
     // Not every run has two candidates of one term that ask the same voter.
     #expect(found >= 5)

@@ -137,7 +137,7 @@ struct TransformationTests {
   }
 
   private func statuses(_ report: CheckReport) -> [String] {
-    report.properties.map { "\($0.name): \($0.status)" }
+    report.properties.map { "\($0.kind): \($0.status)" }
   }
 
   private func merged(_ histories: [[TestTrace.Line]], by random: inout SeededRandom)

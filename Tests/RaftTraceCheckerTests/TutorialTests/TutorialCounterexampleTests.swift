@@ -24,18 +24,18 @@ struct TutorialCounterexampleTests {
     return explorer.run()
   }()
 
-  private static func counterexample(of name: PropertyName) throws -> Path<TutorialModel> {
-    try #require(exploration.properties.first { $0.summary.name == name.rawValue }?.counterexample)
+  private static func counterexample(of kind: PropertyKind) throws -> Path<TutorialModel> {
+    try #require(exploration.properties.first { $0.summary.name == kind.name }?.counterexample)
   }
 
   @Test(
     "A shortest way to break it",
     arguments: [
-      (PropertyName.leaderAppendOnly, 20), (.logWellFormed, 22), (.leaderCompleteness, 24),
+      (PropertyKind.leaderAppendOnly, 20), (.logWellFormed, 22), (.leaderCompleteness, 24),
       (.logMatching, 28),
       (.committedNeverOverwritten, 28), (.commitMonotonic, 30), (.stateMachineSafety, 33),
     ])
-  func depth(_ name: PropertyName, _ depth: Int) throws {
+  func depth(_ name: PropertyKind, _ depth: Int) throws {
     let path = try Self.counterexample(of: name)
     #expect(path.steps.count == depth)
   }
@@ -43,7 +43,7 @@ struct TutorialCounterexampleTests {
   @Test("Every property of the model has the checker's name")
   func names() {
     for property in TutorialProperty.allCases {
-      #expect(PropertyName(rawValue: property.rawValue) != nil)
+      #expect(PropertyKind(name: property.rawValue) != nil)
     }
   }
 
@@ -65,10 +65,10 @@ struct TutorialCounterexampleTests {
   @Test(
     "The trace of a counterexample, written and read, breaks the same property",
     arguments: [
-      PropertyName.leaderAppendOnly, .logWellFormed, .leaderCompleteness, .logMatching,
+      PropertyKind.leaderAppendOnly, .logWellFormed, .leaderCompleteness, .logMatching,
       .committedNeverOverwritten, .commitMonotonic, .stateMachineSafety,
     ])
-  func trace(_ name: PropertyName) throws {
+  func trace(_ name: PropertyKind) throws {
     let path = try Self.counterexample(of: name)
     #expect(try Self.check(path).violated.contains(name))
   }

@@ -63,7 +63,7 @@ struct EventSelectionTests {
 
   @Test("The first violation of each property is drawn, at most three, and the others are counted")
   func drawnViolations() {
-    func violation(_ property: PropertyName, _ group: UInt32 = 0) -> Violation {
+    func violation(_ property: PropertyKind, _ group: UInt32 = 0) -> Violation {
       Violation(
         property: property, group: GroupID(group), clash: .entriesDiffer(LogIndex(1), Term(1)), witnesses: [])
     }

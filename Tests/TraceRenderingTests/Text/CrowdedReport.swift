@@ -12,7 +12,7 @@ struct CrowdedReport {
   /// - Parameter refutations: How many lines no step explains; drawn at random where nothing is said.
   static func fixture(_ random: inout SeededRandom, refutations: Int? = nil) -> ReportFixture {
     var report = CrowdedReport(&random)
-    for name in PropertyName.allCases.prefix(12) { report.violate(name) }
+    for name in PropertyKind.all.prefix(12) { report.violate(name) }
     let count = refutations ?? report.number(below: 21)
     if count > 0 { report.refute(count) }
     return report.fixture
@@ -29,7 +29,7 @@ struct CrowdedReport {
     for file in files { self.fixture.read(file, badLines: Int.random(in: 0..<3, using: &random)) }
   }
 
-  private mutating func violate(_ name: PropertyName) {
+  private mutating func violate(_ name: PropertyKind) {
     fixture.violated(name, 20, of: 31)
     let clash = Clash.leaderLacksCommitted(
       leader: servers[0], Term(5), LogEnd(index: .known(LogIndex(6)), term: .known(Term(3))),

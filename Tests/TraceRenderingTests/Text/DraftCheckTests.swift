@@ -6,7 +6,7 @@ import TraceRendering
 @Suite("A drafted mapping accuses no correct run, and still shows what lines say in plain words")
 struct DraftCheckTests {
   /// Drafts a mapping for one log, and checks the log by it as it is.
-  private func violated(_ log: String) throws -> (properties: [PropertyName], draft: MappingDraft) {
+  private func violated(_ log: String) throws -> (properties: [PropertyKind], draft: MappingDraft) {
     let source = { ByteSource(bytes: Array(log.utf8), name: "lab.log") }
     let draft = try MappingDraft(fileCount: 1, judge: { DraftCheck($0) }) { _ throws(ReadingError) in
       LineReader(source())
@@ -14,7 +14,7 @@ struct DraftCheckTests {
     let mapping = try LogMapping(yaml: Array(draft.text.utf8), file: "draft.yaml")
     let result = try TraceChecker.check(
       sources: [source()], options: CheckOptions(reading: ReadingOptions(format: .mapped(mapping))))
-    return (result.report.properties.filter { $0.status == .violated }.map(\.name), draft)
+    return (result.report.properties.filter { $0.status == .violated }.map(\.kind), draft)
   }
 
   /// An election of five servers, of which `leader` wins the term.

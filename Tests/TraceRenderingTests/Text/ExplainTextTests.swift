@@ -24,12 +24,12 @@ struct ExplainTextTests {
         """)
   }
 
-  @Test("the words of every property fit into the page", arguments: TraceChecker.descriptions.map(\.name))
-  func real(name: PropertyName) throws {
-    let description = try #require(TraceChecker.descriptions.first { $0.name == name })
+  @Test("the words of every property fit into the page", arguments: PropertyKind.all)
+  func real(kind: PropertyKind) throws {
+    let description = try #require(TraceChecker.descriptions.first { $0.kind == kind })
     let lines = ExplainText().text(description).split(separator: "\n")
     #expect(lines.allSatisfy { $0.count <= 80 })
-    #expect(lines[0].hasPrefix("\(name.rawValue) – "))
+    #expect(lines[0].hasPrefix("\(kind.name) – "))
     #expect(!lines.contains { $0.contains("\\n") })
   }
 

@@ -19,7 +19,7 @@ struct ExplainTopicTests {
   }
 
   private static let catalogues: [[String]] = [
-    names(PropertyName.self), ReplayRule.all.map(\.name), ReplayRule.stepNames,
+    PropertyKind.all.map(\.name), ReplayRule.all.map(\.name), ReplayRule.stepNames,
     names(RaftTraceChecker.ClashKind.self),
     names(CheckLayer.self), InvariantCatalogue.all.map { $0.name }, MutationCatalogue.all.map { $0.name },
     names(SometimesCondition.self), names(ModelFeature.self), names(TutorialProperty.self),

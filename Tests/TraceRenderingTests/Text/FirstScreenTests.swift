@@ -16,7 +16,7 @@ struct FirstScreenTests {
     var fixture = ReportFixture.refuted
     fixture.violated(.oneVotePerTerm, 1, of: 5)
     var second = fixture.violations[0]
-    second.property = .oneVotePerTerm
+    second.kind = .oneVotePerTerm
     second.firstUnexplained = fixture.at("all.ndjson", 26)
     fixture.violations.append(second)
     #expect(
@@ -43,7 +43,7 @@ struct FirstScreenTests {
     var fixture = ReportFixture.violating
     fixture.violated(.voteDurable, 3, of: 7)
     var second = fixture.violations[0]
-    second.property = .voteDurable
+    second.kind = .voteDurable
     fixture.violations.append(second)
     #expect(
       fixture.text() == """
@@ -151,7 +151,7 @@ struct FirstScreenTests {
     let places = proofs.map(\.position) + refutations.map(\.position)
     #expect(places.count > 3 * 900 + 12 * 20)
     #expect(places.allSatisfy { words.contains(fixture.symbols.describe($0)) })
-    #expect(fixture.violations.allSatisfy { whole.contains("VIOLATES \($0.property.rawValue) ") })
+    #expect(fixture.violations.allSatisfy { whole.contains("VIOLATES \($0.kind.name) ") })
   }
 
   @Test("a position too long for a line appears whole on its own line")

@@ -49,24 +49,24 @@ struct ReportFixture {
     inputs.append(ReportContext.Input(file: file, format: format, tally: tally))
   }
 
-  mutating func held(_ name: PropertyName, on facts: Int) {
+  mutating func held(_ name: PropertyKind, on facts: Int) {
     add(name, .held, facts, 0, [])
   }
 
-  mutating func violated(_ name: PropertyName, _ count: Int, of facts: Int) {
+  mutating func violated(_ name: PropertyKind, _ count: Int, of facts: Int) {
     add(name, .violated, facts, count, [])
   }
 
-  mutating func notObservable(_ name: PropertyName, missing: String...) {
+  mutating func notObservable(_ name: PropertyKind, missing: String...) {
     add(name, .notObservable, 0, 0, missing)
   }
 
   private mutating func add(
-    _ name: PropertyName, _ status: PropertyStatus, _ facts: Int, _ violations: Int, _ missing: [String]
+    _ name: PropertyKind, _ status: PropertyStatus, _ facts: Int, _ violations: Int, _ missing: [String]
   ) {
     properties.append(
       PropertyResult(
-        name: name, status: status, facts: facts, violationCount: violations, missing: missing))
+        kind: name, status: status, facts: facts, violationCount: violations, missing: missing))
   }
 
   func at(_ file: String, _ line: UInt32) -> SourcePosition {
@@ -78,7 +78,7 @@ struct ReportFixture {
   }
 
   /// Words that depend on the name alone, so that no test depends on the wording of the real properties.
-  static func describe(_ name: PropertyName) -> PropertyDescription {
+  static func describe(_ name: EarlyPropertyName) -> PropertyDescription {
     PropertyDescription(
       name: name,
       sentence: name == .electionSafety

@@ -178,7 +178,7 @@ struct ReportTextTests {
     let lines = text.split(separator: "\n")
     #expect(lines.allSatisfy { $0.count <= 80 })
     #expect(lines.count { $0.contains(" – for ") } == 6)
-    #expect(PropertyName.allCases.allSatisfy { text.contains("\n    \($0.rawValue) ") })
+    #expect(PropertyKind.all.allSatisfy { text.contains("\n    \($0.name) ") })
   }
 
   @Test("groups are named when there are several, and violations that were not kept are counted")

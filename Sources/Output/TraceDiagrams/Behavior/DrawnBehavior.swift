@@ -70,7 +70,7 @@ package struct DrawnBehavior: Sendable {
   /// What each step violates, by the number of its state.
   var violations: [Int: [String]] {
     var names: [Int: [String]] = [:]
-    if let outcome = story?.outcome { names[outcome.state] = [outcome.violation.property.rawValue] }
+    if let outcome = story?.outcome { names[outcome.state] = [outcome.violation.kind.name] }
     if let failedProperty { names[steps[steps.count - 1].state.number] = [failedProperty] }
     return names
   }

@@ -223,7 +223,7 @@ package struct StoryMarks: Sendable {
       add(
         StoryMark(
           position: last.position, server: last.server, part: .consequence,
-          word: "violates \(violation.property.rawValue)",
+          word: "violates \(violation.kind.name)",
           sentences: [words.sentences.sentence(last.statement, of: last.server)],
           location: lines.location(last.position, isNamed: true), statements: [last.statement]))
     }

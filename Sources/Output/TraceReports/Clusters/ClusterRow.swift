@@ -93,7 +93,7 @@ package struct ClusterRow: Sendable {
   private static func topic(of headline: Headline, _ result: CheckResult) -> String? {
     let diagnosis = result.diagnosis
     switch ReportedViolation.leading(in: result.report, diagnosis) {
-    case .property(let violation): return violation.property.rawValue
+    case .property(let violation): return violation.kind.name
     case .step(let refutation):
       let rule = headline.behavior.map { $0.wrongStep?.fault.kind } ?? refutation.nearMisses.first?.rule.name
       return rule ?? ConformanceDescription.name

@@ -68,7 +68,7 @@ package enum LiveJSON {
       }
     case .limitReached(let property):
       line("limit") {
-        $0.member("property", property?.rawValue ?? ConformanceDescription.name)
+        $0.member("property", property?.name ?? ConformanceDescription.name)
         $0.member("says", Announcement.limitSentence(property))
       }
     }

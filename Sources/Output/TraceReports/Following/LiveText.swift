@@ -85,7 +85,7 @@ package struct LiveText {
   ) {
     page.flow(
       [
-        word, TextSpan(violation.property.rawValue, .heading),
+        word, TextSpan(violation.kind.name, .heading),
         TextSpan("– " + sentences.title(of: violation)), group(violation.group),
         TextSpan(remark, .remark, isUnbroken: true),
       ], hanging: 4)
@@ -126,8 +126,8 @@ extension PossibleExcuse {
 extension Announcement {
   static let withdrawalSentence = "Later lines show that the evidence does not prove a violation."
 
-  static func limitSentence(_ property: PropertyName?) -> String {
-    let subject = property.map { "violations of \($0.rawValue)" } ?? "lines that no step of Raft explains"
+  static func limitSentence(_ property: PropertyKind?) -> String {
+    let subject = property.map { "violations of \($0.name)" } ?? "lines that no step of Raft explains"
     return "Further \(subject) are only counted."
   }
 }

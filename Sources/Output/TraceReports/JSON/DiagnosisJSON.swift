@@ -36,7 +36,7 @@ struct DiagnosisJSON {
       } else {
         write(story, to: &writer)
       }
-      writer.member("consequences", story.consequences.map(\.property.rawValue))
+      writer.member("consequences", story.consequences.map(\.kind.name))
     }
   }
 

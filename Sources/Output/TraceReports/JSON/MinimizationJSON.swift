@@ -32,8 +32,8 @@ public struct MinimizationJSON {
   private func writeTarget(to writer: inout JSONWriter) {
     writer.object("violation") { writer in
       switch minimization.target {
-      case .property(let name, let kind):
-        writer.member("property", name.rawValue)
+      case .property(_, let kind):
+        writer.member("property", minimization.target.name(in: summary.report))
         writer.member("kind", kind.rawValue)
       case .step:
         writer.member("property", ConformanceDescription.name)

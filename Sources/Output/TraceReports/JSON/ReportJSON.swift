@@ -81,7 +81,7 @@ public struct ReportJSON {
 
   private func writeProperties(to writer: inout JSONWriter) {
     writer.objects("properties", report.properties) { writer, property in
-      writer.member("name", property.name.rawValue)
+      writer.member("name", property.kind.name)
       writer.member("status", property.status.rawValue)
       writer.member("facts", property.facts)
       if !property.missing.isEmpty { writer.member("missing", property.missing) }
@@ -102,7 +102,7 @@ public struct ReportJSON {
     let firstUnexplained: SourcePosition?
     switch violation {
     case .property(let violation):
-      let description = context.describe(violation.property)
+      let description = context.description(of: violation.kind)
       (layer, rule, reference) = (.facts, description.sentence, description.reference)
       (because, firstUnexplained) = (sentences.title(of: violation), violation.firstUnexplained)
     case .step(let refutation):

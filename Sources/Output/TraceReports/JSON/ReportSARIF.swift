@@ -30,7 +30,7 @@ public struct ReportSARIF {
   public var text: String {
     var run = run
     run.notes = report.properties.filter { $0.status == .notObservable }.map {
-      "\($0.name.rawValue) is not observable: \($0.whyUndecided)"
+      "\($0.kind.name) is not observable: \($0.whyUndecided)"
     }
     if let account = BehaviorAccount(report, context: context) {
       run.notes += [account.opening, account.coverage()].filter { !$0.isEmpty }
@@ -77,9 +77,9 @@ public struct ReportSARIF {
 
   private var usedRules: [SARIFRun.Rule] {
     var rules = report.properties.map { property in
-      let words = context.describe(property.name)
+      let words = context.description(of: property.kind)
       return SARIFRun.Rule(
-        id: property.name.rawValue, summary: "\(words.sentence) (\(words.reference))", why: words.why)
+        id: property.kind.name, summary: "\(words.sentence) (\(words.reference))", why: words.why)
     }
     if report.conformance != nil {
       let summary = "\(ConformanceDescription.sentence) (\(ConformanceDescription.reference))"

@@ -10,7 +10,7 @@ public struct ExplainText {
 
   /// One property in full.
   public func text(_ description: PropertyDescription) -> String {
-    page(about: description.name.rawValue, description.sentence, .reference(description.reference)) { page in
+    page(about: description.kind.name, description.sentence, .reference(description.reference)) { page in
       writeReason(description.why, to: &page)
       writeNeeds(description.needs, to: &page)
       page.flow([TextSpan("Source", .heading), TextSpan(description.sourceFile, .location)])
@@ -20,7 +20,7 @@ public struct ExplainText {
   /// Any topic in full.
   package func text(_ topic: ExplainTopic) -> String {
     switch topic {
-    case .property(let name): text(TraceChecker.description(of: name))
+    case .property(let kind): text(PropertyDescription(kind))
     case .conformance: conformance
     case .rule(let rule): text(rule: rule)
     case .other(let explanation): text(explanation)
@@ -49,7 +49,7 @@ public struct ExplainText {
   /// A table of properties, in the order given, and of the replay.
   public func table(_ descriptions: [PropertyDescription]) -> String {
     let rows =
-      descriptions.map { ($0.name.rawValue, $0.sentence, $0.reference) }
+      descriptions.map { ($0.kind.name, $0.sentence, $0.reference) }
       + [(ConformanceDescription.name, ConformanceDescription.sentence, ConformanceDescription.reference)]
     return table(
       rows: rows.map { name, sentence, reference in (name, [TextSpan(sentence), .reference(reference)]) })

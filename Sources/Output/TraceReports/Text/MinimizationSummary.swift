@@ -83,7 +83,9 @@ public struct MinimizationSummary {
     var report = report
     switch minimization.target {
     case .property(let name, let kind):
-      report = report.restricted(to: [name])
+      report = report.restricted(to: [
+        minimization.target.violations(in: report).first?.kind ?? PropertyKind(name)
+      ])
       report.conformance = nil
       report.violations.removeAll { $0.clash.kind != kind }
     case .step(let requirement):

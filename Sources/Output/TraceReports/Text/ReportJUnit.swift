@@ -145,16 +145,16 @@ public struct ReportJUnit {
   }
 
   private func property(_ result: PropertyResult) -> TestCase {
-    var testCase = TestCase(name: result.name.rawValue, assertions: result.facts)
+    var testCase = TestCase(name: result.kind.name, assertions: result.facts)
     switch result.status {
     case .held: break
     case .notObservable:
       testCase.outcome = ("skipped", "not observable: \(result.whyUndecided)", [])
     case .violated:
-      let violations = report.violations.filter { $0.property == result.name }.map {
+      let violations = report.violations.filter { $0.kind == result.kind }.map {
         ReportedViolation.property($0)
       }
-      let description = context.describe(result.name)
+      let description = context.description(of: result.kind)
       testCase.outcome = failure(violations, of: "\(description.sentence) (\(description.reference))")
     }
     return testCase

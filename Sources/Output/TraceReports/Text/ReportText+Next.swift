@@ -51,13 +51,13 @@ extension ReportText {
   /// The `explain` command for the first property with this status.
   private func explain(_ status: PropertyStatus) -> [ShellCommand] {
     let property = report.properties.first { $0.status == status }
-    if let property { return [.explain(property.name.rawValue)] }
+    if let property { return [.explain(property.kind.name)] }
     return report.layers == [.conformance] ? [.explain(ConformanceDescription.name)] : []
   }
 
   /// The `explain` command for the first violated property, or else for the requirement of the nearest step.
   private var explainViolation: [ShellCommand] {
-    let violated = report.properties.first { $0.status == .violated }?.name.rawValue
+    let violated = report.properties.first { $0.status == .violated }?.kind.name
     let requirement = report.conformance?.refutations.first?.nearMisses.first?.rule.name
     return [.explain(violated ?? requirement ?? ConformanceDescription.name)]
   }

@@ -92,7 +92,7 @@ extension ReportText {
     page.paragraph("Later consequences", .heading)
     let column = sentenceColumn(all.map(\.position))
     for (position, violation) in all {
-      let sentence = "\(violation.property.rawValue): \(sentences.title(of: violation))"
+      let sentence = "\(violation.kind.name): \(sentences.title(of: violation))"
       writeLine(position, [TextSpan(sentence)], column, to: &page)
     }
   }

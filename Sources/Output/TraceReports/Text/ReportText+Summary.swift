@@ -76,7 +76,7 @@ extension ReportText {
   ) {
     let decided = report.properties.filter { $0.status == status }
     guard !decided.isEmpty else { return }
-    let properties = decided.map { "\($0.name.rawValue) (\(Numerals.count($0.facts, "check")))" }
+    let properties = decided.map { "\($0.kind.name) (\(Numerals.count($0.facts, "check")))" }
     page.flow([TextSpan("\(label):", tone)] + TextSpan.list(properties), indent: 2, hanging: 4)
   }
 
@@ -85,17 +85,17 @@ extension ReportText {
       page.flow(
         [
           TextSpan("Not decided:", .undecided),
-          TextSpan("\(property.name.rawValue), because \(property.whyUndecided)"),
+          TextSpan("\(property.kind.name), because \(property.whyUndecided)"),
         ],
         indent: 2, hanging: 4)
     }
     let undecided = report.properties.filter { $0.status == .notObservable && $0.gaveUp == nil }
     guard !undecided.isEmpty else { return }
     page.paragraph("Not observable, because no event shows", .undecided, indent: 2)
-    let column = 6 + (undecided.map { $0.name.rawValue.count }.max() ?? 0)
+    let column = 6 + (undecided.map { $0.kind.name.count }.max() ?? 0)
     for property in undecided {
       page.entry(
-        TextSpan(property.name.rawValue), indent: 4, column: column,
+        TextSpan(property.kind.name), indent: 4, column: column,
         [TextSpan(Numerals.list(property.missing, "or"))])
     }
   }

@@ -56,7 +56,7 @@ extension ReportText {
     page.blank()
     page.paragraph("To check more properties, log", .heading)
     for wish in wishes {
-      let properties = wish.properties.map(\.rawValue)
+      let properties = wish.properties.map(\.name)
       page.flow(
         [TextSpan(wish.fact), TextSpan("– for \(Numerals.list(properties, "and"))", .remark)],
         indent: 2, hanging: 6)

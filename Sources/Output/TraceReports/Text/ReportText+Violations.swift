@@ -8,14 +8,14 @@ extension ReportText {
     var proofs: Set<Set<SourcePosition>> = []
     var explained: Set<SourcePosition> = []
     for property in report.properties where property.status == .violated {
-      let violations = report.violations.filter { $0.property == property.name }
-      writeHeading(of: property.name, to: &page)
+      let violations = report.violations.filter { $0.kind == property.kind }
+      writeHeading(of: property.kind, to: &page)
       for violation in violations {
         write(violation, linesAreKnown: !proofs.insert(violation.lines).inserted, to: &page)
       }
       let rest = property.violationCount - violations.count
       if rest > 0 {
-        let more = "and \(Numerals.count(rest, "more violation")) of \(property.name.rawValue)"
+        let more = "and \(Numerals.count(rest, "more violation")) of \(property.kind.name)"
         page.paragraph(more, indent: 2)
         page.blank()
       }
@@ -33,11 +33,11 @@ extension ReportText {
     }
   }
 
-  private func writeHeading(of name: PropertyName, to page: inout TextPage) {
-    let description = context.describe(name)
+  private func writeHeading(of kind: PropertyKind, to page: inout TextPage) {
+    let description = context.description(of: kind)
     page.flow(
       [
-        TextSpan("VIOLATES", .violated), TextSpan(name.rawValue, .heading),
+        TextSpan("VIOLATES", .violated), TextSpan(kind.name, .heading),
         TextSpan("– \(description.sentence)"), .reference(description.reference),
       ], hanging: 4)
   }

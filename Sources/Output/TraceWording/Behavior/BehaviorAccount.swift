@@ -54,12 +54,12 @@ package struct BehaviorAccount {
   private var doubt: String? {
     guard report.verdict != .inconclusive, let failure = behavior.failure else { return nil }
     if [.temporalProperty, .deadlock].contains(failure.kind) { return "This check covers safety only." }
-    if let property = failure.name.flatMap({ PropertyName(specificationName: $0) }) {
-      switch report.properties.first(where: { $0.name == property })?.status {
+    if let property = failure.name.flatMap({ PropertyKind(specificationName: $0) }) {
+      switch report.properties.first(where: { $0.kind == property })?.status {
       case .violated?: break
       case .held?:
-        return "This check does not confirm the violation of \(property.rawValue)."
-      case .notObservable?, nil: return "This check could not test \(property.rawValue)."
+        return "This check does not confirm the violation of \(property.name)."
+      case .notObservable?, nil: return "This check could not test \(property.name)."
       }
     }
     if wrongStep != nil { return story.explainsFailure ? nil : "The failure may have another cause." }
@@ -89,17 +89,17 @@ package struct BehaviorAccount {
     ]
     if let outcome = story.outcome,
       outcome.state > wrongStep.state
-        || Self.guarantees.contains(outcome.violation.property) && wrongStep.fault.rule != nil
+        || Self.guarantees.contains(outcome.violation.kind) && wrongStep.fault.rule != nil
     {
       let clash = isBrief ? "" : ": " + words.sentences.explanation(of: outcome.violation).headline
       findings.append(
-        ("Result:", "State \(outcome.state) violates \(outcome.violation.property.rawValue)\(clash)."))
+        ("Result:", "State \(outcome.state) violates \(outcome.violation.kind.name)\(clash)."))
     }
     let told = [
       violation?.name, wrongStep.fault.kind,
-      findings.count > 2 ? story.outcome?.violation.property.rawValue : nil,
+      findings.count > 2 ? story.outcome?.violation.kind.name : nil,
     ]
-    let others = report.violations.filter { $0.group == group }.map(\.property.rawValue).uniqued
+    let others = report.violations.filter { $0.group == group }.map(\.kind.name).uniqued
     if case let rest = others.filter({ !told.contains($0) }), !rest.isEmpty {
       findings.append(
         (
@@ -144,8 +144,8 @@ package struct BehaviorAccount {
   package func coverage(variableMaximum: Int = .max) -> String {
     let unused = behavior.unusedVariables.map { VisibleText.escaped($0) }
     let rest = unused.count > variableMaximum ? " and \(unused.count - variableMaximum) more" : ""
-    let open = report.properties.filter { $0.status == .notObservable }.map(\.name)
-    let main = open.filter(Self.guarantees.contains).map(\.rawValue)
+    let open = report.properties.filter { $0.status == .notObservable }.map(\.kind)
+    let main = open.filter(Self.guarantees.contains).map(\.name)
     let other = main.isEmpty ? "" : "other "
     let others = Numerals.count(open.count - main.count, "\(other)property", "\(other)properties")
     return Self.paragraph([
@@ -160,7 +160,7 @@ package struct BehaviorAccount {
   }
 
   /// The properties of Figure 3.
-  private static let guarantees: [PropertyName] = [
+  private static let guarantees: [PropertyKind] = [
     .electionSafety, .leaderAppendOnly, .logMatching, .leaderCompleteness, .stateMachineSafety,
   ]
 
@@ -208,20 +208,20 @@ extension ReportContext {
   }
 }
 
-extension PropertyName {
+extension PropertyKind {
   /// The property that an invariant of a TLA+ or FizzBee specification is named after; nil if there is none.
   fileprivate init?(specificationName name: String) {
     let letters = name.lowercased().filter(\.isLetter)
     let stem = letters.hasSuffix("inv") ? String(letters.dropLast(3)) : letters
     guard
-      let property = Self.allCases.first(where: { $0.rawValue.lowercased() == stem }) ?? Self.synonyms[stem]
+      let property = Self.all.first(where: { $0.name.lowercased() == stem }) ?? Self.synonyms[stem]
     else {
       return nil
     }
     self = property
   }
 
-  private static let synonyms: [String: PropertyName] = [
+  private static let synonyms: [String: PropertyKind] = [
     "atmostoneleaderperterm": .electionSafety, "oneleaderperterm": .electionSafety,
     "morethanoneleader": .electionSafety, "commitindexmonotonic": .commitMonotonic,
     "monotoniccommitindex": .commitMonotonic, "monotonicterm": .termMonotonic,

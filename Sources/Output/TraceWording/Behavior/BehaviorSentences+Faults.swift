@@ -26,7 +26,7 @@ extension BehaviorSentences {
     case .voteForgotten(_, _, true):
       return "A server keeps its vote across restarts (Raft Figure 2, persistent state)."
     case .violated(let violation):
-      let property = TraceChecker.description(of: violation.property)
+      let property = PropertyDescription(violation.kind)
       rule = (property.sentence, property.reference)
     default: if let broken = step.fault.rule { rule = (broken.sentence, broken.reference) }
     }
@@ -102,8 +102,8 @@ extension BehaviorSentences {
     case .refuted(let refutation): return words(for: refutation, in: step.state)
     case .violated(let violation):
       return (
-        sentences.sentence(violation.clash),
-        "\(action) violates \(violation.property.rawValue). The fault is in this step, or in one that enabled it."
+        violation.wordedClash.map { sentences.sentence($0) } ?? sentences.title(of: violation),
+        "\(action) violates \(violation.kind.name). The fault is in this step, or in one that enabled it."
       )
     }
   }

@@ -67,7 +67,7 @@ package struct InputAccount {
   /// What was read, and what it could not show.
   package var coverage: String {
     let undecided = report.verdict == .inconclusive ? nil : report.properties.first { $0.gaveUp != nil }
-    let limit = undecided.map { "\($0.name.rawValue) was not decided: \($0.gaveUp ?? "")." }
+    let limit = undecided.map { "\($0.kind.name) was not decided: \($0.gaveUp ?? "")." }
     return [reading, scope, limit].compactMap { $0 }.joined(separator: " ")
   }
 
@@ -132,13 +132,13 @@ package struct InputAccount {
     }
     if isReplayed, replay?.checkedMessages != 0 { return "They show the messages, not the servers' state." }
     guard !report.properties.isEmpty else { return "Only terms and elections were replayed." }
-    func shows(_ names: PropertyName...) -> Bool {
-      report.properties.contains { names.contains($0.name) && $0.status != .notObservable }
+    func shows(_ names: PropertyKind...) -> Bool {
+      report.properties.contains { names.contains($0.kind) && $0.status != .notObservable }
     }
     // A server's log mentions a few entries at each start, which is no view of replication.
     let hasEntries =
       !context.isFromLogs
-      || report.violations.contains { [.logMatching, .stateMachineSafety].contains($0.property) }
+      || report.violations.contains { [.logMatching, .stateMachineSafety].contains($0.kind) }
     let replication =
       hasEntries && shows(.logMatching, .stateMachineSafety) || shows(.prevLogConform, .commitQuorum)
     switch (shows(.electionSafety, .oneVotePerTerm, .campaignWellFormed, .voteUpToDate), replication) {

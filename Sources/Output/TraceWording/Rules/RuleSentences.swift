@@ -32,10 +32,10 @@ extension Sentences {
   }
 
   package func explanation(of violation: Violation) -> RuleSentences {
-    let property = TraceChecker.description(of: violation.property)
+    let property = PropertyDescription(violation.kind)
     let rule = RuleSentences.rule(property.sentence, property.reference)
     let whole = title(of: violation)
-    guard let headline = shortHeadline(of: violation) else {
+    guard violation.words == nil, let headline = shortHeadline(of: violation) else {
       return RuleSentences(headline: whole, cause: nil, rule: rule)
     }
     let cause: String =
@@ -95,7 +95,7 @@ extension Sentences {
 extension Violation {
   /// The request whose entries are malformed, if the violation is about a request and not about a log.
   var malformedRequest: Message? {
-    guard property == .logWellFormed else { return nil }
+    guard kind == .logWellFormed else { return nil }
     return witnesses.last?.statement.shownMessage
   }
 }

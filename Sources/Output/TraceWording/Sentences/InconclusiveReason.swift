@@ -104,12 +104,12 @@ package struct InconclusiveReason {
   }
 
   /// Gives both readings of restarts without the earlier state, and asks for the log that decides between them.
-  private init(_ restart: UndecidedRestart, violating property: PropertyName?, _ symbols: TraceSymbols) {
+  private init(_ restart: UndecidedRestart, violating property: PropertyKind?, _ symbols: TraceSymbols) {
     let words = StatisticsSentences(forDiagrams: symbols)
     let first = restart.restarts[0]
     let line = symbols.located(first.position)
     let (place, name) = (Place(file: symbols[line.file], line: Int(line.line)), words.name(first.server))
-    let violated = property.map { "\($0.rawValue) is violated" } ?? "a rule of Raft is broken"
+    let violated = property.map { "\($0.name) is violated" } ?? "a rule of Raft is broken"
     let readings = "either \(violated), or the logs are from two lifetimes of the cluster"
     if case .unseen(let gap) = restart.kind {
       let length = Int64(clamping: Int128(gap.later.times.lowerBound) - Int128(gap.earlier.times.upperBound))

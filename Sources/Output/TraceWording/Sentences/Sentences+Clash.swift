@@ -4,6 +4,7 @@ package import TraceFormat
 extension Sentences {
   /// The violation's sentence, which calls two leaders elected only if its lines show both elections.
   package func title(of violation: Violation) -> String {
+    if let words = violation.words { return words.sentence { name($0) } }
     if let request = violation.malformedRequest {
       let sender = name(request.source)
       switch violation.clash {

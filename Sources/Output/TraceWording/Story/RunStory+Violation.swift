@@ -15,7 +15,7 @@ extension RunStory {
       story.damage.firstIndex { $0.clash == violation.clash } ?? -1
     }
     alsoViolated = (story.consequences.sorted { place($0) < place($1) } + story.others).map {
-      $0.property.rawValue + ($0.group == story.group ? "" : group($0.group))
+      $0.kind.name + ($0.group == story.group ? "" : group($0.group))
     }
     // While the cause is open, a suspended guarantee may be it. Availability is left to the details.
     let isLoss = if case .lostState = story.cause { true } else { false }
@@ -43,7 +43,7 @@ extension RunStory {
           ? "\(words.name(server)) may just have followed a leader that lacks these entries. Check how that leader got its votes."
           : sentences.earlierCause(ofLossAt: server))
     }
-    if let count = report.properties.first(where: { $0.name == violation.property })?.violationCount,
+    if let count = report.properties.first(where: { $0.kind == violation.kind })?.violationCount,
       count > 1
     {
       rule = "\(explanation.rule) It is violated \(Numerals.times(count))."
@@ -169,7 +169,7 @@ extension ViolationStory {
   }
 
   fileprivate var clash: Clash? {
-    if case .violation(let violation) = subject { violation.clash } else { nil }
+    if case .violation(let violation) = subject { violation.wordedClash } else { nil }
   }
 
   fileprivate func breaks(_ rule: ReplayRequirement) -> Bool {

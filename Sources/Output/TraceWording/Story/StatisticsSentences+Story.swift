@@ -43,7 +43,7 @@ extension StatisticsSentences {
 
   /// What is wrong with the wrong step; nil if the headline says all.
   func fault(in story: ViolationStory) -> String? {
-    guard case .violation(let violation) = story.subject,
+    guard case .violation(let violation) = story.subject, violation.words == nil,
       let step = story.steps.last(where: { $0.part == .cause }), case .restart = step.content
     else { return explanation(of: story).cause }
     let who = name(step.server)

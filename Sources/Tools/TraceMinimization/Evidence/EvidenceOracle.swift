@@ -37,7 +37,7 @@ struct EvidenceOracle {
     var line: SourcePosition?
 
     static func all(in report: CheckReport) -> [Fault] {
-      report.violations.map { Fault(name: $0.property.rawValue, line: $0.witnesses.map(\.position).max()) }
+      report.violations.map { Fault(name: $0.kind.name, line: $0.witnesses.map(\.position).max()) }
         + (report.conformance?.refutations ?? []).map {
           Fault(name: $0.nearMisses.first?.rule.name ?? "", line: $0.position)
         }

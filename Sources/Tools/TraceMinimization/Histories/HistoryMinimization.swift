@@ -34,11 +34,11 @@ struct HistoryMinimization {
   /// - Returns: nil if the trace does not show the target.
   func run(_ report: CheckReport, progress: @escaping (MinimizationProgress) -> Bool) -> Minimization? {
     guard case .property(let name, _) = target,
-      let violation = report.violations.first(where: { $0.property == name })
+      let violation = report.violations.first(where: { $0.kind.releasedAs == name })
     else { return nil }
     var candidateCount = 0
     let proof =
-      name == .linearizability
+      violation.kind == .linearizability
       ? linearizabilityProof(of: violation) { size in
         defer { candidateCount += 1 }
         return progress(MinimizationProgress(pass: "operations", size: size, oracleCalls: candidateCount))

@@ -40,6 +40,6 @@ package enum BehaviorFault: Hashable, Sendable {
 
   /// The name of the rule or the property, which is equal for two faults of one kind.
   package var kind: String {
-    if case .violated(let violation) = self { violation.property.rawValue } else { rule?.name ?? "" }
+    if case .violated(let violation) = self { violation.kind.name } else { rule?.name ?? "" }
   }
 }

@@ -16,9 +16,9 @@ struct BehaviorFinding {
   var violation: Violation? { if case .violated(let violation) = fault { violation } else { nil } }
 
   /// The rule that is broken, or that says the same as the violated property.
-  var rule: RuleTable? { fault.rule?.entry ?? violation.flatMap { Self.rules[$0.property] } }
+  var rule: RuleTable? { fault.rule?.entry ?? violation.flatMap { Self.rules[$0.kind] } }
 
-  private static let rules: [PropertyName: RuleTable] = [
+  private static let rules: [PropertyKind: RuleTable] = [
     .oneVotePerTerm: .voteIsKept, .voteDurable: .restartKeepsVote, .termMonotonic: .termDoesNotFall,
     .voteUpToDate: .voteLogUpToDate, .leaderAppendOnly: .leaderKeepsLog, .commitMonotonic: .commitDoesNotFall,
     .commitCurrentTerm: .commitNeedsCurrentTerm, .commitLeLast: .commitWithinLog,
@@ -34,7 +34,7 @@ struct BehaviorFinding {
     [
       .electionSafety, .leaderCompleteness, .stateMachineSafety, .committedNeverOverwritten, .logMatching,
       .stateHashAgrees, .ackedSurvives, .linearizability,
-    ].contains(violation?.property)
+    ].contains(violation?.kind)
   }
 
   /// Whether a correct step can show it after an earlier wrong one.

@@ -21,10 +21,10 @@ extension CheckReport {
 
   private mutating func addFindings(of behavior: CheckedBehavior, isStrict: Bool) {
     for violation in BehaviorIndex(behavior, configurations: configurations).violationsInLogs {
-      guard let i = properties.firstIndex(where: { $0.name == violation.property && $0.status != .violated })
+      guard let i = properties.firstIndex(where: { $0.kind == violation.kind && $0.status != .violated })
       else { continue }
       properties[i] = PropertyResult(
-        name: violation.property, status: .violated, facts: properties[i].facts + 1, violationCount: 1,
+        kind: violation.kind, status: .violated, facts: properties[i].facts + 1, violationCount: 1,
         missing: [])
       violations.append(violation)
     }

@@ -4,8 +4,13 @@ import TraceCore
 ///
 /// The events of one server arrive in the order of its lines. Events of different servers may arrive in any order, and the
 /// outcome must not depend on it: what is compared across servers is compared by term and index.
-protocol FactProperty {
-  static var description: PropertyDescription { get }
+///
+/// Its file also defines its `PropertyKind`. A copy must not share mutable state, because a check may be forked.
+protocol FactProperty: SendableMetatype {
+  init()
+
+  /// Tells a property about clients whether the next event follows a line of its history that could not be read.
+  mutating func prepare(followsGap: Bool)
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings)
 
@@ -16,5 +21,5 @@ protocol FactProperty {
 extension FactProperty {
   mutating func finish(_ names: ServerNames, _ findings: inout Findings) {}
 
-  static var name: PropertyName { description.name }
+  mutating func prepare(followsGap: Bool) {}
 }

@@ -5,13 +5,13 @@ struct Findings {
   /// The most violations that are kept for one property.
   static let violationMaximum = 20
 
-  private let property: PropertyName
+  let property: PropertyKind
   private(set) var violations: [Violation] = []
   private(set) var violationCount = 0
   /// The number of checks performed.
   private(set) var facts = 0
 
-  init(of property: PropertyName) { self.property = property }
+  init(of property: PropertyKind) { self.property = property }
 
   /// Counts checks that could have found a violation.
   mutating func tested(_ count: Int = 1) { facts += count }
@@ -51,6 +51,24 @@ struct Findings {
       Violation(
         property: property, group: event.group, clash: clash, witnesses: witnesses(),
         firstUnexplained: event.position))
+  }
+
+  /// Records a violation in the property's own words.
+  ///
+  /// - Parameter clash: the most similar case, with the real values. Library users and `minimize` see it instead of the words.
+  mutating func violate(
+    saying words: @autoclosure () -> ViolationWords, releasedAs clash: Clash, at event: TraceEvent,
+    witnesses: @autoclosure () -> [Witness]
+  ) {
+    let property = property
+    func violation() -> Violation {
+      var violation = Violation(
+        property: property, group: event.group, clash: clash, witnesses: witnesses(),
+        firstUnexplained: event.position)
+      violation.words = words()
+      return violation
+    }
+    violate(violation())
   }
 
   /// Retracts checks that turned out to decide nothing, and records the missing evidence.

@@ -72,12 +72,12 @@ struct LeadershipClaims {
   ///
   /// Two claims to one term may then come from two groups. If no term has two claims, the property held in every group.
   func completing(_ result: PropertyResult, _ symbols: TraceSymbols) -> PropertyResult {
-    guard result.name == .electionSafety, result.status == .notObservable, !stated.isEmpty,
-      result.missing == ElectionSafetyProperty.description.needs
+    guard result.kind == .electionSafety, result.status == .notObservable, !stated.isEmpty,
+      result.missing == result.kind.text.needs
     else { return result }
     let isContested = stated.values.contains { Set($0.map(symbols.canonical)).count > 1 }
     return PropertyResult(
-      name: result.name, status: isContested ? .notObservable : .held, facts: isContested ? 0 : stated.count,
+      kind: result.kind, status: isContested ? .notObservable : .held, facts: isContested ? 0 : stated.count,
       violationCount: 0,
       missing: isContested ? [ServerNames.clusterNeed] : [])
   }

@@ -2,7 +2,7 @@ import TraceCore
 
 /// Credits the findings of `MessageReplay` to the properties that state the same requirement.
 struct MessageProperties {
-  private static let rules: [PropertyName: ReplayRule] = [
+  private static let rules: [PropertyKind: ReplayRule] = [
     .voteUpToDate: ReplayRule(.voteLogUpToDate), .leaderHasQuorum: ReplayRule(.leaderHasVotes),
     .commitQuorum: ReplayRule(.commitNeedsQuorum), .commitCurrentTerm: ReplayRule(.commitNeedsCurrentTerm),
     .prevLogConform: ReplayRule(.acceptNeedsPrevious),
@@ -14,7 +14,7 @@ struct MessageProperties {
   init(_ replay: MessageReplay) { (self.replay, found) = (replay, replay.provenFindings) }
 
   /// Adds the checks and violations of a property.
-  func add(to findings: inout Findings, of name: PropertyName) {
+  func add(to findings: inout Findings, of name: PropertyKind) {
     guard let rule = Self.rules[name] else { return }
     findings.tested(replay.testCount(of: rule))
     if let stranger = replay.stranger(hindering: rule) {
@@ -31,7 +31,7 @@ struct MessageProperties {
     }
   }
 
-  private static func clash(_ finding: MessageFinding, _ name: PropertyName) -> Clash? {
+  private static func clash(_ finding: MessageFinding, _ name: PropertyKind) -> Clash? {
     let (server, miss) = (finding.refutation.server, finding.refutation.nearMisses[0])
     switch (name, miss.expected, miss.found) {
     case (.leaderHasQuorum, _, .servers(let voters)?):

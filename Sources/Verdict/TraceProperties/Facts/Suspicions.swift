@@ -42,7 +42,7 @@ struct Suspicions {
       return first == second ? a.position < b.position : first < second
     }
     report.leaveDoubtsOpen()
-    for name in [PropertyName.termMonotonic, .commitMonotonic] where hasAssumedStarts {
+    for name in [PropertyKind.termMonotonic, .commitMonotonic] where hasAssumedStarts {
       report.leaveOpen(name, forWantOf: "whether a reset term or commit index means a restart")
     }
   }

@@ -2,10 +2,10 @@ extension CheckReport {
   /// Marks a property that held as not observable, because lines suggest a violation without proving it.
   ///
   /// - Parameter missing: the evidence that would decide it, as a phrase that follows "no event shows".
-  public mutating func leaveOpen(_ name: PropertyName, forWantOf missing: String) {
-    guard let i = properties.firstIndex(where: { $0.name == name && $0.status == .held }) else { return }
+  public mutating func leaveOpen(_ kind: PropertyKind, forWantOf missing: String) {
+    guard let i = properties.firstIndex(where: { $0.kind == kind && $0.status == .held }) else { return }
     properties[i] = PropertyResult(
-      name: name, status: .notObservable, facts: 0, violationCount: 0, missing: [missing])
+      kind: kind, status: .notObservable, facts: 0, violationCount: 0, missing: [missing])
     verdict = Verdict(properties, conformance)
   }
 
@@ -17,9 +17,9 @@ extension CheckReport {
     if !troubles.secondVotes.isEmpty {
       leaveOpen(.oneVotePerTerm, forWantOf: "the term of a suspected second vote")
     }
-    for name in [PropertyName.termMonotonic, .identityStable]
+    for kind in [PropertyKind.termMonotonic, .identityStable]
     where setbacks.contains(where: \.suggestsLostDisk) {
-      leaveOpen(name, forWantOf: "whether a term lost in a restart had been persisted")
+      leaveOpen(kind, forWantOf: "whether a term lost in a restart had been persisted")
     }
   }
 }

@@ -6,7 +6,7 @@ extension CheckReport {
     isGuess = true
     for i in properties.indices where properties[i].status != .violated {
       properties[i] = PropertyResult(
-        name: properties[i].name, status: .notObservable, facts: 0, violationCount: 0,
+        kind: properties[i].kind, status: .notObservable, facts: 0, violationCount: 0,
         missing: ["anything for certain"])
       properties[i].gaveUp = Self.guessReason
     }

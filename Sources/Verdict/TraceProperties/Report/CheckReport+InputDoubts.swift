@@ -17,13 +17,13 @@ extension CheckReport {
     /// The files seem to be traces of separate runs.
     case separateRuns(String, String)
     /// Restarts violate a property, or a step of the replay if it is nil, unless they began a new lifetime.
-    case undecidedRestart(UndecidedRestart, violates: PropertyName?)
+    case undecidedRestart(UndecidedRestart, violates: PropertyKind?)
     /// A violation appeared among events that were checked before a line showed that they may be of two lifetimes.
     case lifetimesDecidedLate
   }
 
   /// The properties whose violations compare what servers state, in whatever order they state it.
-  private static let orderIndependent: Set<PropertyName> = [
+  private static let orderIndependent: Set<PropertyKind> = [
     .electionSafety, .stateMachineSafety, .stateHashAgrees,
   ]
 
@@ -32,7 +32,7 @@ extension CheckReport {
     (orderDoubts, separateScopes) = (doubts.places, doubts.separateScopes)
     if symbols.firstUnorderedFile != nil { conformance?.deviations = [] }
     if let file = symbols.firstUnorderedFile, verdict == .violates {
-      withdraw { !Self.orderIndependent.contains($0.property) }
+      withdraw { !Self.orderIndependent.contains($0.kind) }
       conformance = nil
       reservation = .unknownOrder(file: file)
     } else if let place = withdrawAcrossSteps(symbols).map(symbols.located) {
@@ -95,7 +95,7 @@ extension CheckReport {
     }
     var first: SourcePosition?
     withdraw { violation in
-      guard !Self.orderIndependent.contains(violation.property),
+      guard !Self.orderIndependent.contains(violation.kind),
         let step = step(within: violation.witnesses) ?? tie(within: violation.witnesses)
       else {
         return false
@@ -127,13 +127,13 @@ extension CheckReport {
     let before = violations
     violations.removeAll(where: isInDoubt)
     for i in properties.indices where properties[i].status == .violated {
-      let name = properties[i].name
-      let (kept, all) = (violations.count { $0.property == name }, before.count { $0.property == name })
+      let kind = properties[i].kind
+      let (kept, all) = (violations.count { $0.kind == kind }, before.count { $0.kind == kind })
       guard kept < all else { continue }
       properties[i].violationCount = kept
       guard kept == 0 else { continue }
       properties[i] = PropertyResult(
-        name: name, status: .notObservable, facts: 0, violationCount: 0, missing: [need])
+        kind: kind, status: .notObservable, facts: 0, violationCount: 0, missing: [need])
     }
   }
 }

@@ -4,7 +4,7 @@ extension CheckReport {
   /// Withdraws the findings that compare logs of separate periods; the check is inconclusive if no other remains.
   mutating func withdraw(across periods: [LogPeriods], _ symbols: TraceSymbols) {
     var first: Reservation?
-    func spansGap(_ witnesses: [Witness], _ scope: GroupID, _ property: PropertyName?) -> Bool {
+    func spansGap(_ witnesses: [Witness], _ scope: GroupID, _ property: PropertyKind?) -> Bool {
       let group = symbols.group(ofScope: scope)
       let lines = witnesses.map { ServerLine(symbols.canonical($0.server), $0.position) }
       guard let gap = periods.first(where: { $0.groups.contains(group) })?.gap(in: lines) else {
@@ -16,7 +16,7 @@ extension CheckReport {
       first = first ?? .undecidedRestart(restart, violates: property)
       return true
     }
-    withdraw(forWantOf: ServerNames.clusterNeed) { spansGap($0.witnesses, $0.group, $0.property) }
+    withdraw(forWantOf: ServerNames.clusterNeed) { spansGap($0.witnesses, $0.group, $0.kind) }
     conformance?.withdraw(
       refutations: { spansGap($0.causes + [$0.witness], $0.group, nil) }, deviations: { _ in false })
     guard let first else { return }
@@ -50,18 +50,18 @@ extension CheckReport {
       conformance = replay
     }
     for i in properties.indices {
-      let name = properties[i].name
-      if violations.contains(where: { $0.property == name }) {
+      let kind = properties[i].kind
+      if violations.contains(where: { $0.kind == kind }) {
         if united.isEmpty { properties[i] = proven.properties[i] }
       } else if properties[i].status == .violated {
         properties[i] = PropertyResult(
-          name: name, status: .notObservable, facts: 0, violationCount: 0, missing: [ServerNames.clusterNeed])
+          kind: kind, status: .notObservable, facts: 0, violationCount: 0, missing: [ServerNames.clusterNeed])
       }
     }
     decide()
     guard verdict != .violates else { return }
-    let doubted: [(group: GroupID, property: PropertyName?)] =
-      possible.violations.map { ($0.group, $0.property) }
+    let doubted: [(group: GroupID, property: PropertyKind?)] =
+      possible.violations.map { ($0.group, $0.kind) }
       + (possible.conformance?.refutations ?? []).map { ($0.group, nil) }
     for (group, property) in doubted {
       guard let restart = lifetimes.undecided.first(where: { $0.group == group }) else { continue }

@@ -28,11 +28,11 @@ extension CheckReport {
 
   /// Moves a loss of committed entries before its effects: a commit index that decreases or exceeds the log.
   mutating func leadWithLoss() {
-    guard let first = violations.first, [.commitMonotonic, .commitLeLast].contains(first.property),
+    guard let first = violations.first, [.commitMonotonic, .commitLeLast].contains(first.kind),
       let line = first.firstUnexplained,
       let loss = violations.firstIndex(where: {
         guard let cut = $0.firstUnexplained, cut.file == line.file else { return false }
-        return $0.property == .committedNeverOverwritten && $0.group == first.group
+        return $0.kind == .committedNeverOverwritten && $0.group == first.group
           && lineOrder.rank(cut) <= lineOrder.rank(line)
       })
     else { return }

@@ -22,13 +22,13 @@ extension CheckReport {
   /// order, so they are not counted as later.
   public func consequences(of refutation: Refutation) -> [(position: SourcePosition, violation: Violation)] {
     let others = violations.filter { $0.group == refutation.group }
-    var reported = Set(others.filter { $0.firstUnexplained == refutation.position }.map(\.property))
+    var reported = Set(others.filter { $0.firstUnexplained == refutation.position }.map(\.kind))
     var consequences: [(position: SourcePosition, violation: Violation)] = []
-    for violation in others where !reported.contains(violation.property) {
+    for violation in others where !reported.contains(violation.kind) {
       guard let position = violation.completion(in: refutation.position.file, lineOrder),
         lineOrder.rank(position).line > lineOrder.rank(refutation.position).line
       else { continue }
-      reported.insert(violation.property)
+      reported.insert(violation.kind)
       consequences.append((position, violation))
     }
     return consequences.sorted { lineOrder.rank($0.position).line < lineOrder.rank($1.position).line }

@@ -26,7 +26,7 @@ public struct CheckReport: Sendable {
   public internal(set) var isGuess = false
   /// Whether only some of the properties were asked for.
   public private(set) var isRestricted = false
-  /// One result per property, in the order of `PropertyName`; empty if the properties were not checked.
+  /// One result per property, in the order of `PropertyKind.all`; empty if the properties were not checked.
   public var properties: [PropertyResult]
   /// At most `Findings.violationMaximum` per property; `PropertyResult` has the full count.
   ///
@@ -71,13 +71,13 @@ public struct CheckReport: Sendable {
   }
 
   /// The report for some of the properties and the replay, with the verdict recomputed.
-  public func restricted(to names: [PropertyName]) -> CheckReport {
+  public func restricted(to kinds: [PropertyKind]) -> CheckReport {
     var report = self
-    report.properties.removeAll { !names.contains($0.name) }
-    report.violations.removeAll { !names.contains($0.property) }
+    report.properties.removeAll { !kinds.contains($0.kind) }
+    report.violations.removeAll { !kinds.contains($0.kind) }
     report.decide()
-    if !names.contains(.electionSafety) { report.rivals = [] }
-    if !names.contains(.leaderCompleteness) { report.possibleLosses = [] }
+    if !kinds.contains(.electionSafety) { report.rivals = [] }
+    if !kinds.contains(.leaderCompleteness) { report.possibleLosses = [] }
     report.isRestricted = true
     if isGuess, report.verdict == .conforms { report.verdict = .inconclusive }
     return report
@@ -87,7 +87,7 @@ public struct CheckReport: Sendable {
   ///
   /// Server logs cannot show what clients saw, so the properties about clients count only if they were requested by name.
   public var decidesAll: Bool {
-    !properties.contains { $0.status == .notObservable && (isRestricted || !$0.name.isAboutClients) }
+    !properties.contains { $0.status == .notObservable && (isRestricted || !$0.kind.isAboutClients) }
       && (conformance.map { $0.status == .violates || $0.decidesConformity && !$0.isPartial } ?? true)
   }
 
@@ -131,7 +131,7 @@ public enum PropertyStatus: String, Sendable {
 
 /// The result for one property, with the number of checks behind it.
 public struct PropertyResult: Sendable {
-  public var name: PropertyName
+  public var kind: PropertyKind
   public var status: PropertyStatus
   /// The number of checks performed; 0 means that nothing was decided.
   public var facts: Int
@@ -141,9 +141,9 @@ public struct PropertyResult: Sendable {
   /// Why the check was given up, if a limit of the checker left the property undecided.
   public var gaveUp: String?
 
-  public init(name: PropertyName, status: PropertyStatus, facts: Int, violationCount: Int, missing: [String])
+  public init(kind: PropertyKind, status: PropertyStatus, facts: Int, violationCount: Int, missing: [String])
   {
-    self.name = name
+    self.kind = kind
     self.status = status
     self.facts = facts
     self.violationCount = violationCount

@@ -4,9 +4,13 @@ public import TraceCore
 ///
 /// A violation is reported only if every run that is consistent with the trace violates the property.
 public struct Violation: Hashable, Sendable {
-  public var property: PropertyName
+  /// The property that is violated.
+  public var kind: PropertyKind
   public var group: GroupID
+  /// The contradiction; the most similar case if the property states it in words of its own.
   public var clash: Clash
+  /// The property's own statement, which reports print instead of the sentence of `clash`.
+  package var words: ViolationWords?
   /// In the order in which a person should read them.
   public var witnesses: [Witness]
   /// The line at which a correct server would have done otherwise, where one line alone is to blame.
@@ -15,13 +19,16 @@ public struct Violation: Hashable, Sendable {
   package var readChoice: ReadChoice?
 
   public init(
-    property: PropertyName, group: GroupID, clash: Clash, witnesses: [Witness],
+    property: PropertyKind, group: GroupID, clash: Clash, witnesses: [Witness],
     firstUnexplained: SourcePosition? = nil
   ) {
-    self.property = property
+    kind = property
     self.group = group
     self.clash = clash
     self.witnesses = witnesses
     self.firstUnexplained = firstUnexplained
   }
+
+  /// The contradiction, if a report may put it into words.
+  package var wordedClash: Clash? { words == nil ? clash : nil }
 }

@@ -37,8 +37,8 @@ struct ViewerFinding {
     case .refutation(let first)?: refutations.removeAll { $0 == first }
     case nil: break
     }
-    var seen: Set<PropertyName> = []
-    let isFirst = violations.map { seen.insert($0.property).inserted }
+    var seen: Set<PropertyKind> = []
+    let isFirst = violations.map { seen.insert($0.kind).inserted }
     let rest: [ReportedViolation] =
       zip(violations, isFirst).filter(\.1).map { .property($0.0) } + refutations.map { .step($0) }
       + zip(violations, isFirst).filter { !$0.1 }.map { .property($0.0) }
@@ -55,12 +55,12 @@ struct ViewerFinding {
   /// The story of a model checker's behavior, and the first violation of each property.
   static func all(in behavior: DrawnBehavior, _ result: CheckResult) -> [ViewerFinding] {
     let sentences = Sentences(forDiagrams: result.symbols)
-    var seen: Set<PropertyName> = []
+    var seen: Set<PropertyKind> = []
     var story = ViewerFinding(behavior, StoryMarks(result, behavior: behavior))
     let refuted = result.report.conformance?.refutations.map { ReportedViolation.step($0) } ?? []
     story.property = refuted.first { $0.position == story.marks.first { $0.part == .cause }?.position }?.rule
     return [story]
-      + result.report.violations.filter { seen.insert($0.property).inserted }.map { violation in
+      + result.report.violations.filter { seen.insert($0.kind).inserted }.map { violation in
         var finding = ViewerFinding(.property(violation), sentences)
         let states = result.symbols.behaviors[violation.group]?.states ?? []
         for (i, mark) in finding.marks.enumerated() {

@@ -2,14 +2,14 @@ package import RaftTraceChecker
 
 /// Something that a command prints by name and that `raft-trace explain` explains.
 package enum ExplainTopic: Hashable, Sendable {
-  case property(PropertyName)
+  case property(PropertyKind)
   case conformance
   case rule(ReplayRule)
   case other(Explanation)
 
   /// Every topic; several may share a name: `transfer` is a feature of the model and a reason in `stats`.
   package static let all: [ExplainTopic] =
-    PropertyName.allCases.map(property) + [.conformance] + ReplayRule.all.map(rule)
+    PropertyKind.all.map(property) + [.conformance] + ReplayRule.all.map(rule)
     + [
       ModelExplanations.all, ReportExplanations.all, StatisticsExplanations.all, TraceExplanations.all,
       WarningExplanations.all, HistoryExplanations.all,
@@ -18,7 +18,7 @@ package enum ExplainTopic: Hashable, Sendable {
   /// The name as commands print it.
   package var name: String {
     switch self {
-    case .property(let name): name.rawValue
+    case .property(let kind): kind.name
     case .conformance: ConformanceDescription.name
     case .rule(let rule): rule.name
     case .other(let explanation): explanation.name

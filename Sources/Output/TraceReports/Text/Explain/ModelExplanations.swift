@@ -5,7 +5,7 @@ import RaftTraceChecker
 enum ModelExplanations {
   static var all: [Explanation] {
     // An invariant with the name of a property has the same sentence, and the property's explanation says more.
-    InvariantCatalogue.all.filter { PropertyName(rawValue: $0.name) == nil }.map { explanation(of: $0) }
+    InvariantCatalogue.all.filter { PropertyKind(name: $0.name) == nil }.map { explanation(of: $0) }
       + MutationCatalogue.all.map { explanation(of: $0) } + SometimesCondition.allCases.map(explanation(of:))
       + ModelFeature.allCases.map(explanation(of:)) + TutorialAction.allCases.map(explanation(of:))
   }

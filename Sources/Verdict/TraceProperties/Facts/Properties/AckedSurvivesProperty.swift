@@ -1,5 +1,17 @@
 import TraceCore
 
+extension PropertyKind {
+  public static let ackedSurvives = PropertyKind(
+    name: "AckedSurvives", checkedBy: AckedSurvivesProperty.self,
+    sentence: "a write that was acknowledged to a client is never lost",
+    reference: "Raft §8; dissertation §6.3",
+    why: """
+      An acknowledgement promises that a write is committed and will be in the log of every later leader. If a later \
+      write is assigned the log index of an acknowledged write, the acknowledged write was lost.
+      """,
+    needs: ["a client response with the log index of its write"], isAboutClients: true)
+}
+
 /// A write that was acknowledged to a client keeps its place in the log.
 ///
 /// Raft §8; dissertation §6.3 · Vanlightly: LeaderHasAllAckedValues.
@@ -10,16 +22,6 @@ import TraceCore
 /// Equal indices count only for different writes, because a retry may return the index of the original. Each history is checked
 /// in its own order.
 struct AckedSurvivesProperty: FactProperty {
-  static let description = PropertyDescription(
-    name: .ackedSurvives,
-    sentence: "a write that was acknowledged to a client is never lost",
-    reference: "Raft §8; dissertation §6.3",
-    why: """
-      An acknowledgement promises that a write is committed and will be in the log of every later leader. If a later \
-      write is assigned the log index of an acknowledged write, the acknowledged write was lost.
-      """,
-    needs: ["a client response with the log index of its write"])
-
   private struct Log: Hashable {
     var file: FileID
     var group: GroupID

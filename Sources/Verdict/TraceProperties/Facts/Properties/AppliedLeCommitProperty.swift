@@ -1,5 +1,15 @@
 import TraceCore
 
+extension PropertyKind {
+  public static let appliedLeCommit = PropertyKind(
+    invariant: "AppliedLeCommit", checkedBy: AppliedLeCommitProperty.self,
+    why: """
+      Only a committed entry is safe to show to clients. An entry applied too early can still be replaced by a later \
+      leader's, and the state machine then reflects a command that was never committed.
+      """,
+    needs: ["applied and commit index of the same process"])
+}
+
 /// A server applies only what is committed.
 ///
 /// Raft §5.3 and Figure 2 (lastApplied ≤ commitIndex) · Verdi: last applied ≤ commit index.
@@ -8,14 +18,6 @@ import TraceCore
 /// that the running process applies count: a persistent state machine or a snapshot may be ahead of a commit index that restarts
 /// at 0 (dissertation §3.8).
 struct AppliedLeCommitProperty: FactProperty {
-  static let description = PropertyDescription(
-    invariant: .appliedLeCommit,
-    why: """
-      Only a committed entry is safe to show to clients. An entry applied too early can still be replaced by a later \
-      leader's, and the state machine then reflects a command that was never committed.
-      """,
-    needs: ["applied and commit index of the same process"])
-
   private struct Applied {
     /// The lastApplied that the incarnation started with or took from a snapshot.
     var baseline: LogIndex?
@@ -39,7 +41,7 @@ struct AppliedLeCommitProperty: FactProperty {
       if highest.index > commit {
         findings.violate(
           Violation(
-            property: Self.name, group: event.group,
+            property: .appliedLeCommit, group: event.group,
             clash: .appliedBeyondCommit(event.server, lastApplied: highest.index, commitIndex: commit),
             witnesses: [highest.witness, event.witness(ofCommit: commit)],
             firstUnexplained: highest.witness.position))

@@ -1,5 +1,15 @@
 import TraceCore
 
+extension PropertyKind {
+  public static let campaignWellFormed = PropertyKind(
+    invariant: "CampaignWellFormed", checkedBy: CampaignWellFormedProperty.self,
+    why: """
+      A candidate starts an election by incrementing its term and voting for itself. A server that campaigns in a term in \
+      which it has already voted or followed a leader can become a second leader of that term.
+      """,
+    needs: ["a server becoming candidate, with its term"])
+}
+
 /// A candidate campaigns in a term that is new to it, votes for itself, and has no entry of that term.
 ///
 /// Raft §5.2 and Figure 2 (Candidates) · Verdi: candidates vote for selves, candidate term greater than log.
@@ -7,14 +17,6 @@ import TraceCore
 /// Lines may be missing, so the new term need not be the old one plus one, but the server must not have had another role in it.
 /// Entries that a server holds in term 0 come from a bootstrap, so their terms are ignored.
 struct CampaignWellFormedProperty: FactProperty {
-  static let description = PropertyDescription(
-    invariant: .campaignWellFormed,
-    why: """
-      A candidate starts an election by incrementing its term and voting for itself. A server that campaigns in a term in \
-      which it has already voted or followed a leader can become a second leader of that term.
-      """,
-    needs: ["a server becoming candidate, with its term"])
-
   /// The last role that a server is known to have assumed, and its term.
   private struct Standing {
     var term: Term

@@ -1,5 +1,15 @@
 import TraceCore
 
+extension PropertyKind {
+  public static let commitCurrentTerm = PropertyKind(
+    invariant: "CommitCurrentTerm", checkedBy: CommitCurrentTermProperty.self,
+    why: """
+      An entry of an older term may be on a majority and still be overwritten by a later leader that never saw it \
+      (Figure 8). It is committed only when a later entry from the leader's current term is committed.
+      """,
+    needs: ["the term of an entry that a leader commits"])
+}
+
 /// A leader advances its commit index only to an entry of its own term.
 ///
 /// Raft §5.4.2, Figure 8 and Figure 2 (Leaders) · CCF: never commit entries of previous terms.
@@ -8,15 +18,6 @@ import TraceCore
 /// an advance. For a commit event in a complete trace, the baseline is the incarnation's highest commit index. Otherwise it is
 /// the first one shown as leader, which may be repeated or late.
 struct CommitCurrentTermProperty: FactProperty {
-  static let description = PropertyDescription(
-    invariant: .commitCurrentTerm,
-    why: """
-      An entry of an older term may be on a majority and still be overwritten by a later leader that never saw it \
-      (Figure 8). It is committed only when a later entry from the leader's current term is committed.
-      """,
-    needs: ["the term of an entry that a leader commits"]
-  )
-
   private struct Leadership {
     var term: Term
     /// The leader's last index at its election, if the campaign showed it.

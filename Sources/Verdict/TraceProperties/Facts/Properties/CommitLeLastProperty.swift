@@ -1,19 +1,21 @@
 import TraceCore
 
+extension PropertyKind {
+  public static let commitLeLast = PropertyKind(
+    invariant: "CommitLeLast", checkedBy: CommitLeLastProperty.self,
+    why: """
+      A server can commit only entries that are in its log. A commit index beyond the log means that the server lost entries \
+      that it had acknowledged, or that it adopted a commit index without checking its log.
+      """,
+    needs: ["commit index and last log index together"])
+}
+
 /// A server's commit index never exceeds its last log index.
 ///
 /// Raft Figure 2 · etcd: "tocommit is out of range [lastIndex]".
 ///
 /// Both must be shown at one moment; between two lines the log may have grown.
 struct CommitLeLastProperty: FactProperty {
-  static let description = PropertyDescription(
-    invariant: .commitLeLast,
-    why: """
-      A server can commit only entries that are in its log. A commit index beyond the log means that the server lost entries \
-      that it had acknowledged, or that it adopted a commit index without checking its log.
-      """,
-    needs: ["commit index and last log index together"])
-
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
     guard let commit = event.observation.commitIndex.value ?? event.commitAfter,
       let last = event.observation.lastHeldIndex

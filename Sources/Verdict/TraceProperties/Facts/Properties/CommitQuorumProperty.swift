@@ -1,6 +1,16 @@
 import RaftModel
 import TraceCore
 
+extension PropertyKind {
+  public static let commitQuorum = PropertyKind(
+    invariant: "CommitQuorum", checkedBy: CommitQuorumProperty.self,
+    why: """
+      An entry is safe when a majority stores it, because every later leader needs a vote from that majority. A leader that \
+      commits earlier acknowledges writes that the next leader may not have.
+      """,
+    needs: ["acknowledgements and members, in a trace of every step"])
+}
+
 /// A leader commits an index only once a quorum of its configuration has acknowledged it.
 ///
 /// Raft §5.3, §5.4.2 and Figure 2 (Leaders: a majority of matchIndex[i] ≥ N).
@@ -9,14 +19,6 @@ import TraceCore
 /// arrived. The leader counts itself without a message. A server whose own lines show that the entry is not on its disk
 /// does not count: see `UnwrittenCommits`.
 struct CommitQuorumProperty: FactProperty {
-  static let description = PropertyDescription(
-    invariant: .commitQuorum,
-    why: """
-      An entry is safe when a majority stores it, because every later leader needs a vote from that majority. A leader that \
-      commits earlier acknowledges writes that the next leader may not have.
-      """,
-    needs: ["acknowledgements and members, in a trace of every step"])
-
   private struct Leadership {
     /// The term, and the line that shows the election in it; the first line need not show it.
     var elected: (term: Term, witness: Witness)?
@@ -140,7 +142,7 @@ struct CommitQuorumProperty: FactProperty {
     }
     violations.hold(
       Violation(
-        property: Self.name, group: event.group,
+        property: .commitQuorum, group: event.group,
         clash: .committedWithoutQuorum(
           event.server, index, term, acknowledgements: voters.count(where: holds),
           voters: voters.count),

@@ -1,5 +1,15 @@
 import TraceCore
 
+extension PropertyKind {
+  public static let committedNeverOverwritten = PropertyKind(
+    invariant: "CommittedNeverOverwritten", checkedBy: CommittedNeverOverwrittenProperty.self,
+    why: """
+      A committed entry is in every later leader's log, so no leader can ask a server to replace one. A truncation at or \
+      below the commit index means that a leader without the entry was elected, or that the entry was never committed.
+      """,
+    needs: ["a commit, then that server's last log index"], quotesPayloads: true)
+}
+
 /// A server never deletes or overwrites an entry that it knows to be committed.
 ///
 /// Raft §5.3, §5.4 · CCF: the committed log is append-only.
@@ -7,14 +17,6 @@ import TraceCore
 /// One server's lines suffice. A follower's commit binds only that incarnation, because its disk may still hold entries that it
 /// replaced in memory. A leader's commit also binds later incarnations, because its disk holds a prefix of its log.
 struct CommittedNeverOverwrittenProperty: FactProperty {
-  static let description = PropertyDescription(
-    invariant: .committedNeverOverwritten,
-    why: """
-      A committed entry is in every later leader's log, so no leader can ask a server to replace one. A truncation at or \
-      below the commit index means that a leader without the entry was elected, or that the entry was never committed.
-      """,
-    needs: ["a commit, then that server's last log index"])
-
   private struct Committed {
     var index: LogIndex
     /// An upper bound on the terms of the entries up to the index, if known.

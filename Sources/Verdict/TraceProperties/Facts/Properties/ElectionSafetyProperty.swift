@@ -1,20 +1,22 @@
 import TraceCore
 
-/// At most one leader is elected in a given term.
-///
-/// Raft §5.2 and Figure 3 · dissertation Lemma 2.
-///
-/// Checked over all elections, not only current leaders, to catch a leader that stepped down before its rival won the same term.
-struct ElectionSafetyProperty: FactProperty {
-  static let description = PropertyDescription(
-    invariant: .electionSafety,
+extension PropertyKind {
+  public static let electionSafety = PropertyKind(
+    invariant: "ElectionSafety", checkedBy: ElectionSafetyProperty.self,
     why: """
       A server votes once per term and a leader needs a majority, so a term can have only one leader. With two leaders, \
       two different entries can be committed at the same index. The check covers the whole trace: the two leaders need not \
       be in office at the same time.
       """,
     needs: ["which server leads a term"])
+}
 
+/// At most one leader is elected in a given term.
+///
+/// Raft §5.2 and Figure 3 · dissertation Lemma 2.
+///
+/// Checked over all elections, not only current leaders, to catch a leader that stepped down before its rival won the same term.
+struct ElectionSafetyProperty: FactProperty {
   private struct Leader {
     var server: ServerID
     var directness: Leadership.Directness
@@ -72,7 +74,7 @@ struct ElectionSafetyProperty: FactProperty {
       guard rivals.count > 1 else { continue }
       findings.violate(
         Violation(
-          property: Self.name, group: GroupID(UInt32(group)),
+          property: .electionSafety, group: GroupID(UInt32(group)),
           clash: .twoLeaders(rivals[0].server, rivals[1].server, term), witnesses: rivals.map(\.witness)))
     }
   }

@@ -1,5 +1,15 @@
 import TraceCore
 
+extension PropertyKind {
+  public static let followerCommitBound = PropertyKind(
+    invariant: "FollowerCommitBound", checkedBy: FollowerCommitBoundProperty.self,
+    why: """
+      After the last entry that the leader has verified, a follower's log may hold uncommitted entries from an earlier leader. \
+      A follower that adopts the leader's commit index without this bound applies those entries.
+      """,
+    needs: ["a follower's requests and commits, in a trace of every step"])
+}
+
 /// A follower commits no further than what the leader of the term has verified of its log.
 ///
 /// Raft §5.3 and Figure 2 (AppendEntries RPC, rule 5: commitIndex = min(leaderCommit, index of last new entry)).
@@ -7,14 +17,6 @@ import TraceCore
 /// Checked only in a complete trace that shows the beginning of the term, because earlier requests may have verified more. A
 /// commit index in a server's state may predate the term, so it is checked only if it exceeds one shown in the same term.
 struct FollowerCommitBoundProperty: FactProperty {
-  static let description = PropertyDescription(
-    invariant: .followerCommitBound,
-    why: """
-      After the last entry that the leader has verified, a follower's log may hold uncommitted entries from an earlier leader. \
-      A follower that adopts the leader's commit index without this bound applies those entries.
-      """,
-    needs: ["a follower's requests and commits, in a trace of every step"])
-
   private struct Follower {
     var term: Term?
     /// How far the requests that may belong to the term have verified the log.
@@ -151,7 +153,7 @@ struct FollowerCommitBoundProperty: FactProperty {
     let proof = event.witness(ofCommit: commit)
     violations.hold(
       Violation(
-        property: Self.name, group: event.group,
+        property: .followerCommitBound, group: event.group,
         clash: .committedBeyondVerified(event.server, commit, term, verified: reach),
         witnesses: [follower.verified.witness, proof].compactMap { $0 }, firstUnexplained: event.position))
   }

@@ -1,5 +1,15 @@
 import TraceCore
 
+extension PropertyKind {
+  public static let identityStable = PropertyKind(
+    invariant: "IdentityStable", checkedBy: IdentityStableProperty.self,
+    why: """
+      A server whose disk was wiped or restored from a backup has forgotten votes and acknowledged entries. If it keeps its \
+      identity, it can help elect a leader that lacks committed entries. It must rejoin as a new member.
+      """,
+    needs: ["a restart with the recovered state"])
+}
+
 /// A server never restarts under its identity with less on disk than it had.
 ///
 /// Raft Figure 2 (persistent state) · dissertation §3.8.
@@ -7,14 +17,6 @@ import TraceCore
 /// The evidence of what it had is an earlier start, a completed write or another server's reply. An operator may declare that
 /// identities are reused.
 struct IdentityStableProperty: FactProperty {
-  static let description = PropertyDescription(
-    invariant: .identityStable,
-    why: """
-      A server whose disk was wiped or restored from a backup has forgotten votes and acknowledged entries. If it keeps its \
-      identity, it can help elect a leader that lacks committed entries. It must rejoin as a new member.
-      """,
-    needs: ["a restart with the recovered state"])
-
   private struct Durable {
     var term: (Term, Witness)?
     /// The highest index that was committed and on this server's disk.

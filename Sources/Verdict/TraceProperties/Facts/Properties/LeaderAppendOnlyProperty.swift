@@ -1,5 +1,15 @@
 import TraceCore
 
+extension PropertyKind {
+  public static let leaderAppendOnly = PropertyKind(
+    invariant: "LeaderAppendOnly", checkedBy: LeaderAppendOnlyProperty.self,
+    why: """
+      Followers' logs are made to match the leader's log, never the reverse. A leader that deletes entries can delete one \
+      that it has already committed.
+      """,
+    needs: ["a leader's log at two events in its term"])
+}
+
 /// A leader never overwrites or deletes entries in its log; it only appends.
 ///
 /// Raft §5.3 and Figure 3.
@@ -8,14 +18,6 @@ import TraceCore
 /// down. A truncation without a term is checked at the server's next line with one. With `rollsBackAtStepDown`, the check ends
 /// when the leader steps down.
 struct LeaderAppendOnlyProperty: FactProperty {
-  static let description = PropertyDescription(
-    invariant: .leaderAppendOnly,
-    why: """
-      Followers' logs are made to match the leader's log, never the reverse. A leader that deletes entries can delete one \
-      that it has already committed.
-      """,
-    needs: ["a leader's log at two events in its term"])
-
   private struct Leadership {
     var group: GroupID
     var term: Term
@@ -92,7 +94,7 @@ struct LeaderAppendOnlyProperty: FactProperty {
   ) {
     findings.violate(
       Violation(
-        property: Self.name, group: leadership.group,
+        property: .leaderAppendOnly, group: leadership.group,
         clash: .leaderShortensLog(witness.server, leadership.term, from: index),
         witnesses: [leadership.won] + (earlier.map { [$0] } ?? []) + [witness],
         firstUnexplained: witness.position))

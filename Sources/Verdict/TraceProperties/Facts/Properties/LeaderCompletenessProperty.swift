@@ -1,5 +1,15 @@
 import TraceCore
 
+extension PropertyKind {
+  public static let leaderCompleteness = PropertyKind(
+    invariant: "LeaderCompleteness", checkedBy: LeaderCompletenessProperty.self,
+    why: """
+      Entries flow only from the leader to its followers. If a leader lacks a committed entry, it overwrites that entry on \
+      the other servers, and an acknowledged write is lost.
+      """,
+    needs: ["a commit and a later leader's log"])
+}
+
 /// An entry committed in a term is in the log of every leader of a later term.
 ///
 /// Raft §5.4.3 and Figure 3.
@@ -12,14 +22,6 @@ import TraceCore
 /// An entry of an earlier term that is committed by term T must be in the log of T's leader too. Either it was committed
 /// before T, or that leader committed it, and a leader only adds entries of its own term.
 struct LeaderCompletenessProperty: FactProperty {
-  static let description = PropertyDescription(
-    invariant: .leaderCompleteness,
-    why: """
-      Entries flow only from the leader to its followers. If a leader lacks a committed entry, it overwrites that entry on \
-      the other servers, and an acknowledged write is lost.
-      """,
-    needs: ["a commit and a later leader's log"])
-
   /// What one group shows to be committed.
   ///
   /// A log lacks an entry for certain when it is shorter, and also when its last term is older than
@@ -121,7 +123,7 @@ struct LeaderCompletenessProperty: FactProperty {
   ) {
     findings.violate(
       Violation(
-        property: Self.name, group: GroupID(UInt32(leader.candidacy.group)),
+        property: .leaderCompleteness, group: GroupID(UInt32(leader.candidacy.group)),
         clash: .leaderLacksCommitted(
           leader: leader.candidacy.server, leader.candidacy.term, leader.log.end, committed: commit.index,
           entryTerm: commit.entryTerm, by: commit.bound),

@@ -1,6 +1,16 @@
 import RaftModel
 import TraceCore
 
+extension PropertyKind {
+  public static let leaderHasQuorum = PropertyKind(
+    invariant: "LeaderHasQuorum", checkedBy: LeaderHasQuorumProperty.self,
+    why: """
+      Any two majorities share a server, and that server votes only once, so a term has at most one leader. A joint \
+      configuration requires majorities of both the old and the new voters.
+      """,
+    needs: ["votes and members, in a trace of every step"])
+}
+
 /// A server becomes leader only with the votes of a quorum of its configuration.
 ///
 /// Raft §5.2 and Figure 2 (Candidates) · §6 for joint configurations.
@@ -8,14 +18,6 @@ import TraceCore
 /// Checked only in a complete trace that shows the configuration, and the incarnation or the campaign from its beginning: a vote
 /// that no line shows may still have been given. The leader's own vote needs no message.
 struct LeaderHasQuorumProperty: FactProperty {
-  static let description = PropertyDescription(
-    invariant: .leaderHasQuorum,
-    why: """
-      Any two majorities share a server, and that server votes only once, so a term has at most one leader. A joint \
-      configuration requires majorities of both the old and the new voters.
-      """,
-    needs: ["votes and members, in a trace of every step"])
-
   private struct Candidate {
     var votes = ResponseTally()
     /// The lowest term that the incarnation showed.
@@ -93,7 +95,7 @@ struct LeaderHasQuorumProperty: FactProperty {
     let campaign = candidate.campaign.flatMap { $0.term == term ? $0.witness : nil }
     violations.hold(
       Violation(
-        property: Self.name, group: event.group,
+        property: .leaderHasQuorum, group: event.group,
         clash: .electedWithoutQuorum(
           event.server, term, votes: voters.count(where: hasVoted), voters: voters.count),
         witnesses: [campaign, event.witness(.becameLeader(term))].compactMap { $0 },

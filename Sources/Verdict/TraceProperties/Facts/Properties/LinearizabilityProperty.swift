@@ -1,6 +1,18 @@
 import TraceCore
 import TraceIO
 
+extension PropertyKind {
+  public static let linearizability = PropertyKind(
+    name: "Linearizability", checkedBy: LinearizabilityProperty.self,
+    sentence: "clients see each key as one register that changes atomically during each write",
+    reference: "Raft §8; dissertation §6.3",
+    why: """
+      After a write is acknowledged or a value is read, no later read may return an older value. If one does, a server \
+      answered from stale state or the write was lost.
+      """,
+    needs: ["client reads and writes of a key, with their values"], isAboutClients: true)
+}
+
 /// Clients see each key as one register, on which each operation takes effect at one moment between its call and its return.
 ///
 /// Raft §8; dissertation §6.3 · Herlihy, Wing: Linearizability (1990).
@@ -8,16 +20,6 @@ import TraceIO
 /// Keys are checked separately (`KeyHistories`). An operation of unknown outcome may take effect at any later moment, or never;
 /// one that failed has no effect. The initial value of a key is unknown. The property holds only if every read was checked.
 package struct LinearizabilityProperty: FactProperty {
-  static let description = PropertyDescription(
-    name: .linearizability,
-    sentence: "clients see each key as one register that changes atomically during each write",
-    reference: "Raft §8; dissertation §6.3",
-    why: """
-      After a write is acknowledged or a value is read, no later read may return an older value. If one does, a server \
-      answered from stale state or the write was lost.
-      """,
-    needs: ["client reads and writes of a key, with their values"])
-
   package enum Judgement {
     case linearizable
     case violated(LinearizabilityProof)
@@ -32,7 +34,9 @@ package struct LinearizabilityProperty: FactProperty {
 
   private var histories = KeyHistories()
   /// Whether the next event follows a line of its history that could not be read.
-  var followsGap = false
+  private var followsGap = false
+
+  mutating func prepare(followsGap: Bool) { self.followsGap = followsGap }
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
     histories.consider(event, followsGap: followsGap)
@@ -102,7 +106,8 @@ package struct LinearizabilityProperty: FactProperty {
         statement: hasAnswer ? .clientAnswered(call.operation) : .clientCalled(call.operation))
     }
     var violation = Violation(
-      property: name, group: partition.group, clash: .notLinearizable(partition.key, operations: calls.count),
+      property: .linearizability, group: partition.group,
+      clash: .notLinearizable(partition.key, operations: calls.count),
       witnesses: witnesses, firstUnexplained: last?.position)
     violation.readChoice = last.flatMap { ReadChoice($0, in: partition.register) }
     return violation

@@ -1,5 +1,15 @@
 import TraceCore
 
+extension PropertyKind {
+  public static let logMatching = PropertyKind(
+    invariant: "LogMatching", checkedBy: LogMatchingProperty.self,
+    why: """
+      A leader creates one entry per index in its term, and a follower accepts it only if its log contains the entry \
+      that precedes it in the leader's log. Every comparison of logs by their last entry depends on this property.
+      """,
+    needs: ["terms of adjacent entries, or payloads"], quotesPayloads: true)
+}
+
 /// If two logs hold an entry with the same index and term, the logs are identical up to it.
 ///
 /// Raft §5.3 and Figure 3.
@@ -8,14 +18,6 @@ import TraceCore
 /// compared whenever a line shows them. In a complete trace, earlier lines give the predecessor of an append. Old entries are
 /// forgotten, so memory does not grow with the log.
 struct LogMatchingProperty: FactProperty {
-  static let description = PropertyDescription(
-    invariant: .logMatching,
-    why: """
-      A leader creates one entry per index in its term, and a follower accepts it only if its log contains the entry \
-      that precedes it in the leader's log. Every comparison of logs by their last entry depends on this property.
-      """,
-    needs: ["terms of adjacent entries, or payloads"])
-
   private struct Key: MixedKey {
     var group: Int
     var position: LogPosition
@@ -93,7 +95,7 @@ struct LogMatchingProperty: FactProperty {
         let first = LogEntry(index: entry.index, term: entry.term, payload: .known(earlier))
         findings.violate(
           Violation(
-            property: Self.name, group: event.group, clash: .entriesDiffer(position.index, position.term),
+            property: .logMatching, group: event.group, clash: .entriesDiffer(position.index, position.term),
             witnesses: [known.payloadLine.witness(.appended(first)), line.witness(.appended(entry))]))
       }
     }
@@ -103,7 +105,8 @@ struct LogMatchingProperty: FactProperty {
         let first = known.previousLine.witness(.entryFollows(entry, prevTerm: earlier))
         findings.violate(
           Violation(
-            property: Self.name, group: event.group, clash: .predecessorsDiffer(position, earlier, previous),
+            property: .logMatching, group: event.group,
+            clash: .predecessorsDiffer(position, earlier, previous),
             witnesses: [first, line.witness(.entryFollows(entry, prevTerm: previous))]))
       }
     }

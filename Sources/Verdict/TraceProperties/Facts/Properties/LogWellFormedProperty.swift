@@ -1,5 +1,15 @@
 import TraceCore
 
+extension PropertyKind {
+  public static let logWellFormed = PropertyKind(
+    invariant: "LogWellFormed", checkedBy: LogWellFormedProperty.self,
+    why: """
+      Leaders append entries of their own term at the end of a log whose terms are older, so terms never decrease along a log. \
+      Comparing logs by their last entry (§5.4.1) depends on this property.
+      """,
+    needs: ["the terms of log entries"])
+}
+
 /// Entries follow each other without gaps, with terms that never fall and are not ahead of the server's own.
 ///
 /// Raft §5.3 and §5.4.1 · Verdi: sorted, term sanity.
@@ -7,14 +17,6 @@ import TraceCore
 /// Checked within one event: its entries, and their predecessor if the event or a complete trace shows it. In other traces the
 /// log may change unseen between events.
 struct LogWellFormedProperty: FactProperty {
-  static let description = PropertyDescription(
-    invariant: .logWellFormed,
-    why: """
-      Leaders append entries of their own term at the end of a log whose terms are older, so terms never decrease along a log. \
-      Comparing logs by their last entry (§5.4.1) depends on this property.
-      """,
-    needs: ["the terms of log entries"])
-
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
     if let lastLogTerm = event.observation.lastLogTerm.value, let term = event.observation.currentTerm.value {
       findings.tested()

@@ -1,5 +1,15 @@
 import TraceCore
 
+extension PropertyKind {
+  public static let oneVotePerTerm = PropertyKind(
+    invariant: "OneVotePerTerm", checkedBy: OneVotePerTermProperty.self,
+    why: """
+      Majorities overlap, so one vote per server makes the leader unique. A server that votes twice can let two \
+      candidates win the same term. A candidate's vote for itself counts; a repeated vote for the same candidate does not.
+      """,
+    needs: ["the candidate and term of a granted vote"])
+}
+
 /// A server gives its vote to at most one candidate in a term.
 ///
 /// Raft §5.2 and Figure 2 (RequestVote RPC, rule 2) · Verdi: votes correct.
@@ -7,14 +17,6 @@ import TraceCore
 /// Granting the same candidate again is legal; a pre-vote is not a vote. A crash may legally lose a vote that is not proven to be
 /// persisted, because it may never have been sent.
 struct OneVotePerTermProperty: FactProperty {
-  static let description = PropertyDescription(
-    invariant: .oneVotePerTerm,
-    why: """
-      Majorities overlap, so one vote per server makes the leader unique. A server that votes twice can let two \
-      candidates win the same term. A candidate's vote for itself counts; a repeated vote for the same candidate does not.
-      """,
-    needs: ["the candidate and term of a granted vote"])
-
   /// One voter's vote of one term.
   private struct Ballot: Hashable {
     var group: Int
@@ -60,7 +62,7 @@ struct OneVotePerTermProperty: FactProperty {
     _ vote: OwnVote, _ earlier: VoteLedger.Vote, _ event: TraceEvent, _ context: EventContext
   ) {
     let violation = Violation(
-      property: Self.name, group: event.group,
+      property: .oneVotePerTerm, group: event.group,
       clash: .twoVotes(voter: event.server, earlier.candidate, vote.candidate, vote.term),
       witnesses: [
         earlier.witness,
@@ -93,7 +95,7 @@ struct OneVotePerTermProperty: FactProperty {
     }
     guard known.candidate != vote.candidate, !context.dialect.reusesIdentities else { return }
     let violation = Violation(
-      property: Self.name, group: event.group,
+      property: .oneVotePerTerm, group: event.group,
       clash: .twoVotes(voter: vote.voter, known.candidate, vote.candidate, vote.term),
       witnesses: [known.witness, witness].sorted { $0.position < $1.position })
     prove(violation, key)

@@ -1,5 +1,16 @@
 import TraceCore
 
+extension PropertyKind {
+  public static let prevLogConform = PropertyKind(
+    invariant: "PrevLogConform", checkedBy: PrevLogConformProperty.self,
+    why: """
+      An acknowledgement means that the follower's log matches the leader's up to that index. If a follower accepts entries \
+      after a gap or after an entry from a different term, the logs do not match. The leader may then commit an entry that \
+      no majority stores.
+      """,
+    needs: ["a request, its response and the follower's log, in a trace of every step"])
+}
+
 /// A follower acknowledges entries only if it holds the entry before them.
 ///
 /// Raft §5.3 and Figure 2 (AppendEntries RPC, rule 2).
@@ -8,15 +19,6 @@ import TraceCore
 /// only if every request of the term that ends at that index had to be rejected, and the index is beyond the commit index, which
 /// is a legal reply to a stale request.
 struct PrevLogConformProperty: FactProperty {
-  static let description = PropertyDescription(
-    invariant: .prevLogConform,
-    why: """
-      An acknowledgement means that the follower's log matches the leader's up to that index. If a follower accepts entries \
-      after a gap or after an entry from a different term, the logs do not match. The leader may then commit an entry that \
-      no majority stores.
-      """,
-    needs: ["a request, its response and the follower's log, in a trace of every step"])
-
   /// A request of the current term, by the index that accepting it would acknowledge.
   private struct Request {
     var reaches: LogIndex

@@ -1,17 +1,19 @@
 import TraceCore
 
-/// State machines that have applied the same entries are equal.
-///
-/// Raft §5.4.3 (State Machine Safety), seen at the state machine · etcd: HashKV.
-struct StateHashAgreesProperty: FactProperty {
-  static let description = PropertyDescription(
-    invariant: .stateHashAgrees,
+extension PropertyKind {
+  public static let stateHashAgrees = PropertyKind(
+    invariant: "StateHashAgrees", checkedBy: StateHashAgreesProperty.self,
     why: """
       Replicas that applied the same log must be equal. If they differ, an entry was applied twice, skipped or applied \
       differently. This can happen even when the logs agree.
       """,
-    needs: ["hashes of two state machines at one index"])
+    needs: ["hashes of two state machines at one index"], quotesPayloads: true)
+}
 
+/// State machines that have applied the same entries are equal.
+///
+/// Raft §5.4.3 (State Machine Safety), seen at the state machine · etcd: HashKV.
+struct StateHashAgreesProperty: FactProperty {
   private struct Hashed {
     var hash: PayloadHash
     var position: SourcePosition
@@ -33,7 +35,7 @@ struct StateHashAgreesProperty: FactProperty {
       position: known.position, server: known.server, statement: .stateHash(index, known.hash))
     findings.violate(
       Violation(
-        property: Self.name, group: event.group, clash: .stateHashesDiffer(index, known.hash, hash),
+        property: .stateHashAgrees, group: event.group, clash: .stateHashesDiffer(index, known.hash, hash),
         witnesses: [first, event.witness(.stateHash(index, hash))]))
   }
 }

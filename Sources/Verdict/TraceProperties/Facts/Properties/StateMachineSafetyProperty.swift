@@ -1,5 +1,15 @@
 import TraceCore
 
+extension PropertyKind {
+  public static let stateMachineSafety = PropertyKind(
+    invariant: "StateMachineSafety", checkedBy: StateMachineSafetyProperty.self,
+    why: """
+      Raft guarantees to clients that all state machines apply the same commands in the same order. Two different entries \
+      at one index mean that an acknowledged write was lost or that replicas have diverged.
+      """,
+    needs: ["term or payload of a committed entry"], quotesPayloads: true)
+}
+
 /// If a server has applied an entry at an index, no server ever applies a different one there.
 ///
 /// Raft §5.4.3 and Figure 3.
@@ -8,14 +18,6 @@ import TraceCore
 /// even where the trace does not print it. Old indices are forgotten, so memory does not grow with the log. Terms never decrease
 /// along a log, so no committed entry may precede one of a lower term.
 struct StateMachineSafetyProperty: FactProperty {
-  static let description = PropertyDescription(
-    invariant: .stateMachineSafety,
-    why: """
-      Raft guarantees to clients that all state machines apply the same commands in the same order. Two different entries \
-      at one index mean that an acknowledged write was lost or that replicas have diverged.
-      """,
-    needs: ["term or payload of a committed entry"])
-
   /// What was first shown of the entry at an index: its term and its payload, each with the line that showed it.
   private struct Committed {
     var term: Shown?
@@ -100,7 +102,7 @@ struct StateMachineSafetyProperty: FactProperty {
       where later.entry.index <= older.entry.index && !reported.contains(group) {
         findings.violate(
           Violation(
-            property: Self.name, group: group,
+            property: .stateMachineSafety, group: group,
             clash: .differentEntriesCommitted(later.entry.index, older.entry, later.entry),
             witnesses: [older.witness, later.witness]))
       }
@@ -146,7 +148,7 @@ struct StateMachineSafetyProperty: FactProperty {
     guard let rival else { return }
     findings.violate(
       Violation(
-        property: Self.name, group: event.group,
+        property: .stateMachineSafety, group: event.group,
         clash: .differentEntriesCommitted(entry.index, rival.entry, entry),
         witnesses: [rival.witness, now.witness]))
   }

@@ -1,19 +1,21 @@
 import TraceCore
 
+extension PropertyKind {
+  public static let termMonotonic = PropertyKind(
+    invariant: "TermMonotonic", checkedBy: TermMonotonicProperty.self,
+    why: """
+      Terms are Raft's logical clock. A server that returns to an earlier term can vote in it a second time and accept \
+      entries from a deposed leader.
+      """,
+    needs: ["a server's term at two events"])
+}
+
 /// A server's current term never decreases, not even across a restart.
 ///
 /// Raft §5.1 and Figure 2 (persistent state).
 ///
 /// A crash may lose a term unless a completed write, or a peer's granted request in that term, proves that it was on disk.
 struct TermMonotonicProperty: FactProperty {
-  static let description = PropertyDescription(
-    invariant: .termMonotonic,
-    why: """
-      Terms are Raft's logical clock. A server that returns to an earlier term can vote in it a second time and accept \
-      entries from a deposed leader.
-      """,
-    needs: ["a server's term at two events"])
-
   private struct Mark {
     var term: Term
     var witness: Witness

@@ -1,5 +1,15 @@
 import TraceCore
 
+extension PropertyKind {
+  public static let voteDurable = PropertyKind(
+    invariant: "VoteDurable", checkedBy: VoteDurableProperty.self,
+    why: """
+      A voter that forgets its vote in a term can vote again in it, for another candidate, and then the term can have two \
+      leaders. The vote must be on disk before the server responds. Stepping down within a term does not clear it.
+      """,
+    needs: ["a server's vote in one term at two events"])
+}
+
 /// The vote of a term is kept for the whole term: neither a restart nor a step-down forgets it.
 ///
 /// Raft Figure 2 (persistent state) and §5.2 · dissertation §3.8.
@@ -7,14 +17,6 @@ import TraceCore
 /// Across a restart only a vote that the trace proves to be on disk must come back: a crash between making and storing
 /// it may legally lose it.
 struct VoteDurableProperty: FactProperty {
-  static let description = PropertyDescription(
-    invariant: .voteDurable,
-    why: """
-      A voter that forgets its vote in a term can vote again in it, for another candidate, and then the term can have two \
-      leaders. The vote must be on disk before the server responds. Stepping down within a term does not clear it.
-      """,
-    needs: ["a server's vote in one term at two events"])
-
   private var ledger = VoteLedger()
   /// The last term in which a server was shown to have forgotten its vote; each is reported once.
   private var blamed = SlotArray<Term?>(nil)

@@ -1,5 +1,16 @@
 import TraceCore
 
+extension PropertyKind {
+  public static let voteUpToDate = PropertyKind(
+    invariant: "VoteUpToDate", checkedBy: VoteUpToDateProperty.self,
+    why: """
+      A committed entry is on a majority, and a candidate needs a majority, so some voter of every leader has the entry. \
+      That voter rejects a candidate with an older last term, or with the same last term and a shorter log. Every later \
+      leader therefore has the entry.
+      """,
+    needs: ["both logs' last entries at a granted vote"])
+}
+
 /// A vote goes only to a candidate whose log is at least as up-to-date as the voter's.
 ///
 /// Raft §5.4.1 and Figure 2 (RequestVote RPC, rule 2).
@@ -8,15 +19,6 @@ import TraceCore
 /// so the log shown with it counts only in a complete trace with no change in between. In such a trace, earlier lines may also
 /// give the term of the last entry. If voters compare their last committable entries, the commit index serves as a lower bound.
 struct VoteUpToDateProperty: FactProperty {
-  static let description = PropertyDescription(
-    invariant: .voteUpToDate,
-    why: """
-      A committed entry is on a majority, and a candidate needs a majority, so some voter of every leader has the entry. \
-      That voter rejects a candidate with an older last term, or with the same last term and a shorter log. Every later \
-      leader therefore has the entry.
-      """,
-    needs: ["both logs' last entries at a granted vote"])
-
   /// A request and the end of its receiver's log, for sources that show the request and the answer on two lines.
   private struct Request {
     var log: CandidateLog
