@@ -56,6 +56,7 @@ struct ClusterStateTests {
       "Recoveries/ovn-northbound-and-southbound", ["NO FAULT n1-nb leads", "In another cluster"], "-sb leads",
       "split"
     ),
+    ("Recoveries/etcd-force-removes-others", ["n2 leads term 3"], "Read 3 etcd logs", "No other server"),
     ("../Clusters/Recordings/consul-5306-partition", ["DEGRADED", "n3 was removed"], "cut off", "NO FAULT"),
     (
       "../Clusters/Recordings/etcd-7-kill", ["NO FAULT n1 leads term 3", "Shortly before, n2 crashed"],

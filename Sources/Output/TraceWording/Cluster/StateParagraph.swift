@@ -414,7 +414,9 @@ struct StateParagraph {
         missing.count == 1
           ? "The log of \(words.few(missing)) is missing." : "The logs of \(words.few(missing)) are missing.")
     } else if isOneLog, group.history.finalState.voters?.count != 1 {
-      say("No other server's log was given.")
+      // The other logs may belong to an earlier lifetime.
+      let isAlone = Set(triage.groups.flatMap(\.logs).map(\.subject)).count <= 1
+      if isAlone { say("No other server's log was given.") }
     } else if missing.count > logs.count
       || group.history.finalState.voters == nil
         && (group.leader == nil || logs.count < Thresholds.usualVoters)
