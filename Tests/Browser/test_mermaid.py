@@ -83,7 +83,7 @@ def test_two_leaders_are_drawn_with_their_votes_and_restarts(draw, parse):
         ["n3", "n2", "vote granted"],
     ]
     assert diagram["notes"][0].startswith("Violates ElectionSafety: n2 and n3 were both elected leader in term 2")
-    restart = r"\d\d:\d\d:\d\d\.\d{3} restarts in term 0 with an empty log \(2\) cause, n2.log:93"
+    restart = r"restarts in term 0 with an empty log \(2\) cause, n2.log:93 \d\d:\d\d:\d\d\.\d{3}"
     assert any(re.fullmatch(restart, note) for note in diagram["notes"])
 
 

@@ -18,7 +18,9 @@ struct PictureTests {
     let titled = try render("--as mmd --title 'Outage #7'", logs)
     #expect(titled.contains("n3\n  Note over n1,n3: Outage #35;7<br/>"), "\(titled)")
     let bare = try render("--view space-time --as mmd --title ''", logs)
-    #expect(!bare.contains(/Violates|Showing/) && bare.contains("07:00:43.241<br/>becomes leader"), "\(bare)")
+    #expect(
+      !bare.contains(/Violates|Showing/) && bare.contains(/: becomes leader.*<br\/>07:00:43.241\n/), "\(bare)"
+    )
   }
 
   @Test("An election comes before a vote that it did not count")

@@ -38,7 +38,7 @@ struct ConditionAgreementTests {
     let names = Dictionary(
       uniqueKeysWithValues: mermaid.matches(of: /participant (\S+)(?: as (.*))?/).map { ($0.1, $0.2 ?? $0.1) }
     )
-    let notes = mermaid.matches(of: /Note over ([\w.-]+): (?:[\d :.-]+(?:UTC)?<br\/>)?(.*)/).map {
+    let notes = mermaid.matches(of: /Note over ([\w.-]+): (.*)/).map {
       (server: String(names[$0.1] ?? ""), text: $0.2.replacing("<br/>", with: " "))
     }
     for bar in timeline.bars where ![.other, .leader, .probablyLeader].contains(bar.standing) {

@@ -50,11 +50,11 @@ struct SequenceDiagramMermaidTests {
     trace.add("a", .roleChanged(.leader), term: 1, seconds: midnight - 1)
     trace.add("b", .roleChanged(.leader), term: 2, seconds: midnight + 119)
     let text = Self.diagram(trace).mermaid()
-    let notes = text.matches(of: /Note over ([\w,]+: [^<\n]*)/).map(\.1)
+    let notes = text.matches(of: /Note over ([\w,]+: )(?:.*<br\/>)?(.*)/).map { "\($0.1)\($0.2)" }
     #expect(
       notes.prefix(5) == [
-        "a: 2031-04-08 23:59:58.000 UTC", "a,b: 1 s later", "a: 23:59:59.000", "a,b: 2 min later",
-        "b: 2031-04-09 00:01:59.000 UTC",
+        "a: 2031-04-08 23:59:58 UTC", "a,b: 1 s later", "a: 23:59:59", "a,b: 2 min later",
+        "b: 2031-04-09 00:01:59 UTC",
       ], "\(text)")
   }
 

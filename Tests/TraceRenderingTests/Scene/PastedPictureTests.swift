@@ -18,6 +18,76 @@ struct PastedPictureTests {
     try #require(TimelinePage(result, filter: EventFilter())).drawing.svg
   }
 
+  private static func lab(_ name: String) throws -> CheckedRun {
+    try CheckedRun(paths: [
+      packageRoot.appendingPathComponent("Tests/Fixtures/Labs/\(name)/trace.ndjson").path
+    ])
+  }
+
+  private static func graph(_ recording: String) throws -> StateGraph {
+    let folder = packageRoot.appendingPathComponent("Tests/Clusters/Recordings/\(recording)").path
+    let run = try CheckedRun(
+      paths: Platform.names(in: folder).filter { $0.hasSuffix(".log.gz") }.sorted().map { "\(folder)/\($0)" })
+    return StateGraph(run.selection(), symbols: run.result.symbols)
+  }
+
+  @Test(
+    "A cluster's graph has at most eight states, and no leader before the state that lists its election",
+    arguments: ["etcd-120-rolling-restart", "nomad-102-pause", "consul-5306-partition"])
+  func clusterGraph(_ recording: String) throws {
+    let graph = try Self.graph(recording)
+    #expect(graph.nodes.count <= 8)
+    for i in graph.nodes.indices.dropFirst() {
+      let labels = graph.steps(leadingTo: i).map(\.label)
+      for server in graph.nodes[i - 1].rows.map(\.server) where server.leads {
+        let term = server.term.lowerBound ?? .zero
+        #expect(!labels.contains("\(server.name) becomes leader in term \(term)"))
+      }
+    }
+  }
+
+  @Test("A note on a downtime tells a crash from a shutdown")
+  func manner() throws {
+    func notes(_ name: String) throws -> [String] {
+      let group = try #require(Self.check(name).diagnosis.cluster)
+      return ServerPeriods.all(in: group, TimelineClock(group, marked: [])).flatMap(\.all).map(\.note)
+    }
+    #expect(try notes("etcd-7-kill").contains { $0.hasSuffix("crashed or killed)") })
+    #expect(try notes("etcd-120-rolling-restart").contains { $0.hasSuffix("(shut down)") })
+  }
+
+  @Test("A time of whole seconds gets no milliseconds")
+  func precision() {
+    let clock = ClockWords(TraceSymbols())
+    #expect(
+      [2_000_000_000, 2_050_000_000].map { clock.stamp(WallTime(nanoseconds: $0)) } == [
+        "00:00:02", "00:00:02.050",
+      ])
+  }
+
+  @Test("The timeline of a violation shows the surroundings of its lines, and no doubtful outage")
+  func zoom() throws {
+    let timed = try Self.timeline(Self.lab("conflicting-entry-kept").result)
+    #expect(
+      timed.contains(">09:00:00.43") && !timed.contains(">09:00:00.100") && !timed.contains("no leader"))
+    let lines = try Self.timeline(Self.lab("deposed-leader-retries").result).matches(of: />line (\d+)</)
+    #expect(!lines.isEmpty && lines.allSatisfy { (300...335).contains(Int($0.1) ?? 0) })
+  }
+
+  @Test("The last table shows the applied entries that a violation is about")
+  func appliedEntries() throws {
+    let run = try Self.lab("conflicting-entry-kept")
+    let rows = StateGraph(run.selection(), symbols: run.result.symbols).nodes.last?.rows
+    #expect(rows?.map(\.server.detail?.text) == ["2: c2.1", nil, "2: c2.2"])
+  }
+
+  @Test("An address that is too long for a line is broken after a slash")
+  func address() {
+    let width = TextStyle().width(of: "http://127.0.0.13:2380/ver")
+    #expect(
+      TextStyle().lines(of: "http://127.0.0.13:2380/version", width: width, maximum: 2).last == "version")
+  }
+
   @Test("A legend takes six items and no more")
   func legend() {
     var legend = Legend(width: 1_000)

@@ -47,7 +47,7 @@ struct TimelineTests {
       ("g", "n1", "leader", 1, 10), ("g", "n1", "follower", 2, 20),
       ("g", "n2", "leader", 2, election), ("g", "n2", "follower", 3, 30),
     ]).drawing.svg
-    #expect(svg.contains("n1: probably silent for ") == (election < 20))
+    #expect(svg.contains("n1: probably silent") == (election < 20))
     #expect(!svg.contains("clocks differ"))
   }
 
@@ -110,7 +110,7 @@ struct TimelineTests {
     arguments: [
       ("etcd-7-kill", ["crashes or is killed", ": down for ", "<title>no leader</title>"]),
       ("etcd-120-rolling-restart", ["shuts down; down for "]),
-      ("nomad-102-pause", [": probably silent for "]),
+      ("nomad-102-pause", [": probably silent"]),
       ("etcd-3.4-108-add-member+remove-member", ["joined", ": not a member for "]),
       (
         "etcd-105-partition+quota",

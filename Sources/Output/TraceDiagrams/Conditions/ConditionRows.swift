@@ -43,7 +43,7 @@ struct ConditionRows {
         else { continue }
         counts[change.server, default: 0] += 1
         if selection.isExhaustive || counts[change.server, default: 0] <= Self.noteMaximum {
-          changes[row][i].note = "is " + period.descriptions[0]
+          changes[row][i].note = period.note
         }
       }
     }

@@ -51,8 +51,12 @@ extension ServerCondition {
     /// Whether the condition may have lasted longer.
     var isLowerBound = false
     var lastsUntilLogsEnd = false
-    /// Whether it is a guess that only prolongs the fault before it, and so needs no words of its own.
+    /// Whether it only prolongs or repeats the fault before it, and so needs no words of its own.
     var isSequel = false
+    /// Whether it is only a piece of a fault, so that its length would contradict the report's.
+    var isPiece = false
+    /// How the process ended before a downtime: "shut down".
+    var manner: String?
     /// The report's words for the length, if it has an incident for this period.
     var statedLength: String?
 
@@ -67,6 +71,9 @@ extension ServerCondition {
       return lastsUntilLogsEnd ? DurationWords.whole(length) : DurationWords.about(length)
     }
 
+    /// The words that follow the server's name where the period begins.
+    var note: String { "is " + descriptions[0] + (manner.map { " (\($0))" } ?? "") }
+
     /// The condition in words, the longest first: "down for 5 s, until the logs end".
     package var descriptions: [String] {
       let word =
@@ -74,6 +81,7 @@ extension ServerCondition {
       guard state.isFault, from < to else {
         return [state == .removed ? word : condition.meaning + (term.map { ", term \($0)" } ?? "")]
       }
+      if isPiece { return (lastsUntilLogsEnd ? [word + ", until the logs end"] : []) + [word] }
       let timed = "\(word) for \(length)"
       return [timed + (lastsUntilLogsEnd ? ", until the logs end" : ""), timed, word].uniqued
     }

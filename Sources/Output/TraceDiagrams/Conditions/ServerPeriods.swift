@@ -44,11 +44,55 @@ struct ServerPeriods {
       return placed
     }
     (all, downtimes) = (timeline.periods.map(placed), timeline.downtimes.mapValues(placed))
+    joinSilences()
+    for incident in group.incidents where incident.victims.contains(.server(id)) { markPieces(of: incident) }
+    for (i, process) in (group.history.server(id)?.processes ?? []).enumerated() {
+      guard let downtime = downtimes[i], let end = process.end else { continue }
+      let place = all.partitioningIndex { $0.to > downtime.from }
+      if place < all.count, all[place].state == .down { all[place].manner = Self.manner(of: end) }
+    }
     for i in all.indices.dropFirst() where all[i - 1].state.isFault && !all[i].lastsUntilLogsEnd {
       let isBrief = all[i].state == all[i - 1].state || all[i].to &- all[i].from < Interval.second
-      all[i].isSequel = all[i].condition.isGuess && isBrief
+      if all[i].condition.isGuess, isBrief { all[i].isSequel = true }
     }
     if let last = all.last, last.from == last.to, last.state == .unknown { all.removeLast() }
+  }
+
+  /// A silence covers the brief guesses that follow it. The logs do not show when it began, so it has no length.
+  private mutating func joinSilences() {
+    all = all.reduce(into: []) { joined, period in
+      if let last = joined.last, last.state == .silent, last.to >= period.from, period.condition.isGuess,
+        [.silent, .unreachable, .cutOff].contains(period.state),
+        period.to &- period.from < 3 * Interval.second,
+        !period.lastsUntilLogsEnd || period.state == .silent
+      {
+        joined[joined.count - 1].to = period.to
+        joined[joined.count - 1].lastsUntilLogsEnd = period.lastsUntilLogsEnd
+      } else {
+        joined.append(period)
+        joined[joined.count - 1].isPiece = period.state == .silent
+      }
+    }
+  }
+
+  private mutating func markPieces(of incident: Incident) {
+    let end = incident.isOngoing ? .max : incident.period.upperBound
+    let pieces = all.indices[all.partitioningIndex { $0.to > incident.period.lowerBound }...]
+      .prefix { all[$0].from < end }.filter { [.unreachable, .cutOff].contains(all[$0].state) }
+    guard pieces.count > 1 else { return }
+    for i in pieces where all[i].statedLength == nil {
+      all[i].isPiece = true
+      all[i].isSequel = i != pieces[0] && !all[i].lastsUntilLogsEnd
+    }
+  }
+
+  private static func manner(of end: ClusterHistory.ProcessEnd) -> String? {
+    switch end.manner {
+    case .shutdown: end.isSeal ? "sealed" : "shut down"
+    case .fatalError: "fatal error"
+    case .killed: (end.isGuess ? "probably " : "") + "crashed or killed"
+    default: nil
+    }
   }
 
   private init(_ lane: StatisticsTimeline.Lane, _ clock: TimelineClock) {

@@ -7,6 +7,8 @@ struct StateTable {
   private let showsLogs: Bool
   private let nameWidth: Int
   private let widths: [Int]
+  /// The column of `StateSketch.Server.detail`.
+  private let detail: (heading: String, width: Int)?
   private let variants: StateLogs.Variants
   /// The indices that the proof is about, which are shown however narrow the table is.
   private let cited: [LogIndex]
@@ -17,6 +19,14 @@ struct StateTable {
   /// - Parameter servers: every row of every table that will be drawn.
   init(_ servers: [StateSketch.Server], columns shown: [StateColumn]? = nil, cited: [LogIndex] = []) {
     self.cited = cited
+    let details = servers.compactMap(\.detail)
+    detail = details.first.map { first in
+      (
+        first.heading,
+        details.map { LabelStyle.bold.width(of: $0.text) + 3 }.reduce(
+          LabelStyle.faint.width(of: first.heading), max)
+      )
+    }
     let informative = shown ?? StateColumn.informative(about: servers)
     let columns = informative.filter { $0 != .log }
     self.columns = columns
@@ -34,15 +44,20 @@ struct StateTable {
   func label(_ rows: [StateRow]) -> Label {
     var label = Label()
     guard !rows.isEmpty else { return label }
+    let detail = rows.contains { $0.server.detail != nil } ? detail : nil
     let log = showsLogs ? fitting(StateLogs(rows, variants: variants, cited: cited).columns) : []
-    let headings = zip(columns, widths).map { Self.centred($0.heading, .faint, width: $1) }
+    let headings =
+      zip(columns, widths).map { Self.centred($0.heading, .faint, width: $1) }
+      + detail.map { Self.centred($0.heading, .faint, width: $0.width) }.asList
     let indexes = log.map {
       Self.centred($0?.heading ?? "…", $0?.isCited == true ? .bold : .faint, width: Self.width(of: $0))
     }
     label.add(spaced: [Label.Cell(width: nameWidth)] + headings + gutter("log") + indexes)
     for (i, row) in rows.enumerated() {
       let name = Label.Cell(text: row.server.name, width: nameWidth, style: .bold)
-      let values = zip(columns, widths).map { Self.cell($0, of: row, width: $1) }
+      let values =
+        zip(columns, widths).map { Self.cell($0, of: row, width: $1) }
+        + detail.map { Self.detail(of: row, width: $0.width) }.asList
       label.add(spaced: [name] + values + (showsLogs ? logCells(log, of: row, at: i) : []))
     }
     return label
@@ -60,6 +75,10 @@ struct StateTable {
     let signs: [(String, Bool)] = [
       ("Bold and framed: changed.", rows.contains { $0.before != nil }),
       (ofBehavior ? "?: not in the state, or not understood." : "?: not shown by the trace.", hasUnknown),
+      (
+        "“Candidate” includes pre-candidates.",
+        rows.contains { $0.server.hasTermInRole && $0.standing == .candidate }
+      ),
       ("Dashed and “probably”: a guess.", rows.contains { $0.server.condition?.isGuess == true }),
       (
         "Possibly down: its process ended at an unknown time.",
@@ -111,6 +130,16 @@ struct StateTable {
     cell.background = column == .role ? background(of: row.server) : value.isChanged ? Palette.changed : nil
     cell.isDashed = column == .role && row.server.condition?.isGuess == true
     cell.border = value.isChanged || cell.isDashed ? Palette.text : nil
+    return cell
+  }
+
+  private static func detail(of row: StateRow, width: Int) -> Label.Cell {
+    guard let detail = row.server.detail else { return Label.Cell(width: width) }
+    guard let before = row.before, before.detail != detail else {
+      return centred(detail.text, LabelStyle(), width: width)
+    }
+    var cell = centred(detail.text, .bold, width: width)
+    (cell.background, cell.border) = (Palette.changed, Palette.text)
     return cell
   }
 

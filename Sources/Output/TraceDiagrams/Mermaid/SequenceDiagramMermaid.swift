@@ -66,9 +66,9 @@ private struct SequenceDiagramMermaid {
       guard let time = diagram.times[i] else { return block(element, moment: "") }
       let wait = previous.flatMap { Wait.words(from: $0.nanoseconds, to: time.nanoseconds) }
       previous = time
-      var moment = diagram.clock.time(time)
+      var moment = diagram.clock.stamp(time)
       if case .note = element, let date = diagram.clock.date(time), date != shownDate {
-        (moment, shownDate) = (diagram.clock.moment(time) + date.drop { $0 != " " }, date)
+        moment = diagram.clock.stamp(time, after: &shownDate) + date.drop { $0 != " " }
       }
       return (wait.map { over(MermaidText.escaped($0)) } ?? "") + block(element, moment: moment)
     }
@@ -108,8 +108,8 @@ private struct SequenceDiagramMermaid {
 
   private func noteLine(_ note: SequenceDiagram.Note, moment: String) -> String {
     let lines =
-      [moment] + note.lines.flatMap { TextStyle().lines(of: $0, width: 280, maximum: 6) } + [
-        marks(note.witness)
+      note.lines.flatMap { TextStyle().lines(of: $0, width: 280, maximum: 6) } + [
+        marks(note.witness), moment,
       ]
     return "  Note over \(ids[note.participant]): \(joined(lines.filter { !$0.isEmpty }))\n"
   }
@@ -118,7 +118,8 @@ private struct SequenceDiagramMermaid {
     guard let witness else { return "" }
     if let word = witness.word {
       let locations = witness.locations.map { VisibleText.keepingEnd(of: $0, width: 32) }
-      return witness.numbers.map { "(\($0)) " }.joined() + ([word] + locations).joined(separator: ", ")
+      return witness.numbers.map { "(\($0)) " }.joined()
+        + ((word.isEmpty ? [] : [word]) + locations).joined(separator: ", ")
     }
     let marks = zip(witness.numbers, witness.locations).map { number, location in
       "\(ViolationSummary.mark(number)) \(VisibleText.keepingEnd(of: location, width: 32))"

@@ -31,8 +31,11 @@ struct TextStyle {
       line = ""
       for scalar in word.unicodeScalars where lines.count <= maximum {
         if !line.isEmpty, width(of: line + String(scalar)) > limit {
-          lines.append(line)
-          line = ""
+          // A path or an address is broken after a slash.
+          let end = line.lastIndex(of: "/").map(line.index(after:)) ?? line.endIndex
+          let cut = width(of: line[..<end]) > limit / 2 ? end : line.endIndex
+          lines.append(String(line[..<cut]))
+          line = String(line[cut...])
         }
         line.unicodeScalars.append(scalar)
       }

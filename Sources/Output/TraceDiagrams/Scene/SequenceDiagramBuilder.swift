@@ -228,7 +228,7 @@ struct SequenceDiagramBuilder {
       let caller = words.labels.sentences.caller(of: mark.position)
       return SequenceDiagram.WitnessMark(
         numbers: selection.behavior == nil ? mark.number.asList : [], locations: [mark.location],
-        word: mark.word + caller)
+        word: String(((mark.role ?? "") + caller).drop { $0 == " " }))
     }
     var mark = SequenceDiagram.WitnessMark(numbers: [], locations: [])
     for position in places.map({ events[$0].event.position }) {

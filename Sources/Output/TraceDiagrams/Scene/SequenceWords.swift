@@ -8,11 +8,14 @@ struct SequenceWords {
   let labels: EventLabels
   /// Whether a request for votes says where the candidate's log ends.
   let showsLogs: Bool
+  /// Whether a vote states its term, because a wrong step may be about it.
+  private let showsVoteTerms: Bool
 
   private var sentences: Sentences { labels.sentences }
 
   init(_ selection: EventSelection, symbols: TraceSymbols) {
     labels = EventLabels(Sentences(forDiagrams: symbols))
+    showsVoteTerms = selection.marks?.property == "Raft"
     showsLogs =
       !(selection.marks?.logIndices.isEmpty ?? true)
       || selection.behavior?.story?.outcome?.violation.clash.index != nil
@@ -45,7 +48,8 @@ struct SequenceWords {
     switch message.body {
     case .requestVoteRequest(let request): return title + logEnd(request)
     case .preVoteRequest, .timeoutNow, .readIndexRequest: return title
-    case .requestVoteResponse(let response): return type.answer(response.voteGranted)
+    case .requestVoteResponse(let response):
+      return type.answer(response.voteGranted) + (showsVoteTerms ? term : "")
     case .preVoteResponse(let response): return type.answer(response.voteGranted)
     case .appendEntriesRequest(let request): return title + (entries(request.entries).map { ": " + $0 } ?? "")
     case .appendEntriesResponse(let response):

@@ -4,11 +4,11 @@ import TraceFormat
 /// Decides after which steps of a path a state is drawn; the steps between two such "cuts" are merged.
 ///
 /// If not all states fit, the cuts of higher rank are kept. The ranks are 200 for the last step, 100 for a
-/// violation, 90 for its cause, 80 for another marked line, 70 for the step before a cause or violation, and
+/// violation, 90 for its cause, 80 for another marked line, 70 for the step before a cause or violation or for evidence, 60 for a new fault in logs, and
 /// otherwise the step's `StateGraph.Importance`.
 struct StateCuts {
-  /// Changes of health that are closer than this share a state, in nanoseconds.
-  private static let simultaneity: Int64 = 100_000_000
+  /// Changes that are closer than this share a state, in nanoseconds.
+  static let simultaneity: Int64 = 100_000_000
 
   /// The places of the steps after which a state is worth drawing, the most important first.
   let ranked: [Int]
@@ -48,36 +48,50 @@ struct StateCuts {
         return server.leads ? "leader \(server.term.lowerBound ?? .zero)" : nil
       }
     }
-    var cuts: [(place: Int, rank: Int)] = []
-    var shown = standing(path.initial)
-    for (i, step) in path.steps.enumerated() {
-      let part = step.step.mark?.part
-      let cited = !step.violated.isEmpty ? 100 : part == .cause ? 90 : part == .proof ? 80 : nil
-      guard cited != nil || standing(step.servers) != shown else {
-        // The evidence for a change belongs to the state of that change.
-        if part == .warning, let last = cuts.last, last.rank < 80, let time = step.time,
-          let earlier = path.steps[last.place].time,
-          time.nanoseconds &- earlier.nanoseconds < Thresholds.settling
-        {
-          cuts[cuts.count - 1].place = i
-        }
-        continue
-      }
-      // Servers that fail at the same moment are one change.
-      if let last = cuts.last, cited == nil, last.rank < 80, step.position == nil,
-        path.steps[last.place].position == nil,
-        let time = step.time, let earlier = path.steps[last.place].time,
-        time.nanoseconds &- earlier.nanoseconds < simultaneity
-      {
-        cuts.removeLast()
-      }
-      cuts.append((i, cited ?? step.step.importance.rawValue))
-      shown = standing(step.servers)
+    let steps = path.steps
+    func wait(from a: Int, to b: Int) -> Int64? {
+      steps[a].time.flatMap { a in steps[b].time.map { $0.nanoseconds &- a.nanoseconds } }
     }
-    guard let last = path.steps.indices.last else { return [] }
+    var cuts: [(place: Int, rank: Int)] = []
+    var (earlier, shown) = (standing(path.initial), standing(path.initial))
+    for (i, step) in steps.enumerated() {
+      let (part, now) = (step.step.mark?.part, standing(step.servers))
+      let cited = !step.violated.isEmpty ? 100 : part == .cause ? 90 : part == .proof ? 80 : nil
+      guard cited != nil || now != shown else { continue }
+      let changed = now.indices.filter { now[$0] != shown[$0] }
+      // The end of a fault or a leadership says less than a beginning.
+      var rank = cited ?? (changed.contains { now[$0] != nil } ? step.step.importance : .minor).rawValue
+      // A title is about a fault more often than about an election.
+      if cited == nil, changed.contains(where: { step.servers[$0].condition?.state.isFault == true }) {
+        rank = 60
+      }
+      // Changes at the same moment share a state, unless the later one would hide the earlier one.
+      if let last = cuts.last, cited == nil, last.rank < 80,
+        wait(from: last.place, to: i) ?? .max < simultaneity,
+        changed.allSatisfy({ shown[$0] == nil || shown[$0] == earlier[$0] })
+      {
+        rank = max(rank, cuts.removeLast().rank)
+      } else {
+        earlier = shown
+      }
+      cuts.append((i, rank))
+      shown = now
+    }
+    guard let last = steps.indices.last else { return [] }
     // The events after the last change belong to its state.
     if let final = cuts.last, final.rank < 80 || final.place == last { cuts.removeLast() }
-    return cuts + [(last, 200)]
+    cuts.append((last, 200))
+    var start = 0
+    for i in cuts.indices.dropLast() {
+      defer { start = cuts[i].place + 1 }
+      guard cuts[i].rank < 80 else { continue }
+      // The events between two changes are divided at the longest wait.
+      let places = cuts[i].place..<cuts[i + 1].place
+      cuts[i].place =
+        places.max { wait(from: $0, to: $0 + 1) ?? 0 < wait(from: $1, to: $1 + 1) ?? 0 } ?? cuts[i].place
+      if steps[start...cuts[i].place].contains(where: { $0.step.mark != nil }) { cuts[i].rank = 70 }
+    }
+    return cuts
   }
 
   private static func isSame(_ a: [StateSketch.Server], _ b: [StateSketch.Server]) -> Bool {

@@ -92,12 +92,15 @@ public struct StateGraph: Sendable {
 
   /// More states than this are too many to take in at a glance.
   private static let pageMaximum = 16
+  /// The same for the changes of a cluster without a violation, which only illustrate the title.
+  private static let changeMaximum = 7
 
   /// Merges states until the diagram fits 1,400 × 1,100 pixels.
   public init(_ selection: EventSelection, symbols: TraceSymbols) {
     let path = StatePath(selection, symbols: symbols)
-    let cuts = path.cuts
-    var count = min(cuts.count, Self.pageMaximum)
+    let cuts = path.cuts.filter { selection.behavior == nil || !path.repeatsTable(at: $0) }
+    let isCluster = path.showsOnlyChanges && selection.marks?.isViolation == false
+    var count = min(cuts.count, isCluster ? Self.changeMaximum : Self.pageMaximum)
     // The first cuts of a behavior are its last state and its wrong step, which are drawn even if they do not fit.
     let least = selection.behavior == nil ? 1 : 2
     var graph: StateGraph
@@ -151,16 +154,14 @@ public struct StateGraph: Sendable {
         steps: merged.map(\.step), isInitial: nodes.isEmpty, violated: merged.flatMap(\.violated))
       node.title = path.steps[cut].title ?? "State \(nodes.count + 1)"
       if isBehavior { node.violated = path.steps[cut].violated }
-      // A state is dated by its changes, and not by the lines that report them.
-      let changes = merged.filter { $0.step.importance != .cited }
-      if selection.isFromLogs,
-        let time = (changes.last { $0.step.importance > .campaign } ?? merged.last)?.time
-      {
-        let isSpread = (changes.last?.time ?? time).nanoseconds &- time.nanoseconds > 1_000_000_000
-        // A date is given where it changes.
-        let moment = path.clock.date(time) == day ? path.clock.time(time) : path.clock.moment(time)
-        day = path.clock.date(time)
-        node.title = (isFocused ? "" : node.title + " at ") + moment + (isSpread ? " and later" : "")
+      let times = merged.compactMap(\.time?.nanoseconds)
+      if selection.isFromLogs, let earliest = times.min(), let latest = times.max() {
+        let (from, to) = (WallTime(nanoseconds: earliest), WallTime(nanoseconds: latest))
+        var period = path.clock.stamp(from, after: &day)
+        if path.clock.moment(from) != path.clock.moment(to) {
+          period += " to " + path.clock.stamp(to, after: &day)
+        }
+        node.title = (isFocused ? "" : node.title + " at ") + period
       }
       if !nodes.isEmpty {
         let step = node.steps.removeLast()
@@ -182,8 +183,16 @@ public struct StateGraph: Sendable {
     let showsAll = !selection.isFromLogs || !citedIndices.isEmpty
     // A term that all servers share is in the title. After days without a line, only a leader's term is still known.
     let sharesTerm = selection.behavior?.steps[0].state.globalTerm != nil
-    columns = (showsAll ? StateColumn.informative(about: rows) : StateColumn.mostlyKnown(about: rows)).filter
-    { isFocused ? $0 == .role : $0 != .term || !sharesTerm }
+    let last = nodes.last?.rows.map(\.server) ?? []
+    let mostlyKnown = StateColumn.mostlyKnown(about: rows)
+    columns = (showsAll ? StateColumn.informative(about: rows) : mostlyKnown).filter { column in
+      if isFocused || column == .role { return column == .role }
+      if column == .term { return !sharesTerm }
+      if selection.behavior != nil { return column != .log || rows.contains { $0.text(.log) != "empty" } }
+      // Beside the subject of the violation, a column that ends as question marks only distracts.
+      return mostlyKnown.contains(column) || last.allSatisfy { $0.detail == nil }
+        || last.contains { $0.text(column) != nil }
+    }
     omission = selection.omission
     marks = selection.marks
     self.listMaximum = isBehavior ? 2 : listMaximum

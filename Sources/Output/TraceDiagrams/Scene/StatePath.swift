@@ -69,6 +69,12 @@ struct StatePath {
   /// The places of the steps after which a state is worth drawing, the most important first.
   var cuts: [Int] { selection.behavior == nil ? StateCuts(self).ranked : selection.places }
 
+  /// Whether a step is unmarked and leaves the table as it was, so that it needs no state of its own.
+  func repeatsTable(at place: Int) -> Bool {
+    place > 0 && place < steps.count - 1 && steps[place].step.mark == nil && steps[place].violated.isEmpty
+      && steps[place].servers == steps[place - 1].servers && steps[place].step.importance != .fault
+  }
+
   /// Applies the events and the changes of health in order, and records a step for each that is drawn.
   private mutating func walk(_ events: [(selected: SelectedEvent, row: Int, isDrawn: Bool)]) {
     let isOneFile = selection.begin == .max && Set(selection.events.map(\.event.position.file)).count == 1
@@ -96,6 +102,8 @@ struct StatePath {
     var hasBegun = false
     // How often each fault of a server has had a step.
     var repeats = [[ServerCondition.State: Int]](repeating: [:], count: servers.count)
+    // The rows whose latest condition is a piece of a longer fault, whose end is therefore no recovery.
+    var pieces: Set<Int> = []
     func reach(_ time: Int64?) {
       if !hasBegun, steps.isEmpty, time ?? .min >= selection.begin { (initial, hasBegun) = (servers, true) }
     }
@@ -104,9 +112,14 @@ struct StatePath {
       for change in changes[index] where change.isAtRow == isAtRow {
         guard let row = rows[change.server] else { continue }
         reach(change.time)
-        let earlier = conditions[row]
+        let earlier = pieces.remove(row) == nil ? conditions[row] : nil
+        if change.period?.isPiece == true { pieces.insert(row) }
         conditions[row] = change.condition
         refresh(row)
+        // A drawn event says itself that its server is back.
+        if isAtRow, events[index].isDrawn, events[index].row == row, change.condition?.state.isFault != true {
+          continue
+        }
         guard !steps.isEmpty || hasBegun, index <= lastDrawn || change.time <= selection.end,
           let step = step(change, after: earlier, row: row, servers)
         else { continue }
@@ -128,6 +141,12 @@ struct StatePath {
         initial = servers
       }
       latest[row] = selected
+      for case .applied(let entry) in selected.mark?.statements ?? [] {
+        let payload = entry.payload.value.map {
+          ": " + ClippedText.end(labels.sentences.phrase($0), limit: 12)
+        }
+        servers[row].detail = .init(heading: "applied", text: "\(entry.index)" + (payload ?? ""))
+      }
       refresh(row)
       apply(at: index, isAtRow: true)
       let step = isDrawn ? self.step(selected, number: opening.count + steps.count + 1, isOneFile) : nil
@@ -152,6 +171,16 @@ struct StatePath {
             onlyReveals: selected.onlyReveals, position: selected.event.position,
             time: selected.event.time.value))
         taken.append(selected)
+      } else if showsOnlyChanges, let last = steps.last, let then = last.time,
+        let now = selected.event.time.value,
+        now.nanoseconds &- then.nanoseconds < StateCuts.simultaneity,
+        selected.before.isCampaigning || DrawnRole(selected.before) == .unknown,
+        servers[row].role == .role(.follower), servers[row].condition == nil,
+        last.servers[row].condition == nil,
+        last.row != row || last.servers[row].role == .unknown
+      {
+        // An election also ends the other campaigns, and a role is logged just after a start.
+        steps[steps.count - 1].servers[row] = servers[row]
       }
     }
     apply(at: events.count, isAtRow: false)
@@ -176,7 +205,7 @@ struct StatePath {
     let phrase: String
     if let period = change.period, period.state.isFault {
       if period.isSequel, !selection.isExhaustive { return nil }
-      phrase = "is " + period.descriptions[0]
+      phrase = period.note
     } else if let ended = earlier?.state, [.paused, .unreachable, .cutOff].contains(ended),
       change.condition?.state.isFault != true
     {

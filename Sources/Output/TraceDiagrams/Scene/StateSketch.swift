@@ -4,6 +4,12 @@ import TraceFormat
 
 /// A state of a cluster as a diagram shows it, whether it comes from a trace or from a model.
 package struct StateSketch: Hashable, Sendable {
+  /// What a violation is about, if no `StateColumn` shows it.
+  struct Detail: Hashable, Sendable {
+    var heading: String
+    var text: String
+  }
+
   struct Server: Hashable, Sendable {
     var name: String
     var role = DrawnRole.unknown
@@ -19,6 +25,7 @@ package struct StateSketch: Hashable, Sendable {
     var condition: ServerCondition?
     /// Whether a leader's role includes its term, in a table that has no other column.
     var hasTermInRole = false
+    var detail: Detail?
   }
 
   var servers: [Server]
@@ -56,6 +63,8 @@ extension StateSketch {
 extension StateSketch.Server {
   mutating func show(_ state: ShownState, log: ShownLog, labels: EventLabels) {
     (role, term, commitIndex) = (DrawnRole(state), state.term, state.commitIndex)
+    // Without a term, the table tells candidates apart no more than the timeline does.
+    if hasTermInRole, role == .campaigning || role == .role(.preCandidate) { role = .role(.candidate) }
     vote = state.votedFor.map { vote in vote.map { labels.name($0, limit: 12) } }
     self.log = log
     isLogOutdated = log.end.isKnown && !state.lastLogIndex.isExact
@@ -78,7 +87,7 @@ extension StateSketch.Server {
       vote == other.vote || (term.isExact != other.term.isExact && vote.agrees(with: other.vote))
     return name == other.name && role == other.role && term.lowerBound == other.term.lowerBound && hasSameVote
       && commitIndex.lowerBound == other.commitIndex.lowerBound && log == other.log
-      && condition == other.condition
+      && condition == other.condition && detail == other.detail
   }
 
   /// The value of a column as text; nil if it is unknown.

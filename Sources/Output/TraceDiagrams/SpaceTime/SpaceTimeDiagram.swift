@@ -94,6 +94,17 @@ package struct SpaceTimeDiagram {
 
   private func draw(_ text: SpaceTimeLayout.Text, into canvas: inout Canvas) {
     let top = lanesTop + text.top
+    var y = text.top
+    for (content, style) in text.block.lines {
+      // `TextStyle.width` is an upper bound, so a tenth is taken off.
+      let width = style.width(of: content) * 0.9
+      let left = text.isLeftOfLane ? text.x - width : text.x
+      if layout.lines.contains(where: { $0.crosses(left...left + width, y + 2...y + style.lineHeight - 2) }) {
+        canvas.rectangle(
+          x: left, y: lanesTop + y, width: width, height: style.lineHeight, fill: Palette.background)
+      }
+      y += style.lineHeight
+    }
     text.block.draw(
       x: text.x, top: top, anchor: text.isLeftOfLane ? .end : .start, hasHalo: true, into: &canvas)
     guard let log = text.log else { return }
@@ -142,6 +153,16 @@ package struct SpaceTimeDiagram {
     }
     shown.filter { !roles.contains($0.family) }.forEach(add)
     return legend
+  }
+}
+
+extension SpaceTimeLayout.Line {
+  /// Whether the arrow, which never leads upward, passes through a rectangle.
+  fileprivate func crosses(_ xs: ClosedRange<Double>, _ ys: ClosedRange<Double>) -> Bool {
+    guard start.y < ys.upperBound, end.y > ys.lowerBound, start.y < end.y else { return false }
+    func x(at y: Double) -> Double { start.x + (end.x - start.x) * (y - start.y) / (end.y - start.y) }
+    let (a, b) = (x(at: max(start.y, ys.lowerBound)), x(at: min(end.y, ys.upperBound)))
+    return xs.overlaps(min(a, b)...max(a, b))
   }
 }
 

@@ -76,7 +76,8 @@ struct SpaceTimeLayout {
     columnEnds = Array(repeating: 6, count: scene.lanes.count + 1)
     flightsPerColumn = Array(repeating: 0, count: scene.lanes.count + 1)
     laneEnds = Array(repeating: 10, count: scene.lanes.count)
-    bandEnds = Array(repeating: 0, count: scene.lanes.count)
+    // A lane begins with the band that its heading names.
+    bandEnds = scene.lanes.map { $0.state.isEmpty ? 0 : 12 }
     date = scene.axis
     for (i, item) in scene.items.enumerated() {
       index = i
@@ -320,6 +321,10 @@ struct SpaceTimeLayout {
       if band.condition?.state.isFault == true || band == .down || band == .waiting {
         laneEnds[lane] = max(laneEnds[lane], bandEnds[lane])
       }
+    } else if band.condition?.state.isFault == true {
+      // A fault without a note must still be seen.
+      bandEnds[lane] = cursor + 10
+      laneEnds[lane] = max(laneEnds[lane], bandEnds[lane])
     }
   }
 }

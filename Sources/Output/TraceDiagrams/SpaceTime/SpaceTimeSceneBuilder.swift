@@ -198,7 +198,7 @@ struct SpaceTimeSceneBuilder {
       lane: lane, text: text ?? words.note(selected), symbol: Self.symbol(of: selected), mark: selected.mark,
       log: strip(of: selected, lane: lane),
       moment: hasTimes
-        ? event.time.value.map(clock.time) : showsLines ? line : selected.step.map { "\($0.number)" },
+        ? event.time.value.map(clock.stamp) : showsLines ? line : selected.step.map { "\($0.number)" },
       date: event.time.value.flatMap(clock.date))
     scene.items.append(.note(note))
   }
@@ -284,7 +284,7 @@ struct SpaceTimeSceneBuilder {
       scene.items.append(
         .note(
           SpaceTimeScene.Note(
-            lane: lane, text: note, symbol: .event, moment: clock.time(time), date: clock.date(time))))
+            lane: lane, text: note, symbol: .event, moment: clock.stamp(time), date: clock.date(time))))
     }
     conditions[lane] = change.condition
     refresh(lane, isAtNote: isAtNote || note != nil)

@@ -5,7 +5,7 @@ extension SpaceTimeScene.Band {
   /// The bands that a legend explains, in its order.
   static let explained: [Self] =
     [
-      .role(.leader), .role(.candidate), .campaigning, .role(.preCandidate), .role(.follower),
+      .role(.leader), .campaigning, .role(.preCandidate), .role(.candidate), .role(.follower),
       .role(.learner), .unknown, .removed, .down,
     ]
     + ServerCondition.State.allCases.reversed().flatMap { state in
@@ -26,8 +26,8 @@ extension SpaceTimeScene.Band {
 
   var meaning: String {
     switch self {
+    case .campaigning, .role(.preCandidate): "candidate or pre-candidate"
     case .role(let role): role.word
-    case .campaigning: "campaigning"
     case .removed: "removed"
     case .unknown: "role unknown"
     case .down: "down"
@@ -47,11 +47,10 @@ extension SpaceTimeScene.Band {
     let stroke: (colour: String, width: Double, dashes: String?) =
       switch self {
       case .role(.leader): (Palette.colour(of: Role.leader), 18, nil)
-      case .role(.candidate): (Palette.colour(of: Role.candidate), 12, nil)
-      case .role(.preCandidate): (Palette.colour(of: Role.preCandidate), 7, nil)
+      case .role(.candidate), .role(.preCandidate), .campaigning:
+        (Palette.colour(of: Role.candidate), 12, nil)
       case .role(.follower): (Palette.colour(of: Role.follower), 5, nil)
       case .role(.learner): (Palette.colour(of: Role.learner), 3, nil)
-      case .campaigning: (Palette.colour(of: Role.candidate), 7, nil)
       case .removed: (Palette.grey, 1.5, "8 6")
       case .unknown, .idle, .condition: (Palette.grey, 1.5, nil)
       case .down: (Palette.text, 2, "5 4")

@@ -124,10 +124,8 @@ struct TimelineAxis {
     case .lines, .states:
       let steps: [Int64] = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000]
       let values = Self.multiples(of: steps, in: sections[0]).values
-      if scale == .states {
-        return values.filter { $0 < sections[0].range.upperBound }.map { (x($0), "state \($0)", nil) }
-      }
-      return values.map { (x($0), "line \($0)", nil) }
+      let unit = scale == .states ? "state" : "line"
+      return values.filter { $0 < sections[0].range.upperBound }.map { (x($0), "\(unit) \($0)", nil) }
     case .terms(let terms):
       return stride(from: 0, to: terms.count, by: terms.count / 9 + 1).map {
         (x(Int64($0) * TimelineScene.termWidth), "term \(terms[$0])", nil)

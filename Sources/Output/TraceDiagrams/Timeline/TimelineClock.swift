@@ -42,8 +42,8 @@ package struct TimelineClock {
     } else if let first = lines.min(), let last = lines.max(), first.file == last.file, first.line < last.line
     {
       scale = .lines
-      // The states after the last line need some width too.
-      range = Int64(first.line)...Int64(last.line) + Int64(last.line - first.line) / 10 + 1
+      // The last line is as wide as every other.
+      range = Int64(first.line)...Int64(last.line) + 1
     } else {
       scale = .terms(Set(timeline.lanes.flatMap(\.spans).map { $0.term ?? .zero }).sorted())
     }

@@ -15,7 +15,7 @@ package struct TimelinePage {
   /// The timelines of the groups that the filter admits and that have lanes.
   init(
     _ report: StatisticsReport, symbols: TraceSymbols, filter: EventFilter = EventFilter(),
-    marks: StoryMarks? = nil, userMarks: [UserMark] = [], focus: Int64? = nil
+    marks: StoryMarks? = nil, userMarks: [UserMark] = [], focus: Int64? = nil, mayZoom: Bool = false
   ) {
     let words = StatisticsSentences(forDiagrams: symbols)
     (self.marks, self.words) = (marks, words)
@@ -40,7 +40,9 @@ package struct TimelinePage {
       TimelineSVG(
         group, words: words, isOnlyGroup: report.groups.count == 1, period: report.period,
         servers: filter.servers,
-        marks: numbered.filter { home($0) == group.group }, userMarks: userMarks, focus: focus)
+        marks: numbered.filter { home($0) == group.group }, userMarks: userMarks, focus: focus,
+        mayZoom: mayZoom,
+        showsRates: marks?.isViolation != true && marks?.focus?.isCurrent != false)
     }.filter { !$0.scene.servers.isEmpty }
     for i in groups.indices.dropLast() { groups[i].history = nil }
     if marks?.isBare == true && groups.count == 1
@@ -79,7 +81,8 @@ package struct TimelinePage {
       filter.group = marks.group
     }
     self.init(
-      report, symbols: result.symbols, filter: filter, marks: marks, userMarks: notes.marks, focus: focus)
+      report, symbols: result.symbols, filter: filter, marks: marks, userMarks: notes.marks, focus: focus,
+      mayZoom: !isWhole && report.period.isUnbounded && notes.marks.isEmpty)
     if groups.isEmpty { return nil }
   }
 
@@ -153,7 +156,7 @@ package struct TimelinePage {
     )
     var y = top
     for mark in numbered.prefix(Self.markMaximum) {
-      let time = mark.position.time.map { clock.time($0) + " " } ?? ""
+      let time = mark.position.time.map { clock.stamp($0) + " " } ?? ""
       let source = TextStyle.remark.clipped(
         (mark.role.asList + [mark.location]).joined(separator: " · "), width: 360)
       var block = TextBlock(width: Self.textWidth - 44 - TextStyle.remark.width(of: source))
@@ -181,17 +184,14 @@ package struct TimelinePage {
       }?.style
     }.sorted { $0.rank > $1.rank }
     let isRole = { (style: TimelineStyle) in [.leader, .candidate, .follower].contains(style.family.state) }
-    for style in styles.filter(isRole) + styles.filter({ !isRole($0) }) {
-      legend.add(style.state == .leaderless ? "follower" : style.word) { left, right, y, canvas in
+    // If the legend is too short, it keeps the styles that no bar explains in place.
+    let named = Set(rows.flatMap(\.namedStyles).map(\.family))
+    let kept = (styles.filter { !named.contains($0.family) } + styles.filter { named.contains($0.family) })
+      .prefix(Legend.itemMaximum - min(Set(rows.flatMap(\.unnamedSymbols)).count, 2))
+    for style in styles.filter(isRole) + styles.filter({ !isRole($0) }) where kept.contains(style) {
+      let mayPreVote = style.state == .candidate && marks?.focus != nil
+      legend.add(style.word + (mayPreVote ? " or pre-candidate" : "")) { left, right, y, canvas in
         style.draw(from: left, to: right, y: y, into: &canvas)
-      }
-    }
-    if rows.contains(where: { !$0.rates.isEmpty }) {
-      legend.add("warnings and errors logged") { left, _, y, canvas in
-        for (i, height) in [4.0, 11, 7].enumerated() {
-          canvas.rectangle(
-            x: left + 8 + 6 * Double(i), y: y + 6 - height, width: 5, height: height, fill: Palette.lightGrey)
-        }
       }
     }
     let symbols = Set(rows.flatMap(\.unnamedSymbols))

@@ -78,7 +78,8 @@ struct TimelineRowLayout {
     func weight(_ i: Int) -> (Int, Int64) {
       (bars[i].right >= axis.right ? 1 : 0, bars[i].bar.to &- bars[i].bar.from)
     }
-    for i in bars.indices.sorted(by: { weight($0) > weight($1) }) {
+    let counted = captionCrowdedGaps()
+    for i in bars.indices.sorted(by: { weight($0) > weight($1) }) where !counted.contains(i) {
       let isNamed = label(bars[i])
       bars[i].isNamed = isNamed
     }
@@ -103,6 +104,8 @@ struct TimelineRowLayout {
       ($0.bar.style, $0.right - $0.left)
     }
   }
+
+  var namedStyles: [TimelineStyle] { bars.filter(\.isNamed).map(\.bar.style) }
 
   /// Shades the certain outages between two heights.
   func shade(from top: Double, to bottom: Double, into canvas: inout Canvas) {
@@ -131,7 +134,6 @@ struct TimelineRowLayout {
       let x = (label.span.lowerBound + label.span.upperBound) / 2
       canvas.label(label.text, x: x, y: y, Self.barStyle.coloured(label.colour), anchor: .middle)
     }
-    for (pin, x) in pins { pin.symbol.draw(x: x, y: y - 18, into: &canvas) }
     for caption in captions {
       let middle = y - 19 - Double(caption.level) * Self.levelHeight
       if caption.level > 0 {
@@ -140,13 +142,16 @@ struct TimelineRowLayout {
       let isLeft = caption.left < caption.x - 1 && caption.right < caption.x
       canvas.label(
         caption.text, x: isLeft ? caption.right : caption.left, y: middle, caption.style,
-        anchor: isLeft ? .end : .start)
+        anchor: isLeft ? .end : .start, hasHalo: !axis.cuts.isEmpty)
     }
+    for (pin, x) in pins { pin.symbol.draw(x: x, y: y - 18, into: &canvas) }
   }
 
   /// Bars narrower than a pixel are merged, and the most important one wins, so that a long run does not make a large file.
   private mutating func mergeBars() {
-    for bar in row.bars where bar.to > axis.range.lowerBound || bar.from == axis.range.lowerBound {
+    for var bar in row.bars where bar.to > axis.range.lowerBound || bar.from == axis.range.lowerBound {
+      // The cluster's row shows when a follower has no leader.
+      if bar.style.state == .leaderless { bar.style = bar.style.family }
       let placed = PlacedBar(bar: bar, left: axis.x(bar.from), right: axis.x(bar.to))
       guard let last = bars.last, placed.right - last.left < 1, placed.left >= last.left,
         placed.bar.style.isProblem == last.bar.style.isProblem
@@ -165,6 +170,28 @@ struct TimelineRowLayout {
       let x = max(axis.x(pin.at), (pins.last?.x ?? 0) + 13)
       if x - axis.x(pin.at) < 27 { pins.append((pin, x)) }
     }
+  }
+
+  /// Gives narrow outages one caption if their own would reach over each other, and returns their indices.
+  private mutating func captionCrowdedGaps() -> Set<Int> {
+    let gaps = bars.indices.filter { i in
+      let (bar, width) = (bars[i].bar, bars[i].right - bars[i].left)
+      return bar.style.state == nil && !bar.style.isProblem && !bar.labels.isEmpty && width < 150
+        && bars[i].right < axis.right
+    }
+    guard gaps.count > 2,
+      zip(gaps, gaps.dropFirst()).contains(where: { bars[$1].left - bars[$0].left < 250 }),
+      let weakest = gaps.map({ bars[$0].bar.style }).min(by: { $0.rank < $1.rank })
+    else { return [] }
+    let text = "\(gaps.count) gaps with \(weakest.word)"
+    addCaption([text], at: start(of: bars[gaps[0]]), Self.barStyle.coloured(Palette.proof), indent: 2)
+    return Set(gaps)
+  }
+
+  /// Where a bar begins; an outage begins with its uncertain part.
+  private func start(of placed: PlacedBar) -> Double {
+    guard case .outage = placed.bar.style else { return placed.left }
+    return bars.first { $0.bar.style == .possibleOutage && $0.bar.to == placed.bar.from }?.left ?? placed.left
   }
 
   /// Puts a text on a bar if one fits, adds a caption for what is still unsaid, and returns whether the bar is explained.
@@ -205,7 +232,13 @@ struct TimelineRowLayout {
       bar.style.state == nil || bar.reason != nil || bar.style.state == .paused
       || bar.style.isTrouble && placed.right >= axis.right && !hasPin
     let texts = hasPin && bar.reason != nil ? bar.reason.asList : bar.labels
-    return needsCaption && addCaption(texts, at: placed.left, style, indent: 2)
+    // An outage rather loses its cause, which the lanes show too, than reaches over a cut.
+    if bar.style.state == nil, !bar.style.isProblem, !axis.cuts.isEmpty,
+      addCaption(Array(texts.prefix(2)), at: start(of: placed), style, indent: 2, mayCross: false)
+    {
+      return true
+    }
+    return needsCaption && addCaption(texts, at: start(of: placed), style, indent: 2)
   }
 
   /// Adds the first of `texts` that fits to the right or left of `x`, on the lowest free level.
@@ -213,17 +246,21 @@ struct TimelineRowLayout {
   /// - Returns: false if no text fits, or if the row already has 60 captions.
   @discardableResult
   private mutating func addCaption(
-    _ texts: [String], at x: Double, _ style: TextStyle, indent: Double, prefersLeft: Bool = false
+    _ texts: [String], at x: Double, _ style: TextStyle, indent: Double, prefersLeft: Bool = false,
+    mayCross: Bool = true
   ) -> Bool {
     guard captions.count < 60 else { return false }
     let pins = self.pins.map(\.x)
+    let obstacles = marks.map(\.x) + axis.cuts.flatMap { [$0.left, $0.right] }
     for text in texts {
       let width = style.width(of: text) * 0.9
       // The caption goes beside the whole group of pins near `x`.
       let near = pins.filter { abs($0 - x) < 28 } + [x]
       let sides = [(near.max() ?? x) + indent, (near.min() ?? x) - indent - width]
-      // Only as a last resort does the line of a mark cross a caption.
-      let levels = [true, false].flatMap { avoidsMarks in (0..<Self.levelMaximum).map { ($0, avoidsMarks) } }
+      // Only as a last resort does the line of a mark or a cut of the axis cross a caption.
+      let levels = (mayCross ? [true, false] : [true]).flatMap { avoidsMarks in
+        (0..<Self.levelMaximum).map { ($0, avoidsMarks) }
+      }
       for (level, avoidsMarks) in levels {
         for left in prefersLeft ? sides.reversed() : sides
         where left >= axis.left - 8 && left + width <= TimelineSVG.pageWidth - 4 {
@@ -236,7 +273,7 @@ struct TimelineRowLayout {
                 : other.level < level
                   ? other.left < x && x < other.right : left < other.x && other.x < left + width
             } && (level > 0 || !pins.contains { $0 + 6 > left + 1 && $0 - 6 < left + width - 1 })
-          guard isFree, !avoidsMarks || !marks.contains(where: { left < $0.x && $0.x < left + width }) else {
+          guard isFree, !avoidsMarks || !obstacles.contains(where: { left < $0 && $0 < left + width }) else {
             continue
           }
           captions.append(
@@ -249,6 +286,10 @@ struct TimelineRowLayout {
   }
 
   private func drawRates(bottom: Double, busiest: Int, into canvas: inout Canvas) {
+    if !rates.isEmpty {
+      canvas.label(
+        "warnings", x: TimelineSVG.margin, y: bottom - 5, TextStyle(size: 10, colour: Palette.darkGrey))
+    }
     for rate in rates {
       let (left, right) = (axis.x(rate.from), axis.x(rate.to))
       let height = 1 + (Self.stripHeight - 3) * min((Double(rate.count) / Double(busiest)).squareRoot(), 1)

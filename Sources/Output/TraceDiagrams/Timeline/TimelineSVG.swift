@@ -14,6 +14,8 @@ public struct TimelineSVG {
   private(set) var flags: UserMarkLayout
   /// Nil if the whole time of the logs is drawn.
   var history: HistoryStrip?
+  /// Whether only the surroundings of the numbered lines are drawn.
+  private var isZoomed = false
   private let clock: ClockWords
   /// The marks of each server's lane, with their axis positions.
   private var marks: [ServerID: [(mark: StoryMark, at: Int64)]] = [:]
@@ -27,9 +29,11 @@ public struct TimelineSVG {
   /// - Parameters:
   ///   - servers: the servers whose lanes are drawn; all if empty.
   ///   - focus: the time before which the logs are only summarized in a strip.
+  ///   - mayZoom: whether the axis may shrink to the lines of a violation.
   init(
     _ group: StatisticsReport.Group, words: StatisticsSentences, isOnlyGroup: Bool, period: Period? = nil,
-    servers: [ServerID] = [], marks: [StoryMark] = [], userMarks: [UserMark] = [], focus: Int64? = nil
+    servers: [ServerID] = [], marks: [StoryMark] = [], userMarks: [UserMark] = [], focus: Int64? = nil,
+    mayZoom: Bool = false, showsRates: Bool = true
   ) {
     let symbols = words.sentences.symbols
     let subject = symbols.hasGuesses ? "Guessed roles and terms" : "Roles and terms"
@@ -47,7 +51,15 @@ public struct TimelineSVG {
       group, words: words, marked: marks.map(\.position), userMarks: userMarks, period: period)
     var scene = whole
     if let focus { scene.focus(on: focus) }
+    if !showsRates { scene.omitRates() }
+    var isZoomed = false
+    if marks.contains(where: { $0.part == .proof || $0.part == .cause }) {
+      scene.omitUncertainOutages()
+      let positions = placed.compactMap { whole.clock.at($0.position, of: $0.server.map(symbols.canonical)) }
+      isZoomed = mayZoom && scene.focus == nil && scene.zoom(to: positions)
+    }
     self.init(scene, title: title, servers: servers, marks: placed, userMarks: userMarks, symbols)
+    self.isZoomed = isZoomed
     if scene.focus != nil { history = HistoryStrip(whole) }
   }
 
@@ -115,7 +127,9 @@ public struct TimelineSVG {
   func draw(at top: Double, into canvas: inout Canvas) {
     let style = TextStyle(size: 14, isBold: true)
     if let title { canvas.label(style.clipped(title, width: 720), x: Self.margin, y: top + 12, style) }
-    canvas.label(caption, x: Self.pageWidth - Self.margin, y: top + 12, .remark, anchor: .end)
+    canvas.label(
+      (isZoomed ? "only around the numbered lines; " : "") + caption, x: Self.pageWidth - Self.margin,
+      y: top + 12, .remark, anchor: .end)
     var y = top + rowsTop
     let bottom = y + rowsHeight
     flags.shade(top: top + 24, bottom: bottom, into: &canvas)

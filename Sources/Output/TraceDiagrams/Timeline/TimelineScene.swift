@@ -122,6 +122,27 @@ package struct TimelineScene {
     focus = begin
   }
 
+  mutating func omitUncertainOutages() {
+    outages.bars.removeAll { $0.style == .possibleOutage || $0.style == .outage(isGuess: true) }
+  }
+
+  mutating func omitRates() {
+    for i in servers.indices { servers[i].rates = [] }
+  }
+
+  /// Shows only the surroundings of some positions if they are crowded in a small part of the axis; returns whether it did.
+  mutating func zoom(to positions: [Int64]) -> Bool {
+    guard scale == .time || scale == .lines, let first = positions.min(), let last = positions.max() else {
+      return false
+    }
+    let whole = range.upperBound &- range.lowerBound
+    let span = max(last &- first, scale == .lines ? 4 : max(whole / 200, 2_000_000))
+    guard span < whole / 10 else { return false }
+    clip(
+      to: Period(since: WallTime(nanoseconds: first &- 3 * span), until: WallTime(nanoseconds: last &+ span)))
+    return true
+  }
+
   /// Leaves no lanes if the period lies outside of the logs.
   private mutating func clip(to period: Period) {
     let first = max(period.since?.nanoseconds ?? .min, range.lowerBound)

@@ -76,7 +76,8 @@ package enum TimelineStyle: Hashable {
   var family: TimelineStyle {
     switch self {
     case .server(let condition): .server(ServerCondition(condition.state.family))
-    case .possibleOutage, .outage: .outage(isGuess: false)
+    case .possibleOutage: .possibleOutage
+    case .outage: .outage(isGuess: false)
     case .problem: .problem(isGuess: false)
     }
   }
