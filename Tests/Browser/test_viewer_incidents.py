@@ -9,6 +9,8 @@ from playwright.sync_api import expect
 TESTS = Path(__file__).resolve().parents[1]
 PARTITION = sorted((TESTS / "Clusters/Recordings/etcd-105-partition+quota").glob("*.log.gz"))
 LONG_NAMES = TESTS / "Fixtures/Pictures/long-names"
+DUPLICATE_NAME = TESTS / "Fixtures/Pictures/vault-duplicate-name"
+FORCED = TESTS / "Fixtures/Pictures/etcd-forced-new-cluster"
 
 
 def drag(page, first, last):
@@ -179,3 +181,32 @@ def test_a_guess_is_labelled_dashed_and_explained(page, viewer):
     expect(page.locator("table.servers")).to_contain_text("probably down")
     expect(page.locator(".legend")).to_contain_text("probably down")
     expect(page.locator(".diagram-sheet rect.band.down.is-guess")).to_have_css("stroke-dasharray", "4px, 3px")
+
+
+def test_an_incident_has_the_status_that_the_header_gives_it(page, viewer):
+    page.goto(viewer(DUPLICATE_NAME))
+    expect(page.locator("h1")).to_contain_text("DEGRADED Probably two servers used the same name")
+    expect(page.locator(".incident", has_text="the same name").locator(".status")).to_have_text("current")
+    page.goto(viewer(FORCED))
+    expect(page.locator("h1")).to_contain_text("NO FAULT")
+    expect(page.locator(".incident").first).to_be_attached()
+    expect(page.locator(".incident.ongoing, .incident.current")).to_have_count(0)
+
+
+def test_the_diagnosis_has_the_evidence_of_check_and_does_not_repeat_the_header(page, viewer, raft_trace):
+    assert "n4.log.gz:41  n2 started in a second log" in raft_trace("check", DUPLICATE_NAME).stdout
+    page.goto(viewer(DUPLICATE_NAME))
+    diagnosis = page.locator(".report section", has=page.get_by_role("heading", name="Diagnosis"))
+    expect(diagnosis.locator(".evidence").first).to_contain_text(re.compile(r"n4\S*:41 n2 started in a second log"))
+    expect(diagnosis.locator(".item.text", has_text="the same name")).to_have_count(0)
+    expect(diagnosis.get_by_role("button", name="Why?")).to_be_visible()
+
+
+def test_the_link_to_warnings_stays_in_the_chosen_group(page, viewer):
+    page.goto(viewer(FORCED))
+    groups = page.get_by_label("Group", exact=True)
+    other = next(value for value in groups.locator("option").evaluate_all("all => all.map(one => one.value)") if value != groups.input_value())
+    groups.select_option(other)
+    page.get_by_role("link", name="Warnings and errors in the logs").click()
+    expect(page.locator(".log-row.level-info")).to_have_count(0)
+    expect(groups).to_have_value(other)

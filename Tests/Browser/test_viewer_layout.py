@@ -230,6 +230,40 @@ def test_times_can_be_shown_in_the_readers_zone(page_in_india, viewer, days):
     expect(page.locator(".matches")).to_have_text("1 of 1")
 
 
+def test_no_time_of_the_report_stays_in_utc(page_in_india, viewer):
+    page = page_in_india
+    show(page, viewer(TESTS / "Fixtures/Pictures/vault-duplicate-name"))
+    page.get_by_label("Time zone").select_option(index=1)
+    expect(page.locator(".item.change").first).to_contain_text(re.compile(r"14:1\d:\d\d\S*: "))
+    sentences = [re.sub("“[^”]*”", "", text) for text in page.locator(".report .item > p:not(.quotation)").all_text_contents()]
+    assert [text for text in sentences if re.search(r"08:4\d:\d\d", text)] == []
+
+
+def test_the_title_of_the_tab_follows_the_zone(page_in_india, viewer):
+    page = page_in_india
+    show(page, viewer("--since", "2026-12-27T08:46:10Z", "--until", "2026-12-27T08:46:15Z", TESTS / "Fixtures/Pictures/vault-duplicate-name"))
+    expect(page).to_have_title(re.compile("08:46:1"))
+    page.get_by_label("Time zone").select_option(index=1)
+    expect(page).to_have_title(re.compile("^(?!.*08:46).*14:16:1"))
+    page.get_by_label("Time zone").select_option(index=0)
+    expect(page).to_have_title(re.compile("08:46:1"))
+
+
+def test_the_keys_move_in_the_logs_after_a_link_of_the_report(page, viewer):
+    show(page, viewer(*PARTITION))
+    lines = page.locator(".log-list")
+    # The second click leads to the address that the page already has.
+    for _ in range(2):
+        page.locator(".report a[href*='line=']:visible").first.click()
+        expect(lines).to_be_focused()
+    row = int(current(page).get_attribute("aria-posinset"))
+    page.keyboard.press("ArrowUp")
+    expect(current(page)).to_have_attribute("aria-posinset", str(row - 1))
+    top = lines.evaluate("list => list.scrollTop")
+    page.keyboard.press("PageUp")
+    assert lines.evaluate("list => list.scrollTop") < top
+
+
 def test_times_without_a_zone_are_never_converted(page_in_india, viewer, tmp_path):
     for file in TWO_LEADERS:
         (tmp_path / file.name).write_text(re.sub(r'("ts":"[^"Z]*)Z', r"\1", file.read_text()))

@@ -136,6 +136,40 @@ def test_shows_and_finds_names_in_place_of_ids(page, viewer):
     expect(pane.locator(".text b")).to_have_attribute("title", "f3d00e7a27031cbc")
 
 
+@pytest.mark.parametrize("recording", ["nats-3-kill", "ovn-5442-kill", "rabbitmq-132-healthy", "consul-5304-healthy", "incus-5433-kill"])
+def test_a_row_does_not_repeat_the_loggers_header(page, viewer, recording):
+    show(page, viewer(*sorted((TESTS / "Clusters/Recordings" / recording).glob("*.log.gz"))))
+    # For a line without a message, `text` is the whole row.
+    texts = [row["text"] for row in rows(page) if not row["text"].startswith(row["time"] + row["server"])]
+    assert len(texts) > 10
+    assert [text for text in texts if re.match(r".{0,24}\d\d:\d\d:\d\d|\[(INF|DBG|WRN|ERR|info)\]|\|?\d+\|", text)] == []
+
+
+def test_a_row_keeps_what_no_column_says(page, viewer, tmp_path):
+    shown = {
+        "[7] 2026/11/23 10:00:00.000001 [FTL] no space": "[FTL] no space",
+        "2026-11-23T10:00:01Z stderr F [7] 2026/11/23 10:00:01.000001 [DBG] wrapped": "wrapped",
+        "2026-11-23T10:00:02Z INFO 2026-11-22 09:00:00 was yesterday": "2026-11-22 09:00:00 was yesterday",
+        "2026-11-23T10:00:03Z [5] is a server": "[5] is a server",
+    }
+    show(page, viewer(*extended(tmp_path, n1=list(shown))))
+    assert [row["text"] for row in rows(page)[-4:]] == list(shown.values())
+
+
+@pytest.mark.parametrize(("recording", "identity", "name"), [("nats-3-kill", "44jzkV9D", "n2"), ("ovn-5442-kill", "13ad", "n2")])
+def test_shows_names_in_place_of_short_ids(page, viewer, recording, identity, name):
+    pane = show(page, viewer(*sorted((TESTS / "Clusters/Recordings" / recording).glob("*.log.gz"))), f"logs=full&search={identity}")
+    expect(pane.locator(f".text b[title='{identity}']").first).to_have_text(name)
+
+
+def test_a_short_id_stays_if_it_may_be_something_else(page, viewer, tmp_path):
+    for file in (TESTS / "Clusters/Recordings/ovn-5442-kill").glob("*.log.gz"):
+        text = "\n".join(lines_of(file)).replace("a340", "face").replace("bd3d", "365d")
+        (tmp_path / file.stem).write_text(text + "\n2026-12-28T05:08:00.000Z|00099|main|INFO|needle face 365d 13ad [fe80::13ad]\n")
+    pane = show(page, viewer(tmp_path), "logs=full&search=needle")
+    expect(pane.locator(".text").first).to_have_text("needle face 365d n2 [fe80::13ad]")
+
+
 def test_shows_the_lines_around_a_match(page, viewer):
     show(page, viewer(*TWO_LEADERS), "logs=full&repeats=all")
     every = [(row["server"], row["line"]) for row in rows(page)]

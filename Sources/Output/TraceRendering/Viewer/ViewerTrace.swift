@@ -20,6 +20,7 @@ package struct ViewerTrace {
   package init(_ recording: ViewerRecording, title: String, notes: PictureNotes = PictureNotes()) {
     self.notes = notes
     let symbols = recording.result.symbols
+    let headline = Headline(recording.result)
     var records: [GroupID: [ViewerRecording.Record]] = [:]
     for record in recording.records { records[record.event.group, default: []].append(record) }
     let groups = records.keys.sorted().sorted(by: symbols.isListedBefore)
@@ -29,13 +30,13 @@ package struct ViewerTrace {
         clusters: recording.result.diagnosis.statistics?.groups.filter { $0.group == group } ?? [],
         period: recording.result.diagnosis.statistics?.period,
         conditions: ConditionPlacement(recording.result, group: group), behavior: recording.behaviors[group],
-        words: StatisticsSentences(forDiagrams: symbols))
+        account: headline.cluster, words: StatisticsSentences(forDiagrams: symbols))
     }
     let (findings, chosen) = (recording.findings, recording.storyOrdinals)
     self.title = VisibleText.name(title)
     report = recording.result.report
     context = ReportContext(recording.result)
-    headline = Headline(recording.result)
+    self.headline = headline
     self.recording = recording
     self.runs = runs
     self.findings = findings.enumerated().map { PlacedFinding($1, in: runs, chosen: $0 == 0 ? chosen : []) }
@@ -153,15 +154,26 @@ package struct ViewerTrace {
 
   private static func withoutHints(_ text: String) -> String { text.replacing(" (--details)", with: "") }
 
-  /// Writes the name that the log pane shows for each long ID.
+  /// Writes the name that the log pane shows for each ID.
   private func writeIDs(_ sentences: Sentences, to json: inout JSONWriter) {
     let incidents = recording.result.diagnosis.incidents
     let servers = incidents.contains { $0.cause?.isAboutIDs == true } ? [] : Array(context.symbols.servers)
-    json.rows("ids", sentences.renamed(servers).filter { $0.identity.isLongID && !$0.name.isLongID }) {
+    json.rows(
+      "ids", sentences.renamed(servers).filter { Self.isUnmistakable($0.identity) && !$0.name.isLongID }
+    ) {
       json, server in
       json.value(server.identity)
       json.value(server.name)
     }
+  }
+
+  /// Whether an ID cannot be a word, a number or a quantity such as `365d`.
+  private static func isUnmistakable(_ id: String) -> Bool {
+    if id.isLongID { return true }
+    guard id.count >= 4, id.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber) }) else { return false }
+    if id.count >= 8 { return id.dropFirst().contains(where: \.isUppercase) && !id.allSatisfy(\.isUppercase) }
+    return id.allSatisfy(\.isHexDigit) && id.contains(where: \.isNumber)
+      && id.dropLast().contains(where: \.isLetter) && Double(id) == nil
   }
 
   private var deviations: [String] {

@@ -67,6 +67,8 @@ package struct ClusterAccount {
   package private(set) var claims: [Claim] = []
   /// The group that the sentence is about.
   package let group: StatisticsReport.Group
+  /// The incidents that matter when the logs end, and those that no longer do.
+  private let sorted: (current: [Incident], past: [Incident])
 
   /// Nil if the input has no server's log that can show a leader, or if its logs may have no common history.
   package init?(_ report: CheckReport, context: ReportContext) {
@@ -80,6 +82,7 @@ package struct ClusterAccount {
     else { return nil }
     let (triage, words) = (Triage(diagnosis), StatisticsSentences(context))
     group = triage.clusters.first { triage.current.first.map($0.incidents.contains) == true } ?? main
+    sorted = (triage.current, triage.past)
     guard let ledger = group.ledger else { return nil }
     let logs = triage.clusters.flatMap(\.logs)
     let begin = logs.map(\.during.begin).min() ?? 0
@@ -118,6 +121,17 @@ package struct ClusterAccount {
 
   /// The `count` past incidents that cost the most, newest first.
   package func earlier(atMost count: Int) -> [Past] { earlier.filter { $0.place < count } }
+
+  /// The incident's status, unless that contradicts its place in the report: one that has no duration may still matter, and one
+  /// without an end may have been overtaken.
+  package func status(of incident: Incident) -> String {
+    if incident.isOngoing { return sorted.past.contains(incident) ? "earlier" : incident.status }
+    return sorted.current.contains(incident) ? "current" : incident.status
+  }
+}
+
+extension Incident {
+  package var status: String { isOngoing ? "ongoing" : "ended" }
 }
 
 extension [Incident] {

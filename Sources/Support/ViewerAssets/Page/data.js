@@ -113,7 +113,7 @@
 /**
  * @typedef {object} OverviewData
  * @property {EntryData[]} states The sentences about the final state of each cluster in the group.
- * @property {EntryData[]} incidents The most serious first. The cells are the headline, the cause and the advice (a line for each label, with its text after a tab), and `ongoing` or `ended`.
+ * @property {EntryData[]} incidents The most serious first. The cells are the headline, the cause and the advice (a line for each label, with its text after a tab), and `ongoing`, `current`, `earlier` or `ended`.
  * @property {EntryData[]} changes The latest changes of membership.
  * @property {number} omittedIncidents
  * @property {string[]} explainedWarnings The warnings that say less than an incident.

@@ -63,11 +63,11 @@ export class Fragment {
 }
 
 /**
- * The fragment that leads to an event, a line, a period, a finding or a group.
+ * The fragment that leads to an event, a line, a period, a finding, a group, or the warnings and errors in the logs.
  * @param {ViewState} state
- * @param {{run?: number, finding?: number, step?: number, line?: import('./data.js').PlaceData, period?: number[]}} target
+ * @param {{run?: number, finding?: number, step?: number, line?: import('./data.js').PlaceData, period?: number[], onlyProblems?: boolean}} target
  */
-export function linkTo(state, { run = -1, finding, step = -1, line, period = [] }) {
+export function linkTo(state, { run = -1, finding, step = -1, line, period = [], onlyProblems = false }) {
   const { trace } = state;
   const parameters = new URLSearchParams();
   if (trace.runs.length > 1 && run >= 0) parameters.set('group', trace.runs[run].group);
@@ -75,6 +75,10 @@ export function linkTo(state, { run = -1, finding, step = -1, line, period = [] 
   if (step >= 0 && !(line && state.opensOnLogs)) parameters.set('step', String(step + 1));
   else if (line) parameters.set('line', placeName(trace, line));
   if (period.length > 0) parameters.set('around', period.join('..'));
+  if (onlyProblems) {
+    parameters.set('logs', 'open');
+    parameters.set('hide-level', 'info');
+  }
   return `#${parameters}`;
 }
 

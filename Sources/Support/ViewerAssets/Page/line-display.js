@@ -5,9 +5,50 @@ const MESSAGE_KEYS = ['msg', 'message', '@message', 'M', '@m', 'MESSAGE', 'short
 const ERROR_KEY = /^(err|error|reason|cause|exception)$/i;
 /** The keys whose values the pane has columns for, or that say where a line was logged. */
 const HEADER_KEY = /^[@$]?(ts|t|time|timestamp|date|level|lvl|severity|s|l|caller|logger|module|stream)$/i;
-/** What a text line may begin with: the header of syslog, a timestamp, and a level. */
+/** The time and the host of syslog. */
 const SYSLOG = /^(?:[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:\.\d+)?|\d{4}-\d\d-\d\dT\S+) [\w.-]+ (?=[\w./-]+(?:\[\d+\])?: )/;
-const TIMESTAMP = /^(?:[\w./-]+\[\d+\]: )?\s*(?:raft)?\[?\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)?\]?\s+(?:(?:\[(?:INFO|WARN|WARNING|ERROR)\]|(?:(?:INFO|WARN|WARNING|ERROR):?|[IWE] \|)(?=\s))\s*)?/;
+/** How Docker Compose and kubectl say whose line it is. */
+const SOURCE = /^(?:[a-zA-Z][\w.-]* +\| |\[pod\/\S+\] )/;
+/** The levels that need no mention, and those that the pane has a column for. A fatal level says more than the column. */
+const QUIET = 'TRACE|TRC|DEBUG|DBG|INFO|INF|NOTICE';
+const LOUD = 'WARNING|WARN|WRN|ERROR|ERR';
+const DATE_TIME = String.raw`\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z| UTC| ?[+-]\d\d:?\d\d)?`;
+const CALLER = String.raw`\[?[\w./@-]+\.(?:go|cc|cpp|c|rs):\d+\]?`;
+
+/**
+ * A logger's header: a timestamp, with the level, the process, the sequence number and the caller around it. The groups capture the level.
+ * @param {string} words The levels that belong to it.
+ * @param {string} letters Their abbreviations.
+ */
+function headerPattern(words, letters) {
+  const level = String.raw`(\[(?:${words}|${words.toLowerCase()}) *\]|(?:${words}):?|level=(?:${words.toLowerCase()})|[${letters}] \|)`;
+  const process = String.raw`(?:[\w./-]+\[\d+\]: |\[\d+\] )?\s*`;
+  const stamp = String.raw`(?:raft|time=|ts=)?["[]?${DATE_TIME}["\]]?`;
+  const forms = [
+    String.raw`${stamp}\|\d+\|(?:\w+\|(${words})\|)?`, // Open vSwitch
+    String.raw`([${letters}])\d{4,8} \d\d:\d\d:\d\d\.\d+ +\d+ (?:${CALLER} )?`, // glog
+    String.raw`LIB[A-Z]+ +(?:\[\d+\] )?\d{19} `, // dqlite
+    String.raw`${level} +${stamp}\s`,
+    String.raw`${stamp}\s+(?:std(?:out|err) [FP] )?(?:${CALLER}\s+)?(?:${level}\s+)?(?:(?:${CALLER}|<\d+\.\d+\.\d+>)\s)?`,
+  ];
+  return new RegExp(String.raw`^${process}(?:${forms.join('|')})\s*`);
+}
+
+/** By whether the column shows a level. */
+const HEADERS = [headerPattern(QUIET, 'DI'), headerPattern(`${QUIET}|${LOUD}`, 'DIWE')];
+
+/**
+ * @param {string} message
+ * @param {boolean} showsLevel Whether the column says that it is a warning or an error.
+ */
+function withoutHeader(message, showsLevel) {
+  const [source = ''] = SOURCE.exec(message) || [];
+  const [header, line] = [HEADERS[Number(showsLevel)], message.slice(source.length).replace(SYSLOG, '')];
+  const [first = '', ...levels] = header.exec(line) || [];
+  const rest = line.slice(first.length);
+  // A timestamp without a level may be a collector's, which the program's own header follows.
+  return source + (levels.some(Boolean) ? rest : rest.replace(header, ''));
+}
 
 /** @param {string} text The content of a JSON string; only escapes of printable ASCII are resolved. */
 function unescaped(text) {
@@ -50,15 +91,17 @@ export class LineDisplay {
   }
 
   /**
-   * Splits a text at its IDs. An ID inside a path or a URL stays.
+   * Splits a text at its IDs. An ID inside a path or a URL stays, as does a short one inside an address.
    * @param {string} text
    * @returns {{text: string, id?: string}[]}
    */
   named(text) {
     let end = 0;
-    const spans = [...(this.nameOf.size > 0 ? text.matchAll(/[\w/-]{8,}/g) : [])].flatMap(({ 0: id, index = 0 }) => {
+    const spans = [...(this.nameOf.size > 0 ? text.matchAll(/[\w/-]{4,}/g) : [])].flatMap(({ 0: id, index = 0 }) => {
       const name = this.nameOf.get(id);
       if (name === undefined) return [];
+      const isInAddress = /[\w:][.:]$/.test(text.slice(Math.max(index - 2, 0), index)) || /^[.:][\w:]/.test(text.slice(index + id.length, index + id.length + 2));
+      if (id.length < 8 && isInAddress) return [];
       const before = text.slice(end, index);
       end = index + id.length;
       return [{ text: before }, { text: name, id }];
@@ -72,7 +115,7 @@ export class LineDisplay {
    */
   parts(store, line) {
     const { message, details } = messageFirst(store.text[line]);
-    return { message: Number.isNaN(store.time[line]) ? message : message.replace(SYSLOG, '').replace(TIMESTAMP, ''), details };
+    return { message: Number.isNaN(store.time[line]) ? message : withoutHeader(message, store.level[line] > 0), details };
   }
 
   /**

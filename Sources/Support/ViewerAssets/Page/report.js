@@ -89,7 +89,7 @@ export class Report {
     const { kind, why, line, cells: [first, text, note] } = item;
     const { trace, run } = this.state;
     const place = line ? placeName(trace, line, true) : '';
-    if (kind === 'server') return this.row(kind, why, this.link(item, html('b', {}, first)), text, note !== '' && html('span', { class: 'note' }, ' · ', ...this.words(note)));
+    if (kind === 'server') return this.row(kind, why, this.link(item, html('b', {}, first)), ...this.words(text), note !== '' && html('span', { class: 'note' }, ' · ', ...this.words(note)));
     if (kind === 'past') return this.row(kind, why, this.link(item, run.zone.text(first) || place), ...this.words(text));
     if (kind === 'evidence') return this.row(kind, why, false, place !== '' && this.link(item, place), ' ', ...this.words(text));
     if (kind === 'text' || kind === 'advice') return this.row(kind, why, false, ...this.labelled(first, text, kind === 'advice'));
@@ -160,8 +160,8 @@ export class Report {
       fold('Leaders', [...leaders.map((entry) => this.leader(entry)), ...omission(omittedLeaders, 'earlier leader')]),
       fold('Members', changes.map((entry) => this.row('change', entry.why, false, this.link(entry, ...this.words(entry.cells[0]))))),
       fold('Properties', [...trace.answers.map(({ question, grade, text }) => html('p', { class: 'answer', 'data-tone': grade }, ...this.labelled(`${question}:`, text))), ...properties]),
-      fold('Input', [trace.title, trace.summary, trace.names || '', trace.ids.map(([id, name]) => `${name} = ${id}`).join(', ')].filter(Boolean).map((text) => html('p', {}, text))),
-      trace.isFromLogs && html('p', {}, html('a', { href: '#logs=open&hide-level=info' }, 'Warnings and errors in the logs')),
+      fold('Input', [trace.title, run.zone.text(trace.summary), trace.names || '', trace.ids.map(([id, name]) => `${name} = ${id}`).join(', ')].filter(Boolean).map((text) => html('p', {}, text))),
+      trace.isFromLogs && html('p', {}, html('a', { href: linkTo(state, { run: run.index, onlyProblems: true }) }, 'Warnings and errors in the logs')),
     ];
   }
 
@@ -191,12 +191,12 @@ export class Report {
 }
 
 /**
- * Ongoing incidents stay first, the most serious at the top. The others follow in the order of time.
+ * Current incidents stay first, the most serious at the top. The others follow in the order of time.
  * @param {Entry} a
  * @param {Entry} b
  */
 function inOrder(a, b) {
-  const [first, second] = [a, b].map(({ cells, period }) => (cells[2] === 'ongoing' ? -Number.MAX_VALUE : period[0] ?? 0));
+  const [first, second] = [a, b].map(({ cells, period }) => (['ongoing', 'current'].includes(cells[2]) ? -Number.MAX_VALUE : period[0] ?? 0));
   return first < second ? -1 : Number(first > second);
 }
 

@@ -49,6 +49,8 @@ export class Viewer {
       properties: panel('Properties', 'properties'), operations: panel('Open client operations', 'operations'),
     };
     this.state = state;
+    /** The tab's title, with the times as the logs have them. */
+    this.title = document.title;
     this.legend = html('div', { class: 'legend menu' });
     this.extent = html('span', { class: 'extent' });
     this.report = new Report(state);
@@ -65,9 +67,9 @@ export class Viewer {
     this.splitters = [new Splitter(this.report.element, 'report', 'left'), new Splitter(timeline, 'timeline', 'up')];
     const evidence = html('div', { class: 'evidence-pane' }, timeline, this.splitters[1].element, this.toolbar.element, this.logSection, this.workspace);
     root.append(this.banner.element, html('main', { class: 'viewer' }, this.report.element, this.splitters[0].element, evidence));
-    // On a narrow page, what a link leads to is below the report.
-    this.report.element.addEventListener('click', ({ target }) => {
-      if (target instanceof Element && target.closest('a[href*="line="], a[href*="step="], a[href*="logs="]')) setTimeout(() => evidence.scrollIntoView({ block: 'nearest' }));
+    let leadsToEvidence = false;
+    this.report.element.addEventListener('click', ({ target, ctrlKey, metaKey, shiftKey }) => {
+      leadsToEvidence = !ctrlKey && !metaKey && !shiftKey && target instanceof Element && target.closest('a[href*="line="], a[href*="step="], a[href*="logs="]') !== null;
     });
 
     this.timeline = new Timeline(timeline, state, () => this.writeFragment());
@@ -84,6 +86,8 @@ export class Viewer {
     this.fragment = new Fragment((parameters) => {
       if (parameters.get('logs') === 'full') for (const splitter of this.splitters) splitter.collapse(true);
       restore(state, parameters);
+      if (leadsToEvidence) setTimeout(() => this.enter(evidence));
+      leadsToEvidence = false;
     });
     this.fragment.read();
   }
@@ -110,6 +114,17 @@ export class Viewer {
       { text: 'Next or previous match', keys: { n: () => state.nextMatch(1), N: () => state.nextMatch(-1) } },
       { text: 'Zoom the timeline in, out, or to the whole run', keys: { '+': () => timeline.zoom(2), '-': () => timeline.zoom(0.5), 0: () => timeline.zoom(0) } },
     ];
+  }
+
+  /**
+   * Gives the keys to the list that a link has led to. On a narrow page, that list is below the report.
+   * @private
+   * @param {HTMLElement} evidence
+   */
+  enter(evidence) {
+    const list = this.state.showsLogs ? this.logPane.list.element : this.workspace.querySelector('[role=listbox]');
+    if (list instanceof HTMLElement) list.focus({ preventScroll: true });
+    evidence.scrollIntoView({ block: 'nearest' });
   }
 
   /** @private */
@@ -144,6 +159,7 @@ export class Viewer {
     const text = bannerText(state);
     this.report.headline.textContent = text.headline;
     this.banner.show({ ...text, headline: trace.userTitle ?? text.headline });
+    if (!trace.userTitle) document.title = run.zone.text(this.title);
     this.report.show();
     this.toolbar.show();
     // A hidden pane loses its place, so it must bring the current event or line into view again.

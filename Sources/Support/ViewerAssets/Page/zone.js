@@ -1,7 +1,7 @@
 import { DAY, clock } from './format.js';
 
 /** A time of day in a sentence, with or without its date and zone; or a quotation or a command, which stays as it is. */
-const TIME = /“[^”]*”|`[^`]*`|(^|[\s(])(?:(\d{4}-\d\d-\d\d) )?(\d\d:\d\d(?::\d\d(?:\.\d{3})?)?)( UTC)?(?![\w:-]|\.\d)/g;
+const TIME = /“[^”]*”|`[^`]*`|(^|[\s(–])(?:(\d{4}-\d\d-\d\d) )?(\d\d:\d\d(?::\d\d(?:\.\d{3})?)?)( UTC)?(?![\w-]|:\S|\.\d)/g;
 
 /** Shows the times of a run as the logs have them or, if their zone is known, in the reader's zone. */
 export class Zone {

@@ -12,7 +12,7 @@ struct ViewerOverview {
   private static let evidenceMaximum = 6
 
   private(set) var states: [Entry] = []
-  /// The cells are the headline, the labelled cause and advice, and "ongoing" or "ended".
+  /// The cells are the headline, the labelled cause and advice, and the status in a word.
   private(set) var incidents: [Entry] = []
   /// The cells are the time, the term, the leader, why it was elected, and the time without a leader before it.
   private(set) var leaders: [Entry] = []
@@ -22,11 +22,12 @@ struct ViewerOverview {
   private var omittedIncidents = 0
   /// The kinds of warnings that add nothing, because the incidents explain every warning of the kind.
   private var explainedWarnings: [String] = []
+  private let account: ClusterAccount?
   private let words: StatisticsSentences
 
   /// - Parameter clusters: the statistics of the group; there are several if the logs are of several clusters.
-  init(_ clusters: [StatisticsReport.Group], words: StatisticsSentences) {
-    self.words = words
+  init(_ clusters: [StatisticsReport.Group], account: ClusterAccount?, words: StatisticsSentences) {
+    (self.account, self.words) = (account, words)
     for group in clusters {
       let clock = TimelineClock(group, marked: [])
       let shown = group.shownLeaderships.suffix(Self.leaderMaximum)
@@ -82,7 +83,7 @@ struct ViewerOverview {
       cells: [
         incident.headline(words),
         (cause.asList + incident.advice(words)).map { "\($0.label)\t\($0.text)" }.joined(separator: "\n"),
-        incident.isOngoing ? "ongoing" : "ended",
+        account?.status(of: incident) ?? incident.status,
       ],
       derivation: derivation, line: incident.lines.first,
       period: clock.scale == .time ? clock.period(of: incident, in: group.history) : nil)

@@ -129,14 +129,14 @@ struct ViewerReport {
         incident: row.claims.isEmpty ? row.incident : nil, near: account.group)
     }
     var (faults, leads, said) = ([Item](), [Item](), Set<String>())
-    for incident in account.current {
-      let says = IncidentSentences(incident, words)
-      guard said.insert(says.cause ?? "").inserted else { continue }
+    for fault in account.faults(words) {
+      let (incident, says) = (fault.incident, fault.says)
       let label = says.cause == nil ? "" : leads.isEmpty ? "\(says.label):" : "Also:"
       let lead = item(.text, label, says.cause ?? says.summary, line: says.line)
       leads.append(placed(lead, incident: incident, near: account.group))
-      let quoted = says.decidingLine.map { [item(.evidence, "", $0.text, line: $0.position)] }
-      faults += leads.suffix(1) + (quoted ?? evidence(incident.isVague ? incident.evidence : []))
+      let quoted = says.decidingLine.map { item(.evidence, "", $0.text, line: $0.position) }
+      faults += paragraph(
+        leads[leads.count - 1], quoted.asList + evidence(fault.support), isSaid: fault.repeatsState)
       faults += advice(for: incident).filter { said.insert($0.entry.cells[1]).inserted }
     }
     for warning in account.warnings.withoutIncidents where said.insert(warning.kind.name).inserted {
@@ -145,7 +145,8 @@ struct ViewerReport {
         near: groups.first { $0.group == warning.group } ?? account.group)
       var builder = DerivationBuilder(words)
       lead.entry.derivation = builder.derive(warning, facts: Self.factMaximum, in: groups)
-      faults += [lead] + evidence(warning.facts)
+      let isSaid = leads.isEmpty && account.states(warning.sentence(words))
+      faults += paragraph(lead, evidence(warning.facts), isSaid: isSaid)
       if account.current.allSatisfy(\.isVague), leads.allSatisfy({ $0.entry.cells[0] != "Warning:" }) {
         faults.append(item(.advice, "What to do:", warning.advice(isTest: false)))
       }
@@ -170,6 +171,14 @@ struct ViewerReport {
       ?? zip(shown, past).first { $0.0.place == 0 }?.1
       ?? Item(kind: .text, entry: ViewerEntry(cells: []), group: account.group.group)
     opening?.entry.derivation = nil
+  }
+
+  /// A sentence and its evidence. If the headline has said it, the evidence takes over its "Why?".
+  private func paragraph(_ lead: Item, _ evidence: [Item], isSaid: Bool) -> [Item] {
+    guard isSaid else { return [lead] + evidence }
+    guard var first = evidence.first else { return [] }
+    (first.group, first.entry.derivation) = (lead.group, lead.entry.derivation)
+    return [first] + evidence.dropFirst()
   }
 
   private func widened(_ lead: Item, to rows: [Item]) -> Item {

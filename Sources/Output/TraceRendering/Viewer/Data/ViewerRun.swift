@@ -53,12 +53,13 @@ struct ViewerRun {
   ///   - clusters: the statistics of the group; there are several if the logs are of several clusters.
   init(
     group: GroupID, records: [Record], total: Int, clusters: [StatisticsReport.Group], period: Period?,
-    conditions: ConditionPlacement, behavior: DrawnBehavior? = nil, words: StatisticsSentences
+    conditions: ConditionPlacement, behavior: DrawnBehavior? = nil, account: ClusterAccount? = nil,
+    words: StatisticsSentences
   ) {
     let symbols = words.sentences.symbols
     let clusters = behavior == nil ? clusters : []
     (self.group, self.conditions, self.behavior) = (group, conditions, behavior)
-    overview = ViewerOverview(clusters, words: words)
+    overview = ViewerOverview(clusters, account: account, words: words)
     var (start, expected) = (0, 0)
     for end in records.indices
     where end == records.count - 1 || records[end + 1].groupOrdinal != records[end].groupOrdinal + 1 {

@@ -5,8 +5,7 @@ import TraceFormat
 struct ClusterScreen {
   private let frame: ScreenFrame
   private let account: ClusterAccount
-  /// The current incidents, one for each sentence about a cause.
-  private let faults: [(incident: Incident, says: IncidentSentences)]
+  private let faults: [ClusterAccount.Fault]
   /// The warnings and deviations that nothing else on the screen covers.
   private let asides: [String]
 
@@ -18,10 +17,7 @@ struct ClusterScreen {
   init?(_ frame: ScreenFrame) {
     guard let account = frame.headline.cluster else { return nil }
     (self.frame, self.account) = (frame, account)
-    var causes: Set<String?> = []
-    faults = account.current.map { ($0, IncidentSentences($0, frame.words)) }.filter {
-      causes.insert($0.1.cause).inserted
-    }
+    faults = account.faults(frame.words)
     asides =
       (account.minorWarnings.map { frame.words.title($0) }
       + DeviationSentences.all(in: frame.report, frame.sentences).map(\.title))
@@ -85,7 +81,7 @@ struct ClusterScreen {
     var said: Set<String> = []
     var sections = faults.enumerated().map { i, fault in
       frame.section { page in
-        if let cause = fault.says.cause, faults.count > 1 || !repeatsState(fault.incident, cause) {
+        if let cause = fault.says.cause, !fault.repeatsState {
           page.labelled(i == 0 ? "\(fault.says.label):" : "Also:", cause, .heading)
         }
         let isFull = i < limits.warnings
@@ -115,26 +111,8 @@ struct ClusterScreen {
     return sections
   }
 
-  private func repeatsState(_ incident: Incident, _ cause: String) -> Bool {
-    incident.cause?.effect == .noLeader && incident.impact == .noLeader || account.states(cause)
-  }
-
-  private func support(of fault: (incident: Incident, says: IncidentSentences), _ limits: ScreenLimits)
-    -> ArraySlice<any Fact>
-  {
-    support(of: fault).prefix(min(limits.evidence - 1, 2))
-  }
-
-  /// The evidence that has to stand in for a cause, and the other errors of a paste, whose reader has seen them.
-  private func support(of fault: (incident: Incident, says: IncidentSentences)) -> [any Fact] {
-    let above = faults.prefix { $0.incident != fault.incident }.flatMap(\.incident.lines)
-    var cited = Set(above + faults.compactMap { $0.says.decidingLine?.position })
-    let rest = fault.incident.evidence.filter { $0.mainLine.map { cited.insert($0).inserted } ?? true }
-    if fault.incident.isVague || fault.says.decidingLine == nil && account.rows.isEmpty { return rest }
-    if isPaste, fault.incident.impact == .noLeader {
-      return rest.filter { !($0 is Problem) } + rest.filter { $0 is Problem }
-    }
-    return isPaste || fault.says.decidingLine?.isFatal == true ? rest.filter { $0 is Problem } : []
+  private func support(of fault: ClusterAccount.Fault, _ limits: ScreenLimits) -> ArraySlice<any Fact> {
+    fault.support.prefix(min(limits.evidence - 1, 2))
   }
 
   private func write(_ warning: ClusterWarning, rank: Int, _ limits: ScreenLimits, to page: inout TextPage) {
