@@ -61,11 +61,12 @@ def test_a_laptop_shows_the_state_the_cause_the_timeline_and_the_deciding_line(p
     show(page, viewer(*five))
     assert len(five) == 5
     screen = " ".join(raft_trace("check", *five, statuses=(0, 2)).stdout.split())
-    cause = page.locator(".report .item", has_text="Cause:").first
+    cause = page.locator(".report .item.server").first
     for part in [page.locator("h1"), cause, page.locator("canvas"), page.locator(".strip"), current(page)]:
         expect(part).to_be_in_viewport(ratio=0.99)
     assert page.locator("h1").inner_text() in screen
-    expect(cause).to_contain_text("n3.global probably crashed or was killed.")
+    expect(page.locator("h1")).to_contain_text("n3.global is down, probably because it crashed or was killed.")
+    assert page.locator(".report .item:visible", has_text="Cause:").count() == screen.count("Cause:") == 0
     assert page.locator(".item.advice").first.inner_text().strip() in screen.replace("`", "")
     assert size(page, "header", "height") < 50
     assert page.locator(".log-list").evaluate(WHOLE_ROWS) >= 18
@@ -145,7 +146,7 @@ def test_the_output_of_several_tests_keeps_its_order(page, viewer):
 
 def test_why_opens_one_level_at_a_time(page, viewer, five):
     show(page, viewer(*five))
-    cause = page.locator(".report .item", has_text="Cause:").first
+    cause = page.locator(".report .item.server").first
     for depth in (1, 2):
         cause.locator(".why[aria-expanded=false]").first.click()
         expect(cause.locator(".derivation:visible")).to_have_count(depth)
