@@ -19,7 +19,7 @@ struct PictureTests {
     #expect(titled.contains("n3\n  Note over n1,n3: Outage #35;7<br/>"), "\(titled)")
     let bare = try render("--view space-time --as mmd --title ''", logs)
     #expect(
-      !bare.contains(/Violates|Showing/) && bare.contains(/: becomes leader.*<br\/>07:00:43.241\n/), "\(bare)"
+      !bare.contains(/Violates|Not all/) && bare.contains(/: becomes leader.*<br\/>07:00:43.241\n/), "\(bare)"
     )
   }
 

@@ -38,7 +38,7 @@ struct RenderTests {
     let sandbox = try Sandbox()
     let outcome = try sandbox.run("raft-trace render --max 5 \(Self.sample) -o picture.svg")
     #expect(outcome.errors.contains("showing 5 of 19 events"))
-    #expect(try sandbox.text(of: "picture.svg").contains("Showing 5 of 19 events"))
+    #expect(try sandbox.text(of: "picture.svg").contains("Not all events are drawn."))
   }
 
   @Test("--all draws every event, and a filter every event that it admits")

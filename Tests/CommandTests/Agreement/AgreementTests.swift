@@ -195,7 +195,7 @@ struct AgreementTests {
     for words in listed.map({ $0.replacing(/&#?\w+;/, with: " ").split { !$0.isLetter && !$0.isNumber } }) {
       #expect(titles.contains { title in words.allSatisfy { title.contains($0) } }, "\(output): \(words)")
     }
-    let hasIncident = ["Cause: ", "Symptom: ", "Earlier: "].contains(where: prose.contains)
+    let hasIncident = !outputs.report.list("incidents").isEmpty
     let (count, all) = (listed.count + others, titles.count { !headline.contains($0) })
     #expect(hasIncident ? count <= all : count == all, "\(output)")
   }

@@ -56,6 +56,70 @@ struct PastedPictureTests {
     #expect(try notes("etcd-120-rolling-restart").contains { $0.hasSuffix("(shut down)") })
   }
 
+  @Test("A log that a vote request only claims is not drawn")
+  func misstatedLog() throws {
+    let run = try Self.lab("candidate-overstates-log")
+    let rows = StateGraph(run.selection(), symbols: run.result.symbols).nodes.flatMap(\.rows)
+    let own = rows.map(\.server).filter { $0.name == "n1" }
+    #expect(!own.isEmpty && own.allSatisfy { $0.log.lastKnownIndex == .zero })
+  }
+
+  @Test("A test's violation has no guessed silence")
+  func silence() throws {
+    let svg = try Self.timeline(Self.lab("commit-beyond-request").result)
+    #expect(!svg.contains("silent") && !svg.contains("possibly down"))
+  }
+
+  @Test("The groups of a process agree that it is down, and promise no terms that they lack")
+  func groups() throws {
+    let svg = try Self.timeline(Self.check("nats-3-kill"))
+    #expect(svg.ranges(of: ">down for 21 s").count == 2 && !svg.contains("and terms of"))
+  }
+
+  @Test("A leader's band lasts through the wait before its crash, and no loose quotation follows")
+  func wait() throws {
+    let folder = packageRoot.appendingPathComponent("Tests/Clusters/Recordings/nats-3-kill").path
+    let run = try CheckedRun(paths: (1...3).map { "\(folder)/n\($0).log.gz" })
+    let diagram = SpaceTimeDiagram(run.selection(), symbols: run.result.symbols)
+    let (_, y) = try #require(diagram.layout.pauses.first)
+    #expect(
+      diagram.layout.stretches(of: 1).contains { $0.band == .role(.leader) && $0.top < y && y < $0.bottom })
+    #expect(!diagram.svg().contains(">n1.log.gz:54"))
+  }
+
+  @Test(
+    "With several files, every place names its file",
+    arguments: ["etcd-7-kill", "nats-3-kill", "vault-251-sealed"])
+  func places(_ recording: String) throws {
+    let graph = try Self.graph(recording)
+    #expect(
+      !graph.nodes.indices.flatMap { graph.steps(leadingTo: $0) }.contains {
+        $0.shortLocation?.hasPrefix("line ") == true
+      })
+  }
+
+  @Test(
+    "A current fault is one period, with the report's word, length and line",
+    arguments: [
+      ("down-and-starved-crash-loop", 3, "down for 60 min", "n2.log.gz:1540"),
+      ("nomad-week-two-faults", 5, "failing for 31 min", "n1.log.gz:1410"),
+    ])
+  func currentFault(_ name: String, _ servers: Int, _ text: String, _ place: String) throws {
+    let folder = packageRoot.appendingPathComponent("Tests/Fixtures/Weeks/\(name)").path
+    let result = try TraceChecker.check(paths: (1...servers).map { "\(folder)/n\($0).log.gz" })
+    let group = try #require(result.diagnosis.cluster)
+    let words = StatisticsSentences(forDiagrams: result.symbols)
+    let periods = ServerPeriods.all(in: group, TimelineClock(group, marked: []), words: words)
+    let fault = try #require(periods.compactMap(\.all.last).first { $0.descriptions.contains(text) })
+    #expect(fault.line.map(words.sentences.location)?.hasSuffix(place) == true)
+  }
+
+  @Test("A number stays on the line of its word")
+  func numbers() {
+    let width = TextStyle().width(of: "vote granted (term ")
+    #expect(TextStyle().lines(of: "vote granted (term 2)", width: width, maximum: 2).last == "(term 2)")
+  }
+
   @Test("A time of whole seconds gets no milliseconds")
   func precision() {
     let clock = ClockWords(TraceSymbols())

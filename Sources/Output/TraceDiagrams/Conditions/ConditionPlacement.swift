@@ -35,7 +35,9 @@ package struct ConditionPlacement: Sendable {
   package init(_ result: CheckResult, group: GroupID?) {
     for cluster in result.diagnosedClusters where cluster.group == group {
       guard case let clock = TimelineClock(cluster, marked: []), clock.scale == .time else { continue }
-      for server in ServerPeriods.all(in: cluster, clock) {
+      for server in ServerPeriods.all(
+        in: cluster, clock, words: StatisticsSentences(forDiagrams: result.symbols))
+      {
         let id = result.symbols.canonical(server.id)
         (periods[id], shifts[id]) = (server.all, clock.shift(of: server.id))
       }

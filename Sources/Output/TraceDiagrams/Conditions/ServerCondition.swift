@@ -42,7 +42,7 @@ extension ServerTimeline.Condition {
 extension ServerCondition {
   /// A time in which a server's condition stays the same, in the positions of a `TimelineClock`.
   package struct Period: Sendable {
-    package let condition: ServerCondition
+    package internal(set) var condition: ServerCondition
     package var from: Int64
     package var to: Int64
     var term: Term?

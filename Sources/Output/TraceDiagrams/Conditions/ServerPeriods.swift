@@ -12,17 +12,23 @@ struct ServerPeriods {
   private(set) var downtimes: [Int: Period] = [:]
 
   /// The servers that have lines, or of which the history knows a process or a change of membership.
-  static func all(in group: StatisticsReport.Group, _ clock: TimelineClock) -> [ServerPeriods] {
+  ///
+  /// - Parameter words: with them, a current fault cites the same line as the report.
+  static func all(in group: StatisticsReport.Group, _ clock: TimelineClock, words: StatisticsSentences? = nil)
+    -> [ServerPeriods]
+  {
     guard clock.scale == .time else { return group.timeline.lanes.map { ServerPeriods($0, clock) } }
     let others = group.history.servers.filter { server in
       !server.processes.isEmpty || group.history.membershipChanges.contains { $0.server == server.id }
     }
     return (group.timeline.lanes.map(\.server) + others.map(\.id)).uniqued.map {
-      ServerPeriods($0, group, clock)
+      ServerPeriods($0, group, clock, words)
     }
   }
 
-  private init(_ id: ServerID, _ group: StatisticsReport.Group, _ clock: TimelineClock) {
+  private init(
+    _ id: ServerID, _ group: StatisticsReport.Group, _ clock: TimelineClock, _ words: StatisticsSentences?
+  ) {
     self.id = id
     guard let timeline = group.timelines[.server(id)] else { return }
     func placed(_ period: ServerTimeline.Period) -> Period {
@@ -45,6 +51,10 @@ struct ServerPeriods {
     }
     (all, downtimes) = (timeline.periods.map(placed), timeline.downtimes.mapValues(placed))
     joinSilences()
+    if let current = group.incidents.first(where: { $0.isOngoing && $0.culprits == [.server(id)] }) {
+      joinCrashLoop(of: current, clock)
+      confirmFailure(at: words.flatMap { IncidentSentences(current, $0).decidingLine?.position })
+    }
     for incident in group.incidents where incident.victims.contains(.server(id)) { markPieces(of: incident) }
     for (i, process) in (group.history.server(id)?.processes ?? []).enumerated() {
       guard let downtime = downtimes[i], let end = process.end else { continue }
@@ -73,6 +83,29 @@ struct ServerPeriods {
         joined[joined.count - 1].isPiece = period.state == .silent
       }
     }
+  }
+
+  /// As in the report, a crash loop is one downtime that begins with the first failed start.
+  private mutating func joinCrashLoop(of incident: Incident, _ clock: TimelineClock) {
+    let loop = incident.evidence.compactMap { $0 as? Problem }.first {
+      $0.level == .fatal && $0.count > 1 && $0.status == .ongoing
+    }
+    guard let line = loop?.lines.first, let begin = clock.at(line, of: id), var last = all.last,
+      last.state == .down, begin < last.from,
+      !all.contains(where: { $0.to > begin && $0.state == .leader && $0.from > begin })
+    else { return }
+    (last.from, last.line) = (begin, line)
+    all.removeAll { $0.from >= begin }
+    if let before = all.indices.last { all[before].to = min(all[before].to, begin) }
+    all.append(last)
+  }
+
+  /// The report states as a fact that the server behind a current incident is failing.
+  private mutating func confirmFailure(at line: SourcePosition?) {
+    guard all.last?.state == .failing else { return }
+    let first = all.lastIndex { $0.state != .failing }.map { $0 + 1 } ?? 0
+    for i in first..<all.count { all[i].condition = ServerCondition(.failing) }
+    all[first].line = line ?? all[first].line
   }
 
   private mutating func markPieces(of incident: Incident) {

@@ -22,7 +22,7 @@ struct TextStyle {
   func lines(of text: String, width limit: Double, maximum: Int) -> [String] {
     var lines: [String] = []
     var line = ""
-    for word in VisibleText.escaped(text).split(separator: " ") where lines.count <= maximum {
+    for word in Self.words(of: VisibleText.escaped(text)) where lines.count <= maximum {
       if !line.isEmpty, width(of: line + " " + word) <= limit {
         line += " " + word
         continue
@@ -45,6 +45,19 @@ struct TextStyle {
     var last = lines[maximum - 1]
     while !last.isEmpty, width(of: last + "…") > limit { last.removeLast() }
     return Array(lines.prefix(maximum - 1)) + [last + "…"]
+  }
+
+  /// A number stays with the word that says what it is.
+  private static func words(of text: String) -> [String] {
+    text.split(separator: " ").reduce(into: []) { words, word in
+      if word.first?.isNumber == true, let last = words.last,
+        ["term", "entry", "index", "line", "state"].contains(last.drop { $0 == "(" })
+      {
+        words[words.count - 1] += " " + word
+      } else {
+        words.append(String(word))
+      }
+    }
   }
 
   /// The text on one line, with an ellipsis in the middle if it is too wide.

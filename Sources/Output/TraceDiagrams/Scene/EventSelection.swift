@@ -63,7 +63,10 @@ extension EventSelection {
       events.compactMap(\.mark?.position) + places.compactMap { behavior?.steps[$0].state.position })
     // The heading describes a past incident well enough without its line.
     let cited = marks?.focus?.past == nil ? marks?.numbered ?? [] : []
-    let missing = cited.filter { !drawn.contains($0.position) }
+    let missing = cited.filter {
+      // The heading already draws the conclusion from an incident's evidence.
+      !drawn.contains($0.position) && $0.word != "evidence"
+    }
     var remarks = missing.prefix(3).map {
       (missing.count < cited.count || marks?.isViolation == true ? "(\($0.number ?? 0)) " : "")
         + "\($0.location): \($0.sentence)."

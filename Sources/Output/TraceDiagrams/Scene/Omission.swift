@@ -29,9 +29,11 @@ public struct Omission: Hashable, Sendable {
   }
 
   /// What a diagram itself says about its extent; nil if it omits nothing.
+  ///
+  /// It has no count, because a diagram also draws conditions that are not events.
   var note: String? {
     guard shown < total || filtered > 0 else { return nil }
-    return "Showing \(Numerals.grouped(shown)) of \(Numerals.count(total + filtered, unit))."
+    return "Not all \(unit)s are drawn."
   }
 
   private var share: String {

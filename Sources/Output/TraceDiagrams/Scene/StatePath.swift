@@ -77,7 +77,7 @@ struct StatePath {
 
   /// Applies the events and the changes of health in order, and records a step for each that is drawn.
   private mutating func walk(_ events: [(selected: SelectedEvent, row: Int, isDrawn: Bool)]) {
-    let isOneFile = selection.begin == .max && Set(selection.events.map(\.event.position.file)).count == 1
+    let isOneFile = selection.begin == .max && LinePlaces(labels.sentences.symbols).isOneFile
     var servers = initial
     var hasMoved: Set<Int> = []
     // The event of each step; nil for a change of health.

@@ -32,6 +32,8 @@ package struct StoryMarks: Sendable {
   private var account: [String] = []
   /// The log indices that a violation is about: those of its lines, and the one that it says was lost.
   private(set) var violatedIndices: [LogIndex] = []
+  /// The vote request that misstates its sender's log, if that is the violation.
+  private var misstatement: Refutation?
   /// The names of the other violated properties.
   private(set) var otherProperties: [String] = []
   /// The titles of the marked warnings.
@@ -78,6 +80,11 @@ package struct StoryMarks: Sendable {
         violatedIndices = violation.clash.index.asList
         alternatives = words.sentences.alternatives(to: violation)
       }
+      if case .refutation(let refutation) = story.subject,
+        refutation.nearMisses.first?.rule.entry == .requestShowsOwnLog
+      {
+        misstatement = refutation
+      }
       violatedIndices = (violatedIndices + logIndices).uniqued.filter { $0 > .zero }
       markConsequences(of: story, words, lines)
     }
@@ -94,6 +101,17 @@ package struct StoryMarks: Sendable {
 
   /// The mark of a line, if the report cites it.
   package func mark(at position: SourcePosition) -> StoryMark? { places[position].map { all[$0] } }
+
+  /// The event without the log that its server has only claimed to have.
+  func withoutMisstatedLog(_ selected: SelectedEvent) -> SelectedEvent {
+    guard let misstatement, selected.event.server == misstatement.server,
+      selected.event.position >= misstatement.position
+    else { return selected }
+    var selected = selected
+    selected.logAfter = ShownLog()
+    if selected.event.position > misstatement.position { selected.logBefore = ShownLog() }
+    return selected
+  }
 
   /// The marks that have a number, in the order of their numbers.
   var numbered: [StoryMark] {

@@ -146,16 +146,16 @@ package struct StorySelector {
   }
 
   private func selection(_ ranking: EventRanking, _ places: [Int]) -> EventSelection {
-    let kept = places.sorted().map { ranking.events[$0] }
+    let kept = places.sorted().map { marks.withoutMisstatedLog(ranking.events[$0]) }
     var selection = EventSelection(events: kept, omission: tally.omission(keeping: kept), context: context)
     selection.marks = ranking.marks
     selection.isComplete = isComplete
     selection.isExhaustive = extent == .all
-    selection.background = ranking.background(besides: kept)
+    selection.background = ranking.background(besides: kept).map(marks.withoutMisstatedLog)
     (selection.conditions, selection.isFromLogs) = (conditions, isFromLogs)
     selection.end = filter.to != nil || filter.key != nil ? .min : filter.period?.until?.nanoseconds ?? .max
     guard picture == .stateGraph else { return selection }
-    selection.preceding = ranking.latest(before: kept)
+    selection.preceding = ranking.latest(before: kept).map(marks.withoutMisstatedLog)
     return selection
   }
 }

@@ -20,6 +20,8 @@ struct SpaceTimeSceneBuilder {
 
   private let rows: ConditionRows
   private let hasPeriods: Bool
+  /// Whether a lack of lines is drawn as a possible fault, which would only distract from a test's violation.
+  private let showsSilences: Bool
   /// The time of the last line, if an incident is drawn up to it.
   private let end: Int64?
   private let participants: Participants
@@ -46,6 +48,7 @@ struct SpaceTimeSceneBuilder {
   init(_ selection: EventSelection, symbols: TraceSymbols) {
     rows = ConditionRows(selection)
     hasPeriods = selection.conditions.hasPeriods
+    showsSilences = selection.isFromLogs || selection.marks?.isViolation != true
     end = selection.begin == .max ? nil : selection.conditions.end
     let events = rows.events
     let servers = Set(events.map(\.event.server))
@@ -132,10 +135,11 @@ struct SpaceTimeSceneBuilder {
     }
     for row in range {
       for (i, (change, note)) in rows.changes[row].enumerated()
-      where note != nil && !change.isAtRow && (row > range.lowerBound || change.time >= rows.begin)
+      where (note != nil || change.time > latestTime ?? .max) && !change.isAtRow
+        && (row > range.lowerBound || change.time >= rows.begin)
         && participants.lane(of: change.server) != nil
       {
-        pass(Moment(row: row, change: i), at: change.time, isDrawn: true)
+        pass(Moment(row: row, change: i), at: change.time, isDrawn: note != nil)
       }
       guard row < rows.order.count, let time = events[rows.order[row]].event.time.value else { continue }
       let hasNote = rows.changes[row].contains { $0.change.isAtRow && $0.note != nil }
@@ -293,7 +297,7 @@ struct SpaceTimeSceneBuilder {
   /// Draws a lane's condition if it has one, and otherwise the band of its own events.
   private mutating func refresh(_ lane: Int, isAtNote: Bool) {
     let band = conditions[lane].map { condition -> Band in
-      guard hasPeriods else { return .silent }
+      guard hasPeriods else { return showsSilences ? .silent : .unknown }
       let role: Role? = condition.isGuess ? nil : [.leader: .leader, .follower: .follower][condition.state]
       return role.map(Band.role) ?? .condition(condition)
     }

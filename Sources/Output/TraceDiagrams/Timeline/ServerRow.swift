@@ -73,11 +73,14 @@ struct ServerRow {
       else { return }
       return pin(symbol, at, [verb, brief], verb, line: line)
     }
+    // In a crash loop, the bar has the length.
+    let isPiece =
+      periods.all.last.map { $0.state == .down && $0.from < downtime.to && $0.to > downtime.to } == true
     guard downtime.state == .down else {
       let length = DurationWords.text(atMost: downtime.to &- downtime.from)
       let at = ending.manner == .killed ? downtime.to : downtime.from
       // A server that is still out after its restart was away for longer.
-      let staysOut = periods.all.first { $0.from >= downtime.to }?.state.isFault == true
+      let staysOut = isPiece || periods.all.first { $0.from >= downtime.to }?.state.isFault == true
       return pin(
         symbol, at, [isLast || staysOut ? verb : "\(verb); down for at most \(length)", brief], verb,
         line: line)
@@ -85,7 +88,7 @@ struct ServerRow {
     let lengths =
       ["\(verb); \(downtime.condition.word) for \(downtime.length)"]
       + (downtime.condition.isGuess ? [] : ["\(brief), \(downtime.length)"])
-    pin(symbol, downtime.from, (isLast ? [verb] : lengths) + [brief], verb, line: line)
+    pin(symbol, downtime.from, (isLast || isPiece ? [verb] : lengths) + [brief], verb, line: line)
   }
 
   private mutating func addMembership() {

@@ -15,7 +15,8 @@ package struct TimelinePage {
   /// The timelines of the groups that the filter admits and that have lanes.
   init(
     _ report: StatisticsReport, symbols: TraceSymbols, filter: EventFilter = EventFilter(),
-    marks: StoryMarks? = nil, userMarks: [UserMark] = [], focus: Int64? = nil, mayZoom: Bool = false
+    marks: StoryMarks? = nil, userMarks: [UserMark] = [], focus: Int64? = nil, mayZoom: Bool = false,
+    isTest: Bool = false
   ) {
     let words = StatisticsSentences(forDiagrams: symbols)
     (self.marks, self.words) = (marks, words)
@@ -36,17 +37,21 @@ package struct TimelinePage {
           ? group : $0.group
       } ?? group
     }
+    var main: TimelineScene?
     groups = ordered.map { group in
-      TimelineSVG(
+      let timeline = TimelineSVG(
         group, words: words, isOnlyGroup: report.groups.count == 1, period: report.period,
         servers: filter.servers,
         marks: numbered.filter { home($0) == group.group }, userMarks: userMarks, focus: focus,
         mayZoom: mayZoom,
-        showsRates: marks?.isViolation != true && marks?.focus?.isCurrent != false)
+        showsRates: marks?.isViolation != true && marks?.focus?.isCurrent != false,
+        showsSilences: !isTest || marks?.isViolation != true, main: main)
+      main = main ?? timeline.scene
+      return timeline
     }.filter { !$0.scene.servers.isEmpty }
     for i in groups.indices.dropLast() { groups[i].history = nil }
     if marks?.isBare == true && groups.count == 1
-      || marks != nil && groups.map(\.title) == ["Roles and terms"]
+      || marks != nil && groups.count == 1 && ["Roles", "Roles and terms"].contains(groups[0].title)
     {
       groups[0].title = nil
     }
@@ -82,7 +87,8 @@ package struct TimelinePage {
     }
     self.init(
       report, symbols: result.symbols, filter: filter, marks: marks, userMarks: notes.marks, focus: focus,
-      mayZoom: !isWhole && report.period.isUnbounded && notes.marks.isEmpty)
+      mayZoom: !isWhole && report.period.isUnbounded && notes.marks.isEmpty,
+      isTest: result.diagnosedClusters.isEmpty)
     if groups.isEmpty { return nil }
   }
 

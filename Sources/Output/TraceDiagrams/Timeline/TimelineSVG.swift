@@ -30,13 +30,16 @@ public struct TimelineSVG {
   ///   - servers: the servers whose lanes are drawn; all if empty.
   ///   - focus: the time before which the logs are only summarized in a strip.
   ///   - mayZoom: whether the axis may shrink to the lines of a violation.
+  ///   - showsSilences: whether a lack of lines is drawn as a possible fault.
+  ///   - main: the scene of the cluster's main group.
   init(
     _ group: StatisticsReport.Group, words: StatisticsSentences, isOnlyGroup: Bool, period: Period? = nil,
     servers: [ServerID] = [], marks: [StoryMark] = [], userMarks: [UserMark] = [], focus: Int64? = nil,
-    mayZoom: Bool = false, showsRates: Bool = true
+    mayZoom: Bool = false, showsRates: Bool = true, showsSilences: Bool = true, main: TimelineScene? = nil
   ) {
     let symbols = words.sentences.symbols
-    let subject = symbols.hasGuesses ? "Guessed roles and terms" : "Roles and terms"
+    let hasTerms = group.timeline.lanes.contains { $0.spans.contains { $0.term != nil } }
+    let subject = (symbols.hasGuesses ? "Guessed roles" : "Roles") + (hasTerms ? " and terms" : "")
     let isUnnamed = symbols.isUnnamed(group.group) && (isOnlyGroup || group.isOneOfSeveral)
     let title =
       symbols.lifetimes.number(of: group.group) != nil
@@ -52,6 +55,8 @@ public struct TimelineSVG {
     var scene = whole
     if let focus { scene.focus(on: focus) }
     if !showsRates { scene.omitRates() }
+    if !showsSilences { scene.omitSilences() }
+    if let main { scene.confirmDowntimes(by: main) }
     var isZoomed = false
     if marks.contains(where: { $0.part == .proof || $0.part == .cause }) {
       scene.omitUncertainOutages()

@@ -92,8 +92,10 @@ package struct TimelineScene {
     self.clock = clock
     range = clock.range
     outages = Row(name: "cluster", bars: OutageBars(group, clock, words).bars)
-    servers = ServerPeriods.all(in: group, clock).map { ServerRow($0, group.history, clock, words).row }
-      .sorted { NaturalOrder.isBefore($0.name, $1.name) }
+    servers = ServerPeriods.all(in: group, clock, words: words).map {
+      ServerRow($0, group.history, clock, words).row
+    }
+    .sorted { NaturalOrder.isBefore($0.name, $1.name) }
     guard clock.scale == .time else { return }
     let starts = group.ledger?.all(.logShows).map(\.during.begin).filter { $0 > 0 } ?? []
     let earliest = userMarks.map(\.time.nanoseconds).filter { time in starts.contains { $0 <= time } }
@@ -124,6 +126,38 @@ package struct TimelineScene {
 
   mutating func omitUncertainOutages() {
     outages.bars.removeAll { $0.style == .possibleOutage || $0.style == .outage(isGuess: true) }
+  }
+
+  /// Leaves the role unknown where only a lack of lines suggests a fault.
+  mutating func omitSilences() {
+    for i in servers.indices {
+      servers[i].bars = servers[i].bars.map { bar in
+        guard bar.style.state == .silent || bar.style.state == .possiblyDown else { return bar }
+        let unknown = ServerCondition(.unknown)
+        return Bar(
+          style: .server(unknown), from: bar.from, to: bar.to, title: "\(servers[i].name): \(unknown.word)")
+      }
+    }
+  }
+
+  /// A process is down in all of its groups, so a downtime that another group shows is no guess in this one.
+  mutating func confirmDowntimes(by other: TimelineScene) {
+    guard scale == .time, other.scale == .time else { return }
+    for i in servers.indices {
+      let facts = other.servers.filter { $0.server == servers[i].server }.flatMap(\.bars)
+        .filter { $0.style == .server(ServerCondition(.down)) }
+      servers[i].bars = servers[i].bars.map { bar in
+        guard bar.style == .server(ServerCondition(.down, isGuess: true)) else { return bar }
+        return facts.first {
+          max(($0.from &- bar.from).magnitude, ($0.to &- bar.to).magnitude) < Interval.second
+        }
+        .map { fact in
+          var confirmed = fact
+          (confirmed.from, confirmed.to) = (bar.from, bar.to)
+          return confirmed
+        } ?? bar
+      }
+    }
   }
 
   mutating func omitRates() {
