@@ -12,17 +12,23 @@ struct ServerPeriods {
   private(set) var downtimes: [Int: Period] = [:]
 
   /// The servers that have lines, or of which the history knows a process or a change of membership.
-  static func all(in group: StatisticsReport.Group, _ clock: TimelineClock) -> [ServerPeriods] {
+  ///
+  /// - Parameter words: with them, a current fault cites the same line as the report.
+  static func all(in group: StatisticsReport.Group, _ clock: TimelineClock, words: StatisticsSentences? = nil)
+    -> [ServerPeriods]
+  {
     guard clock.scale == .time else { return group.timeline.lanes.map { ServerPeriods($0, clock) } }
     let others = group.history.servers.filter { server in
       !server.processes.isEmpty || group.history.membershipChanges.contains { $0.server == server.id }
     }
     return (group.timeline.lanes.map(\.server) + others.map(\.id)).uniqued.map {
-      ServerPeriods($0, group, clock)
+      ServerPeriods($0, group, clock, words)
     }
   }
 
-  private init(_ id: ServerID, _ group: StatisticsReport.Group, _ clock: TimelineClock) {
+  private init(
+    _ id: ServerID, _ group: StatisticsReport.Group, _ clock: TimelineClock, _ words: StatisticsSentences?
+  ) {
     self.id = id
     guard let timeline = group.timelines[.server(id)] else { return }
     func placed(_ period: ServerTimeline.Period) -> Period {
@@ -44,11 +50,82 @@ struct ServerPeriods {
       return placed
     }
     (all, downtimes) = (timeline.periods.map(placed), timeline.downtimes.mapValues(placed))
+    joinSilences()
+    if let current = group.incidents.first(where: { $0.isOngoing && $0.culprits == [.server(id)] }) {
+      joinCrashLoop(of: current, clock)
+      confirmFailure(at: words.flatMap { IncidentSentences(current, $0).decidingLine?.position })
+    }
+    for incident in group.incidents where incident.victims.contains(.server(id)) { markPieces(of: incident) }
+    for (i, process) in (group.history.server(id)?.processes ?? []).enumerated() {
+      guard let downtime = downtimes[i], let end = process.end else { continue }
+      let place = all.partitioningIndex { $0.to > downtime.from }
+      if place < all.count, all[place].state == .down { all[place].manner = Self.manner(of: end) }
+    }
     for i in all.indices.dropFirst() where all[i - 1].state.isFault && !all[i].lastsUntilLogsEnd {
       let isBrief = all[i].state == all[i - 1].state || all[i].to &- all[i].from < Interval.second
-      all[i].isSequel = all[i].condition.isGuess && isBrief
+      if all[i].condition.isGuess, isBrief { all[i].isSequel = true }
     }
     if let last = all.last, last.from == last.to, last.state == .unknown { all.removeLast() }
+  }
+
+  /// A silence covers the brief guesses that follow it. The logs do not show when it began, so it has no length.
+  private mutating func joinSilences() {
+    all = all.reduce(into: []) { joined, period in
+      if let last = joined.last, last.state == .silent, last.to >= period.from, period.condition.isGuess,
+        [.silent, .unreachable, .cutOff].contains(period.state),
+        period.to &- period.from < 3 * Interval.second,
+        !period.lastsUntilLogsEnd || period.state == .silent
+      {
+        joined[joined.count - 1].to = period.to
+        joined[joined.count - 1].lastsUntilLogsEnd = period.lastsUntilLogsEnd
+      } else {
+        joined.append(period)
+        joined[joined.count - 1].isPiece = period.state == .silent
+      }
+    }
+  }
+
+  /// As in the report, a crash loop is one downtime that begins with the first failed start.
+  private mutating func joinCrashLoop(of incident: Incident, _ clock: TimelineClock) {
+    let loop = incident.evidence.compactMap { $0 as? Problem }.first {
+      $0.level == .fatal && $0.count > 1 && $0.status == .ongoing
+    }
+    guard let line = loop?.lines.first, let begin = clock.at(line, of: id), var last = all.last,
+      last.state == .down, begin < last.from,
+      !all.contains(where: { $0.to > begin && $0.state == .leader && $0.from > begin })
+    else { return }
+    (last.from, last.line) = (begin, line)
+    all.removeAll { $0.from >= begin }
+    if let before = all.indices.last { all[before].to = min(all[before].to, begin) }
+    all.append(last)
+  }
+
+  /// The report states as a fact that the server behind a current incident is failing.
+  private mutating func confirmFailure(at line: SourcePosition?) {
+    guard all.last?.state == .failing else { return }
+    let first = all.lastIndex { $0.state != .failing }.map { $0 + 1 } ?? 0
+    for i in first..<all.count { all[i].condition = ServerCondition(.failing) }
+    all[first].line = line ?? all[first].line
+  }
+
+  private mutating func markPieces(of incident: Incident) {
+    let end = incident.isOngoing ? .max : incident.period.upperBound
+    let pieces = all.indices[all.partitioningIndex { $0.to > incident.period.lowerBound }...]
+      .prefix { all[$0].from < end }.filter { [.unreachable, .cutOff].contains(all[$0].state) }
+    guard pieces.count > 1 else { return }
+    for i in pieces where all[i].statedLength == nil {
+      all[i].isPiece = true
+      all[i].isSequel = i != pieces[0] && !all[i].lastsUntilLogsEnd
+    }
+  }
+
+  private static func manner(of end: ClusterHistory.ProcessEnd) -> String? {
+    switch end.manner {
+    case .shutdown: end.isSeal ? "sealed" : "shut down"
+    case .fatalError: "fatal error"
+    case .killed: (end.isGuess ? "probably " : "") + "crashed or killed"
+    default: nil
+    }
   }
 
   private init(_ lane: StatisticsTimeline.Lane, _ clock: TimelineClock) {
