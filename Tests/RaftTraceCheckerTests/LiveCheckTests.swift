@@ -82,7 +82,7 @@ private final class Watch {
     case .incident(let incident, _): "incident: \(incident.cause?.name ?? "")"
     case .recovery(let incident, _): "recovery: \(incident.cause?.name ?? "")"
     case .deviation(let deviation): "deviation: \(deviation.rule.name)"
-    case .limitReached(let property): "limit: \(property?.rawValue ?? "replay")"
+    case .limitReached(let property): "limit: \(property?.name ?? "replay")"
     }
   }
 }
