@@ -5,6 +5,7 @@ package import TraceFormat
 /// A file is named by the fewest trailing path components that no other file shares.
 package struct LinePlaces {
   private let symbols: TraceSymbols
+  private let names: [String]
   private let namesOfPaths: [String: String]
 
   package init(_ symbols: TraceSymbols) {
@@ -16,11 +17,14 @@ package struct LinePlaces {
     var claims: [Substring: Int] = [:]
     for ending in endings.joined() { claims[ending, default: 0] += 1 }
     self.symbols = symbols
-    let names = zip(files, endings).map { file, endings in
+    names = zip(files, endings).map { file, endings in
       VisibleText.name(String(endings.first { claims[$0] == 1 } ?? Substring(file)))
     }
     namesOfPaths = Dictionary(zip(files, names)) { first, _ in first }
   }
+
+  /// Whether all events are from one file.
+  package var isOneFile: Bool { names.count == 1 }
 
   package func name(_ file: FileID) -> String { name(symbols[file]) }
 
