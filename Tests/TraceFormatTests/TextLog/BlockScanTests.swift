@@ -65,15 +65,17 @@ import Testing
     }
   }
 
-  @Test("A long log gives the same events, counts and errors with and without the scan")
-  func longLog() throws {
+  @Test(
+    "A long log gives the same events, counts and errors with and without the scan",
+    arguments: [("\n", 0), ("\r\n", 0), ("\n", 600)])
+  func longLog(newline: String, blankCount: Int) throws {
     let mapping = try #require(LogMappings.mapping(named: "etcd"))
     let sample = try PackageFile.text("samples/etcd-two-leaders/n1.log").split(separator: "\n")
     // Lines that are out of order would be sorted, and not scanned.
     let text = try sample.map { line in
       let time = try #require(line.firstMatch(of: /"ts":"[^"]*"/)).output
-      return line + "\n"
-        + String(repeating: #"{"level":"debug",\#(time),"msg":"request stats"}\#n"#, count: 60)
+      return line + String(repeating: newline, count: 1 + blankCount)
+        + String(repeating: #"{"level":"debug",\#(time),"msg":"request stats"}"# + newline, count: 60)
     }.joined()
     // Only what follows the first blocks is scanned on another thread.
     #expect(text.utf8.count > 2 * LineReader.probeLength)
@@ -88,6 +90,6 @@ import Testing
     }
     #expect(results[0] == results[1])
     #expect(results[0].0.contains { $0.position.line > 3000 })
-    #expect(results[0].3?.line == UInt32(sample.count * 61))
+    #expect(results[0].3?.line == UInt32(sample.count * (61 + blankCount)))
   }
 }

@@ -74,6 +74,9 @@ package final class ScanAhead<Scanner: BlockScanner>: ScannedStream {
       guard var start = text.offset(of: "\n").map({ $0 + 1 }) else { return }
       lineCount += 1
       while true {
+        guard block.stretches.count < ScanAhead.stretchMaximum else {
+          return lineCount += bytes[start..<count].count { $0 == 0x0a }
+        }
         let run = scanner.irrelevantLines(in: text.extracting(start...))
         if run.lineCount > 0 {
           let last = start + run.last.lowerBound..<start + run.last.upperBound
@@ -102,6 +105,8 @@ package final class ScanAhead<Scanner: BlockScanner>: ScannedStream {
     }
   }
 
+  /// The rest of a block of tiny lines is left to the reader, so that a block's results need little memory.
+  private static var stretchMaximum: Int { 4096 }
   /// The most blocks that are read before the reader asks for them.
   private static var depth: Int { 4 }
 
