@@ -16,7 +16,9 @@ enum ProgressMeter {
     }
   }
 
-  /// Runs the work, and erases the bar when it ends. Work within other work shows no bar of its own.
+  /// Runs the work, and erases the bar when it ends.
+  ///
+  /// Work within other work shows no bar of its own.
   ///
   /// - Parameter bar: is called on another thread, with the number of bytes that were read since the start.
   static func showing<Result>(

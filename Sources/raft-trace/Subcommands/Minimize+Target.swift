@@ -39,7 +39,8 @@ extension Minimize {
     // Some requirements have the same name as the property that they protect.
     case .property(let property):
       return { target in
-        (target.layer == .facts ? target.name(in: report) : target.name) == property.name
+        target.violations(in: report).contains { $0.kind == property }
+          || target.layer == .conformance && target.name == property.name
           || requirement.map(ViolationTarget.step) == target
       }
     case .conformance: return { $0.layer == .conformance }

@@ -68,7 +68,9 @@ struct ServerPeriods {
     if let last = all.last, last.from == last.to, last.state == .unknown { all.removeLast() }
   }
 
-  /// A silence covers the brief guesses that follow it. The logs do not show when it began, so it has no length.
+  /// A silence covers the brief guesses that follow it.
+  ///
+  /// The logs do not show when it began, so it has no length.
   private mutating func joinSilences() {
     all = all.reduce(into: []) { joined, period in
       if let last = joined.last, last.state == .silent, last.to >= period.from, period.condition.isGuess,

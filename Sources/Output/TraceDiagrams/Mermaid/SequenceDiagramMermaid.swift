@@ -58,7 +58,9 @@ private struct SequenceDiagramMermaid {
   /// Further participants are still drawn, but only under their ID.
   private static let participantMaximum = 300
 
-  /// The elements with these indices, each after the wait before it. A note has its time, and its date if that is new.
+  /// The elements with these indices, each after the wait before it.
+  ///
+  /// A note has its time, and its date if that is new.
   private func blocks(_ indices: [Int]) -> [String] {
     var (previous, shownDate): (WallTime?, String?) = (nil, nil)
     return indices.map { i in

@@ -43,7 +43,9 @@ package struct TraceSetGraph {
   }
 
   /// - Parameter fold: nil chooses the finest fold, from roles and terms on, that gives a readable graph.
-  package func drawing(fold: StateFold?, nodeMaximum: Int?, title: String? = nil, budget: LayoutBudget) -> GraphDrawing {
+  package func drawing(fold: StateFold?, nodeMaximum: Int?, title: String? = nil, budget: LayoutBudget)
+    -> GraphDrawing
+  {
     let limit = min(nodeMaximum ?? Self.nodeDefault, budget.nodeMaximum)
     var graph = graph(budget.applied(to: fold ?? .roles))
     if fold == nil, graph.nodes.count > limit { graph = self.graph(.leaders) }

@@ -35,7 +35,7 @@ extension RunStory {
       }
     }
     guard case .violation(let violation) = story.subject else { return }
-    if case .unknown = story.cause, case .committedEntryLost(let server, _, _) = violation.clash,
+    if case .unknown = story.cause, case .committedEntryLost(let server, _, _)? = violation.wordedClash,
       case .truncated? = violation.witnesses.last?.statement
     {
       remarks.append(

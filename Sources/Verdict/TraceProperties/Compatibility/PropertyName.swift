@@ -101,7 +101,7 @@ extension CheckReport {
   @available(*, deprecated, message: "Pass PropertyKinds.")
   @_disfavoredOverload
   public func restricted(to names: [EarlyPropertyName]) -> CheckReport {
-    restricted(to: names.map { PropertyKind($0) })
+    restricted(to: PropertyKind.all.filter { names.contains($0.releasedAs) })
   }
 
   @available(*, deprecated, message: "Pass a PropertyKind.")

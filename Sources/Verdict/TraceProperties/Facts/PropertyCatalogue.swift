@@ -1,5 +1,7 @@
 extension PropertyKind {
-  /// Every property, in the order of reports. `check`, `--only`, `explain` and the completions read this list.
+  /// Every property, in the order of reports.
+  ///
+  /// `check`, `--only`, `explain` and the completions read this list.
   public static let all: [PropertyKind] = [
     .electionSafety,
     .oneVotePerTerm,

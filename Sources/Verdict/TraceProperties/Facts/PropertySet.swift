@@ -4,7 +4,9 @@ import TraceCore
 struct PropertySet {
   private final class Storage {
     let checks: [Check]
-    /// Parts of `checks`, which keeps them alive. They are unmanaged to avoid a retain for each property and event.
+    /// Parts of `checks`, which keeps them alive.
+    ///
+    /// They are unmanaged to avoid a retain for each property and event.
     let ofServers: [Unmanaged<Check>]
     let ofClients: [Unmanaged<Check>]
 

@@ -42,7 +42,8 @@ extension CheckReport {
           && terms.mayHaveCountedOutdatedResponse(line.server, in: line.group)
       }, deviations: { _ in false })
     withdraw(forWantOf: "the term in which each message was built") { violation in
-      switch violation.clash {
+      guard let clash = violation.wordedClash else { return false }
+      switch clash {
       case .electedWithoutQuorum(let server, _, _, _), .committedWithoutQuorum(let server, _, _, _, _):
         return terms.mayHaveCountedOutdatedResponse(server, in: violation.group)
       case .entryTermAheadOfServer(_, _, let term):

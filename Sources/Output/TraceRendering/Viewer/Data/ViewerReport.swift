@@ -173,7 +173,9 @@ struct ViewerReport {
     opening?.entry.derivation = nil
   }
 
-  /// A sentence and its evidence. If the headline has said it, the evidence takes over its "Why?".
+  /// A sentence and its evidence.
+  ///
+  /// If the headline has said it, the evidence takes over its "Why?".
   private func paragraph(_ lead: Item, _ evidence: [Item], isSaid: Bool) -> [Item] {
     guard isSaid else { return [lead] + evidence }
     guard var first = evidence.first else { return [] }
