@@ -97,20 +97,23 @@ public struct StateGraph: Sendable {
 
   /// Merges states until the diagram fits 1,400 × 1,100 pixels.
   public init(_ selection: EventSelection, symbols: TraceSymbols) {
+    self = Self.fittingPage(selection, symbols: symbols)
+  }
+
+  private static func fittingPage(_ selection: EventSelection, symbols: TraceSymbols) -> StateGraph {
     let path = StatePath(selection, symbols: symbols)
     let cuts = path.cuts.filter { selection.behavior == nil || !path.repeatsTable(at: $0) }
     let isCluster = path.showsOnlyChanges && selection.marks?.isViolation == false
     var count = min(cuts.count, isCluster ? Self.changeMaximum : Self.pageMaximum)
     // The first cuts of a behavior are its last state and its wrong step, which are drawn even if they do not fit.
     let least = selection.behavior == nil ? 1 : 2
-    var graph: StateGraph
-    repeat {
+    while true {
       let remark =
         count < cuts.count && selection.behavior == nil ? "; states are merged to fit the page" : ""
-      graph = StateGraph(selection, path, cuts: cuts.prefix(count), listMaximum: 4, remark: remark)
+      let graph = StateGraph(selection, path, cuts: cuts.prefix(count), listMaximum: 4, remark: remark)
+      if count <= least || StateGraphDOT(graph).height <= GraphPage.size.height { return graph }
       count -= 1
-    } while count >= least && StateGraphDOT(graph).height > GraphPage.size.height
-    self = graph
+    }
   }
 
   /// Merges states only as far as the layout requires.
