@@ -55,7 +55,8 @@ struct TestRunTests {
   @Test("The viewer and the pictures show the test that failed", arguments: ["", mapping])
   func failedTest(_ options: String) throws {
     let page = try run(
-      "raft-trace view \(options) three-tests.log -o - | grep -o '\"run\":-*[0-9]*' | head -1")
+      "raft-trace view \(options) three-tests.log -o - | grep -o '\"findings\":.*' | grep -o '\"run\":-*[0-9]*' | head -1"
+    )
     #expect(page == "\"run\":1\n")
     for view in ["timeline", "sequence"] {
       let svg = try run(
