@@ -288,7 +288,7 @@ struct TimelineRowLayout {
   private func drawRates(bottom: Double, busiest: Int, into canvas: inout Canvas) {
     if !rates.isEmpty {
       canvas.label(
-        "warnings", x: TimelineSVG.margin, y: bottom - 5, TextStyle(size: 10, colour: Palette.darkGrey))
+        "warnings", x: TimelineSVG.margin, y: bottom - 5, TextStyle(size: 11, colour: Palette.darkGrey))
     }
     for rate in rates {
       let (left, right) = (axis.x(rate.from), axis.x(rate.to))
