@@ -97,7 +97,7 @@ public struct TextLogReader: TraceReader {
   var evidence = WriterEvidence()
   /// Nil until the file has turned out to be long.
   private var scan: BlockScan?
-  /// Has the results of the same scan for most lines, once lines can be skipped.
+  /// Has the results of the same scan for most lines.
   private var ahead: ScanAhead<BlockScan>?
   /// Whether the lines are read only to survey them, so that their errors are not kept.
   var isTrial = false
@@ -200,6 +200,7 @@ public struct TextLogReader: TraceReader {
     do throws(ReadingError) {
       if looksAhead { lookAhead() }
       if scan == nil, matcher.filtersLongFile { beginScan() }
+      if ahead == nil { ahead = lines.scanAhead(with: scan) }
       if needsOnlyHits { skipIrrelevantLines() }
       guard let line = try lines.next() else {
         if lines.isGrowing { return false }
@@ -321,7 +322,6 @@ public struct TextLogReader: TraceReader {
 
   private mutating func skipIrrelevantLines() {
     let lines = lines
-    if ahead == nil { ahead = lines.scanAhead(with: scan) }
     lines.skipLines { block, number in
       let known = ahead?.irrelevantLines(from: number + 1, unreadCount: block.count)
       guard let run = known ?? scan?.irrelevantLines(in: block), run.lineCount > 0 else { return (0, 0) }

@@ -107,8 +107,8 @@ package final class ScanAhead<Scanner: BlockScanner>: ScannedStream {
 
   /// The rest of a block of tiny lines is left to the reader, so that a block's results need little memory.
   private static var stretchMaximum: Int { 4096 }
-  /// The most blocks that are read before the reader asks for them.
-  private static var depth: Int { 4 }
+  /// The most blocks that are handed over together, because waking a thread takes as long as scanning one.
+  private static var batchMaximum: Int { 8 }
 
   private let upstream: any ByteStream
   private let scan: Scan
@@ -116,7 +116,7 @@ package final class ScanAhead<Scanner: BlockScanner>: ScannedStream {
   private let queue = Platform.processorCount > 1 ? DispatchQueue(label: "raft-trace.scan") : nil
   /// The blocks in the order of the stream; the first one is being delivered.
   private var blocks: [Block] = []
-  private var spare: Block?
+  private var spares: [Block] = []
   private var hasEnded = false
   /// The number of bytes that were delivered of the first block, and of all blocks.
   private var taken = 0
@@ -131,7 +131,9 @@ package final class ScanAhead<Scanner: BlockScanner>: ScannedStream {
   }
 
   package func read(into output: UnsafeMutableRawBufferPointer) throws(ReadingError) -> Int {
-    while !hasEnded, blocks.count < Self.depth { readBlock() }
+    // Batches grow with the file, so that many short files need little memory.
+    let batchCount = min(1 + delivered / (4 * LineReader.readLengthMaximum), Self.batchMaximum)
+    while !hasEnded, blocks.count <= batchCount { readBatch(of: batchCount) }
     let block = blocks[0]
     let length = try block.result.get()
     guard length > 0 else { return 0 }
@@ -144,21 +146,35 @@ package final class ScanAhead<Scanner: BlockScanner>: ScannedStream {
     let count = min(length - taken, output.count)
     block.bytes.withUnsafeBytes { output.copyMemory(from: .init(rebasing: $0[taken..<taken + count])) }
     (taken, delivered) = (taken + count, delivered + count)
-    if taken == length { (spare, taken) = (blocks.removeFirst(), 0) }
+    if taken == length {
+      blocks.removeFirst()
+      if !hasEnded { spares.append(block) }
+      taken = 0
+    }
     return count
   }
 
   /// The upstream is read on the caller's thread, because members of an archive and copies of a pipe share state.
-  private func readBlock() {
-    let block = spare.take() ?? Block()
-    blocks.append(block)
-    block.result = Result { () throws(ReadingError) in try upstream.read(into: &block.bytes, from: 0) }
-    guard let count = try? block.result.get(), count > 0 else {
-      block.bytes = []
-      return hasEnded = true
+  private func readBatch(of blockCount: Int) {
+    var batch: [(block: Block, count: Int)] = []
+    while batch.count < blockCount, !hasEnded {
+      let block = spares.popLast() ?? Block()
+      blocks.append(block)
+      block.result = Result { () throws(ReadingError) in try upstream.read(into: &block.bytes, from: 0) }
+      if let count = try? block.result.get(), count > 0 {
+        block.done.enter()
+        batch.append((block, count))
+      } else {
+        (block.bytes, spares, hasEnded) = ([], [], true)
+      }
     }
-    guard let queue else { return scan.scan(block, count: count) }
-    queue.async(group: block.done) { [scan] in scan.scan(block, count: count) }
+    let work: @Sendable () -> Void = { [scan, batch] in
+      for (block, count) in batch {
+        scan.scan(block, count: count)
+        block.done.leave()
+      }
+    }
+    if let queue { queue.async(execute: work) } else { work() }
   }
 
   /// The index of the stretch that holds a line; the numbers of successive calls must not fall.
