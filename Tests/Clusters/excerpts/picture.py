@@ -12,6 +12,7 @@ from scoring.report import JSON
 
 # The conditions for which the picture and the history have the same word.
 SHARED = {"leader", "down", "removed", "unreachable"}
+INCIDENT = "problem"
 
 
 class Bar(NamedTuple):
@@ -25,7 +26,7 @@ Picture = dict[str, list[Bar]]
 
 
 def read(page: str) -> dict[str, Picture]:
-    """The bars of each row, by group."""
+    """The bars of each row, by group, without the incidents, which are drawn over the conditions."""
     data = re.search(r'<script id="data" type="application/(json|gzip)">(.*?)</script>', page, re.DOTALL)
     if not data:
         return {}
@@ -34,7 +35,8 @@ def read(page: str) -> dict[str, Picture]:
     for run in runs:
         for row in (run.get("timeline") or {}).get("rows", []):
             bars = pictures.setdefault(run["group"], {}).setdefault(row["name"], [])
-            bars += [Bar(begin, end, condition, bool(guess)) for begin, end, condition, guess, *_ in row["bars"]]
+            drawn = [Bar(begin, end, condition, bool(guess)) for begin, end, condition, guess, *_ in row["bars"]]
+            bars += [bar for bar in drawn if bar.condition != INCIDENT]
     return pictures
 
 
