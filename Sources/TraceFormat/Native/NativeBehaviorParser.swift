@@ -59,6 +59,7 @@ struct NativeBehaviorParser {
       case .unusedVariables: behavior.unusedVariables = try texts(line)
       case .missingParts: behavior.missingParts = try texts(line)
       case .mappingDraft: behavior.mappingDraft = try text(line)
+      case .hasFixedMembers: behavior.hasFixedMembers = try values.scanner.boolean(line)
       }
     }
     try values.scanner.end(line)
@@ -81,6 +82,10 @@ struct NativeBehaviorParser {
       case .action: state.action = try action(line)
       case .globalTerm: state.globalTerm = try values.scanner.term(line)
       case .changedVariables: state.changedVariables = try texts(line)
+      case .followsGap: state.followsGap = try values.scanner.boolean(line)
+      case .differences:
+        try values.scanner.enterArray(line)
+        while try values.scanner.nextElement(line) { state.differences.append(try difference(line)) }
       case .servers:
         try values.scanner.enterArray(line)
         while try values.scanner.nextElement(line) { state.servers.append(try server(line)) }
@@ -118,6 +123,24 @@ struct NativeBehaviorParser {
     }
     try Self.require(.server, in: seen, of: "a state's server")
     return server
+  }
+
+  private mutating func difference(_ line: Span<UInt8>) throws(ReadingError) -> StateDifference {
+    var difference = StateDifference(.value, at: [])
+    var seen: KeySet<DifferenceKey> = []
+    try values.scanner.enterObject(line)
+    while let key = try values.scanner.nextKey(Self.differenceKeys, seen: &seen, line) {
+      switch key {
+      case .kind: difference.kind = try values.scanner.word(of: Self.differenceKinds, line)
+      case .path: difference.path = try texts(line)
+      case .key: difference.key = try text(line)
+      case .old: difference.old = try text(line)
+      case .new: difference.new = try text(line)
+      case .part: difference.part = try text(line)
+      }
+    }
+    try Self.require(.path, in: seen, of: "a difference")
+    return difference
   }
 
   private mutating func action(_ line: Span<UInt8>) throws(ReadingError) -> BehaviorState.Action {
@@ -163,6 +186,9 @@ struct NativeBehaviorParser {
   private static let stateKeys = StateKey.vocabulary
   private static let serverKeys = StateServerKey.vocabulary
   private static let actionKeys = ActionKey.vocabulary
+  private static let differenceKeys = DifferenceKey.vocabulary
+  private static let differenceKinds = NativeVocabulary<StateDifference.Kind>(
+    "a kind of difference", of: StateDifference.Kind.allCases)
   private static let failures = NativeVocabulary<CheckedBehavior.Failure.Kind>(
     "a failure", of: CheckedBehavior.Failure.Kind.allCases)
   private static let origins = NativeVocabulary<CheckedBehavior.Origin>(

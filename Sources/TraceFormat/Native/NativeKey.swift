@@ -77,15 +77,21 @@ enum DirectiveKey: UInt8, NativeKey {
 
 enum BehaviorKey: UInt8, NativeKey {
   case directive, group, checker, failure, property, stutters, loopsTo, action, origin, droppedStates
-  case usedVariables, unusedVariables, missingParts, mappingDraft
+  case usedVariables, unusedVariables, missingParts, mappingDraft, hasFixedMembers
 
   static var title: String { "a key of a behavior" }
 }
 
 enum StateKey: UInt8, NativeKey {
-  case directive, number, at, action, globalTerm, changedVariables, servers, events
+  case directive, number, at, action, globalTerm, changedVariables, servers, events, differences, followsGap
 
   static var title: String { "a key of a state" }
+}
+
+enum DifferenceKey: UInt8, NativeKey {
+  case kind, path, key, old, new, part
+
+  static var title: String { "a key of a difference" }
 }
 
 enum StateServerKey: UInt8, NativeKey {

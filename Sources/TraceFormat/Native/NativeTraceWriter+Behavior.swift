@@ -37,6 +37,7 @@ extension NativeTraceWriter {
     write("unusedVariables", texts: behavior.unusedVariables)
     write("missingParts", texts: behavior.missingParts)
     json.member("mappingDraft", verbatim: behavior.mappingDraft)
+    if behavior.hasFixedMembers, admits(version: 6) { json.member("hasFixedMembers", true) }
     json.endObject()
     endLine()
   }
@@ -57,6 +58,10 @@ extension NativeTraceWriter {
     json.beginArray()
     for event in state.events { writeObject(of: event) }
     json.endArray()
+    if !state.differences.isEmpty, admits(version: 6) {
+      json.objects("differences", state.differences) { $1.write(to: &$0) }
+    }
+    if state.followsGap, admits(version: 6) { json.member("followsGap", true) }
     json.endObject()
     endLine()
   }
@@ -85,5 +90,17 @@ extension NativeTraceWriter {
 
   private mutating func write(_ key: StaticString, texts: [String]) {
     if !texts.isEmpty { json.member(key, verbatim: texts) }
+  }
+}
+
+extension StateDifference {
+  /// Writes the members that native traces and JSON reports share.
+  package func write(to json: inout JSONWriter) {
+    json.member("kind", verbatim: kind.rawValue)
+    json.member("path", verbatim: path.map { Redaction.quotation($0) })
+    json.member("key", verbatim: key.map { Redaction.quotation($0) })
+    json.member("old", verbatim: old.map { Redaction.quotation($0) })
+    json.member("new", verbatim: new.map { Redaction.quotation($0) })
+    json.member("part", verbatim: part)
   }
 }

@@ -49,6 +49,9 @@ public struct NativeTraceWriter {
     }
     header.write(to: &json)
     if header.kind != nil { require(version: 5) }
+    if symbols.runKind == .model, symbols.behaviors.values.contains(where: \.hasDifferences) {
+      require(version: 6)
+    }
     if dialect.coverage != .unknown { require(version: 2) }
   }
 
@@ -63,6 +66,12 @@ public struct NativeTraceWriter {
     json.bytes = []
     json.bytes.reserveCapacity(min(bytes.count + bytes.count / 8, 1 << 21))
     return bytes
+  }
+
+  /// Raises the version if that is still possible, and returns whether its keys may be written.
+  mutating func admits(version needed: UInt8) -> Bool {
+    require(version: needed)
+    return version >= needed
   }
 
   /// Raises the version in the header, unless the caller has already taken it.
@@ -175,8 +184,7 @@ public struct NativeTraceWriter {
   ///
   /// They are omitted if a header with an earlier version was already taken, which cannot cause a violation.
   private mutating func writeRecorderKeys(_ event: TraceEvent) {
-    require(version: 3)
-    guard version >= 3 else { return }
+    guard admits(version: 3) else { return }
     json.member("rpc", event.rpc)
     guard let caller = event.position.caller else { return }
     json.member("caller", verbatim: symbols[caller])

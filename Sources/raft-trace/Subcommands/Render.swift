@@ -109,13 +109,14 @@ struct Render: Subcommand {
     let marks = try picture.readMarks()
     let files = try RereadableFiles(input.files.paths)
     let result = try input.check(files, statistics: filter.window.statistics)
-    guard result.report.events > 0 else { throw Console.fail("the trace has no events to draw", .undecided) }
+    let hasStates = result.symbols.behaviors.values.contains { !$0.states.isEmpty }
+    guard result.report.events > 0 || hasStates else { throw Console.fail("the trace has no events to draw", .undecided) }
 
     let notes = try picture.notes(marks, in: result)
     var drawing: DrawnFile
     let omitsSome: Bool
     // A client history has no servers, and so no states.
-    let isHistory = [.svg, .png].contains(format) && result.report.servers.isEmpty
+    let isHistory = [.svg, .png].contains(format) && result.report.servers.isEmpty && !hasStates
     switch view ?? (marks != nil ? .timeline : format == .mmd || isHistory ? .sequence : .state) {
     case .state:
       let selection = try select(.stateGraph, result, input, files, title: notes.title)

@@ -39,6 +39,10 @@ package struct BehaviorState: Equatable, Sendable {
   package var events: [TraceEvent] = []
   /// The names of the variables that the step changes.
   package var changedVariables: [String] = []
+  /// The leaves that differ from the previous state of the input; empty in a native trace before version 6.
+  package var differences: [StateDifference] = []
+  /// Whether the input omits the state before this one, so that the differences are those of several steps.
+  package var followsGap = false
 
   package init(number: Int, position: SourcePosition, action: Action? = nil) {
     (self.number, self.position, self.action) = (number, position, action)

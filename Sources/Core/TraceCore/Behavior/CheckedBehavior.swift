@@ -26,6 +26,8 @@ package struct CheckedBehavior: Equatable, Sendable {
     case rerun
     /// Some of the printed states, with their numbers.
     case excerpt
+    /// A shorter behavior that TLC computed from the specification.
+    case shortened
   }
 
   /// The tool's name, such as TLC.
@@ -44,5 +46,16 @@ package struct CheckedBehavior: Equatable, Sendable {
   /// A mapping for the user to complete, if a part is missing.
   package var mappingDraft: String?
 
+  /// Whether the variables that describe membership name all servers and never change.
+  package var hasFixedMembers = false
+
   package init() {}
+
+  /// Whether nothing in the states was recognized as Raft's.
+  package var hasNoServers: Bool { states.allSatisfy(\.servers.isEmpty) }
+
+  package var hasDifferences: Bool { states.contains { !$0.differences.isEmpty } }
+
+  /// Whether the states come from the model checker, and are neither an excerpt nor an imitation of its steps.
+  package var isChecked: Bool { origin == .printed || origin == .shortened }
 }

@@ -32,6 +32,9 @@ protocol FizzBeePath {
 }
 
 private struct FizzBeeSource: StateSource {
+  /// Statements are joined into steps.
+  static let firstNumber: Int? = nil
+
   private let termNames: [SpecWord]
   private var path: any FizzBeePath
   private var steps = FizzBeeSteps()

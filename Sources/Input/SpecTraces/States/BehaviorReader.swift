@@ -4,6 +4,9 @@ protocol StateSource {
   init(_ lines: LineReader, file: FileID, _ mapping: SpecMapping, _ tally: inout ReadingTally)
     throws(ReadingError)
 
+  /// The number of the first state; nil if the numbers can skip although no step is missing.
+  static var firstNumber: Int? { get }
+
   /// What the file has said so far about the behavior.
   var outcome: CheckerOutcome { get }
 
@@ -40,6 +43,7 @@ struct BehaviorReader<Source: StateSource>: TraceReader {
     self.symbols = symbols
     file = symbols.file(lines.name)
     interpreter = StateInterpreter(mapping: mapping, symbols: symbols)
+    interpreter.firstNumber = Source.firstNumber
   }
 
   mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
@@ -50,25 +54,27 @@ struct BehaviorReader<Source: StateSource>: TraceReader {
       if source == nil { source = try Source(lines, file: file, mapping, &tally) }
       for _ in 0..<Self.batchStateCount {
         guard let states = try source?.nextStates(&tally) else {
-          try finish(&events)
-          return false
+          finish(&events)
+          break
         }
-        for state in states { try interpreter.append(state, of: lines.name, to: &events) }
+        for state in states { interpreter.append(state, of: lines.name, to: &events) }
       }
-      return true
     } catch {
       tally.badLines += 1
       // Keep the events that precede the fault.
-      try? finish(&events)
+      finish(&events)
       // The last state that was read need not be the failing one.
       symbols.behaviors[interpreter.group]?.failure = nil
       throw error
     }
+    guard hasEnded, let refusal = interpreter.refusal.take() else { return !hasEnded }
+    tally.badLines += 1
+    throw refusal
   }
 
-  private mutating func finish(_ events: inout [TraceEvent]) throws(ReadingError) {
+  private mutating func finish(_ events: inout [TraceEvent]) {
     hasEnded = true
     defer { source?.outcome.record(for: interpreter.group, in: symbols) }
-    if let state = source?.finish() { try interpreter.append(state, of: lines.name, to: &events) }
+    if let state = source?.finish() { interpreter.append(state, of: lines.name, to: &events) }
   }
 }

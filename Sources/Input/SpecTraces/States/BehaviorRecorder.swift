@@ -2,7 +2,7 @@
 ///
 /// The oldest states are dropped first, so those that remain are consecutive and end with the failing one.
 package struct BehaviorRecorder {
-  /// The most servers, log entries and events that the kept states may hold in all.
+  /// The most servers, log entries, events and differences that the kept states may hold in all.
   var capacity = 400_000
 
   private let symbols: TraceSymbols
@@ -10,30 +10,28 @@ package struct BehaviorRecorder {
   private var groups: ArraySlice<GroupID> = []
   private var size = 0
   private var previous: (number: Int, variables: [String: SpecValue])?
+  private var comparison = StateComparison(first: [:])
 
   package init(_ symbols: TraceSymbols) { self.symbols = symbols }
 
-  /// Adds a state with the events of its step.
-  mutating func record(
-    _ state: SpecState, servers: [BehaviorState.Server], events: [TraceEvent], _ reading: SpecReading,
-    in group: GroupID
-  ) {
+  /// The number of a group's latest state.
+  func lastNumber(in group: GroupID) -> Int? { groups.last == group ? previous?.number : nil }
+
+  /// A state with its action and its differences from the previous one, which it then replaces.
+  mutating func compare(_ state: SpecState, _ vocabulary: SpecVocabulary, in group: GroupID) -> BehaviorState {
     if groups.last != group { begin(group) }
-    let name = state.action ?? SpecLayout.action(in: state, reading.vocabulary)
+    let name = state.action ?? SpecLayout.action(in: state, vocabulary)
     let arguments = state.parameters.map { $0.name ?? $0.textTLA }
     var kept = BehaviorState(
       number: state.number ?? (previous?.number ?? 0) + 1, position: state.position,
       action: state.definition ?? name.map { BehaviorState.Action($0, arguments: arguments) })
-    kept.servers = servers
-    kept.globalTerm = reading.globalTerm(in: state)
-    kept.events = events
-    if let earlier = previous?.variables {
-      kept.changedVariables = state.variables.filter {
-        earlier[$0.key] != $0.value && earlier[$0.key]?.canonical != $0.value.canonical
-      }.keys.sorted()
-    }
-    previous = (kept.number, state.variables)
-    keep(kept, in: group)
+    // Quint keeps the action in variables of its own.
+    let variables = state.variables.filter { !$0.key.hasPrefix("mbt::") }
+    if previous == nil { comparison = StateComparison(first: variables) }
+    kept.differences = comparison.differences(from: previous?.variables ?? [:], to: variables)
+    if previous != nil { kept.changedVariables = kept.differences.map(\.variable).uniqued }
+    previous = (kept.number, (previous?.variables ?? [:]).merging(variables) { $1 })
+    return kept
   }
 
   /// Adds a state to a behavior that has begun.
@@ -94,5 +92,9 @@ extension BehaviorState.Server {
 }
 
 extension BehaviorState {
-  fileprivate var size: Int { servers.reduce(1 + events.count) { $0 + 1 + ($1.log?.count ?? 0) } }
+  /// Each 256 bytes of a value count as one more difference.
+  fileprivate var size: Int {
+    let texts = differences.flatMap { [$0.key, $0.old, $0.new] }.reduce(0) { $0 + ($1?.utf8.count ?? 0) }
+    return servers.reduce(1 + events.count + differences.count + texts / 256) { $0 + 1 + ($1.log?.count ?? 0) }
+  }
 }

@@ -60,7 +60,7 @@ extension SpecConcept {
     guard let value else { return false }
     return switch self {
     case .role: value.caseName != nil
-    case .log: value.pairs != nil
+    case .log: value.pairs != nil || value.elements != nil
     case .votedFor: value.boolean == nil
     case .commitIndex, .lastApplied: value.isNumber || value["index"] != nil
     case .snapshotIndex, .snapshotTerm, .logOffset, .currentTerm: value.isNumber

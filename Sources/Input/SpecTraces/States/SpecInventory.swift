@@ -53,6 +53,18 @@ struct SpecInventory {
     behavior.mappingDraft = missing.isEmpty ? nil : draft(missing, layout, state)
   }
 
+  /// Describes a behavior in which no server was found, with a mapping in case it is about Raft after all.
+  static func describe(foreign state: SpecState, in behavior: inout CheckedBehavior) {
+    let all = SpecPlace.all(in: state)
+    let columns = all + all.flatMap { $0.parts(in: state) }
+    let missing = [SpecConcept.currentTerm, .role]
+    behavior.unusedVariables = state.variables.keys.sorted()
+    behavior.missingParts = missing.map(\.rawValue)
+    behavior.mappingDraft = text(
+      missing.map { choice(for: $0, among: columns, state) } + ["  # votedFor: NAME", "  # log: NAME"]
+        + roleLines([]))
+  }
+
   /// The parts that the specification seems to have, but that are not read; one that it does not model is not missing.
   private func missingParts(_ layout: SpecLayout, _ state: SpecState) -> [SpecConcept] {
     var missing: [SpecConcept] = []
@@ -65,29 +77,43 @@ struct SpecInventory {
     return missing
   }
 
-  /// A mapping in which the user replaces the words in capitals.
+  /// A mapping in which the user replaces the words in capitals; what may not apply is a comment.
   private func draft(_ missing: [SpecConcept], _ layout: SpecLayout, _ state: SpecState) -> String {
-    func choice(_ places: [SpecPlace]) -> String {
-      places.isEmpty ? "NAME" : "NAME  # one of \(places.map(\.name).joined(separator: ", "))"
-    }
-    func choice(for concept: SpecConcept, among places: [SpecPlace]) -> String {
-      choice(places.filter { $0.holds(in: state) { concept.mayHold($0) } })
-    }
-    var lines = ["states: my-specification", "variables:"]
-    for concept in missing {
-      let name = (layout.places[concept] ?? layout.unread[concept])?.name
-      lines.append("  \(concept.rawValue): \(name ?? choice(for: concept, among: layout.unusedColumns))")
+    let unused = layout.unusedColumns + layout.unusedColumns.flatMap { $0.parts(in: state) }
+    var lines = missing.map { concept in
+      (layout.places[concept] ?? layout.unread[concept]).map { "  \(concept.rawValue): \($0.name)" }
+        ?? Self.choice(for: concept, among: unused, state)
     }
     if let log = layout.unread[.log] {
       let parts = log.parts(in: state)
-      lines.append("  # The index before the first entry, if logs are compacted:")
-      lines.append("  logOffset: \(choice(for: .logOffset, among: parts + layout.unusedColumns))")
-      if !parts.isEmpty { lines.append("log: {entries: FIELD}") }
+      lines.append("  # If logs are compacted, the index before the first entry:")
+      lines.append("  #" + Self.choice(for: .logOffset, among: parts + unused, state).dropFirst())
+      let fields = parts.filter { $0.holds(in: state) { SpecConcept.log.mayHold($0) } }.compactMap(\.fields.last)
+      if !parts.isEmpty { lines.append("log: {entries: FIELD}" + Self.comment(fields)) }
     }
-    if missing.contains(.role) {
-      lines.append("roles:  # follower, candidate or leader")
-      lines += (unknownRoles.isEmpty ? ["WORD"] : unknownRoles.sorted()).map { "  \($0): ROLE" }
-    }
-    return lines.map { ReadingError.escape($0) }.joined(separator: "\n")
+    return Self.text(lines + (missing.contains(.role) ? Self.roleLines(unknownRoles.sorted()) : []))
   }
+
+  private static func choice(for concept: SpecConcept, among places: [SpecPlace], _ state: SpecState) -> String {
+    let fitting = places.filter { $0.holds(in: state) { concept.mayHold($0) } }
+    return "  \(concept.rawValue): NAME" + comment(fitting.map(\.name))
+  }
+
+  private static func comment(_ names: [String]) -> String {
+    guard !names.isEmpty else { return "" }
+    return "  # one of \(names.prefix(6).joined(separator: ", "))\(names.count > 6 ? ", …" : "")"
+  }
+
+  private static func roleLines(_ words: [String]) -> [String] {
+    guard !words.isEmpty else { return ["roles: {WORD1: follower, WORD2: candidate, WORD3: leader}"] }
+    return ["roles:  # follower, candidate or leader"] + words.map { "  \(SpecValue.text($0).yamlKey): ROLE" }
+  }
+
+  private static func text(_ lines: [String]) -> String {
+    (["states: my-specification", "variables:"] + lines).map { ReadingError.escape($0) }.joined(separator: "\n")
+  }
+}
+
+extension SpecValue {
+  fileprivate var yamlKey: String { shownText.hasPrefix("#") || shownText.hasPrefix("-") ? textTLA : shownText }
 }

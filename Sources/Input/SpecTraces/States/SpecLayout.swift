@@ -1,6 +1,6 @@
 /// The variables in which a specification keeps each concept, as determined from the first state of a behavior.
 ///
-/// There is either one function from servers per concept, or one variable that holds a record per server.
+/// There is either one function from servers per concept, or there are variables that hold a record per server.
 struct SpecLayout {
   /// The concepts that have a value for each server.
   var places: [SpecConcept: SpecPlace] = [:]
@@ -20,15 +20,18 @@ struct SpecLayout {
   private(set) var allServersAreMembers = true
   /// Whether variables that are not interpreted determine which entries are on disk.
   private(set) var modelsDisk = false
+  /// The further variables with a record for each server, whose fields may hold what the columns lack.
+  private var records: [SpecPlace] = []
   /// The place whose keys are the servers.
   private let anchor: SpecPlace
 
   /// Locates the concepts in a state; throws if no variable looks like the servers' terms or roles.
   init(_ state: SpecState, _ vocabulary: SpecVocabulary) throws(StateError) {
     let all = SpecPlace.all(in: state)
-    let terms = Self.terms(among: all, state, vocabulary)
-    guard let anchor = terms ?? Self.roles(among: all, state, vocabulary) else {
-      throw Self.unrecognized(state)
+    let named = Self.namedPlaces(state, vocabulary.mapping)
+    let terms = named[.currentTerm] ?? Self.terms(among: all, state, vocabulary)
+    guard let anchor = terms ?? named[.role] ?? Self.roles(among: all, state, vocabulary) else {
+      throw Self.unrecognized(state, vocabulary.mapping)
     }
     self.anchor = anchor
     servers = anchor.serverNames(in: state)
@@ -36,12 +39,15 @@ struct SpecLayout {
     findColumns(among: all, state)
     if terms == nil { try findGlobalTerm(among: all, state, vocabulary) }
     findByName(state, vocabulary)
+    for (concept, place) in named where Set(place.serverNames(in: state)).isSuperset(of: servers) {
+      (places[concept], unread[concept]) = (place, nil)
+    }
     findRoles(state, vocabulary)
     findPartsOfLog(state, vocabulary)
-    messages = all.first(called: vocabulary.variables[.messages])
+    findMessages(among: all, state, vocabulary)
     try checkNames(among: all, state, vocabulary.mapping)
     guard messages != nil || [SpecConcept.role, .votedFor, .log].contains(where: { places[$0] != nil })
-    else { throw Self.unrecognized(state) }
+    else { throw Self.unrecognized(state, vocabulary.mapping) }
     allServersAreMembers = !(all + columns).contains {
       $0.mentions(["config", "member", "learner", "quorum", "cluster", "peers", "observer", "joint"])
     }
@@ -71,6 +77,15 @@ struct SpecLayout {
 
   /// Stops reading a concept whose values are not understood.
   mutating func abandon(_ concept: SpecConcept) { unread[concept] = places.removeValue(forKey: concept) }
+
+  /// The places with a value for each server that a mapping names.
+  private static func namedPlaces(_ state: SpecState, _ mapping: SpecMapping) -> [SpecConcept: SpecPlace] {
+    var places: [SpecConcept: SpecPlace] = [:]
+    for (concept, name) in mapping.named where concept != .messages && concept != .action {
+      places[concept] = SpecPlace.named(name, in: state).first { $0.holds(in: state) { concept.mayHold($0) } }
+    }
+    return places
+  }
 
   /// Locates the terms: first as a top-level function, then in per-server records, then as a nested function.
   private static func terms(among all: [SpecPlace], _ state: SpecState, _ vocabulary: SpecVocabulary)
@@ -113,6 +128,25 @@ struct SpecLayout {
     let container = SpecPlace(path: anchor.path)
     columns =
       anchor.fields.isEmpty ? siblings : container.parts(in: state) + siblings.filter { $0 != container }
+    // A copy on disk or a received message has fields with the same names as the server's own.
+    let copies = ["durable", "persist", "disk", "stable", "saved", "history", "aux", "msg", "message", "req"]
+    records = columns.filter { $0.fields.isEmpty && !$0.mentions(copies) }.filter { record in
+      let fields = record.parts(in: state)
+      return !fields.isEmpty && !fields.contains { servers.contains($0.fields[0]) || $0.mentions(["type"]) }
+    }
+  }
+
+  /// Prefers a variable that begins empty, because `msg` may be the message that a client is about to send.
+  private mutating func findMessages(among all: [SpecPlace], _ state: SpecState, _ vocabulary: SpecVocabulary) {
+    func isEmpty(_ value: SpecValue?) -> Bool {
+      (value?.elements ?? value?.pairs?.map(\.value))?.allSatisfy(isEmpty) ?? false
+    }
+    let words = vocabulary.variables[.messages]
+    messages =
+      all.first(called: words) { isEmpty($0.value(in: state)) } ?? all.first(called: words)
+      ?? vocabulary.mapping.named[.messages].flatMap { name in
+        SpecPlace.named(name, in: state).first { $0.fields.isEmpty && $0.value(in: state) != nil }
+      }
   }
 
   private mutating func findGlobalTerm(
@@ -132,15 +166,37 @@ struct SpecLayout {
   }
 
   private mutating func findByName(_ state: SpecState, _ vocabulary: SpecVocabulary) {
-    for concept in SpecConcept.allCases where ![.currentTerm, .messages, .action].contains(concept) {
-      places[concept] = columns.first(called: vocabulary.variables[concept]) { place in
+    find(among: columns, state, vocabulary)
+    let unused = records.filter { record in !places.values.contains(record) }
+    let fields = unused.flatMap { $0.parts(in: state) }
+    // A record holds a server's own state if it has a role or a vote; a snapshot, say, has an index and entries too.
+    let own = unused.filter { record in
+      record.parts(in: state).contains { field in
+        Self.holdsRoles(field, state, vocabulary)
+          || [field].first(called: vocabulary.variables[.votedFor]) != nil
+      }
+    }
+    let ownFields = fields.filter { field in own.contains { $0.contains(field) } }
+    columns = columns.filter { !own.contains($0) } + ownFields
+    find(among: ownFields, state, vocabulary)
+    if places[.currentTerm] == nil, globalTerm == nil {
+      places[.currentTerm] = ownFields.first(called: vocabulary.variables[.currentTerm]) {
+        $0.holds(in: state, \.isNumber)
+      }
+    }
+    if places[.log] == nil { unread[.log] = columns.first(called: vocabulary.variables[.log]) }
+  }
+
+  private mutating func find(among candidates: [SpecPlace], _ state: SpecState, _ vocabulary: SpecVocabulary) {
+    for concept in SpecConcept.allCases
+    where places[concept] == nil && ![.currentTerm, .messages, .action].contains(concept) {
+      places[concept] = candidates.first(called: vocabulary.variables[concept]) { place in
         guard let value = place.values(in: state).first, concept.mayHold(value) else { return false }
         // A collection of "votes" is what a candidate has received.
         return concept != .votedFor || vocabulary.mapping.named[concept] != nil
           || value.elements == nil && value.pairs == nil || value.variant != nil || !place.mentions(["votes"])
       }
     }
-    if places[.log] == nil { unread[.log] = columns.first(called: vocabulary.variables[.log]) }
   }
 
   /// Prefers a variable whose values are roles to one that only has the name.
@@ -180,8 +236,9 @@ struct SpecLayout {
       guard let name = mapping.named[concept], places[concept] == nil, unread[concept] == nil else {
         continue
       }
+      if concept == .messages, messages != nil { continue }
       let value = all.first(called: [SpecWord(name)])?.value(in: state)
-      if value != nil, [.messages, .action].contains(concept) { continue }
+      if value != nil, concept == .action { continue }
       if concept == .currentTerm, globalTerm != nil { continue }
       throw StateError(
         found: "\(value?.kindName ?? "nothing") in the variable \(ReadingError.quote(name))",
@@ -190,12 +247,15 @@ struct SpecLayout {
   }
 
   /// The error of a state in which no server can be found.
-  private static func unrecognized(_ state: SpecState) -> StateError {
+  private static func unrecognized(_ state: SpecState, _ mapping: SpecMapping) -> StateError {
     let names = state.variables.keys.sorted().map { ReadingError.escape($0) }
-    return StateError(
+    var error = StateError(
       found: names.isEmpty ? "no variables" : "the variables \(names.prefix(40).joined(separator: ", "))",
       expected:
         "variables for each server's term and its role, vote or log; name them in a mapping such as `{states: mine, variables: {currentTerm: NAME, role: NAME, votedFor: NAME, log: NAME}}` (see Documentation/Mappings.md, State sequences)"
     )
+    // If a mapping names variables, it is the mapping that is wrong.
+    error.isAboutWholeState = mapping.named.isEmpty && !names.isEmpty
+    return error
   }
 }

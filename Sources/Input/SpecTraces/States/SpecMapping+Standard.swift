@@ -63,8 +63,8 @@ extension SpecMapping {
       "progress", "prs",
     ],
     .messages: [
-      "messages", "msgs", "network", "net", "msg", "messagesInFlight", "inflight", "channels", "queues",
-      "messageBag", "channel", "mailbox", "inbox", "packets", "rpcs",
+      "messages", "msgs", "network", "net", "messagesInFlight", "inflight", "channels", "queues",
+      "messageBag", "channel", "mailbox", "inbox", "packets", "rpcs", "msg",
     ],
     .action: ["actionTaken", "lastAction"],
   ]
@@ -75,6 +75,7 @@ extension SpecMapping {
     ("Prospective", .preCandidate),
     ("Resigned", .follower),
     ("PreCandidate", .preCandidate), ("StatePreCandidate", .preCandidate), ("PreVote", .preCandidate),
+    ("PreVoteCandidate", .preCandidate),
     ("Candidate", .candidate), ("StateCandidate", .candidate), ("RoleCandidate", .candidate),
     ("C", .candidate),
     ("Leader", .leader), ("StateLeader", .leader), ("RoleLeader", .leader), ("L", .leader),

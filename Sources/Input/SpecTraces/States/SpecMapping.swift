@@ -45,5 +45,8 @@ public struct SpecMapping: Sendable {
   /// The assumptions that the checker may make about the specification.
   public var dialect = SourceDialect()
 
+  /// Receives each state as it was printed.
+  package var collector: StateCollector?
+
   public init() {}
 }

@@ -85,6 +85,8 @@ struct SpecNetwork {
     {
       return collect(pair.value, from: [first, second], reading)
     }
+    // The empty queue of a client hides nothing.
+    if pair.value.elements == [] { return }
     guard let count = pair.value.integer, let draft = SpecMessage(pair.key, path, reading) else {
       isUnderstood = false
       return

@@ -15,6 +15,22 @@ struct SpecPlace: Hashable {
       + variables.flatMap { name, value in value.fieldNames.map { SpecPlace(path: [name, $0]) } }
   }
 
+  /// The places that a mapping may mean by `soft[s].role`, `soft.role` or `role`, at any depth.
+  static func named(_ name: String, in state: SpecState) -> [SpecPlace] {
+    // An index of letters stands for the server, and one of digits selects from a tuple.
+    let parts = name.split(separator: ".").flatMap { part in
+      let words = part.split { $0 == "[" || $0 == "]" }
+      return words.prefix(1) + words.dropFirst().filter { Int($0) != nil }
+    }.map(String.init)
+    let exact = parts.indices.map { SpecPlace(path: Array(parts[...$0]), fields: Array(parts[($0 + 1)...])) }
+    var (level, called) = (all(in: state), [SpecPlace]())
+    while !level.isEmpty {
+      called += level.filter { $0.isCalled(SpecWord(name)) }
+      level = level.flatMap { $0.parts(in: state) }
+    }
+    return exact + called
+  }
+
   /// Whether the name matches the last part of the place, or all of it.
   func isCalled(_ other: SpecWord) -> Bool {
     let word = word
@@ -30,11 +46,11 @@ struct SpecPlace: Hashable {
 
   /// The value at `path`.
   func value(in state: SpecState) -> SpecValue? {
-    path.dropFirst().reduce(path.first.flatMap { state.variables[$0] }) { $0?[$1] }
+    path.dropFirst().reduce(path.first.flatMap { state.variables[$0] }) { $0?.member($1) }
   }
 
   func value(of server: String, in state: SpecState) -> SpecValue? {
-    fields.reduce(value(in: state)?.pairs?.first { $0.key.serverName == server }?.value) { $0?[$1] }
+    fields.reduce(value(in: state)?.pairs?.first { $0.key.serverName == server }?.value) { $0?.member($1) }
   }
 
   func serverNames(in state: SpecState) -> [String] {
@@ -45,7 +61,7 @@ struct SpecPlace: Hashable {
   func values(in state: SpecState) -> [SpecValue] {
     let pairs = value(in: state)?.pairs ?? []
     let values = pairs.filter { $0.key.serverName != nil }.compactMap { pair in
-      fields.reduce(Optional(pair.value)) { $0?[$1] }
+      fields.reduce(Optional(pair.value)) { $0?.member($1) }
     }
     return values.count == pairs.count ? values : []
   }

@@ -12,12 +12,12 @@ struct SpecProgress {
   /// By leader, the highest `matchIndex` of each follower in the leader's term.
   private var highestMatches: [String: [ServerID: LogIndex]] = [:]
 
-  /// Infers from the first state how the indices count; nil if a state may be in the middle of a step, as in PlusCal.
-  init?(first state: SpecState, _ servers: [SpecServer], _ reading: SpecReading) {
-    guard state.variables["pc"] == nil else { return nil }
+  /// Infers from the first state how the indices count; they are not read if a state may be in the middle of a step, as in PlusCal.
+  init(first state: SpecState, _ servers: [SpecServer], _ reading: SpecReading) {
     let matches = servers.flatMap { $0.volatile.matchIndex?.pairs ?? [] }.compactMap(\.value.integer)
     let nexts = servers.flatMap { $0.volatile.nextIndex?.pairs ?? [] }.compactMap(\.value.integer)
-    countsMatchAsRaft = reading.indexShift == 0 || !matches.isEmpty && matches.allSatisfy { $0 == -1 }
+    countsMatchAsRaft =
+      state.variables["pc"] == nil && (reading.indexShift == 0 || !matches.isEmpty && matches.allSatisfy { $0 == -1 })
     countsNextAsRaft = !nexts.isEmpty && nexts.allSatisfy { reading.index($0) ?? .zero > .zero }
   }
 

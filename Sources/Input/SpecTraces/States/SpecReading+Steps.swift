@@ -5,6 +5,10 @@ extension SpecReading {
 
   /// Reads all servers, and corrects the assumptions about logs that the step refutes.
   mutating func servers(in state: SpecState, after previous: Previous?) throws(StateError) -> SpecServers {
+    for case .set(let elements) in layout.places[.log]?.values(in: state) ?? []
+    where layout.places[.log] != nil && entries(of: .set(elements)) == nil {
+      layout.abandon(.log)
+    }
     var servers = try plainServers(in: state)
     if let previous, logsAreTrimmed, keepsSnapshottedEntries(previous.servers, servers) {
       logsAreTrimmed = false

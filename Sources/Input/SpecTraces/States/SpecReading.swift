@@ -19,9 +19,9 @@ struct SpecReading {
   private var noVotes: Set<SpecValue> = []
 
   init(_ state: SpecState, _ vocabulary: SpecVocabulary, _ symbols: TraceSymbols) throws(StateError) {
-    self.vocabulary = vocabulary
+    self.vocabulary = vocabulary.withAffixes(of: state)
     self.symbols = symbols
-    layout = try SpecLayout(state, vocabulary)
+    layout = try SpecLayout(state, self.vocabulary)
     decideBase(state)
     decideShapeOfLogs(state)
     noteInitialVotes(state)
@@ -253,10 +253,20 @@ struct SpecReading {
     log.entries.append(entry(pair.value, at: LogIndex(index)))
   }
 
-  /// The entries of a log, which may be wrapped in a record.
-  private func entries(of value: SpecValue) -> SpecValue? {
-    guard case .function(let pairs) = value, !pairs.isEmpty, pairs[0].key.integer == nil else { return value }
-    return value.field(vocabulary.logFields)
+  /// The entries of a log, which may be wrapped in a record; nil for a set whose elements do not state consecutive indices.
+  func entries(of value: SpecValue) -> SpecValue? {
+    var list: SpecValue? = value
+    if case .function(let pairs) = value, let first = pairs.first, first.key.integer == nil {
+      list = value.field(vocabulary.logFields)
+    }
+    guard let elements = list?.elements else { return list }
+    // JSON writes a set as a sequence, in any order.
+    let indexed = elements.compactMap { entry in indexField(of: entry).map { (index: $0, entry: entry) } }
+      .sorted { $0.index < $1.index }
+    if indexed.count == elements.count, zip(indexed, indexed.dropFirst()).allSatisfy({ $0.index &+ 1 == $1.index }) {
+      return .sequence(indexed.map(\.entry))
+    }
+    if case .set? = list { return nil } else { return list }
   }
 
   /// An entry of a log or of a message: a record, a tuple of term and value, or its term alone.

@@ -3,7 +3,7 @@
 /// Until then a variable has its initial value, so the earlier states can be completed without having been kept.
 ///
 /// - `role`: Words such as `Follower` or `Secondary`.
-/// - `currentTerm`: A number that first rises when its server campaigns.
+/// - `currentTerm`: A number that first rises in the first campaign.
 /// - `votedFor`: A value that first changes to a candidate.
 /// - `log`: An empty sequence that first gains a record with its leader's term.
 /// - `commitIndex`: A number with `commit` in its name that first rises at a leader.
@@ -13,6 +13,8 @@ struct SpecRecognition {
   private var unchanged: [SpecPlace]
   /// The variables that may yet turn out to hold messages.
   private var channels: [SpecPlace]
+  /// Whether a server has campaigned, which a term would have shown.
+  private var hasSeenCampaign = false
 
   init(_ layout: SpecLayout, _ state: SpecState) {
     channels = state.variables.keys.map { SpecPlace(path: [$0]) }.filter { place in
@@ -42,7 +44,10 @@ struct SpecRecognition {
   {
     let wanted = [SpecConcept.currentTerm, .votedFor, .log, .commitIndex].filter {
       reading.layout.places[$0] == nil && reading.layout.unread[$0] == nil
-        && ($0 != .currentTerm || reading.layout.globalTerm == nil)
+        && ($0 != .currentTerm || reading.layout.globalTerm == nil && !hasSeenCampaign)
+    }
+    if wanted.contains(.currentTerm) {
+      hasSeenCampaign = reading.layout.servers.contains(where: Step(old: old, new: new, reading: reading).campaigns)
     }
     guard !wanted.isEmpty else { return [] }
     var changed = unchanged.filter { $0.values(in: old) != $0.values(in: new) }
@@ -93,7 +98,7 @@ struct SpecRecognition {
       reading.layout.value(.role, of: name, in: state).flatMap { reading.vocabulary.role(of: $0) }
     }
 
-    private func campaigns(_ name: String) -> Bool {
+    func campaigns(_ name: String) -> Bool {
       let after = role(name, in: new)
       return after != role(name, in: old) && (after == .candidate || after == .leader)
     }

@@ -93,6 +93,11 @@ extension SpecValue {
     return pairs.first { $0.key == .text(field) }?.value
   }
 
+  /// The value of a field, or of a tuple's element by its number.
+  func member(_ name: String) -> SpecValue? {
+    self[name] ?? Int64(name).flatMap { number in pairs?.first { $0.key == .integer(number) }?.value }
+  }
+
   /// The value of the first of these fields that the record has.
   func field(_ words: [SpecWord]) -> SpecValue? {
     guard case .function(let pairs) = self else { return nil }

@@ -2,6 +2,8 @@
 public struct StateError: Error, Equatable, Sendable {
   public var found: String
   public var expected: String
+  /// Whether no server was found, as in a specification of another system.
+  var isAboutWholeState = false
 
   public init(found: String, expected: String) {
     self.found = found

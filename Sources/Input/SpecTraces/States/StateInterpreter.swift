@@ -18,12 +18,18 @@ public struct StateInterpreter {
   /// Whether `nextIndex` and `matchIndex` are read; false for a tool whose states may be in the middle of a step.
   var readsProgress = true
   var recorder: BehaviorRecorder
+  /// The number of a behavior's first state; nil for a tool whose numbers skip although no step is missing.
+  var firstNumber: Int? = 1
+  /// The first state that could not be read as Raft's, which the reader reports after the differences of the later ones.
+  var refusal: ReadingError?
 
   private let vocabulary: SpecVocabulary
   let symbols: TraceSymbols
   private var behavior: Behavior?
   private(set) var group: GroupID = TraceSymbols.defaultGroup
   private var behaviorCount = 0
+  /// Whether the rest of the behavior is only compared, because it cannot be read as Raft's.
+  private var onlyCompares = false
   /// Whether events are emitted for sent and received messages; the kept states have them in any case.
   private var emitsMessages = true
   /// Whether a message enters the network in a later step than the one that sends it.
@@ -43,6 +49,8 @@ public struct StateInterpreter {
     var network = SpecNetwork()
     var progress: SpecProgress?
     var commitHistory: SpecCommitHistory?
+    /// The unread variables of membership, as long as they name all servers and have not changed.
+    var membership: Set<String>?
     /// By server, the vote of an older term that the state still shows.
     var oldVotes: [String: Observed<ServerID?>] = [:]
   }
@@ -57,7 +65,7 @@ public struct StateInterpreter {
 
   /// Begins an independent behavior, which becomes a separate group; the first is the default group.
   public mutating func beginBehavior() {
-    behavior = nil
+    (behavior, onlyCompares) = (nil, false)
     behaviorCount += 1
     group = behaviorCount == 1 ? TraceSymbols.defaultGroup : symbols.group("behavior \(behaviorCount)")
   }
@@ -74,31 +82,75 @@ public struct StateInterpreter {
   public mutating func append(
     _ state: SpecState, to events: inout [TraceEvent]
   ) throws(StateError) {
+    try interpret(state, compare(state), &events)
+  }
+
+  /// Appends the events of a state if it can be read as Raft's, and records its differences in any case.
+  mutating func append(_ state: SpecState, of file: String, to events: inout [TraceEvent]) {
+    let compared = compare(state)
+    do throws(StateError) {
+      if !onlyCompares { return try interpret(state, compared, &events) }
+    } catch {
+      let isFirst = symbols.behaviors[group]?.states.isEmpty != false
+      if isFirst {
+        SpecInventory.describe(foreign: state, in: &symbols.behaviors[group, default: CheckedBehavior()])
+      }
+      if !(isFirst && error.isAboutWholeState) {
+        refusal = refusal ?? error.reading(file: file, line: Int(state.position.line))
+      }
+      onlyCompares = true
+    }
+    recorder.keep(compared, in: group)
+  }
+
+  /// Compares a state with the previous one, and starts the servers again if states are missing between them.
+  private mutating func compare(_ state: SpecState) -> BehaviorState {
     if behaviorCount == 0 { beginBehavior() }
+    vocabulary.mapping.collector?.add(state, in: group)
+    let expected = firstNumber.map { first in recorder.lastNumber(in: group).map { $0 + 1 } ?? first }
+    var compared = recorder.compare(state, vocabulary, in: group)
+    if let expected, compared.number > expected {
+      compared.followsGap = true
+      forgetState()
+    }
+    return compared
+  }
+
+  private mutating func interpret(_ state: SpecState, _ compared: BehaviorState, _ events: inout [TraceEvent])
+    throws(StateError)
+  {
     if state.saysThatStepsMayBeMissing { dialect.isComplete = false }
+    var kept = compared
     if var last = behavior {
-      let step = try advance(&last, to: state, &events)
-      keep(last, events: step)
+      kept.events = try advance(&last, to: state, &events)
+      keep(last, kept)
     } else {
       let first = events.count
       let new = try begin(state, &events)
-      keep(new, events: Array(events[first...]))
+      kept.events = Array(events[first...])
+      keep(new, kept)
     }
   }
 
   /// Stores a behavior that has reached a new state, and records that state.
-  private mutating func keep(_ behavior: Behavior, events: [TraceEvent]) {
-    let servers = behavior.servers.map { name, server in
+  private mutating func keep(_ behavior: Behavior, _ compared: BehaviorState) {
+    var (kept, state) = (behavior, compared)
+    let layout = behavior.reading.layout
+    state.servers = behavior.servers.map { name, server in
       var observation = server.observation
       observation.votedFor = behavior.oldVotes[name] ?? server.votedFor
       return BehaviorState.Server(
         symbols.server(name), observation, log: server.log?.entries,
         volatile: behavior.progress?.volatileState(of: name, server, behavior.reading))
     }
-    recorder.record(behavior.state, servers: servers, events: events, behavior.reading, in: group)
-    let layout = behavior.reading.layout
+    state.globalTerm = behavior.reading.globalTerm(in: behavior.state)
+    for (i, difference) in state.differences.enumerated() {
+      state.differences[i].part = behavior.reading.part(of: difference, behavior.servers, behavior.network)?.rawValue
+    }
+    recorder.keep(state, in: group)
     if layout.globalTerm != nil || !layout.unread.isEmpty { dialect.isComplete = false }
-    var kept = behavior
+    if kept.membership?.isDisjoint(with: state.changedVariables) == false { kept.membership = nil }
+    symbols.behaviors[group]?.hasFixedMembers = kept.membership?.isEmpty == false
     kept.inventory.noteRoles(behavior.servers, after: self.behavior?.servers ?? [], behavior.state, layout)
     kept.inventory.describe(
       behavior.state, behavior.reading, commits: behavior.commitHistory?.variable,
@@ -165,17 +217,6 @@ public struct StateInterpreter {
     return step.includingOwnMessages(known)
   }
 
-  /// Appends the events of a state, and adds the file and the line to any error.
-  mutating func append(_ state: SpecState, of file: String, to events: inout [TraceEvent])
-    throws(ReadingError)
-  {
-    do {
-      try append(state, to: &events)
-    } catch {
-      throw error.reading(file: file, line: Int(state.position.line))
-    }
-  }
-
   private func progressChanges(_ last: inout Behavior, _ servers: SpecServers, _ network: SpecNetwork)
     -> [String: VolatileState]
   {
@@ -240,6 +281,8 @@ public struct StateInterpreter {
       dialect.divergences[.asksItself] = true
     }
     noteStages(state)
+    noteUnknownWords(first.servers)
+    new.membership = new.reading.membershipOfAllServers(in: state)
     note(first.network, in: new.reading)
     new.servers = first.servers
     new.network = first.network
@@ -254,14 +297,11 @@ public struct StateInterpreter {
     return new
   }
 
-  /// Marks the trace incomplete if an entry's term or a server's role has a name that the mapping lacks.
+  /// Marks the trace incomplete if an entry's term or a server's role is unknown.
   ///
   /// Entries could then not be distinguished by term, or a server could be leader unnoticed.
   private mutating func noteUnknownWords(_ servers: SpecServers) {
-    let roles = servers.count { $0.server.role.isKnown }
-    if servers.contains(where: { $0.server.log?.entries.last?.term == .unknown })
-      || roles > 0 && roles < servers.count
-    {
+    if servers.contains(where: { $0.server.log?.entries.last?.term == .unknown || !$0.server.role.isKnown }) {
       dialect.isComplete = false
     }
   }

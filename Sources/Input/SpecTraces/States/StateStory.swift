@@ -35,8 +35,14 @@ struct StateStory {
   mutating func emitChanges(to after: SpecServer, received: [Message], _ events: inout [TraceEvent]) {
     emitTerm(after, received, &events)
     emitVote(after, received, &events)
-    emitRole(after, &events)
     let isReplaced = replacesCommitted(after)
+    // A server that drops entries as it takes office, as in CCF, has not done so as a leader.
+    if after.role == .known(.leader), view.role != after.role, let log = view.log, let target = after.log,
+      target.lastIndex < log.lastIndex
+    {
+      emitLog(after, &events)
+    }
+    emitRole(after, &events)
     emitLog(after, &events)
     emitConfiguration(after, &events)
     emitCommit(after, isReplaced: isReplaced, &events)

@@ -1,5 +1,7 @@
 /// Reads Apalache's `violation.tla`, which defines `State0`, `State1` and so on as conjunctions.
 struct ApalacheModule: StateSource {
+  static let firstNumber: Int? = 0
+
   private(set) var outcome = CheckerOutcome(checker: "Apalache")
   private let document: StateDocument
   private let file: FileID

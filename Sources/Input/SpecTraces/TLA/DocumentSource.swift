@@ -3,6 +3,8 @@ protocol StateScanner {
   /// Positions the scanner before the first state.
   init(_ bytes: Span<UInt8>, file: FileID) throws(JSONError)
 
+  static var firstNumber: Int { get }
+
   var outcome: CheckerOutcome { get }
 
   /// The next states of the behavior; nil at its end.
@@ -13,6 +15,8 @@ protocol StateScanner {
 struct DocumentSource<Scanner: StateScanner>: StateSource {
   private let document: StateDocument
   private var scanner: Scanner
+
+  static var firstNumber: Int? { Scanner.firstNumber }
 
   var outcome: CheckerOutcome { scanner.outcome }
 

@@ -23,12 +23,15 @@ public struct ITFReader: TraceReader {
 }
 
 private struct ITFScanner: StateScanner {
+  static let firstNumber = 0
+
   private(set) var outcome = CheckerOutcome()
   /// The index of the state that follows the last one.
   private var loop: UInt32?
   private let file: FileID
   private var scanner = JSONScanner()
   private var stateCount: UInt32 = 0
+  private var lastNumber = -1
 
   init(_ bytes: Span<UInt8>, file: FileID) throws(JSONError) {
     self.file = file
@@ -58,7 +61,7 @@ private struct ITFScanner: StateScanner {
     let bytes = document.bytes.span
     guard try scanner.nextElement(bytes) else {
       _ = try findStates(bytes)
-      if let loop, loop < stateCount { outcome.close(from: Int(stateCount) - 1, to: Int(loop), by: nil) }
+      if let loop, loop <= lastNumber { outcome.close(from: lastNumber, to: Int(loop), by: nil) }
       return nil
     }
     _ = try scanner.kind(bytes)
@@ -66,14 +69,18 @@ private struct ITFScanner: StateScanner {
     let position = SourcePosition(
       file: file, line: UInt32(clamping: document.line(at: scanner.position)), state: stateCount)
     var variables: [String: SpecValue] = [:]
+    lastNumber += 1
     try scanner.enterObject(bytes)
     while let key = try scanner.nextKey(bytes) {
       let name = key.text(in: bytes)
       let value = try SpecValue.scan(&scanner, bytes)
       if !name.hasPrefix("#") { variables[name] = value }
+      if name == "#meta", let index = value["index"]?.integer.flatMap({ UInt32(exactly: $0) }) {
+        lastNumber = max(lastNumber, Int(index))
+      }
     }
     var state = SpecState(variables: variables, position: position)
-    state.number = Int(stateCount) - 1
+    state.number = lastNumber
     state.takeQuintAction()
     return [state]
   }

@@ -1,5 +1,7 @@
 /// Reads the run that Quint prints: `[State 0]`, followed by a record of the variables, for each state.
 struct QuintConsole: StateSource {
+  static let firstNumber: Int? = 0
+
   private(set) var outcome = CheckerOutcome(checker: "Quint")
   private let document: StateDocument
   private let file: FileID

@@ -41,6 +41,8 @@ public struct TLAModuleReader: TraceReader {
 }
 
 private struct TLCModule: StateSource {
+  static let firstNumber: Int? = 1
+
   private(set) var outcome = CheckerOutcome(checker: "TLC")
   private let file: FileID
   private var unread: [SpecState]?

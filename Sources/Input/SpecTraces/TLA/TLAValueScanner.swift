@@ -101,10 +101,10 @@ struct TLAValueScanner {
   private mutating func negative(_ bytes: Span<UInt8>) throws(TLASyntaxError) -> SpecValue {
     let start = position
     position += 1
-    guard let digits = name(bytes), let number = Int64("-" + digits) else {
-      throw TLASyntaxError("a 64-bit integer", at: start, in: bytes)
+    guard let digits = name(bytes), digits.utf8.allSatisfy(\.isDigit) else {
+      throw TLASyntaxError("an integer", at: start, in: bytes)
     }
-    return .integer(number)
+    return Int64("-" + digits).map { .integer($0) } ?? .text("-" + digits)
   }
 
   private mutating func word(_ bytes: Span<UInt8>) throws(TLASyntaxError) -> SpecValue {
@@ -124,11 +124,8 @@ struct TLAValueScanner {
       let operand = try self.operand(bytes)
       depth -= 1
       return .text("\(word) \(String(decoding: operand.canonical, as: UTF8.self))")
-    default:
-      guard !word.utf8.allSatisfy(\.isDigit) else {
-        throw TLASyntaxError("a 64-bit integer", at: start, in: bytes)
-      }
-      return .text(word)
+    // A number beyond 64 bits is kept as its digits.
+    default: return .text(word)
     }
   }
 

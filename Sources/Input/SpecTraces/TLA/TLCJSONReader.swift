@@ -20,6 +20,8 @@ public struct TLCJSONReader: TraceReader {
 }
 
 private struct TLCJSONScanner: StateScanner {
+  static let firstNumber = 1
+
   private(set) var outcome = CheckerOutcome(checker: "TLC")
   private let file: FileID
   /// Positioned before the next element of `steps` or `states`.
@@ -81,7 +83,8 @@ private struct TLCJSONScanner: StateScanner {
     guard try !scanner.nextElement(bytes) else {
       throw JSONError(.commaOrArrayEnd, at: scanner.position, in: bytes)
     }
-    let isFirst = lastNumber == 0
+    // After steps that were removed, the earlier state is new too.
+    let isFirst = from.number > lastNumber
     guard to.number > max(lastNumber, from.number) else {
       outcome.close(from: from.state.number ?? 0, to: to.state.number ?? 0, by: action)
       return isFirst ? [from.state] : nil

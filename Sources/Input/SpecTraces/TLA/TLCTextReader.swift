@@ -64,7 +64,9 @@ public struct TLCTextReader: TraceReader {
         hasEnded = true
         try finishState(&events)
         if hasBanner, endsInState, outcome.ending == .finite { withdrawFailure() }
-        return false
+        guard let refusal = interpreter.refusal.take() else { return false }
+        tally.badLines += 1
+        throw refusal
       }
       tally.lines += 1
       if try take(line, &events) { return true }
@@ -75,7 +77,7 @@ public struct TLCTextReader: TraceReader {
   private mutating func take(_ line: LineReader.Line, _ events: inout [TraceEvent]) throws(ReadingError)
     -> Bool
   {
-    let role = lines.withBytes(of: line) { LineRole($0, isInState: header != nil, hasText: !text.isEmpty) }
+    let role = lines.withBytes(of: line) { LineRole($0, isInState: header != nil, text: text) }
     switch role {
     case .state(var new):
       let isWhole = header != nil && !text.isEmpty
@@ -111,6 +113,7 @@ public struct TLCTextReader: TraceReader {
     lines.withBytes(of: line) { tally.noteRemark($0, line: line.number) }
     let remark = lines.withBytes(of: line) { $0.decoded }
     if remark.hasPrefix("TLC2 Version ") { hasBanner = true }
+    if remark.hasPrefix("Created by Apalache") { outcome.checker = "Apalache" }
     if remark.contains("states generated") || remark.hasPrefix("Finished") || remark.hasPrefix("Error") {
       endsInState = false
     }
@@ -139,8 +142,7 @@ public struct TLCTextReader: TraceReader {
       interpreter.beginBehavior()
       variables = [:]
     } else if header.number != lastNumber + 1 {
-      // The text lost its beginning, or states were removed from it.
-      interpreter.forgetState()
+      // After a gap, a variable that `-difftrace` omits has no known value.
       variables = [:]
     }
     lastNumber = header.number
@@ -150,7 +152,7 @@ public struct TLCTextReader: TraceReader {
         variables: variables, action: header.action?.name,
         position: SourcePosition(file: file, line: UInt32(clamping: line)))
       (state.number, state.definition) = (header.number, header.action)
-      try interpreter.append(state, of: lines.name, to: &events)
+      interpreter.append(state, of: lines.name, to: &events)
       outcome.record(for: interpreter.group, in: symbols)
     } catch {
       interpreter.forgetState()
@@ -191,14 +193,20 @@ private enum LineRole {
   case value
   case other
 
-  init(_ line: Span<UInt8>, isInState: Bool, hasText: Bool) {
+  init(_ line: Span<UInt8>, isInState: Bool, text: [UInt8]) {
     if let header = TLCHeader(line) {
       self = .state(header)
-    } else if isInState, Self.isValue(line, hasText: hasText) {
+    } else if isInState, Self.isValue(line, hasText: !text.isEmpty) || Self.closes(text, line) {
       self = .value
     } else {
       self = .other
     }
+  }
+
+  /// Apalache wraps a long value so that a bracket begins a line.
+  private static func closes(_ text: [UInt8], _ line: Span<UInt8>) -> Bool {
+    !text.isEmpty && line.count > 0 && (line[0].isOne(of: "}]),[{(\"") || line.matches(">>") || line.matches("<<"))
+      && (try? TLAState.variables(text.span)) == nil
   }
 
   /// Conjuncts begin with /\ and continuation lines with white space; a single variable has neither.

@@ -6,6 +6,7 @@ extension DrawnBehavior {
   /// Every state, with the step that leads to it.
   func path(marks: StoryMarks?, _ labels: EventLabels) -> [StatePath.Step] {
     let violations = violations
+    let servers = source.hasNoServers ? [] : servers
     let showsVotes = zip(steps, steps.dropFirst()).contains { before, step in
       let server = step.event.server
       return step.state.number == wrongState

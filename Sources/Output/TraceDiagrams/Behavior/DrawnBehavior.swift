@@ -19,6 +19,8 @@ package struct DrawnBehavior: Sendable {
   /// The name that follows "Violates"; nil if Raft's rules hold.
   private(set) var violatedRule: String?
   package private(set) var headline: String
+  /// Whether the headline is the model checker's result.
+  private(set) var isTitledByFailure = false
   /// The report's sentences around its table of steps.
   package private(set) var explanation: [(label: String, text: String)] = []
   /// The numbers of the states in that table, and of the one after the wrong step.
@@ -33,27 +35,34 @@ package struct DrawnBehavior: Sendable {
       let account = BehaviorAccount(result.report, context: ReportContext(result))
     else { return nil }
     let isReported = group ?? account.group == account.group
-    self.init(group ?? account.group, story: isReported ? account.story : nil, result.symbols)
+    self.init(
+      group ?? account.group, story: isReported ? account.story : nil,
+      detail: isReported ? account.words.detail : .values, result.symbols)
     guard isReported else { return }
     violatedRule = result.verdict == .violates ? account.violation?.name ?? "Raft" : nil
-    (headline, wrongState) = (account.headline, account.wrongStep?.state)
-    told = account.steps.suffix(Self.toldMaximum) + wrongState.asList
-    explanation = [("", account.opening)] + account.findings + [("", account.ending)]
+    (headline, wrongState) = (account.title ?? account.headline, account.wrongStep?.state)
+    isTitledByFailure = account.title != nil
+    told = Array(account.rankedSteps.prefix(account.words.detail == .brief ? Self.toldMaximum : 8))
+    let opening = isTitledByFailure ? [account.assessment] + account.caveats : [account.opening]
+    explanation = [("", opening.joined(separator: " "))] + account.findings + [("", account.ending)]
     explanation.removeAll { $0.text.isEmpty }
   }
 
   /// A group's behavior without the report's words; fails if it has no states.
-  package init?(_ group: GroupID, story: BehaviorStory? = nil, _ symbols: TraceSymbols) {
+  package init?(_ group: GroupID, story: BehaviorStory? = nil, detail: BehaviorSentences.Detail = .brief, _ symbols: TraceSymbols) {
     guard let source = symbols.behaviors[group] else { return nil }
     let sentences = Sentences(forDiagrams: symbols)
-    let words = BehaviorSentences(source, sentences: sentences)
+    var words = BehaviorSentences(source, sentences: sentences)
+    words.detail = detail
+    // The steps of a specification without servers are drawn on one lane.
+    let lane = source.states.lazy.compactMap(\.servers.first).first?.id ?? symbols.server("model")
     (self.group, self.source, self.story) = (group, source, story)
     headline = "the states of \(sentences.name(group))"
-    steps = source.states.compactMap { state in
+    steps = source.states.map { state in
       let actor = story?.wrongStep.flatMap { $0.state == state.number ? $0.server : nil }
-      return DrawnStep(state, actor: actor, group: group, words, symbols)
+      return DrawnStep(state, actor: actor, otherwise: lane, group: group, words, symbols)
     }
-    servers = source.states.flatMap { $0.servers.map(\.id) }.uniqued.sorted {
+    servers = (source.states.flatMap { $0.servers.map(\.id) } + [lane]).uniqued.sorted {
       NaturalOrder.isBefore(sentences.name($0), sentences.name($1))
     }
     if steps.isEmpty { return nil }

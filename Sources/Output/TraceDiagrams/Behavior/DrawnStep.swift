@@ -14,16 +14,17 @@ package struct DrawnStep: Sendable {
   /// Whether the step restarts that server.
   package let isRestart: Bool
 
-  /// Fails if the state has no server.
-  ///
-  /// - Parameter actor: the server that takes the step, if the check has found it.
-  init?(
-    _ state: BehaviorState, actor: ServerID?, group: GroupID, _ words: BehaviorSentences,
+  /// - Parameters:
+  ///   - actor: the server that takes the step, if the check has found it.
+  ///   - lane: the server for a step that names none.
+  init(
+    _ state: BehaviorState, actor: ServerID?, otherwise lane: ServerID, group: GroupID, _ words: BehaviorSentences,
     _ symbols: TraceSymbols
   ) {
     let main = state.events.filter { $0.server == actor ?? $0.server }.max { $0.kind.weight < $1.kind.weight }
-    let named = state.action?.arguments.compactMap { name in state.servers.first { symbols[$0.id] == name } }
-    guard let server = actor ?? main?.server ?? (named?.first ?? state.servers.first)?.id else { return nil }
+    let names = (state.action?.arguments ?? []) + state.differences.compactMap(\.owner)
+    let named = names.lazy.compactMap { name in state.servers.first { symbols[$0.id] == name } }.first
+    let server = actor ?? main?.server ?? named?.id ?? lane
     self.state = state
     (action, effect) = (words.label(of: state), words.effect(of: state))
     definition = words.action(of: state).flatMap(BehaviorSentences.definition)

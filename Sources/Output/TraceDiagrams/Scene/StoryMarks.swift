@@ -198,7 +198,9 @@ package struct StoryMarks: Sendable {
     (group, property) = (behavior.group, behavior.violatedRule)
     account = behavior.explanation.map { $0.label.isEmpty ? $0.text : "\($0.label) \($0.text)" }
       .map { $0.last?.isLetter == true ? $0 + "." : $0 }
-    if inconclusiveReason == nil {
+    if behavior.isTitledByFailure {
+      headline = behavior.headline
+    } else if inconclusiveReason == nil {
       headline = isViolation ? behavior.headline : String(behavior.headline.asSentence.dropLast())
     }
     violatedIndices = (behavior.story?.outcome?.violation.clash.index).asList.filter { $0 > .zero }

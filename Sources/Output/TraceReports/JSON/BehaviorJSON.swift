@@ -40,7 +40,7 @@ struct BehaviorJSON {
   func writeStory(of step: BehaviorStory.WrongStep, to writer: inout JSONWriter) {
     let names = UniqueNames(symbols)
     writer.member("cause", account.words.cause(step))
-    writer.member("causeIsCertain", step.fault.rule != nil)
+    writer.member("causeIsCertain", step.fault.isCertain)
     writer.objects("steps", account.steps.compactMap { account.words[$0] }.filter { !$0.events.isEmpty }) {
       element, state in
       let isWrong = state.number == step.state
@@ -71,6 +71,8 @@ struct BehaviorJSON {
       }
     }
     writer.member("effect", account.words.effect(of: state))
+    writer.objects("differences", state.differences) { $1.write(to: &$0) }
+    if state.followsGap { writer.member("followsGap", true) }
     let position = symbols.located(state.position)
     writer.member("file", symbols[position.file])
     writer.member("line", Int(position.line))

@@ -10,6 +10,11 @@ package struct BehaviorAccount {
   private let context: ReportContext
   /// The finding whose name follows VIOLATES.
   package let violation: ReportedViolation?
+  /// The states whose steps wrote values around the last step, the most relevant first; none if Raft explains the failure.
+  private let related: [Int]
+
+  /// The most steps that are chosen by their values.
+  private static let relatedMaximum = 14
 
   /// Nil unless the input is the states of a model.
   package init?(_ report: CheckReport, context: ReportContext) {
@@ -20,28 +25,59 @@ package struct BehaviorAccount {
     let group = violation?.group ?? (behaviors.first { !$0.value.missingParts.isEmpty } ?? first).key
     guard let behavior = context.symbols.behaviors[group] else { return nil }
     (self.group, self.report, self.context) = (group, report, context)
-    words = BehaviorSentences(behavior, sentences: Sentences(symbols: context.symbols))
     story = (behaviors.count == 1 ? diagnosis.behaviorStory : nil) ?? BehaviorStory(behavior, report: report)
+    let needsValues = !(report.verdict == .violates && story.namesCause)
+    var words = BehaviorSentences(behavior, sentences: Sentences(symbols: context.symbols))
+    if needsValues { words.detail = .values }
+    self.words = words
+    related = needsValues ? ValueSlice(behavior, count: Self.relatedMaximum).ranked : []
   }
 
   package var behavior: CheckedBehavior { words.behavior }
 
   package var wrongStep: BehaviorStory.WrongStep? { report.verdict == .violates ? story.wrongStep : nil }
 
-  /// The clause after the verdict.
+  /// The clause after the verdict; without a violation of Raft, the model checker's own result is part of it.
   package var headline: String {
     if let wrongStep { return words.headline(wrongStep) }
     if let violation { return violation.headline(by: words.sentences) }
-    if let reason = InconclusiveReason(report, context: context) { return reason.clause }
+    if let reason = InconclusiveReason(report, context: context) {
+      return words.failureClause.map { "\($0); \(reason.clause)" } ?? reason.clause
+    }
     let scope = report.isRestricted ? "the chosen properties" : "Raft's safety"
-    return "no violation of \(scope)" + (context.unfinishedCount > 0 ? " in the part that was read" : "")
+    let clause = "no violation of \(scope)" + (context.unfinishedCount > 0 ? " in the part that was read" : "")
+    guard let failure = words.failureClause else { return clause }
+    let isPlain = !report.isRestricted && context.unfinishedCount == 0 && words.gaps == nil && asides.isEmpty && story.followsRules
+    return "\(isPlain ? "Raft's rules hold" : clause), but \(failure)"
   }
+
+  /// The title of a picture, which begins with the model checker's result unless Raft is violated.
+  package var title: String? {
+    guard violation == nil, let failure = words.failureClause else { return nil }
+    let isNamed = behavior.failure?.name.map { failure.hasPrefix(VisibleText.escaped($0)) } ?? false
+    return isNamed ? failure : failure.prefix(1).uppercased() + failure.dropFirst()
+  }
+
+  /// What the check found, for a picture whose title is the model checker's result.
+  package var assessment: String {
+    let clause = InconclusiveReason(report, context: context).map { "Inconclusive: \($0.clause)" }
+    return (clause ?? "This check found no violation of \(report.isRestricted ? "the chosen properties" : "Raft's safety")") + "."
+  }
+
+  /// How the states differ from a whole behavior.
+  package var caveats: [String] { [words.origin, words.gaps].compactMap { $0 } }
 
   /// The model checker's verdict, and how the check relates to it.
   package var opening: String {
     let count = context.behaviors.count
     let choice = count > 1 ? "Of \(count) behaviors, this is \(words.sentences.name(group))." : nil
-    return Self.paragraph([choice, words.origin, words.statedFailure, wrongPlace, doubt])
+    return Self.paragraph([choice, words.origin, statedFailure, wrongPlace, doubt, words.gaps])
+  }
+
+  /// The first line already has the failure if nothing is violated, so this only says who reports it.
+  private var statedFailure: String? {
+    guard title != nil else { return words.statedFailure }
+    return "\(VisibleText.escaped(behavior.checker ?? "The model checker")) reports that failure."
   }
 
   private var wrongPlace: String? {
@@ -52,7 +88,11 @@ package struct BehaviorAccount {
 
   /// Why the check may not explain the model checker's verdict.
   private var doubt: String? {
-    guard report.verdict != .inconclusive, let failure = behavior.failure else { return nil }
+    guard let failure = behavior.failure else { return nil }
+    let choice = steps.count < behavior.states.count - 1 && !related.isEmpty && behavior.ending == .finite
+    guard report.verdict != .inconclusive else {
+      return choice ? "These steps wrote values related to the last one." : nil
+    }
     if [.temporalProperty, .deadlock].contains(failure.kind) { return "This check covers safety only." }
     if let property = failure.name.flatMap({ PropertyKind(specificationName: $0) }) {
       switch report.properties.first(where: { $0.kind == property })?.status {
@@ -66,17 +106,28 @@ package struct BehaviorAccount {
     return failure.name.map { "This check does not evaluate \(VisibleText.escaped($0))." }
   }
 
-  /// The states whose steps tell the story, and without a wrong step those of a loop and the last restarts.
-  package var steps: [Int] {
+  /// The states whose steps tell the story, in ascending order.
+  package var steps: [Int] { rankedSteps.sorted() }
+
+  /// The same, the most important first: the wrong step, the last, the violation, the evidence, and then the related ones.
+  ///
+  /// Without a wrong step they include those of a loop, and the last restarts.
+  package var rankedSteps: [Int] {
     let numbers = behavior.states.dropFirst().map(\.number)
-    var steps = Set(story.steps)
+    var told = Set(story.steps)
     if wrongStep == nil {
-      if case .loop(let first, _) = behavior.ending { steps.formUnion(numbers.filter { $0 >= first }) }
-      if steps.count < 2 || behavior.ending == .stuttering { steps.formUnion(numbers.suffix(4)) }
-      let restarts = behavior.states.dropFirst().filter { $0.events.contains { $0.kind == .start } }
-      steps.formUnion(restarts.suffix(2).map(\.number))
+      if case .loop(let first, _) = behavior.ending { told.formUnion(numbers.filter { $0 >= first }) }
+      if told.count < 2 && related.count < 2 || behavior.ending == .stuttering {
+        told.formUnion(numbers.suffix(4))
+      }
+      let restarts = behavior.states.dropFirst().filter { $0.events.contains { $0.kind == .crash } }
+      told.formUnion(restarts.suffix(2).map(\.number))
     }
-    return steps.sorted()
+    let first = [wrongStep?.state, told.max(), story.outcome?.state].compactMap { $0 }
+    let proof = (first + (wrongStep?.evidence ?? []).reversed()).filter(told.contains)
+    let leading = wrongStep == nil && behavior.ending == .finite ? Array(related.prefix(3)) : []
+    let rest = related.prefix(behavior.hasNoServers || report.verdict == .inconclusive ? .max : 8)
+    return (proof + leading + told.sorted(by: >) + (behavior.ending == .finite ? rest : [])).uniqued
   }
 
   /// The labelled sentences that follow the steps.
@@ -89,7 +140,7 @@ package struct BehaviorAccount {
     ]
     if let outcome = story.outcome,
       outcome.state > wrongStep.state
-        || Self.guarantees.contains(outcome.violation.kind) && wrongStep.fault.rule != nil
+        || PropertyKind.guarantees.contains(outcome.violation.kind) && wrongStep.fault.rule != nil
     {
       let clash = isBrief ? "" : ": " + words.sentences.explanation(of: outcome.violation).headline
       findings.append(
@@ -137,32 +188,31 @@ package struct BehaviorAccount {
   /// The number of states that were read, including those of FizzBee that lie within one step.
   package var stateCount: Int {
     let count = behavior.states.count + behavior.droppedStates
-    return behavior.origin == .printed ? max(count, behavior.states.last?.number ?? 0) : count
+    return behavior.origin == .printed && words.gaps == nil ? max(count, behavior.states.last?.number ?? 0) : count
   }
 
   /// What was read, and what the verdict does not cover.
   package func coverage(variableMaximum: Int = .max) -> String {
+    let read = "Read \(Numerals.count(stateCount, "state")) (--details)."
+    if behavior.hasNoServers {
+      return "Read \(Numerals.count(stateCount, "state")). --details has all steps, and a mapping if this is Raft."
+    }
     let unused = behavior.unusedVariables.map { VisibleText.escaped($0) }
     let rest = unused.count > variableMaximum ? " and \(unused.count - variableMaximum) more" : ""
     let open = report.properties.filter { $0.status == .notObservable }.map(\.kind)
-    let main = open.filter(Self.guarantees.contains).map(\.name)
+    let main = open.filter(PropertyKind.guarantees.contains).map(\.name)
     let other = main.isEmpty ? "" : "other "
     let others = Numerals.count(open.count - main.count, "\(other)property", "\(other)properties")
     return Self.paragraph([
-      "Read \(Numerals.count(stateCount, "state")) (--details).",
+      read,
       behavior.droppedStates == 0
         ? nil : "The search for the wrong step omits \(Numerals.grouped(behavior.droppedStates)) of them.",
       unused.isEmpty ? nil : "Not used: \(unused.prefix(variableMaximum).joined(separator: ", "))\(rest).",
-      open.isEmpty || report.verdict == .violates
+      open.isEmpty || report.verdict == .violates || report.lacksGuarantees
         ? nil
         : "Could not check \(Numerals.list(main + (open.count > main.count ? [others] : []), "or")).",
     ])
   }
-
-  /// The properties of Figure 3.
-  private static let guarantees: [PropertyKind] = [
-    .electionSafety, .leaderAppendOnly, .logMatching, .leaderCompleteness, .stateMachineSafety,
-  ]
 
   /// The result on one line, for a table of many runs.
   package var summary: String {
@@ -173,7 +223,7 @@ package struct BehaviorAccount {
 
   /// A step on one line: `State 14, Restart(n1): n1 restarts.`.
   package func sentence(_ state: BehaviorState) -> String {
-    "State \(state.number)\(words.label(of: state).map { ", \($0)" } ?? ""): \(words.effect(of: state))."
+    "State \(state.number)\(words.label(of: state).map { ", \($0)" } ?? ""): \(words.sentence(of: state))"
   }
 
   /// The whole account as unwrapped lines.

@@ -19,10 +19,38 @@ extension BehaviorSentences {
     }
   }
 
+  /// The model checker's verdict as a clause for the first line: `MatchGrows fails in state 55`.
+  package var failureClause: String? {
+    guard let failure = behavior.failure, behavior.origin != .rerun, let last = finalState?.number else {
+      return nil
+    }
+    let name = failure.name.map { VisibleText.escaped($0) }
+    return switch failure.kind {
+    case .invariant: "\(name ?? "an invariant") fails in state \(last)"
+    case .actionProperty: "the step to state \(last) violates \(name ?? "an action property")"
+    case .temporalProperty: "the behavior violates \(name ?? "a temporal property")"
+    case .deadlock: "state \(last) is a deadlock"
+    case .assertion: "\(name ?? "an assertion") fails after state \(last)"
+    case .error: "the model checker stopped with an error in state \(last)"
+    }
+  }
+
+  /// The states that the input omits.
+  var gaps: String? {
+    guard behavior.origin != .excerpt else { return nil }
+    let spans = behavior.states.filter(\.followsGap).map { state in
+      guard let first = predecessor(of: state).map({ $0.number + 1 }) else { return "those before \(state.number)" }
+      return first == state.number - 1 ? "\(first)" : "\(first)–\(state.number - 1)"
+    }
+    guard !spans.isEmpty else { return nil }
+    let listed = spans.prefix(3).joined(separator: ", ") + (spans.count > 3 ? " and more" : "")
+    return "The behavior has \(spans.count == 1 ? "a gap" : "gaps"), where steps are not checked. States left out: \(listed)."
+  }
+
   /// How the states relate to those that the model checker printed; nil if they are the same.
   package var origin: String? {
     switch behavior.origin {
-    case .printed: nil
+    case .printed, .shortened: nil
     case .rerun:
       "minimize built this run from the steps of a counterexample. No model checker has checked it."
     case .excerpt: "This is an excerpt, which omits some states of the behavior."
@@ -46,8 +74,11 @@ extension BehaviorSentences {
 
   /// Where the last step is defined, and which variables it changes.
   var lastStep: String? {
-    guard let last = finalState, behavior.states.count > 1, !last.changedVariables.isEmpty else { return nil }
-    let names = Numerals.list(last.changedVariables.map { VisibleText.escaped($0) }, "and")
+    guard let last = finalState, behavior.states.count > 1, !last.changedVariables.isEmpty, !last.followsGap,
+      last.differences.isEmpty || definedAction(of: last.number) != nil
+    else { return nil }
+    let changed = last.changedVariables.map { VisibleText.escaped($0) }
+    let names = changed.count > 4 ? "\(changed.count) variables" : Numerals.list(changed, "and")
     return "The last step\(definedAction(of: last.number).map { ", \($0)," } ?? "") changes \(names)."
   }
 
@@ -60,7 +91,7 @@ extension BehaviorSentences {
     }
     guard leaders.isEmpty else { return "In state \(last.number), \(Numerals.list(leaders, "and"))." }
     let neverLeads =
-      behavior.origin != .excerpt && behavior.droppedStates == 0
+      behavior.origin != .excerpt && behavior.droppedStates == 0 && gaps == nil
       && behavior.states.allSatisfy {
         $0.servers.allSatisfy { $0.observation.role.value ?? .leader != .leader }
       }

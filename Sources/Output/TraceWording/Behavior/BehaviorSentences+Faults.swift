@@ -52,6 +52,12 @@ extension BehaviorSentences {
         sentences.secondVote(of: step.server, in: term),
         "\(action) let \(server) vote for \(second), although it had voted for \(first) in that term."
       )
+    case .probableSecondVote(let first, let second, let term):
+      let earlier = first == step.server ? "was itself a candidate" : "had already answered \(name(first))"
+      return (
+        "\(server) probably voted twice in term \(term)",
+        "\(action) probably let \(server) vote for \(name(second)), although it \(earlier) in that term. Its vote was not read, but the response is not marked as a refusal."
+      )
     case .voteForgotten(let candidate, let term, let inRestart):
       return (
         inRestart
@@ -67,7 +73,7 @@ extension BehaviorSentences {
     case .voteMiscounted(let voter, let voteTerm?, let term):
       return (
         "\(server) counted a vote of \(voteTerm < term ? "an earlier" : "another") term",
-        "\(action) counted \(name(voter))'s vote of term \(voteTerm) for the election of term \(term)."
+        "\(action) counted \(voter == step.server ? "\(server)'s own" : "\(name(voter))'s") vote of term \(voteTerm) for the election of term \(term)."
       )
     case .voteMiscounted(let voter, nil, let term):
       return (

@@ -1,15 +1,19 @@
+import RaftTraceChecker
 package import TraceFormat
 
 /// Describes a model checker's behavior in the terms of its specification; all texts are safe to print.
 package struct BehaviorSentences {
   package let behavior: CheckedBehavior
+  package var detail = Detail.brief
   let sentences: Sentences
+  let rates: ChangeRates
   /// Whether the steps are defined in several places, so that even a step called `Next` has a telling line.
   private let hasSeveralDefinitions: Bool
   private let offsets: [Int: Int]
 
   package init(_ behavior: CheckedBehavior, sentences: Sentences) {
     (self.behavior, self.sentences) = (behavior, sentences)
+    rates = ChangeRates(behavior)
     offsets = Dictionary(zip(behavior.states.map(\.number), 0...)) { first, _ in first }
     hasSeveralDefinitions = Set(behavior.states.dropFirst().compactMap { $0.action?.line }).count > 1
   }
@@ -52,12 +56,5 @@ package struct BehaviorSentences {
   func predecessor(of state: BehaviorState) -> BehaviorState? {
     behavior.origin == .excerpt
       ? self[state.number - 1] : behavior.states.prefix(offsets[state.number] ?? 0).last
-  }
-
-  /// What the step into a state did, without a full stop: `n2 campaigns in term 2`.
-  package func effect(of state: BehaviorState) -> String {
-    let before = predecessor(of: state)
-    if before == nil, state.number <= 1 { return "The run begins" }
-    return StepEffect(before: before, after: state, sentences: sentences).text
   }
 }

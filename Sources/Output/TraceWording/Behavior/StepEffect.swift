@@ -14,12 +14,18 @@ struct StepEffect {
   let before: BehaviorState?
   let after: BehaviorState
   let sentences: Sentences
+  private var all: [(server: ServerID, deeds: [Deed])] = []
 
-  var text: String {
+  init(before: BehaviorState?, after: BehaviorState, sentences: Sentences) {
+    (self.before, self.after, self.sentences) = (before, after, sentences)
     let ids = (after.servers.map(\.id) + after.events.map(\.server)).uniqued
     // An atomic election is told from its winner.
     let ordered = (ids.filter { after[$0]?.observation.role == .known(.leader) } + ids).uniqued
-    let all = ordered.map { (server: $0, deeds: deeds(of: $0)) }.filter { !$0.deeds.isEmpty }
+    all = ordered.map { (server: $0, deeds: deeds(of: $0)) }.filter { !$0.deeds.isEmpty }
+  }
+
+  /// Nil if nothing in the step is understood.
+  var text: String? {
     let clauses = all.map(\.deeds).uniqued.map { deeds in
       let servers = all.filter { $0.deeds == deeds }.map(\.server)
       let words = deeds.map {
@@ -30,7 +36,23 @@ struct StepEffect {
     return clauses.isEmpty ? withoutServer : clauses.joined(separator: "; ")
   }
 
-  private var withoutServer: String {
+  /// Whether the text says only that a message arrives or leaves, and not what it does.
+  var onlyReceives: Bool { verbs.isSubset(of: ["receive", "answer"]) }
+
+  /// Whether the text leaves a difference unsaid; the bookkeeping of a new role or term goes without saying.
+  func omits(_ difference: StateDifference) -> Bool {
+    switch difference.part.flatMap(SpecConcept.init) {
+    case nil: true
+    case .matchIndex?: verbs.isDisjoint(with: ["record", "become", "restart", "campaign", "move"])
+    case .lastApplied?: !verbs.contains("restart")
+    case .messages?, .action?: false
+    default: onlyReceives
+    }
+  }
+
+  private var verbs: Set<String> { Set(all.flatMap { $0.deeds.map(\.verb) }) }
+
+  private var withoutServer: String? {
     for event in after.events {
       switch event.kind {
       case .messageDropped(let message): return "\(owned(message)) is dropped"
@@ -38,8 +60,7 @@ struct StepEffect {
       default: continue
       }
     }
-    let names = after.changedVariables.map { VisibleText.escaped($0) }
-    return names.isEmpty ? "Raft's state stays the same" : "The step changes \(Numerals.list(names, "and"))"
+    return nil
   }
 
   private func deeds(of id: ServerID) -> [Deed] {
@@ -63,7 +84,11 @@ struct StepEffect {
     if answers.contains(where: { $0.verb == "vote" }) {
       deeds.removeAll { ["move", "keep"].contains($0.verb) }
     }
-    deeds += deeds.isEmpty ? answers : answers.filter { $0.verb == "vote" && !deeds.contains($0) }
+    deeds += deeds.isEmpty ? answers : answers.filter { ["vote", "answer"].contains($0.verb) && !deeds.contains($0) }
+    // Without roles, the request is all that shows a campaign.
+    if deeds.map(\.verb) == ["move"], let message = sent.first, message.body.type == .requestVoteRequest {
+      deeds.append(request(message, among: sent))
+    }
     // The message explains why the server undoes something.
     if let message = received.first, deeds.contains(where: { ["lower", "remove"].contains($0.verb) }) {
       deeds.insert(Deed("receive", owned(message)), at: 0)
@@ -211,6 +236,7 @@ struct StepEffect {
       let isRepeated = was?.votedFor == .known(peer) && was?.currentTerm == message.term
       let grant = isRepeated ? Deed("repeat", "its vote \(vote.rest)") : vote
       return response.voteGranted.value.map { $0 ? grant : Deed("refuse", "to vote \(vote.rest)") }
+        ?? Deed("answer", "\(sentences.name(peer))'s RequestVote")
     case .appendEntriesResponse(let response):
       return response.success.value.map {
         Deed($0 ? "accept" : "reject", "\(sentences.name(peer))'s AppendEntries")

@@ -26,12 +26,16 @@ package struct InconclusiveReason {
   /// Returns nil if the verdict is not inconclusive.
   package init?(_ report: CheckReport, context: ReportContext) {
     guard report.verdict == .inconclusive else { return nil }
-    if let parts = context.behaviors.map(\.value.missingParts).first(where: { !$0.isEmpty }) {
+    if !context.behaviors.isEmpty, context.behaviors.allSatisfy(\.value.hasNoServers) {
+      self.init("missingVariables", "no variable was recognized as Raft's")
+    } else if let parts = context.behaviors.map(\.value.missingParts).first(where: { !$0.isEmpty }) {
       self.init(
         "missingVariables", "no variable was recognized as \(VisibleText.escaped(Numerals.list(parts, "or")))"
       )
     } else if let reservation = report.reservation {
       self.init(reservation, context.symbols)
+    } else if report.lacksGuarantees {
+      self.init("tooLittleInformation", "none of Raft's five safety properties could be checked")
     } else if context.hasOnlyTestResults(report) {
       self.init("onlyTestResults", "the log has only the tester's results")
     } else if context.hasOnlyErrors(report) {

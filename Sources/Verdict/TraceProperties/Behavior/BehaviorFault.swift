@@ -3,6 +3,8 @@ package import TraceCore
 /// What a server does wrong in one step of a behavior.
 package enum BehaviorFault: Hashable, Sendable {
   case secondVote(first: ServerID, second: ServerID, Term)
+  /// The votes are not read, but the server campaigned or answered for `first`, and does not refuse `second`.
+  case probableSecondVote(first: ServerID, second: ServerID, Term)
   /// The server clears its vote and stays in the term.
   case voteForgotten(candidate: ServerID, Term, inRestart: Bool)
   case voteForStaleLog(candidate: ServerID, candidateLog: LogPosition, voterLog: LogPosition)
@@ -26,7 +28,7 @@ package enum BehaviorFault: Hashable, Sendable {
   /// The rule that is broken; nil for `violated`.
   package var rule: ReplayRule? {
     switch self {
-    case .secondVote: ReplayRule(of: .voteIsKept)
+    case .secondVote, .probableSecondVote: ReplayRule(of: .voteIsKept)
     case .voteForgotten(_, _, let inRestart): ReplayRule(of: inRestart ? .restartKeepsVote : .voteIsKept)
     case .voteForStaleLog, .electedWithStaleLog: ReplayRule(of: .voteLogUpToDate)
     case .voteMiscounted: ReplayRule(of: .countedVotesArrived)
@@ -37,6 +39,9 @@ package enum BehaviorFault: Hashable, Sendable {
     case .violated: nil
     }
   }
+
+  /// Whether the step is known to break a rule.
+  package var isCertain: Bool { if case .probableSecondVote = self { false } else { rule != nil } }
 
   /// The name of the rule or the property, which is equal for two faults of one kind.
   package var kind: String {

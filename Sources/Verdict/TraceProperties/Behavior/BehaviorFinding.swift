@@ -63,6 +63,8 @@ extension BehaviorIndex {
           && ($0.rule == finding.rule || $0.breaks(.leaderHasVotes) && finding.breaks(.countedVotesArrived))
       }
       guard var same else { return finding }
+      // The responses prove what the states only suggest.
+      if case .probableSecondVote = finding.fault { return nil }
       if case .refuted = finding.fault, case .refuted = same.fault {
         same.evidence += finding.evidence
         return same

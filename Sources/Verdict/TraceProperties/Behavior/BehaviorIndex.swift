@@ -28,6 +28,10 @@ struct BehaviorIndex {
   private(set) var adoptions: [ConfigurationID: [Act]] = [:]
   /// Whether the states show that a server votes for another.
   private(set) var showsVotes = false
+  /// Whether candidates ask themselves for a vote, so that a campaign is no vote yet.
+  private(set) var asksItself = false
+  /// The first step after states that the input omits.
+  let firstGap: Int?
   private var campaigns: [Term: [Act]] = [:]
   private var steps: [SourcePosition: Int] = [:]
   private let configurations: [ConfigurationID: Configuration]
@@ -37,7 +41,9 @@ struct BehaviorIndex {
   init(_ behavior: CheckedBehavior, configurations: [ConfigurationID: Configuration]) {
     (states, self.configurations) = (behavior.states, configurations)
     group = behavior.states.lazy.compactMap(\.events.first).first?.group ?? TraceSymbols.defaultGroup
-    mayHideMembership = Set(behavior.unusedVariables + behavior.states.compactMap(\.action?.name)).contains {
+    firstGap = behavior.states.firstIndex(where: \.followsGap)
+    let unread = behavior.hasFixedMembers ? [] : behavior.unusedVariables
+    mayHideMembership = Set(unread + behavior.states.compactMap(\.action?.name)).contains {
       $0.mentions("config", "confchange", "member", "addserver", "addnode", "join", "learner", "witness")
     }
     isExcerpt = behavior.origin == .excerpt
@@ -46,7 +52,10 @@ struct BehaviorIndex {
       steps[state.position] = step
       changes.append(state.servers.compactMap { change(of: $0, in: step) })
       senders.append(changes[step].flatMap(\.received).compactMap { sent[$0] })
-      for case .messageSent(let message) in state.events.map(\.kind) { sent[message] = step }
+      for case .messageSent(let message) in state.events.map(\.kind) {
+        sent[message] = step
+        if message.destination == .known(message.source) { asksItself = true }
+      }
       for change in changes[step] { add(change) }
     }
   }
@@ -73,6 +82,8 @@ struct BehaviorIndex {
     if let candidate = change.newVote {
       votes[act.term, default: []].append((act, candidate))
       if candidate != change.id { showsVotes = true }
+    } else if let candidate = change.answeredCandidate {
+      votes[act.term, default: []].append((act, candidate))
     }
     for entry in change.addedEntries.compactMap(\.position.value) { copies[entry, default: []].append(act) }
     if let id = after.observation.configuration.value, before.observation.configuration != .known(id) {
@@ -98,7 +109,7 @@ struct BehaviorIndex {
   func isExact(_ step: Int) -> Bool {
     // After a state that could not be read, all servers start again.
     let events = states[step].events
-    guard step > 0, events.count < 2 || events.contains(where: { $0.kind != .start }) else { return false }
+    guard step > 0, !states[step].followsGap, events.count < 2 || events.contains(where: { $0.kind != .start }) else { return false }
     return !isExcerpt || states[step - 1].number == states[step].number - 1
   }
 
@@ -132,7 +143,9 @@ struct BehaviorIndex {
       $0.step <= election.step && mayHideVote(for: election.server, after: $0)
     }
     let others = counted.isEmpty ? (voters + unknown).map(\.server) : counted
-    return Set(others + [election.server]).sorted()
+    // A candidate that asks itself may have given its vote to a rival.
+    let ownVote = self[election]?.shownVote ?? election.server
+    return Set(others + (asksItself && ownVote != election.server ? [] : [election.server])).sorted()
   }
 
   /// Whether a server that has entered a term can vote for a candidate without a change of its state.
@@ -147,6 +160,8 @@ struct BehaviorIndex {
 
   /// The voters among whom these servers are no majority; nil if they are a quorum before or after the step, or may be.
   func votersWithoutMajority(_ servers: [ServerID], for act: Act) -> [ServerID]? {
+    // A vote or a copy may have come and gone in the states that are left out.
+    guard act.step < firstGap ?? .max else { return nil }
     let isFixed = adoptions.isEmpty && !mayHideMembership
     var voters: [ServerID]?
     for state in states[max(0, act.step - 1)...act.step] {

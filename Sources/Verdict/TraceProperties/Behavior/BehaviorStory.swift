@@ -28,6 +28,18 @@ package struct BehaviorStory: Sendable {
   /// The first wrong step of each kind on which the failure does not depend; without `wrongStep`, they do no harm.
   package private(set) var unrelated: [WrongStep] = []
 
+  /// False if a step departs from Raft's rules, even one that a variant allows, such as a commit without a majority.
+  package private(set) var followsRules = true
+
+  /// Whether the wrong step breaks a rule and explains the failure, so that the steps need no values beside them.
+  package var namesCause: Bool {
+    switch wrongStep?.fault {
+    case nil, .probableSecondVote?: false
+    case .violated?: explainsFailure && wrongStep?.state != outcome?.state
+    default: explainsFailure
+    }
+  }
+
   /// The most steps that a story tells.
   private static let stepMaximum = 8
 
@@ -35,7 +47,7 @@ package struct BehaviorStory: Sendable {
   package init(_ behavior: CheckedBehavior, report: CheckReport) {
     guard let search = BehaviorCause(behavior, report) else { return }
     let (index, last) = (search.index, behavior.states.count - 1)
-    group = index.group
+    (group, followsRules) = (index.group, search.findings.isEmpty)
     var told = [last]
     let cause = search.cause
     if report.verdict == .violates, let wrong = cause ?? search.firstFault {

@@ -10,13 +10,40 @@ extension CheckReport {
     lacksVariables = symbols.behaviors.values.contains { !$0.missingParts.isEmpty }
     if lacksVariables, verdict == .conforms { verdict = .inconclusive }
     guard symbols.runKind == .model else { return }
-    for (_, behavior) in symbols.behaviors.sorted(by: { $0.key > $1.key }) {
+    isAboutStates = !symbols.behaviors.isEmpty
+    for (group, behavior) in symbols.behaviors.sorted(by: { $0.key > $1.key }) {
       for id in behavior.states.lazy.flatMap(\.servers).compactMap(\.observation.configuration.value) {
         configurations[id] = symbols[id]
       }
-      addFindings(of: behavior, isStrict: isStrict)
+      withdrawUnread(in: behavior, of: group)
+      if behavior.resemblesRaft { addFindings(of: behavior, isStrict: isStrict) }
     }
     decide()
+  }
+
+  /// Withdraws the findings that need a variable which was not read (law 1).
+  private mutating func withdrawUnread(in behavior: CheckedBehavior, of group: GroupID) {
+    guard behavior.resemblesRaft else {
+      withdraw(forWantOf: "a variable or a message that only Raft has") { $0.group == group }
+      conformance?.withdraw(refutations: { $0.group == group }, deviations: { $0.group == group })
+      return
+    }
+    guard !behavior.showsVotes else { return }
+    func needsVotes(_ refutation: Refutation) -> Bool {
+      refutation.group == group
+        && refutation.nearMisses.contains { [.leaderHasVotes, .countedVotesArrived].contains($0.rule.entry) }
+    }
+    withdraw(forWantOf: "the servers' votes") { $0.group == group && $0.kind == .leaderHasQuorum }
+    conformance?.withdraw(refutations: needsVotes, deviations: needsVotes)
+  }
+
+  /// Makes the violations that a wrong step leads to cite it as their first unexplained line.
+  private mutating func blame(_ cause: BehaviorFinding, _ search: BehaviorCause) {
+    let later = search.findings.filter { $0.step >= cause.step && ($0.isSymptom || $0.lacksMajority) }
+      .compactMap(\.violation)
+    for i in violations.indices where later.contains(violations[i]) {
+      violations[i].firstUnexplained = search.index.states[cause.step].position
+    }
   }
 
   private mutating func addFindings(of behavior: CheckedBehavior, isStrict: Bool) {
@@ -33,12 +60,13 @@ extension CheckReport {
     guard let cause = search.cause ?? search.firstFault else { return }
     // A trace that was only converted to states has no failure against which to weigh its steps.
     let isFromChecker = behavior.failure != nil || behavior.states.contains { $0.action?.module != nil }
-    if !isStrict, isFromChecker, behavior.origin == .printed, behavior.droppedStates == 0,
+    if !isStrict, isFromChecker, behavior.isChecked, behavior.droppedStates == 0,
       search.cause == nil,
       proven.allSatisfy(\.isOftenHarmless), conformance?.refutationCount == conformance?.refutations.count
     {
       return tolerate(proven, search)
     }
+    if search.cause != nil { blame(cause, search) }
     // A violated property stays the subject of the report unless the replay has refuted a step.
     let isWhole = behavior.missingParts.isEmpty && behavior.origin != .excerpt
     guard conformance?.status == .violates || isWhole && violations.isEmpty else { return }
@@ -69,4 +97,27 @@ extension ConformanceResult {
     if known == nil { refutationCount += 1 }
     status = .violates
   }
+}
+
+extension CheckedBehavior {
+  /// Whether every server's vote was read in every state.
+  package var showsVotes: Bool { states.allSatisfy { $0.servers.allSatisfy(\.observation.votedFor.isKnown) } }
+
+  /// Whether more was read than a number called term or epoch, which many other protocols have and may lower.
+  fileprivate var resemblesRaft: Bool {
+    states.isEmpty
+      || states.contains { state in
+        state.events.contains { $0.kind.message != nil }
+          || state.servers.contains {
+            $0.observation.role.isKnown || $0.observation.votedFor.isKnown || $0.log?.last?.term.isKnown == true
+          }
+      }
+  }
+}
+
+extension PropertyKind {
+  /// The five properties of Figure 3.
+  package static let guarantees: [PropertyKind] = [
+    .electionSafety, .leaderAppendOnly, .logMatching, .leaderCompleteness, .stateMachineSafety,
+  ]
 }

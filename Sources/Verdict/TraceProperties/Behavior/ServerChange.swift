@@ -32,11 +32,24 @@ struct ServerChange {
     return before.shownVote != after.shownVote || !keepsTerm && decides ? after.shownVote : nil
   }
 
-  /// The other servers whose votes the server begins to count for its term.
+  /// The candidate that gets a response other than a refusal from a server whose vote is not read.
+  var answeredCandidate: ServerID? {
+    guard !after.observation.votedFor.isKnown else { return nil }
+    for case .messageSent(let message) in events.map(\.kind) {
+      guard case .requestVoteResponse(let response) = message.body, response.voteGranted != .known(false),
+        ([message] + received).contains(where: { $0.term == after.observation.currentTerm })
+      else { continue }
+      return message.destination.value
+    }
+    return nil
+  }
+
+  /// The servers whose votes the server begins to count for its term; its own only if it arrives as a response.
   var newlyCounted: [ServerID] {
     guard after.has(.candidate) || after.has(.leader) else { return [] }
     let earlier = keepsTerm ? before.countedVotes ?? [] : []
-    return (after.countedVotes ?? []).filter { $0 != id && !earlier.contains($0) }
+    let answersItself = received.contains { $0.source == id && $0.body.type == .requestVoteResponse }
+    return (after.countedVotes ?? []).filter { ($0 != id || answersItself) && !earlier.contains($0) }
   }
 
   /// The last entry that the step commits; a specification may record it without a commit index.

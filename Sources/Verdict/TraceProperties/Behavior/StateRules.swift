@@ -7,7 +7,9 @@ import TraceCore
 ///
 /// Each item gives what the states show, and when the step is then wrong:
 ///
-/// - a vote for a less up-to-date log, or an entry after another predecessor than its leader had: always.
+/// - a vote for a less up-to-date log, or an entry after another predecessor than its leader had: always, unless the
+///   candidates' requests describe their logs in fields that were not read.
+/// - responses to two candidates, if the votes are not read: probably, if both become leader.
 /// - an election or a commit without a majority, or a commit that needs a server of a later term: if it leads to a violation
 ///   of safety, or is the last step and the invariant's name has `Quorum` or `Majority`.
 /// - an atomic election with a stale log; a lost term, vote or entry; a miscounted vote; a commit of an old term or by a
@@ -33,6 +35,7 @@ struct StateRules {
     where index.isExact(change.step) && !change.before.observation.isEmpty {
       guard let act = index.act(of: change) else { continue }
       checkVoteIsKept(change, act)
+      checkAnswer(change, act)
       checkCandidatesLog(change, act)
       checkCountedVotes(change, act)
       checkElection(change, act)
@@ -56,6 +59,21 @@ struct StateRules {
     }
   }
 
+  private mutating func checkAnswer(_ change: ServerChange, _ act: Act) {
+    guard let candidate = change.answeredCandidate else { return }
+    let leaders = (index.elections[act.term] ?? []).map(\.server)
+    let campaigns = index.asksItself ? [] : index.campaigns(of: act.server, in: act.term, through: act.step)
+    let answers = (index.votes[act.term] ?? []).filter { $0.act.server == act.server && $0.act.step < act.step }
+    guard leaders.contains(candidate),
+      let first = (campaigns.map { (act: $0, candidate: act.server) } + answers).first(where: {
+        $0.candidate != candidate && leaders.contains($0.candidate)
+      })
+    else { return }
+    add(
+      .probableSecondVote(first: first.candidate, second: candidate, act.term), act,
+      .voted(candidate: candidate, act.term), [first.act])
+  }
+
   private mutating func checkCandidatesLog(_ change: ServerChange, _ act: Act) {
     // Some specifications record the leader that a server follows as its vote.
     guard let candidate = change.newVote, candidate != act.server, !change.restarts,
@@ -67,10 +85,14 @@ struct StateRules {
     }
     let logs = (campaigns.map { index[$0] } + [current]).compactMap { $0?.observation.lastLog.value }
     guard let offered = logs.max(), let own = lastEntry(of: change), offered < own else { return }
+    // CCF, for one, compares the last signed entries.
+    let comparesOtherwise = change.received.contains {
+      if case .requestVoteRequest(let request) = $0.body { !request.lastLog.isKnown } else { false }
+    }
     add(
       .voteForStaleLog(candidate: candidate, candidateLog: offered, voterLog: own), act,
       .voted(candidate: candidate, act.term), [campaigns.last, copy(of: own, at: act.server, act)],
-      isProven: campaigns.allSatisfy { index.isExact($0.step) })
+      isProven: !comparesOtherwise && campaigns.allSatisfy { index.isExact($0.step) })
   }
 
   private mutating func checkCountedVotes(_ change: ServerChange, _ act: Act) {
@@ -85,7 +107,7 @@ struct StateRules {
       func vote(in term: Term) -> Act? {
         index.votes(for: act.server, in: term, through: act.step).last { $0.server == voter }
       }
-      guard vote(in: act.term) == nil else { continue }
+      guard vote(in: act.term) == nil, act.step < index.firstGap ?? .max else { continue }
       let voteTerm: Term?
       if let message = change.received.first(where: { $0.source == voter }),
         case .requestVoteResponse(let response) = message.body, let isGranted = response.voteGranted.value,

@@ -44,6 +44,8 @@ public struct CheckReport: Sendable {
   package internal(set) var lineOrder = LineOrder()
   /// Whether a model's states lack a variable that the verdict `conforms` needs.
   var lacksVariables = false
+  /// Whether the input is a model's behavior, which conforms only if a property of Figure 3 could be checked.
+  var isAboutStates = false
   /// The odd steps of each behavior that neither harm safety nor lead to its failure.
   var oddSteps: [GroupID: [BehaviorStory.WrongStep]] = [:]
   /// The configurations in a model's states.
@@ -75,10 +77,10 @@ public struct CheckReport: Sendable {
     var report = self
     report.properties.removeAll { !kinds.contains($0.kind) }
     report.violations.removeAll { !kinds.contains($0.kind) }
+    report.isRestricted = true
     report.decide()
     if !kinds.contains(.electionSafety) { report.rivals = [] }
     if !kinds.contains(.leaderCompleteness) { report.possibleLosses = [] }
-    report.isRestricted = true
     if isGuess, report.verdict == .conforms { report.verdict = .inconclusive }
     return report
   }
@@ -89,6 +91,12 @@ public struct CheckReport: Sendable {
   public var decidesAll: Bool {
     !properties.contains { $0.status == .notObservable && (isRestricted || !$0.kind.isAboutClients) }
       && (conformance.map { $0.status == .violates || $0.decidesConformity && !$0.isPartial } ?? true)
+  }
+
+  /// Whether none of the five properties of Figure 3 could be checked in a model's behavior.
+  package var lacksGuarantees: Bool {
+    isAboutStates && !isRestricted && !properties.isEmpty
+      && properties.allSatisfy { $0.status == .notObservable || !PropertyKind.guarantees.contains($0.kind) }
   }
 
   /// The number of properties with a status.

@@ -84,7 +84,7 @@ struct ViewerReport {
     let steps = account.steps.compactMap { account.words[$0] }.map { state in
       var step = item(
         state.number == account.wrongStep?.state ? .wrongStep : .step, "\(state.number)",
-        account.words.effect(of: state) + ".", account.words.label(of: state) ?? "", line: state.position)
+        account.words.sentence(of: state), account.words.label(of: state) ?? "", line: state.position)
       step.group = account.group
       return step
     }

@@ -6,7 +6,7 @@ struct BehaviorScreen {
   let whole: ReportText
   let account: BehaviorAccount
 
-  /// The fewest steps to which the table shrinks to fit the screen.
+  /// The fewest steps to which the table shrinks to fit the screen, if it has a wrong step.
   private static let stepMinimum = 4
   /// A behavior with more states is easier to understand after minimization.
   private static let drawableStates = 12
@@ -14,8 +14,9 @@ struct BehaviorScreen {
   var page: TextPage {
     guard !whole.options.isDetailed else { return joined(details) }
     var (count, isBrief) = (min(account.steps.count, whole.options.heightMaximum), false)
+    let least = account.wrongStep == nil ? 1 : Self.stepMinimum
     var page = joined(summary(steps: count, isBrief: isBrief))
-    while page.height > whole.options.heightMaximum, !isBrief || count > Self.stepMinimum {
+    while page.height > whole.options.heightMaximum, !isBrief || count > least {
       if isBrief { count -= 1 } else { isBrief = true }
       page = joined(summary(steps: count, isBrief: isBrief))
     }
@@ -33,10 +34,12 @@ struct BehaviorScreen {
       page.paragraph("--details lists \(Numerals.count(asides.count, "other departure")) from Raft.")
     }
     let end = section { page in
-      page.paragraph(account.coverage(variableMaximum: isBrief ? 4 : 12))
+      // The mapping says what is missing.
+      if !(isBrief && needsMapping) { page.paragraph(account.coverage(variableMaximum: isBrief ? 4 : 12)) }
       writeNext(to: &page)
     }
-    return beginning(.standard) + (needsMapping ? [] : [table(chosenSteps(count)), explanation]) + [end]
+    let steps = table(account.rankedSteps.prefix(count).sorted())
+    return beginning(.standard) + [steps] + (needsMapping ? [mapping] : [explanation]) + [end]
   }
 
   private var details: [TextPage] {
@@ -50,8 +53,8 @@ struct BehaviorScreen {
       whole.writeReplay(to: &page)
       writeNext(to: &page)
     }
-    let steps = table(account.behavior.states.map(\.number))
-    return beginning(.unlimited) + [steps, explanation] + proofs + [section(writeVariables), end]
+    let steps = table(account.behavior.states.map(\.number), detail: .whole)
+    return beginning(.unlimited) + [steps, explanation, mapping] + proofs + [section(writeVariables), end]
   }
 
   private var derivation: [TextPage] {
@@ -69,11 +72,13 @@ struct BehaviorScreen {
     return [steps] + proofs + [section(writeVariables)]
   }
 
+  /// Whether the first screen asks for a mapping; a specification of another system needs none.
   private var needsMapping: Bool {
     whole.report.verdict == .inconclusive && account.behavior.mappingDraft != nil
+      && !account.behavior.hasNoServers
   }
 
-  /// The verdict, the model checker's verdict, and the mapping to fill in.
+  /// The verdict, and the model checker's verdict.
   private func beginning(_ limits: ScreenLimits) -> [TextPage] {
     let verdict = section { page in
       page.flow(Headline(whole.report, context: whole.context).spans, hanging: 4)
@@ -82,31 +87,28 @@ struct BehaviorScreen {
         page.paragraph(remark, .undecided, indent: 2, hanging: 4)
       }
     }
-    let mapping = section { page in
-      guard needsMapping, let draft = account.behavior.mappingDraft else { return }
+    return [verdict, section { write(account.opening, to: &$0) }]
+  }
+
+  private var mapping: TextPage {
+    section { page in
+      guard whole.report.verdict == .inconclusive, let draft = account.behavior.mappingDraft else { return }
       page.paragraph("Complete this mapping, and save it as spec.yaml:")
-      page.blank()
       // A line of YAML must be neither wrapped nor cut.
       page.append(
         TextPage(width: .max) {
           for line in draft.split(separator: "\n") { $0.line([TextSpan("  \(line)")]) }
         })
     }
-    return [verdict, section { write(account.opening, to: &$0) }, mapping]
   }
 
-  /// The steps that fit: the wrong one, the last, the one that completes the violation, the evidence, and then the latest.
-  private func chosenSteps(_ count: Int) -> [Int] {
-    let all = account.steps
-    let first = [account.wrongStep?.state, all.last, account.story.outcome?.state].compactMap { $0 }
-    let ranked: [Int] = first + (account.wrongStep?.evidence ?? []).reversed() + all.reversed()
-    return ranked.uniqued.filter(all.contains).prefix(count).sorted()
-  }
-
-  private func table(_ states: [Int], location: ((SourcePosition) -> String)? = nil) -> TextPage {
-    section(
-      StepTable(words: account.words, states: states, marked: account.wrongStep?.state, location: location)
-        .write)
+  private func table(
+    _ states: [Int], detail: BehaviorSentences.Detail? = nil, location: ((SourcePosition) -> String)? = nil
+  ) -> TextPage {
+    var words = account.words
+    words.detail = detail ?? words.detail
+    return section(
+      StepTable(words: words, states: states, marked: account.wrongStep?.state, location: location).write)
   }
 
   /// Each violation with the states that prove it.

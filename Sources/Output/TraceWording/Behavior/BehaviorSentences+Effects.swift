@@ -1,0 +1,67 @@
+import RaftTraceChecker
+package import TraceFormat
+
+/// The sentences about what a step does: in Raft's terms where it is understood, and otherwise as values.
+extension BehaviorSentences {
+  /// How much an effect says about the variables that are not understood.
+  package enum Detail: Sendable {
+    /// Only if Raft's terms say nothing but that a message arrived.
+    case brief
+    case values
+    /// Nearly without a limit on the length.
+    case whole
+  }
+
+  /// What the step into a state did, without a full stop: `n2 campaigns in term 2`.
+  package func effect(of state: BehaviorState) -> String { parts(of: state).text }
+
+  /// The effect with a full stop, unless it ends in a value, of which the stop would seem to be a part.
+  package func sentence(of state: BehaviorState) -> String {
+    let effect = parts(of: state)
+    return effect.endsInValue ? effect.text : effect.text + "."
+  }
+
+  private func parts(of state: BehaviorState) -> (text: String, endsInValue: Bool) {
+    let before = predecessor(of: state)
+    if state.followsGap { return (effect(acrossGapTo: state, from: before), before != nil) }
+    if before == nil, state.number <= 1 {
+      let isOnlyState = behavior.states.count == 1
+      guard detail == .whole || isOnlyState, !state.differences.isEmpty else { return ("The run begins", false) }
+      return ("The run begins with \(words(for: state).text(state.differences))", true)
+    }
+    let effect = StepEffect(before: before, after: state, sentences: sentences)
+    guard let deeds = effect.text else {
+      let text = values(state.differences, of: state)
+      if !text.isEmpty { return (text, true) }
+      let names = state.changedVariables.map { VisibleText.escaped($0) }
+      return (names.isEmpty ? "Nothing changes" : "The step changes \(Numerals.list(names, "and"))", false)
+    }
+    if detail == .brief, !effect.onlyReceives { return (deeds, false) }
+    // Beside a deed, PlusCal's program counter only repeats the names of the actions.
+    let untold = (detail == .whole ? state.differences : rates.telling(state.differences).filter { $0.variable != "pc" })
+      .filter(effect.omits)
+    let text = values(untold, of: state, isAside: !effect.onlyReceives)
+    return text.isEmpty ? (deeds, false) : ("\(deeds); \(text)", true)
+  }
+
+  private func effect(acrossGapTo state: BehaviorState, from before: BehaviorState?) -> String {
+    guard let before else { return "The earlier states are left out" }
+    let text = values(state.differences, of: state)
+    return "Since state \(before.number), across the gap: \(text.isEmpty ? "nothing differs" : text)"
+  }
+
+  /// The differences, those of the variables that change least often first, and counters last.
+  private func values(_ differences: [StateDifference], of state: BehaviorState, isAside: Bool = false) -> String {
+    let shown = detail == .whole ? differences : rates.telling(differences)
+    func rank(_ difference: StateDifference) -> (Int, Double) {
+      (rates.counters.contains(difference.variable) ? 2 : difference.part == nil ? 0 : 1, rates[difference.variable])
+    }
+    return words(for: state, isAside: isAside).text(shown.sorted { rank($0) < rank($1) })
+  }
+
+  private func words(for state: BehaviorState, isAside: Bool = false) -> DifferenceWords {
+    if detail == .whole { return DifferenceWords(valueMaximum: 400, lengthMaximum: 2000) }
+    if state.number == finalState?.number { return DifferenceWords(valueMaximum: 100, lengthMaximum: 160) }
+    return DifferenceWords(valueMaximum: isAside ? 44 : 80, lengthMaximum: isAside ? 70 : 110)
+  }
+}

@@ -1,0 +1,88 @@
+import TraceFormat
+
+/// Writes the differences of a step, as in `config[s2].learners: + s1; commitPoint[n1].term: 0 → 2`.
+struct DifferenceWords {
+  /// The most characters of one value, and of all differences.
+  var valueMaximum: Int
+  var lengthMaximum: Int
+
+  /// The differences in the given order, as many as fit, and the number of the rest.
+  func text(_ differences: [StateDifference]) -> String {
+    var (shown, length) = ([String](), 0)
+    var rest = Self.groups(differences)[...]
+    while let group = rest.first {
+      let text = VisibleText.escaped("\(Self.path(of: group))\(changes(of: group))")
+      length += text.count + 2
+      guard shown.isEmpty || length <= lengthMaximum else { break }
+      shown.append(text)
+      rest.removeFirst()
+    }
+    if !rest.isEmpty { shown.append("\(rest.count) more") }
+    return shown.joined(separator: "; ")
+  }
+
+  /// Joins the changes of one collection, and equal changes at neighboring indices.
+  private static func groups(_ differences: [StateDifference]) -> [[StateDifference]] {
+    var groups: [[StateDifference]] = []
+    for difference in differences where difference.kind != .copies || difference.gain != 0 {
+      if let last = groups.last?.last, continues(last, with: difference) {
+        groups[groups.count - 1].append(difference)
+      } else {
+        groups.append([difference])
+      }
+    }
+    return groups
+  }
+
+  private static func continues(_ a: StateDifference, with b: StateDifference) -> Bool {
+    guard a.kind == .value, b.kind == .value else { return a.kind == b.kind && a.path == b.path }
+    return a.path.count > 1 && a.path.dropLast() == b.path.dropLast() && (a.old, a.new) == (b.old, b.new)
+      && [a, b].allSatisfy { $0.path.last?.hasPrefix("[") == true }
+  }
+
+  private static func path(of group: [StateDifference]) -> String {
+    var path = group[0].path
+    if group.count > 1, group[0].kind == .value {
+      let indices = group.compactMap { $0.path.last?.dropFirst().dropLast() }
+      path[path.count - 1] = "[\(indices.joined(separator: "|"))]"
+    }
+    return path.map { shortened(Redaction.quotation($0), to: 40) }.joined()
+  }
+
+  private func changes(of group: [StateDifference]) -> String {
+    guard group[0].kind == .value else {
+      let elements = group.filter { $0.added != nil } + group.filter { $0.added == nil }
+      var (texts, length) = ([String](), 0)
+      for text in elements.lazy.map(element) {
+        length += text.count + 2
+        guard texts.isEmpty || length <= lengthMaximum else { break }
+        texts.append(text)
+      }
+      let rest = elements.count - texts.count
+      return ": " + texts.joined(separator: ", ") + (rest > 0 ? " and \(rest) more" : "")
+    }
+    return switch (group[0].old, group[0].new) {
+    case (let old?, let new?): ": \(value(old, maximum: valueMaximum / 2)) → \(value(new))"
+    case (nil, let new?): " = \(value(new))"
+    case (_, nil): " is removed"
+    }
+  }
+
+  private func element(_ difference: StateDifference) -> String {
+    let copies = difference.kind == .copies && abs(difference.gain) > 1 ? "\(abs(difference.gain))× " : ""
+    return (difference.added == nil ? "- " : "+ ") + copies + value(difference.added ?? difference.removed ?? "")
+  }
+
+  private func value(_ text: String, maximum: Int? = nil) -> String {
+    Self.shortened(Redaction.quotation(text), to: maximum ?? valueMaximum)
+  }
+
+  /// Cuts a value after a whole element if possible, so that no number or name appears in part.
+  private static func shortened(_ text: String, to maximum: Int) -> String {
+    guard text.dropFirst(maximum).first != nil else { return text }
+    let start = text.prefix(maximum - 2)
+    guard let comma = start.lastIndex(of: ",") else { return start + "…" }
+    let closing = ["[": "]", "{": "}", "<": ">>"][String(text.prefix(1))] ?? ""
+    return start[...comma] + " …" + closing
+  }
+}
