@@ -15,7 +15,7 @@ extension CommandInput {
     let (result, trace, page) = try ProgressMeter.reading(files.paths, passes: 4) {
       let files = try RereadableFiles(files.paths)
       let result = try check(files, statistics: filter.window.statistics)
-      guard result.report.events > 0 else {
+      guard result.hasSteps else {
         throw Console.fail("the trace has no events to show", .undecided)
       }
       let trace = try viewerTrace(

@@ -12,6 +12,7 @@ struct ReleasedFileTests {
       ("minimized-wipe", "minimized-wipe.ndjson"), ("converted-restore", "converted-restore.ndjson"),
       ("converted-behavior", "converted-behavior.ndjson"),
       ("minimized-behavior", "minimized-behavior.ndjson"),
+      ("converted-states-5", "converted-states-5.ndjson"), ("minimized-states-5", "minimized-states-5.ndjson"),
       ("converted-export", "converted-export.ndjson"), ("converted-test", "converted-test.ndjson"),
       ("converted-server-logs", "converted-server-logs.ndjson"),
       ("drafted", "--mapping drafted.yaml ../../../Documentation/Mappings/n[123].log"),

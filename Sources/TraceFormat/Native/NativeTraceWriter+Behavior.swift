@@ -92,15 +92,3 @@ extension NativeTraceWriter {
     if !texts.isEmpty { json.member(key, verbatim: texts) }
   }
 }
-
-extension StateDifference {
-  /// Writes the members that native traces and JSON reports share.
-  package func write(to json: inout JSONWriter) {
-    json.member("kind", verbatim: kind.rawValue)
-    json.member("path", verbatim: path.map { Redaction.quotation($0) })
-    json.member("key", verbatim: key.map { Redaction.quotation($0) })
-    json.member("old", verbatim: old.map { Redaction.quotation($0) })
-    json.member("new", verbatim: new.map { Redaction.quotation($0) })
-    json.member("part", verbatim: part)
-  }
-}

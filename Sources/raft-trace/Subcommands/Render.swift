@@ -109,14 +109,13 @@ struct Render: Subcommand {
     let marks = try picture.readMarks()
     let files = try RereadableFiles(input.files.paths)
     let result = try input.check(files, statistics: filter.window.statistics)
-    let hasStates = result.symbols.behaviors.values.contains { !$0.states.isEmpty }
-    guard result.report.events > 0 || hasStates else { throw Console.fail("the trace has no events to draw", .undecided) }
+    guard result.hasSteps else { throw Console.fail("the trace has no events to draw", .undecided) }
 
     let notes = try picture.notes(marks, in: result)
     var drawing: DrawnFile
     let omitsSome: Bool
     // A client history has no servers, and so no states.
-    let isHistory = [.svg, .png].contains(format) && result.report.servers.isEmpty && !hasStates
+    let isHistory = [.svg, .png].contains(format) && result.report.servers.isEmpty && result.symbols.behaviors.isEmpty
     switch view ?? (marks != nil ? .timeline : format == .mmd || isHistory ? .sequence : .state) {
     case .state:
       let selection = try select(.stateGraph, result, input, files, title: notes.title)
@@ -172,6 +171,11 @@ struct Render: Subcommand {
         "Cannot infer the format of '\(output)'. Use --output-format, or one of the extensions \(endings).")
     }
   }
+}
+
+extension CheckResult {
+  /// Whether there is anything to draw; the behavior of another system has states, but no Raft events.
+  var hasSteps: Bool { report.events > 0 || symbols.behaviors.values.contains { !$0.states.isEmpty } }
 }
 
 extension CommandInput {

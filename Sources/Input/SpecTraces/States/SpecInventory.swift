@@ -55,8 +55,7 @@ struct SpecInventory {
 
   /// Describes a behavior in which no server was found, with a mapping in case it is about Raft after all.
   static func describe(foreign state: SpecState, in behavior: inout CheckedBehavior) {
-    let all = SpecPlace.all(in: state)
-    let columns = all + all.flatMap { $0.parts(in: state) }
+    let columns = leaves(of: state.variables.keys.sorted().map { SpecPlace(path: [$0]) }, state)
     let missing = [SpecConcept.currentTerm, .role]
     behavior.unusedVariables = state.variables.keys.sorted()
     behavior.missingParts = missing.map(\.rawValue)
@@ -79,7 +78,7 @@ struct SpecInventory {
 
   /// A mapping in which the user replaces the words in capitals; what may not apply is a comment.
   private func draft(_ missing: [SpecConcept], _ layout: SpecLayout, _ state: SpecState) -> String {
-    let unused = layout.unusedColumns + layout.unusedColumns.flatMap { $0.parts(in: state) }
+    let unused = Self.leaves(of: layout.unusedColumns, state)
     var lines = missing.map { concept in
       (layout.places[concept] ?? layout.unread[concept]).map { "  \(concept.rawValue): \($0.name)" }
         ?? Self.choice(for: concept, among: unused, state)
@@ -90,8 +89,16 @@ struct SpecInventory {
       lines.append("  #" + Self.choice(for: .logOffset, among: parts + unused, state).dropFirst())
       let fields = parts.filter { $0.holds(in: state) { SpecConcept.log.mayHold($0) } }.compactMap(\.fields.last)
       if !parts.isEmpty { lines.append("log: {entries: FIELD}" + Self.comment(fields)) }
+      for case .set(let entries) in log.values(in: state).filter({ $0.elements?.isEmpty == false }).prefix(1) {
+        lines.append("log: {index: FIELD}" + Self.comment(entries[0].fieldNames))
+      }
     }
     return Self.text(lines + (missing.contains(.role) ? Self.roleLines(unknownRoles.sorted()) : []))
+  }
+
+  /// These places, and the fields within their records at any depth.
+  private static func leaves(of places: [SpecPlace], _ state: SpecState) -> [SpecPlace] {
+    places.flatMap { [$0] + leaves(of: $0.parts(in: state), state) }
   }
 
   private static func choice(for concept: SpecConcept, among places: [SpecPlace], _ state: SpecState) -> String {
@@ -106,7 +113,9 @@ struct SpecInventory {
 
   private static func roleLines(_ words: [String]) -> [String] {
     guard !words.isEmpty else { return ["roles: {WORD1: follower, WORD2: candidate, WORD3: leader}"] }
-    return ["roles:  # follower, candidate or leader"] + words.map { "  \(SpecValue.text($0).yamlKey): ROLE" }
+    let pairs = words.map { "\(SpecValue.text($0).yamlKey): ROLE" }
+    if pairs.count > 4 { return ["# Each ROLE is follower, candidate or leader.", "roles: {\(pairs.joined(separator: ", "))}"] }
+    return ["roles:  # follower, candidate or leader"] + pairs.map { "  " + $0 }
   }
 
   private static func text(_ lines: [String]) -> String {

@@ -153,7 +153,10 @@ struct SpecLayout {
     among all: [SpecPlace], _ state: SpecState, _ vocabulary: SpecVocabulary
   ) throws(StateError) {
     let words = vocabulary.variables[.currentTerm] ?? []
-    guard let place = all.first(called: words, where: { $0.path.count == 1 }),
+    let named = vocabulary.mapping.named[.currentTerm].flatMap { name in
+      SpecPlace.named(name, in: state).first { $0.fields.isEmpty && $0.value(in: state)?.isNumber == true }
+    }
+    guard let place = named ?? all.first(called: words, where: { $0.path.count == 1 }),
       let value = place.value(in: state)
     else { return }
     if value.naturalNumber != nil {
@@ -167,16 +170,15 @@ struct SpecLayout {
 
   private mutating func findByName(_ state: SpecState, _ vocabulary: SpecVocabulary) {
     find(among: columns, state, vocabulary)
-    let unused = records.filter { record in !places.values.contains(record) }
-    let fields = unused.flatMap { $0.parts(in: state) }
-    // A record holds a server's own state if it has a role or a vote; a snapshot, say, has an index and entries too.
-    let own = unused.filter { record in
-      record.parts(in: state).contains { field in
-        Self.holdsRoles(field, state, vocabulary)
-          || [field].first(called: vocabulary.variables[.votedFor]) != nil
-      }
+    let lacksRoles = !columns.contains { Self.holdsRoles($0, state, vocabulary) }
+    // A record is the server's own state if it has the missing role or vote; a snapshot, say, has an index and entries too.
+    let own = records.filter { record in
+      let fields = record.parts(in: state)
+      guard !places.values.contains(record) else { return false }
+      if fields.contains(where: { Self.holdsRoles($0, state, vocabulary) }) { return lacksRoles }
+      return places[.votedFor] == nil && fields.first(called: vocabulary.variables[.votedFor]) != nil
     }
-    let ownFields = fields.filter { field in own.contains { $0.contains(field) } }
+    let ownFields = own.flatMap { $0.parts(in: state) }
     columns = columns.filter { !own.contains($0) } + ownFields
     find(among: ownFields, state, vocabulary)
     if places[.currentTerm] == nil, globalTerm == nil {

@@ -8,8 +8,9 @@ struct SpecMessage {
   /// Whether its fields are named as in raft.tla and the specifications derived from it.
   private(set) var hasFieldsOfRaftTLA = false
 
-  /// Whether the message was understood; a request that lacks standard fields but has unknown ones was not.
+  /// Whether the message was understood; one that lacks standard fields but has unknown ones was not.
   var isKnown: Bool {
+    if case .requestVoteResponse(let response)? = message?.body { return !hasUnknownField || response.voteGranted.isKnown }
     guard case .appendEntriesRequest? = message?.body else { return message != nil }
     return !hasUnknownField || [.prevLogIndex, .prevLogTerm, .entries].allSatisfy { fields[$0] != nil }
   }

@@ -17,10 +17,11 @@ struct SpecReading {
   private var isPadded = false
   /// The values that mean "no vote" in the first state.
   private var noVotes: Set<SpecValue> = []
+  private let hasSetsAsSequences: Bool
 
   init(_ state: SpecState, _ vocabulary: SpecVocabulary, _ symbols: TraceSymbols) throws(StateError) {
     self.vocabulary = vocabulary.withAffixes(of: state)
-    self.symbols = symbols
+    (self.symbols, hasSetsAsSequences) = (symbols, state.hasSetsAsSequences)
     layout = try SpecLayout(state, self.vocabulary)
     decideBase(state)
     decideShapeOfLogs(state)
@@ -260,7 +261,7 @@ struct SpecReading {
       list = value.field(vocabulary.logFields)
     }
     guard let elements = list?.elements else { return list }
-    // JSON writes a set as a sequence, in any order.
+    if case .sequence? = list, !hasSetsAsSequences { return list }
     let indexed = elements.compactMap { entry in indexField(of: entry).map { (index: $0, entry: entry) } }
       .sorted { $0.index < $1.index }
     if indexed.count == elements.count, zip(indexed, indexed.dropFirst()).allSatisfy({ $0.index &+ 1 == $1.index }) {

@@ -38,6 +38,9 @@ public struct SpecState: Sendable {
   /// The action that led here with its arguments, and where it is defined.
   package var definition: BehaviorState.Action?
 
+  /// Whether the source writes sets as sequences, as TLC's JSON does.
+  package var hasSetsAsSequences = false
+
   public init(variables: [String: SpecValue], action: String? = nil, position: SourcePosition) {
     self.variables = variables
     self.action = action

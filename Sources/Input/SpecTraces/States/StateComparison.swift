@@ -113,11 +113,17 @@ package struct StateComparison {
 
   /// A value without secrets, which only the name of its variable or field may reveal.
   private func text(_ value: SpecValue) -> String {
-    if value.isNumber || value.boolean != nil { return value.shownText }
-    let name = path.last { !$0.hasPrefix("[") }?.trimmingPrefix(".") ?? ""
-    guard case .text = value else { return SecretMask.masked(value.shownText) }
-    let masked = SecretMask.masked("\(name)=\(value.shownText)")
-    return String(masked.drop { $0 != "=" }.dropFirst())
+    guard case .text(let word) = value, !value.isNumber else { return SecretMask.masked(value.shownText) }
+    // In a specification, a token or a key is usually a server or a short word.
+    let looksSecret = word.utf8.count >= 8 && word.utf8.contains(where: \.isDigit)
+    for name in path.map({ $0.filter { !".[]".contains($0) } })
+    where looksSecret || SpecWord(name).contains(anyOf: ["passw", "secret"]) {
+      let text = "\(name)=\(value.shownText)"
+      if case let masked = SecretMask.masked(text), masked != text {
+        return String(masked.drop { $0 != "=" }.dropFirst())
+      }
+    }
+    return SecretMask.masked(value.shownText)
   }
 }
 
@@ -145,7 +151,7 @@ extension SpecValue {
     case .null, .boolean, .integer: return textTLA
     case .text(let text):
       let isWord = text.utf8.allSatisfy { $0.isAlphanumeric || $0 >= 0x80 || $0.isOne(of: "_#-") }
-      return isWord && !text.isEmpty ? text : textTLA
+      return isWord && !text.isEmpty && integer == nil && boolean == nil ? text : textTLA
     case .sequence(let values): return "<<\(values.map(\.shownText).joined(separator: ", "))>>"
     case .set(let values): return "{\(values.map(\.shownText).joined(separator: ", "))}"
     case .function(let pairs):

@@ -28,7 +28,7 @@ public struct StateInterpreter {
   private var behavior: Behavior?
   private(set) var group: GroupID = TraceSymbols.defaultGroup
   private var behaviorCount = 0
-  /// Whether the rest of the behavior is only compared, because it cannot be read as Raft's.
+  /// Whether the rest of the behavior is only compared, because it is of another system.
   private var onlyCompares = false
   /// Whether events are emitted for sent and received messages; the kept states have them in any case.
   private var emitsMessages = true
@@ -95,10 +95,9 @@ public struct StateInterpreter {
       if isFirst {
         SpecInventory.describe(foreign: state, in: &symbols.behaviors[group, default: CheckedBehavior()])
       }
-      if !(isFirst && error.isAboutWholeState) {
-        refusal = refusal ?? error.reading(file: file, line: Int(state.position.line))
-      }
-      onlyCompares = true
+      onlyCompares = isFirst && error.isAboutWholeState
+      if !onlyCompares { refusal = refusal ?? error.reading(file: file, line: Int(state.position.line)) }
+      forgetState()
     }
     recorder.keep(compared, in: group)
   }

@@ -119,7 +119,7 @@ private struct TLCJSONScanner: StateScanner {
     let position = SourcePosition(
       file: file, line: UInt32(clamping: line), state: UInt32(clamping: number))
     var state = SpecState(variables: variables, position: position)
-    state.number = Int(position.state)
+    (state.number, state.hasSetsAsSequences) = (Int(position.state), true)
     return (number, state)
   }
 }

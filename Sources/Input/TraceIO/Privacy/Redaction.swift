@@ -50,6 +50,12 @@ package final class Redaction: Pseudonyms, Sendable {
     withTable { String(decoding: $0.spelling(of: Array(path.utf8), as: .file), as: UTF8.self) } ?? path
   }
 
+  /// A word of a specification's state, which may be a server's name, or else is treated as a key.
+  package static func word(_ word: String) -> String {
+    if case let known = quotation(word), known != word { return known }
+    return withTable { String(decoding: $0.key(Array(word.utf8)[...]), as: UTF8.self) } ?? word
+  }
+
   /// Records the paths of the inputs, before any is shown.
   package static func learn(paths: [String]) { withTable { $0.learn(paths: paths) } }
 

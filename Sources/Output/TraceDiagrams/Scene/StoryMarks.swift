@@ -16,6 +16,8 @@ package struct StoryMarks: Sendable {
   private(set) var headline: String
   /// Why the verdict is inconclusive; nil if it is not.
   let inconclusiveReason: String?
+  /// Whether the steps are those of a specification in which no server was recognized.
+  private(set) var hasNoServers = false
   /// The violated rule with its reference, as a sentence that begins with "Rule:".
   private(set) var rule: String?
   /// The cause with its label.
@@ -195,7 +197,7 @@ package struct StoryMarks: Sendable {
   }
 
   private mutating func describe(_ behavior: DrawnBehavior) {
-    (group, property) = (behavior.group, behavior.violatedRule)
+    (group, property, hasNoServers) = (behavior.group, behavior.violatedRule, behavior.source.hasNoServers)
     account = behavior.explanation.map { $0.label.isEmpty ? $0.text : "\($0.label) \($0.text)" }
       .map { $0.last?.isLetter == true ? $0 + "." : $0 }
     if behavior.isTitledByFailure {

@@ -105,6 +105,7 @@ package struct TimelinePage {
 
   /// The number of servers, or of groups if there are several, in words.
   package var summary: String {
+    if marks?.hasNoServers == true { return "showing the steps that lead to the last state" }
     let subject =
       groups.count == 1
       ? "of " + Numerals.count(groups[0].scene.servers.count, "server")

@@ -39,7 +39,7 @@ package struct BehaviorAccount {
 
   /// The clause after the verdict; without a violation of Raft, the model checker's own result is part of it.
   package var headline: String {
-    if let wrongStep { return words.headline(wrongStep) }
+    if let wrongStep, !namesOtherGuarantee(wrongStep) { return words.headline(wrongStep) }
     if let violation { return violation.headline(by: words.sentences) }
     if let reason = InconclusiveReason(report, context: context) {
       return words.failureClause.map { "\($0); \(reason.clause)" } ?? reason.clause
@@ -47,8 +47,14 @@ package struct BehaviorAccount {
     let scope = report.isRestricted ? "the chosen properties" : "Raft's safety"
     let clause = "no violation of \(scope)" + (context.unfinishedCount > 0 ? " in the part that was read" : "")
     guard let failure = words.failureClause else { return clause }
-    let isPlain = !report.isRestricted && context.unfinishedCount == 0 && words.gaps == nil && asides.isEmpty && story.followsRules
+    let isPlain = !report.isRestricted && context.unfinishedCount == 0 && context.tally.badLines == 0 && words.gaps == nil && asides.isEmpty && story.followsRules && report.conformance?.isPartial != true
     return "\(isPlain ? "Raft's rules hold" : clause), but \(failure)"
+  }
+
+  /// Whether the step's sentence would describe another property of Figure 3 than the one that follows VIOLATES.
+  private func namesOtherGuarantee(_ step: BehaviorStory.WrongStep) -> Bool {
+    guard case .violated(let own) = step.fault, case .property(let leading)? = violation else { return false }
+    return own.kind != leading.kind && PropertyKind.guarantees.contains(own.kind)
   }
 
   /// The title of a picture, which begins with the model checker's result unless Raft is violated.
@@ -82,6 +88,7 @@ package struct BehaviorAccount {
 
   private var wrongPlace: String? {
     guard let wrongStep else { return violation?.position.map { "The violation is in \(place(of: $0))." } }
+    if words[wrongStep.state]?.followsGap == true { return "The wrong step shows in state \(wrongStep.state), after a gap." }
     return behavior.failure != nil && wrongStep.state == words.finalState?.number
       ? "The wrong step is the last one." : "The wrong step leads to state \(wrongStep.state)."
   }

@@ -30,7 +30,9 @@ extension BehaviorSentences {
       return ("The run begins with \(words(for: state).text(state.differences))", true)
     }
     let effect = StepEffect(before: before, after: state, sentences: sentences)
-    guard let deeds = effect.text else {
+    // After a state that could not be read, the events only start the servers again.
+    let isUnderstood = state.differences.isEmpty || resemblesRaft && before?.servers.isEmpty != true
+    guard isUnderstood, let deeds = effect.text else {
       let text = values(state.differences, of: state)
       if !text.isEmpty { return (text, true) }
       let names = state.changedVariables.map { VisibleText.escaped($0) }

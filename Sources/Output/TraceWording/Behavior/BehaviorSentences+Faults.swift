@@ -42,7 +42,10 @@ extension BehaviorSentences {
 
   private func words(for step: BehaviorStory.WrongStep) -> (headline: String, cause: String) {
     let server = name(step.server)
-    let action = definedAction(of: step.state) ?? "The step to state \(step.state)"
+    let action =
+      self[step.state]?.followsGap == true
+      ? "A step in the gap up to state \(step.state)"
+      : definedAction(of: step.state) ?? "The step to state \(step.state)"
     switch step.fault {
     case .secondVote(let first, let second, let term):
       let (first, second) = (

@@ -7,13 +7,15 @@ package struct BehaviorSentences {
   package var detail = Detail.brief
   let sentences: Sentences
   let rates: ChangeRates
+  /// Whether the steps may be told in Raft's terms.
+  let resemblesRaft: Bool
   /// Whether the steps are defined in several places, so that even a step called `Next` has a telling line.
   private let hasSeveralDefinitions: Bool
   private let offsets: [Int: Int]
 
   package init(_ behavior: CheckedBehavior, sentences: Sentences) {
     (self.behavior, self.sentences) = (behavior, sentences)
-    rates = ChangeRates(behavior)
+    (rates, resemblesRaft) = (ChangeRates(behavior), behavior.resemblesRaft)
     offsets = Dictionary(zip(behavior.states.map(\.number), 0...)) { first, _ in first }
     hasSeveralDefinitions = Set(behavior.states.dropFirst().compactMap { $0.action?.line }).count > 1
   }

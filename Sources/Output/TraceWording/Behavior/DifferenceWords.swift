@@ -11,7 +11,7 @@ struct DifferenceWords {
     var (shown, length) = ([String](), 0)
     var rest = Self.groups(differences)[...]
     while let group = rest.first {
-      let text = VisibleText.escaped("\(Self.path(of: group))\(changes(of: group))")
+      let text = Self.path(of: group) + changes(of: group)
       length += text.count + 2
       guard shown.isEmpty || length <= lengthMaximum else { break }
       shown.append(text)
@@ -41,12 +41,12 @@ struct DifferenceWords {
   }
 
   private static func path(of group: [StateDifference]) -> String {
-    var path = group[0].path
+    var path = group[0].shownPath
     if group.count > 1, group[0].kind == .value {
-      let indices = group.compactMap { $0.path.last?.dropFirst().dropLast() }
+      let indices = group.compactMap { $0.shownPath.last?.dropFirst().dropLast() }
       path[path.count - 1] = "[\(indices.joined(separator: "|"))]"
     }
-    return path.map { shortened(Redaction.quotation($0), to: 40) }.joined()
+    return path.map { shortened(VisibleText.escaped($0), to: 40) }.joined()
   }
 
   private func changes(of group: [StateDifference]) -> String {
@@ -61,20 +61,27 @@ struct DifferenceWords {
       let rest = elements.count - texts.count
       return ": " + texts.joined(separator: ", ") + (rest > 0 ? " and \(rest) more" : "")
     }
-    return switch (group[0].old, group[0].new) {
-    case (let old?, let new?): ": \(value(old, maximum: valueMaximum / 2)) → \(value(new))"
+    return switch (group[0].old.map(StateDifference.shown), group[0].new.map(StateDifference.shown)) {
+    case (let old?, let new?): change(from: old, to: new)
     case (nil, let new?): " = \(value(new))"
     case (_, nil): " is removed"
     }
   }
 
+  /// Omits a common beginning that would leave no room for the change.
+  private func change(from old: String, to new: String) -> String {
+    let common = zip(old, new).prefix { $0 == $1 }.count
+    let (start, omitted) = common > valueMaximum / 3 ? ("…", common - 8) : ("", 0)
+    return ": \(value(start + old.dropFirst(omitted), maximum: valueMaximum / 2)) → \(value(start + new.dropFirst(omitted)))"
+  }
+
   private func element(_ difference: StateDifference) -> String {
     let copies = difference.kind == .copies && abs(difference.gain) > 1 ? "\(abs(difference.gain))× " : ""
-    return (difference.added == nil ? "- " : "+ ") + copies + value(difference.added ?? difference.removed ?? "")
+    return (difference.added == nil ? "- " : "+ ") + copies + value(StateDifference.shown(difference.added ?? difference.removed ?? ""))
   }
 
   private func value(_ text: String, maximum: Int? = nil) -> String {
-    Self.shortened(Redaction.quotation(text), to: maximum ?? valueMaximum)
+    Self.shortened(VisibleText.escaped(text), to: maximum ?? valueMaximum)
   }
 
   /// Cuts a value after a whole element if possible, so that no number or name appears in part.

@@ -43,7 +43,14 @@ extension InputAccount {
   }
 
   private var unreadFiles: [String] {
-    context.inputs.compactMap { input in
+    // The states after one that is not Raft's are still read.
+    let refused = context.behaviors.lazy.flatMap(\.value.states).first(where: \.servers.isEmpty)
+    if let refused, context.inputs.count == 1, context.tally.badLines == 1,
+      context.behaviors.contains(where: { $0.value.failure != nil })
+    {
+      return ["State \(refused.number) could not be read as Raft's, and is not checked."]
+    }
+    return context.inputs.compactMap { input in
       let lines = Numerals.count(input.tally.badLines, "line")
       switch (input.tally.badLines > 0, input.wasReadToEnd) {
       case (true, true): return "\(name(input.file)): \(lines) could not be parsed."

@@ -18,7 +18,7 @@ struct BehaviorFinding {
   /// The rule that is broken, or that says the same as the violated property.
   var rule: RuleTable? { fault.rule?.entry ?? violation.flatMap { Self.rules[$0.kind] } }
 
-  private static let rules: [PropertyKind: RuleTable] = [
+  static let rules: [PropertyKind: RuleTable] = [
     .oneVotePerTerm: .voteIsKept, .voteDurable: .restartKeepsVote, .termMonotonic: .termDoesNotFall,
     .voteUpToDate: .voteLogUpToDate, .leaderAppendOnly: .leaderKeepsLog, .commitMonotonic: .commitDoesNotFall,
     .commitCurrentTerm: .commitNeedsCurrentTerm, .commitLeLast: .commitWithinLog,

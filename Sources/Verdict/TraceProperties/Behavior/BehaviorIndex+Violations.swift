@@ -2,7 +2,7 @@ import TraceCore
 
 /// The violations that only whole logs show, because the properties compare the ends of logs and the entries of one event.
 extension BehaviorIndex {
-  var violationsInLogs: [Violation] { [mismatchedLogs, incompleteLeader].compactMap(\.self) }
+  var violationsInLogs: [Violation] { [mismatchedLogs, incompleteLeader, rivalCommits].compactMap(\.self) }
 
   private var mismatchedLogs: Violation? {
     var first: [LogPosition: (previous: Term, witness: Witness)] = [:]
@@ -45,6 +45,22 @@ extension BehaviorIndex {
           witness(commit.step, commit.server, .committed(entry.index, entryTerm: .known(entry.term))),
           witness(election.step, leader.id, .becameLeader(election.term)),
         ])
+    }
+    return nil
+  }
+
+  /// Two leaders commit different entries at one index, which need not be the last that either commits.
+  private var rivalCommits: Violation? {
+    let commits = firstCommits.filter { self[$0.value]?.has(.leader) == true }
+      .sorted { ($0.value.step, $0.key) < ($1.value.step, $1.key) }
+    var first: [LogIndex: (entry: LogEntry, witness: Witness)] = [:]
+    for (position, commit) in commits {
+      let entry = LogEntry(index: position.index, term: .known(position.term))
+      let line = witness(commit.step, commit.server, .committed(entry.index, entryTerm: entry.term))
+      guard let other = first.updateValue((entry, line), forKey: entry.index) else { continue }
+      return Violation(
+        property: .stateMachineSafety, group: group,
+        clash: .differentEntriesCommitted(entry.index, other.entry, entry), witnesses: [other.witness, line])
     }
     return nil
   }

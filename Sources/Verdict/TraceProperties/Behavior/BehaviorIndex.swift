@@ -82,7 +82,7 @@ struct BehaviorIndex {
     if let candidate = change.newVote {
       votes[act.term, default: []].append((act, candidate))
       if candidate != change.id { showsVotes = true }
-    } else if let candidate = change.answeredCandidate {
+    } else if let candidate = answeredCandidate(in: change) {
       votes[act.term, default: []].append((act, candidate))
     }
     for entry in change.addedEntries.compactMap(\.position.value) { copies[entry, default: []].append(act) }
@@ -95,6 +95,11 @@ struct BehaviorIndex {
     where entry.index <= committed && firstCommits[entry] == nil {
       firstCommits[entry] = act
     }
+  }
+
+  /// The candidate that probably gets an unread vote; a response with an unread field may be a refusal.
+  func answeredCandidate(in change: ServerChange) -> ServerID? {
+    states[change.step].differences.contains { $0.part == "messages" } ? change.answeredCandidate : nil
   }
 
   func act(of change: ServerChange) -> Act? {

@@ -35,7 +35,7 @@ package struct BehaviorStory: Sendable {
   package var namesCause: Bool {
     switch wrongStep?.fault {
     case nil, .probableSecondVote?: false
-    case .violated?: explainsFailure && wrongStep?.state != outcome?.state
+    case .violated(let violation)?: explainsFailure && !PropertyKind.guarantees.contains(violation.kind)
     default: explainsFailure
     }
   }

@@ -23,18 +23,36 @@ extension CheckReport {
 
   /// Withdraws the findings that need a variable which was not read (law 1).
   private mutating func withdrawUnread(in behavior: CheckedBehavior, of group: GroupID) {
+    // Two leaders of one epoch are a fault in any protocol that has both.
     guard behavior.resemblesRaft else {
-      withdraw(forWantOf: "a variable or a message that only Raft has") { $0.group == group }
+      withdraw(forWantOf: "a variable or a message that only Raft has") {
+        $0.group == group && $0.kind != .electionSafety
+      }
       conformance?.withdraw(refutations: { $0.group == group }, deviations: { $0.group == group })
       return
     }
-    guard !behavior.showsVotes else { return }
-    func needsVotes(_ refutation: Refutation) -> Bool {
-      refutation.group == group
-        && refutation.nearMisses.contains { [.leaderHasVotes, .countedVotesArrived].contains($0.rule.entry) }
+    // Without the messages, the replay counts the votes and entries that servers still have, but they may have lost some since.
+    let (showsVotes, showsMessages) = (behavior.showsVotes, behavior.showsMessages)
+    guard !showsVotes || !showsMessages else { return }
+    let index = BehaviorIndex(behavior, configurations: configurations)
+    let confirmed = Set(
+      StateRules(index).findings.filter { $0.lacksMajority || $0.breaks(.countedVotesArrived) }
+        .map { index.states[$0.step].position })
+    func isUnproven(_ rules: [RuleTable], at position: SourcePosition?) -> Bool {
+      let needsVotes = rules.contains { [.leaderHasVotes, .countedVotesArrived].contains($0) }
+      if needsVotes, !showsVotes { return true }
+      guard !showsMessages, needsVotes || rules.contains(.commitNeedsQuorum), let position else { return false }
+      return !confirmed.contains(position)
     }
-    withdraw(forWantOf: "the servers' votes") { $0.group == group && $0.kind == .leaderHasQuorum }
-    conformance?.withdraw(refutations: needsVotes, deviations: needsVotes)
+    func isVoid(_ refutation: Refutation) -> Bool {
+      refutation.group == group && isUnproven(refutation.nearMisses.map(\.rule.entry), at: refutation.position)
+    }
+    withdraw(forWantOf: "the servers' votes and messages") { violation in
+      violation.group == group
+        && isUnproven(
+          BehaviorFinding.rules[violation.kind].map { [$0] } ?? [], at: violation.witnesses.last?.position)
+    }
+    conformance?.withdraw(refutations: isVoid, deviations: isVoid)
   }
 
   /// Makes the violations that a wrong step leads to cite it as their first unexplained line.
@@ -101,15 +119,25 @@ extension ConformanceResult {
 
 extension CheckedBehavior {
   /// Whether every server's vote was read in every state.
-  package var showsVotes: Bool { states.allSatisfy { $0.servers.allSatisfy(\.observation.votedFor.isKnown) } }
+  fileprivate var showsVotes: Bool { states.allSatisfy { $0.servers.allSatisfy(\.observation.votedFor.isKnown) } }
 
-  /// Whether more was read than a number called term or epoch, which many other protocols have and may lower.
-  fileprivate var resemblesRaft: Bool {
-    states.isEmpty
+  /// Whether there is a network, and all that passed through it was understood.
+  fileprivate var showsMessages: Bool {
+    guard let name = usedVariables["messages"] else { return false }
+    return states.dropFirst().allSatisfy { !$0.differences.contains { $0.variable == name && $0.part == nil } }
+  }
+
+  /// Whether the states have something that only Raft has; many protocols have an epoch, a leader or a log, and other rules.
+  package var resemblesRaft: Bool {
+    let term = usedVariables["currentTerm"] ?? ""
+    let (isTerm, isRaftsTerm) = (term.mentions("term"), term.mentions("currentterm"))
+    return states.isEmpty
       || states.contains { state in
         state.events.contains { $0.kind.message != nil }
-          || state.servers.contains {
-            $0.observation.role.isKnown || $0.observation.votedFor.isKnown || $0.log?.last?.term.isKnown == true
+          || state.servers.contains { server in
+            let (hasRole, hasEntry) = (server.observation.role.isKnown, server.log?.last?.term.isKnown == true)
+            return server.has(.candidate) || server.shownVote != nil || hasRole && (hasEntry || isTerm)
+              || isRaftsTerm && (hasEntry || server.observation.votedFor.isKnown)
           }
       }
   }

@@ -163,7 +163,9 @@ struct FailureSlice {
       let turn = zip(votes, votes.dropFirst()).first { $0.candidate != $1.candidate }
       guard let first = turn?.0.act.step, let last = turn?.1.act.step else { continue }
       landmarks += [first, last]
-      for change in index.changes[first...last].joined()
+      // The first of these votes may itself follow one that the server forgot.
+      let earliest = index.votes[term]?.first { $0.act.server == voter }?.act.step ?? first
+      for change in index.changes[earliest...last].joined()
       where change.id == voter && change.before.shownVote != change.after.shownVote {
         mark(change.step)
       }

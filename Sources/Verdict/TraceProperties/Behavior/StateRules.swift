@@ -60,7 +60,7 @@ struct StateRules {
   }
 
   private mutating func checkAnswer(_ change: ServerChange, _ act: Act) {
-    guard let candidate = change.answeredCandidate else { return }
+    guard let candidate = index.answeredCandidate(in: change) else { return }
     let leaders = (index.elections[act.term] ?? []).map(\.server)
     let campaigns = index.asksItself ? [] : index.campaigns(of: act.server, in: act.term, through: act.step)
     let answers = (index.votes[act.term] ?? []).filter { $0.act.server == act.server && $0.act.step < act.step }

@@ -6,7 +6,7 @@ struct BehaviorScreen {
   let whole: ReportText
   let account: BehaviorAccount
 
-  /// The fewest steps to which the table shrinks to fit the screen, if it has a wrong step.
+  /// The fewest steps to which the table shrinks to fit the screen, if it has a wrong step and no values.
   private static let stepMinimum = 4
   /// A behavior with more states is easier to understand after minimization.
   private static let drawableStates = 12
@@ -14,7 +14,7 @@ struct BehaviorScreen {
   var page: TextPage {
     guard !whole.options.isDetailed else { return joined(details) }
     var (count, isBrief) = (min(account.steps.count, whole.options.heightMaximum), false)
-    let least = account.wrongStep == nil ? 1 : Self.stepMinimum
+    let least = account.wrongStep == nil ? 1 : account.words.detail == .brief ? Self.stepMinimum : 2
     var page = joined(summary(steps: count, isBrief: isBrief))
     while page.height > whole.options.heightMaximum, !isBrief || count > least {
       if isBrief { count -= 1 } else { isBrief = true }
@@ -31,7 +31,7 @@ struct BehaviorScreen {
       guard isBrief, asides.count > 0, account.wrongStep != nil || asides.count > 3 else {
         return write(asides, to: &page)
       }
-      page.paragraph("--details lists \(Numerals.count(asides.count, "other departure")) from Raft.")
+      page.paragraph("--details lists \(Numerals.count(asides.count, "other kind", "other kinds")) of departure from Raft.")
     }
     let end = section { page in
       // The mapping says what is missing.
