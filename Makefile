@@ -24,7 +24,7 @@ PROGRAM = $(if $(RAFT_TRACE),,release)
 home    = $(if $(filter ~ ~/%,$(firstword $1)),$(HOME)$(subst <start>~,,<start>$1),$1)
 TARGET  = $(call home,$(DESTDIR))$(call home,$(PREFIX))
 
-.PHONY: demo test quick test-swift test-browser test-recordings test-clusters test-live-etcd test-spark spark-tools test-go go-tools benchmark fuzz fuzz-briefly sanitize images tools release install uninstall package test-package client lint build without-graphviz protobuf dependencies clean
+.PHONY: demo test quick test-swift test-browser test-recordings test-clusters test-live-etcd test-spark spark-tools test-go go-tools test-tlc benchmark fuzz fuzz-briefly sanitize images tools release install uninstall package test-package client lint build without-graphviz protobuf dependencies clean
 
 demo: dependencies
 	$(BUILD) --product raft-trace
@@ -95,6 +95,10 @@ test-go: go-tools $(PROGRAM)
 go-tools:
 	@integrations/go/install
 
+# minimize --spec on the real TLC. It downloads a jar unless TLA2TOOLS names one.
+test-tlc: tools $(PROGRAM)
+	jar=$$(Tests/TLC/install) && TLA2TOOLS=$$jar $(PYTOOL)/pytest -q Tests/TLC
+
 # The tables of Documentation/Performance.md. Run it on an idle machine.
 benchmark: release
 	@Benchmarks/Speed/install
@@ -145,12 +149,12 @@ without-graphviz: dependencies
 lint: tools spark-tools
 	$(SWIFT) format lint --strict --recursive Sources Tests Packaging Package.swift
 	@Packaging/require-tool shellcheck shellcheck
-	shellcheck .ci/run Scripts/install-dependencies Tests/Browser/install integrations/spark/install integrations/go/install integrations/go/test Benchmarks/Speed/install $$(find Tests Packaging -maxdepth 1 -type f -perm -u+x)
+	shellcheck .ci/run Scripts/install-dependencies Tests/Browser/install integrations/spark/install integrations/go/install integrations/go/test Benchmarks/Speed/install Tests/TLC/install $$(find Tests Packaging -maxdepth 1 -type f -perm -u+x)
 	@Packaging/require-tool eslint eslint
 	NODE_PATH=/usr/share/nodejs eslint --format unix Sources/Support/*/Page
 	@Packaging/require-tool tsc node-typescript
 	tsc -p .
-	$(PYTOOL)/ruff check Tests/Browser Tests/Sanitizer
+	$(PYTOOL)/ruff check Tests/Browser Tests/Sanitizer Tests/TLC
 	$(PYTOOL)/mypy --strict --cache-dir .build-browser/mypy --exclude '/(test_|conftest|diagram_inputs)' Tests/Browser
 	$(PYTOOL)/ruff check Tests/Clusters
 	$(PYTOOL)/mypy --strict --cache-dir .build-browser/mypy --exclude '/tests/' Tests/Clusters
@@ -161,6 +165,8 @@ lint: tools spark-tools
 	$(PYTOOL)/ruff check Packaging
 	$(PYTOOL)/mypy --strict --cache-dir .build-browser/mypy Packaging/Action
 	Packaging/lint-workflows
+	@Packaging/require-tool checkstyle checkstyle
+	checkstyle -c Tests/TLC/checkstyle.xml Sources/Support/TLCBridge/Successors.java
 
 # Chromium, Playwright, Mermaid and the Python linters.
 tools:
@@ -175,4 +181,4 @@ protobuf:
 	cd Sources/Input/SpecTraces/FizzBee && protoc --swift_out . fizzbee.proto
 
 clean:
-	rm -rf .build .build-quick .build-fuzz .build-sanitize .build-without-graphviz .build-client .build-browser .build-spark .build-benchmark .build-clusters .build-package .build-actionlint dist raft-trace-demo*
+	rm -rf .build .build-quick .build-fuzz .build-sanitize .build-without-graphviz .build-client .build-browser .build-spark .build-benchmark .build-clusters .build-package .build-actionlint .build-tlc dist raft-trace-demo*

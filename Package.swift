@@ -129,6 +129,7 @@ let package = Package(
     .target(
       name: "BuiltInMappings", path: "Sources/Support/BuiltInMappings",
       exclude: ["Advice", "Mappings", "causes.yaml", "programs.yaml"]),
+    .target(name: "TLCBridge", path: "Sources/Support/TLCBridge", exclude: ["Successors.java"]),
     .target(name: "ViewerAssets", path: "Sources/Support/ViewerAssets", exclude: ["Page"]),
     .target(name: "WhiteboardAssets", path: "Sources/Support/WhiteboardAssets", exclude: ["Page"]),
     library("Core/TraceCore", settings: inlinable, linking: allowsCopies),
@@ -166,7 +167,9 @@ let package = Package(
       ["TraceCore", "TraceIO", "TraceEvidence", "RaftModel", "RaftExploration", "TraceReplay"]),
     library(
       "Tools/TraceMinimization",
-      inlined + ["TraceFormat", "RaftModel", "RaftExploration", "TraceReplay", "TraceProperties"]),
+      inlined + [
+        "TraceFormat", "RaftModel", "RaftExploration", "TraceReplay", "TraceProperties", "TLCBridge",
+      ]),
     library("RaftTraceChecker", analyses),
 
     library("Output/TraceWording", checker, settings: compact),

@@ -12,6 +12,7 @@ from importlib.metadata import version
 from pathlib import Path
 from statistics import median
 
+import shortening
 from inputs import (
     ETCD,
     ETCD_REQUESTS,
@@ -44,6 +45,7 @@ class Setup:
     baseline: Path | None
     runs: int
     folder: Path
+    models: Path | None
 
     def native(self, steps: int = STEPS) -> list[Path]:
         return [native_trace(self.binary, steps, self.folder)]
@@ -170,6 +172,7 @@ TABLES: dict[str, Callable[[Setup], Iterator[Row]]] = {
     "growth": growth,
     "sizes": sizes,
     "model": model,
+    "shortening": lambda setup: shortening.rows(setup.binary, setup.models, min(setup.runs, 3)),
 }
 
 
@@ -188,6 +191,7 @@ def main() -> None:
     parser.add_argument("--baseline", type=Path, help="another build, to which simulate and explore are compared")
     parser.add_argument("--runs", type=int, default=11, help="timed runs of each command (default: %(default)s)")
     parser.add_argument("--inputs", type=Path, default=ROOT / ".build-benchmark/inputs", help="where to keep the inputs")
+    parser.add_argument("--models", type=Path, help="folders with MC.tla, MC.cfg and MC.out, for the table 'shortening'")
     arguments = parser.parse_args()
     if arguments.runs < 1:
         parser.error("--runs must be at least 1")
@@ -195,7 +199,7 @@ def main() -> None:
         if not os.access(path, os.X_OK):
             parser.error(f"{path} is not an executable")
     baseline = arguments.baseline and arguments.baseline.resolve()
-    setup = Setup(arguments.binary.resolve(), baseline, arguments.runs, arguments.inputs)
+    setup = Setup(arguments.binary.resolve(), baseline, arguments.runs, arguments.inputs, arguments.models)
     print(machine())
     for name in arguments.table or TABLES:
         print()

@@ -62,8 +62,19 @@ extension Console {
         "raft-trace: \(ReadingError.escape(file.name)): \(more) more \(more == 1 ? "line" : "lines") could not be parsed"
       )
     }
+    // A reader of states goes on after one that is not Raft's, and only a syntax error has a column.
+    if file.format.hasStates, file.errors.allSatisfy({ $0.column == nil }) { return }
     if !file.wasReadToEnd, !continued, file.errors.allSatisfy(\.linesBehindAreReadable) {
       say("raft-trace: reading stopped at that line; --keep-going skips it and continues")
+    }
+  }
+}
+
+extension InputFormat {
+  fileprivate var hasStates: Bool {
+    switch self {
+    case .tlc, .tlcJSON, .tlcModule, .itf, .fizzBee: true
+    default: false
     }
   }
 }

@@ -21,15 +21,20 @@ final class MinimizationBudget {
   ///
   /// - Returns: nil if `Minimizer.run` returns nil.
   func run(_ minimizer: Minimizer) -> Minimization? {
+    var minimization = run { minimizer.run(progress: $0) }
+    minimization?.oracleCalls += earlierCandidates
+    earlierCandidates = minimization?.oracleCalls ?? earlierCandidates
+    return minimization
+  }
+
+  /// Runs any search, which asks its argument whether to continue.
+  func run<Result>(_ search: (@escaping (MinimizationProgress) -> Bool) throws -> Result) rethrows -> Result {
     Interruption.begin()
     defer {
       Interruption.end()
       line.end()
     }
-    var minimization = minimizer.run { self.allows($0) }
-    minimization?.oracleCalls += earlierCandidates
-    earlierCandidates = minimization?.oracleCalls ?? earlierCandidates
-    return minimization
+    return try search { self.allows($0) }
   }
 
   /// Seconds since the beginning.
@@ -39,7 +44,7 @@ final class MinimizationBudget {
     if Interruption.isWanted {
       ending = .interrupted
     } else if elapsed >= Double(seconds)
-      || candidates.map({ earlierCandidates + progress.oracleCalls >= $0 }) ?? false
+      || !progress.isWaiting && candidates.map({ earlierCandidates + progress.oracleCalls >= $0 }) ?? false
     {
       ending = .budget
     }

@@ -38,6 +38,24 @@ struct ResultTrace {
     }
   }
 
+  /// Reads the behavior that TLC computed.
+  init(_ shortening: TLCShortening, options: ReadingOptions) throws {
+    symbols = TraceSymbols()
+    symbols.payloadTexts.isBounded = false
+    var input = try TraceInput(
+      sources: [ByteSource(bytes: Array(shortening.text.utf8), name: Self.nameWithoutFile)], options: options,
+      symbols: symbols)
+    trace = RecordedTrace.read(&input).whole
+    if shortening.isConfirmed { symbols.behaviors[TraceSymbols.defaultGroup]?.origin = .shortened }
+    behaviors = symbols.behaviors
+    Redaction.apply(to: symbols)
+  }
+
+  var size: TraceSize {
+    TraceSize(
+      of: trace, symbols, steps: behaviors.values.first.map { $0.states.count + $0.droppedStates - 1 })
+  }
+
   /// The trace in a format; throws if the format cannot represent it.
   func bytes(_ format: OutputFormat) throws -> [UInt8] {
     switch format {
@@ -53,10 +71,14 @@ struct ResultTrace {
 
   /// Writes the trace in the native format in memory, and checks it as if it were a file of that name.
   func check(as name: String) throws -> (report: CheckReport, context: ReportContext) {
-    let result = try TraceChecker.check(
+    let result = try checked(as: name)
+    return (result.report, ReportContext(result))
+  }
+
+  func checked(as name: String) throws -> CheckResult {
+    try TraceChecker.check(
       sources: [ByteSource(bytes: native, name: name)],
       options: CheckOptions(reading: ReadingOptions(format: .native)))
-    return (result.report, ReportContext(result))
   }
 
   private var native: [UInt8] {

@@ -94,7 +94,9 @@ struct BehaviorReportTests {
       .replacing("state =", with: "hat =").replacing("Follower", with: "Red").replacing(
         "Candidate", with: "Blue")
     try expect(
-      "check MC.out", on: input, says: "INCONCLUSIVE – no variable was recognized", "Complete this mapping",
+      "check MC.out", on: input,
+      says: "INCONCLUSIVE – One fails in state 2; no variable was recognized as role",
+      "Complete this mapping",
       "Not used: hat", "--mapping spec.yaml MC.out")
   }
 

@@ -19,7 +19,9 @@ struct BehaviorValueTests {
     "(" + zip(["a", "b", "c"], values).map { "\($0) :> \($1)" }.joined(separator: " @@ ") + ")"
   }
 
-  private func run(_ command: String, on steps: [String] = [], mapping: String = "") throws -> (text: String, status: Int32) {
+  private func run(_ command: String, on steps: [String] = [], mapping: String = "") throws -> (
+    text: String, status: Int32
+  ) {
     let sandbox = try Sandbox()
     try sandbox.write(Self.output(steps), to: "MC.out")
     try sandbox.write(mapping, to: "spec.yaml")
@@ -40,9 +42,13 @@ struct BehaviorValueTests {
   @Test func aConvertedBehaviorKeepsItsValues() throws {
     let sandbox = try Sandbox()
     let direct = try sandbox.run("raft-trace check \(Self.sample)")
-    let converted = try sandbox.run("raft-trace convert -o t.ndjson \(Self.sample) && raft-trace check t.ndjson")
-    #expect(direct.status == 2 && direct.output.split(separator: "\n", omittingEmptySubsequences: false).count <= 25)
-    #expect(converted.output.split(separator: "\n").dropLast() == direct.output.split(separator: "\n").dropLast())
+    let converted = try sandbox.run(
+      "raft-trace convert -o t.ndjson \(Self.sample) && raft-trace check t.ndjson")
+    #expect(
+      direct.status == 2 && direct.output.split(separator: "\n", omittingEmptySubsequences: false).count <= 25
+    )
+    #expect(
+      converted.output.split(separator: "\n").dropLast() == direct.output.split(separator: "\n").dropLast())
     let schema = try JSONSchema(PackageFile.text("Documentation/trace-format.schema.json"))
     for line in try sandbox.run("cat t.ndjson").output.split(separator: "\n") {
       #expect(try schema.accepts(JSONValue(String(line))))
@@ -56,12 +62,15 @@ struct BehaviorValueTests {
       "Add; view = [learners |-> {c}]",
     ]
     let (text, status) = try run("raft-trace check MC.out", on: steps)
-    #expect(text.hasPrefix("CONFORMS – no violation of Raft's safety, but Inv fails in state 3") && status == 0)
+    #expect(
+      text.hasPrefix("CONFORMS – no violation of Raft's safety, but Inv fails in state 3") && status == 0)
     #expect(text.contains("a becomes leader of term 1") && text.contains("view.learners: + c"))
   }
 
   @Test func termsAloneProveNothing() throws {
-    let steps = ["Init; epoch = \(Self.each("5", "5", "5")); msgs = {}", "Reset; epoch = \(Self.each("4", "5", "5"))"]
+    let steps = [
+      "Init; epoch = \(Self.each("5", "5", "5")); msgs = {}", "Reset; epoch = \(Self.each("4", "5", "5"))",
+    ]
     #expect(try run("raft-trace check MC.out", on: steps).status == 2)
   }
 
@@ -75,10 +84,31 @@ struct BehaviorValueTests {
   }
 
   @Test func aLargeValueIsShortenedAndASecretIsMasked() throws {
-    let steps = ["Init; big = 0; password = \"none\"", "Go; big = <<1..5000>>; password = \"hunter2hunter2\""]
+    let steps = [
+      "Init; big = 0; password = \"none\"", "Go; big = <<1..5000>>; password = \"hunter2hunter2\"",
+    ]
     let text = try run("raft-trace check MC.out", on: steps).text
     #expect(text.count < 800 && text.contains("big: 0 → <<{1, 2, 3,") && text.contains("password: "))
     #expect(try !run("raft-trace check --json MC.out", on: steps).text.contains("hunter2"))
+  }
+
+  @Test func aTokenIsNoSecretButRedactionHidesEveryWord() throws {
+    let steps = ["Init; token = n1; owner = \"none\"", "Pass; token = n2; owner = \"alice smith\""]
+    #expect(try run("raft-trace check MC.out", on: steps).text.contains("n1 → n2"))
+    for command in ["check", "check --json", "convert"] {
+      let text = try run("raft-trace \(command) --redact MC.out", on: steps).text
+      #expect(text.contains("owner") && !text.contains("alice"))
+    }
+  }
+
+  @Test func anotherProtocolMayLowerItsEpoch() throws {
+    let steps = [
+      "Init; epoch = \(Self.each("0", "0", "0")); state = \(Self.each("follower", "follower", "follower"))",
+      "Acquire; epoch = \(Self.each("1", "0", "0")); state = \(Self.each("leader", "follower", "follower"))",
+      "Release; epoch = \(Self.each("0", "0", "0")); state = \(Self.each("follower", "follower", "follower"))",
+    ]
+    let (text, status) = try run("raft-trace check MC.out", on: steps)
+    #expect(status == 0 && text.contains("epoch[a]: 1 → 0") && !text.contains("restarts"))
   }
 
   @Test func aSuggestedMappingCanNameAnyLeaf() throws {
@@ -88,7 +118,8 @@ struct BehaviorValueTests {
       "Win; lamp = \(Self.each(node(1, "lit"), node(1, "dim"), node(0, "dim")))",
       "Win; lamp = \(Self.each(node(1, "lit"), node(1, "dim"), node(1, "lit")))",
     ]
-    let draft = try JSONValue(try run("raft-trace check --json MC.out", on: steps).text)["behavior"]?["mappingDraft"]
+    let draft = try JSONValue(try run("raft-trace check --json MC.out", on: steps).text)["behavior"]?[
+      "mappingDraft"]
     guard case .string(let text)? = draft else { throw Missing() }
     let mapping = text.replacing("currentTerm: NAME", with: "currentTerm: lamp[s].deep.era")
       .replacing("role: NAME", with: "role: lamp[s].pair[2]").replacing("WORD1", with: "dim")
@@ -101,7 +132,8 @@ struct BehaviorValueTests {
 
   @Test(arguments: [
     ("own-vote-of-earlier-term", 6, "CountVote"), ("prefixed-role-words", 17, "AnswerVoteRequest"),
-    ("two-records-and-a-set-of-entries", 11, "Vote"), ("unchanging-configuration-hides-lone-commit", 9, "Commit"),
+    ("two-records-and-a-set-of-entries", 11, "Vote"),
+    ("unchanging-configuration-hides-lone-commit", 9, "Commit"),
     ("apalache-wrapped-values", 21, "The step"),
   ])
   func textAndJSONBlameTheFaultyStep(name: String, state: Int, action: String) throws {

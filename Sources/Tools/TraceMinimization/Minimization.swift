@@ -104,7 +104,7 @@ public struct TraceSize: Hashable, Sendable {
 }
 
 extension TraceSize {
-  init(of trace: RecordedTrace, _ symbols: TraceSymbols, steps: Int? = nil) {
+  package init(of trace: RecordedTrace, _ symbols: TraceSymbols, steps: Int? = nil) {
     var servers: Set<ServerID> = []
     var terms: Set<Term> = []
     for line in trace.lines {

@@ -11,7 +11,9 @@ extension StateDifference {
 
   /// The path, with its indices treated as values.
   package var shownPath: [String] {
-    path.map { $0.hasPrefix("[") ? "[\(Self.shown(String($0.dropFirst().dropLast())))]" : Redaction.quotation($0) }
+    path.map {
+      $0.hasPrefix("[") ? "[\(Self.shown(String($0.dropFirst().dropLast())))]" : Redaction.quotation($0)
+    }
   }
 
   /// A value as it may be shown: under `--redact`, with a pseudonym for each word and string, but not for the names of fields.
@@ -24,7 +26,8 @@ extension StateDifference {
       let text = String(decoding: token.isEmpty ? rest.prefix(1) : token, as: UTF8.self)
       rest = rest.dropFirst(max(token.count, 1))
       let isField = rest.first == UInt8(ascii: ":") && first != UInt8(ascii: "\"")
-      let isPlain = token.drop { $0.isLetter }.allSatisfy { $0.isDigit || $0 == UInt8(ascii: "-") }
+      let isPlain =
+        token.drop { $0.isLetter }.allSatisfy { $0.isDigit || $0 == UInt8(ascii: "-") }
         && token.count { $0.isLetter } <= 1
       let isKept = isField || isPlain || ["TRUE", "FALSE", "Nil", "masked"].contains(text)
       result += isKept ? Redaction.quotation(text) : Redaction.word(text)

@@ -93,17 +93,19 @@ struct InputOptions: ParsableArguments {
   }
 
   /// Loads the mappings and lists the files.
-  func resolved(output: PlannedOutput? = nil, marks: String? = nil) throws -> CommandInput {
-    let options = try reading()
+  func resolved(output: PlannedOutput? = nil, marks: String? = nil, collector: StateCollector? = nil) throws
+    -> CommandInput
+  {
+    let options = try reading(collector: collector)
     Redaction.learn(paths: marks.map { [$0] } ?? [])
     return try CommandInput(files, options: options, mappings: mapping, marks: marks, output: output)
   }
 
   /// Starts the redaction, loads the mappings and converts the options for the readers.
-  func reading() throws -> ReadingOptions {
+  func reading(collector: StateCollector? = nil) throws -> ReadingOptions {
     redaction.begin(inputs: files)
     Redaction.learn(paths: mapping)
-    let table = try Self.formatTable(mappings: mapping)
+    let table = try Self.formatTable(mappings: mapping, collector: collector)
     var options = ReadingOptions(
       table: table, format: try format.map { try Self.format($0, in: table) }, skipsBadLines: keepGoing)
     options.kind = kind
@@ -122,7 +124,7 @@ struct InputOptions: ParsableArguments {
   }
 
   /// The formats, with the user's own mappings.
-  static func formatTable(mappings: [String]) throws -> FormatTable {
+  static func formatTable(mappings: [String], collector: StateCollector? = nil) throws -> FormatTable {
     var logs: [LogMapping] = []
     var states: [SpecMapping] = []
     for path in mappings {
@@ -132,7 +134,9 @@ struct InputOptions: ParsableArguments {
       }
     }
     guard states.count <= 1 else { throw ValidationError("Only one state mapping can be given.") }
-    return FormatTable(mappings: logs, states: states.first ?? .standard)
+    var names = states.first ?? .standard
+    names.collector = collector
+    return FormatTable(mappings: logs, states: names)
   }
 
   static func loadMapping(_ path: String) throws -> MappingFile {

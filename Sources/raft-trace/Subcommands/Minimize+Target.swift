@@ -13,7 +13,9 @@ extension Minimize {
       guard let first = preferred ?? targets.first else {
         // The unread part of the input may violate anything.
         throw Console.fail(
-          "nothing to minimize: \(Self.nothingViolated(report, context))",
+          "nothing to minimize: \(Self.nothingViolated(report, context))"
+            + (context.symbols.behaviors.values.lazy.compactMap(\.specificationHint).first.map { ". \($0)" }
+              ?? ""),
           wasReadToEnd ? .nothingToMinimize : .malformedInput)
       }
       if preferred == nil { say(others: targets, besides: first, report) }

@@ -12,9 +12,10 @@ struct Minimize: Subcommand {
       Examples:
         raft-trace minimize -o small.ndjson trace.ndjson
         raft-trace minimize --output-format logs -o excerpts/ n1.log n2.log n3.log
+        raft-trace minimize --spec MC.tla --output-format tlc -o small.out MC.out
         raft-trace minimize --only OneVotePerTerm -o small.ndjson logs/
 
-      If the trace is detailed enough, minimize re-executes it in the Raft model with fewer steps and writes the new \
+      With --spec, TLC computes a shorter behavior of that specification. If another trace is detailed enough, minimize re-executes it in the Raft model with fewer steps and writes the new \
       run. Otherwise it keeps a subset of the original lines that proves the violation. The whole trace is held in \
       memory. Ctrl-C stops the search and writes the smallest trace found so far. See Documentation/Minimizing.md.
 
@@ -23,11 +24,13 @@ struct Minimize: Subcommand {
       """)
 
   static let commonOptions = [
-    "--output", "--output-format", "--only", "--max-seconds", "--json", "--mapping", "--redact",
+    "--output", "--output-format", "--spec", "--only", "--max-seconds", "--json", "--mapping", "--redact",
   ]
   static let outputFormats = ResultFormat.allValueStrings
 
   @OptionGroup(title: "Input") var input: InputOptions
+
+  @OptionGroup(title: "Specification") var specification: SpecificationOptions
 
   @Option(
     name: .customLong("only"),
@@ -46,7 +49,7 @@ struct Minimize: Subcommand {
   @Option(
     name: .customLong("output-format"),
     help: ArgumentHelp(
-      "A format of convert, or logs for excerpts.", valueName: "format"))
+      "A format of convert, logs for excerpts, or tlc.", valueName: "format"))
   var to: ResultFormat = .trace(.native)
 
   @Option(
@@ -80,6 +83,14 @@ struct Minimize: Subcommand {
       throw ValidationError(
         "'\(counterexample)' is a directory. Only --output-format logs can write to a directory.")
     }
+    if specification.spec == nil, to == .tlc {
+      throw ValidationError("--output-format tlc needs --spec, because only TLC can compute whole states.")
+    }
+    if specification.spec != nil, writesLogs || property != nil || approach == .evidence {
+      throw ValidationError(
+        "--spec keeps the failure that TLC reported in a new behavior, so --only, --approach evidence and --output-format logs do not apply."
+      )
+    }
     if writesLogs, approach == .rerun {
       throw ValidationError(
         "--output-format logs cannot be combined with --approach rerun, which keeps no original lines.")
@@ -87,6 +98,7 @@ struct Minimize: Subcommand {
   }
 
   func run() throws {
+    if let path = specification.spec { return try shorten(specification: path) }
     let input = try input.resolved(output: overwrite.output(counterexample))
     // Reject protected output paths before the search starts.
     for path in possibleOutputs(of: input) { try input.protected.requireUnprotected(path) }
@@ -173,7 +185,7 @@ struct Minimize: Subcommand {
   private var writesLogs: Bool { to == .logs }
 
   /// The output file, if it holds the result as a trace that `check` can read.
-  private var traceFile: String? {
+  var traceFile: String? {
     counterexample != "-" && to.isReadable ? counterexample : nil
   }
 
@@ -238,14 +250,15 @@ struct Minimize: Subcommand {
     try OutputFile.write(excerpts.files(in: counterexample), protecting: input.protected)
   }
 
-  /// Writes the report to the standard stream that the trace does not use.
+  /// The standard stream that the trace does not use.
+  var reportStream: CInt { counterexample == "-" ? Platform.standardError : Platform.standardOutput }
+
   private func writeReport(_ summary: MinimizationSummary) throws {
-    let descriptor = counterexample == "-" ? Platform.standardError : Platform.standardOutput
     let text =
       json
       ? MinimizationJSON(summary).text
-      : MinimizationText(summary, file: traceFile, options: colour.textOptions(on: descriptor)).text
-    try Console.write(text, to: descriptor)
+      : MinimizationText(summary, file: traceFile, options: colour.textOptions(on: reportStream)).text
+    try Console.write(text, to: reportStream)
   }
 }
 

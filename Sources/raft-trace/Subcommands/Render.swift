@@ -115,7 +115,8 @@ struct Render: Subcommand {
     var drawing: DrawnFile
     let omitsSome: Bool
     // A client history has no servers, and so no states.
-    let isHistory = [.svg, .png].contains(format) && result.report.servers.isEmpty && result.symbols.behaviors.isEmpty
+    let isHistory =
+      [.svg, .png].contains(format) && result.report.servers.isEmpty && result.symbols.behaviors.isEmpty
     switch view ?? (marks != nil ? .timeline : format == .mmd || isHistory ? .sequence : .state) {
     case .state:
       let selection = try select(.stateGraph, result, input, files, title: notes.title)

@@ -13,14 +13,20 @@ struct UnreadVariableTests {
       guard let value = state.variables.removeValue(forKey: name) else { return }
       func wrap(_ value: SpecValue) -> SpecValue { .function([.init(.text("inner"), value)]) }
       func eachServer(_ change: (SpecValue) -> SpecValue) -> SpecValue {
-        if case .function(let pairs) = value { .function(pairs.map { .init($0.key, change($0.value)) }) } else { value }
+        if case .function(let pairs) = value {
+          .function(pairs.map { .init($0.key, change($0.value)) })
+        } else {
+          value
+        }
       }
       switch self {
       case .renamed: state.variables["zork"] = value
       case .wrapped: state.variables[name] = wrap(value)
       case .wrappedForEachServer: state.variables[name] = eachServer(wrap)
       case .otherWords:
-        state.variables[name] = eachServer { if case .text(let word) = $0 { .text(String(word.reversed())) } else { $0 } }
+        state.variables[name] = eachServer {
+          if case .text(let word) = $0 { .text(String(word.reversed())) } else { $0 }
+        }
       case .hidden: break
       }
     }
@@ -41,7 +47,9 @@ struct UnreadVariableTests {
         states = ModelStates(serverCount: model.initialState.serverCount).states(behavior)
       }
       let report = try check(StateSyntax.tlc.text(states))
-      if report.verdict == .conforms, report.properties.contains(where: { $0.kind == .logMatching && $0.status == .held }) {
+      if report.verdict == .conforms,
+        report.properties.contains(where: { $0.kind == .logMatching && $0.status == .held })
+      {
         return states
       }
     }
@@ -57,6 +65,8 @@ struct UnreadVariableTests {
   func aDisguisedVariableRaisesNoAlarm(seed: UInt64, disguise: Disguise) throws {
     let states = try states(seed: seed)
     for name in try #require(states.first).variables.keys.sorted() {
+      // A specification without any variable for membership is taken to have all servers as members.
+      if disguise == .hidden, name == "config" { continue }
       var disguised = states
       for i in disguised.indices { disguise.apply(to: name, in: &disguised[i]) }
       #expect(try check(StateSyntax.tlc.text(disguised)).verdict != .violates, "\(name)")

@@ -53,7 +53,9 @@ struct StateComparisonTests {
     func applying(_ difference: StateDifference, along path: ArraySlice<String>) -> Shown {
       let (old, new) = (difference.old.map(Shown.init), difference.new.map(Shown.init))
       if let selector = path.first {
-        let key = Shown(selector.hasPrefix("[") ? String(selector.dropFirst().dropLast()) : String(selector.trimmingPrefix(".")))
+        let key = Shown(
+          selector.hasPrefix("[")
+            ? String(selector.dropFirst().dropLast()) : String(selector.trimmingPrefix(".")))
         if path.count == 1, difference.kind == .value { return replacing(key, old, with: new) }
         return replacing(key, self[key], with: self[key]?.applying(difference, along: path.dropFirst()))
       }
@@ -85,7 +87,8 @@ struct StateComparisonTests {
   private func behavior(_ text: String) throws -> CheckedBehavior {
     let symbols = TraceSymbols()
     var input = try TraceInput(
-      sources: [ByteSource(bytes: Array(text.utf8), name: "MC.out")], options: ReadingOptions(), symbols: symbols)
+      sources: [ByteSource(bytes: Array(text.utf8), name: "MC.out")], options: ReadingOptions(),
+      symbols: symbols)
     input.forEachBatch { _, _ in }
     return try #require(symbols.behaviors.values.first)
   }
@@ -107,7 +110,8 @@ struct StateComparisonTests {
         Bool.random(using: &random) ? $0 : value(depth: depth - 1, like: $0, &random)
       }
       for _ in 0..<Int.random(in: 0...2, using: &random) where values.count < 5 {
-        values.insert(value(depth: depth - 1, like: nil, &random), at: Int.random(in: 0...values.count, using: &random))
+        values.insert(
+          value(depth: depth - 1, like: nil, &random), at: Int.random(in: 0...values.count, using: &random))
       }
       return values
     }
@@ -122,11 +126,14 @@ struct StateComparisonTests {
     case .sequence(let values): return .sequence(some(values))
     case .function(let pairs):
       let message = SpecValue.function([.init(.text("kind"), .text("ask"))])
-      let keys = [["s1", "s2", "s3"], ["left", "right"]].map { $0.map(SpecValue.text) } + [[message, .integer(7)]]
-      let domain = keys.first { $0.contains(pairs.first?.key ?? .null) } ?? keys.randomElement(using: &random) ?? []
+      let keys =
+        [["s1", "s2", "s3"], ["left", "right"]].map { $0.map(SpecValue.text) } + [[message, .integer(7)]]
+      let domain =
+        keys.first { $0.contains(pairs.first?.key ?? .null) } ?? keys.randomElement(using: &random) ?? []
       let pairs = zip(domain, some(pairs.map(\.value))).map { SpecValue.Pair($0, $1) }
       return pairs.isEmpty ? .sequence([]) : .function(pairs)
-    default: return [.integer(1), .integer(-2), .text("idle"), .boolean(true)].randomElement(using: &random) ?? .null
+    default:
+      return [.integer(1), .integer(-2), .text("idle"), .boolean(true)].randomElement(using: &random) ?? .null
     }
   }
 
@@ -152,7 +159,10 @@ struct StateComparisonTests {
     ("{[aa |-> 1, bb |-> {1, 2}]}", "{[bb |-> {2, 1}, aa |-> 1]}", []),
     ("<<0, 1, 0>>", "<<1, 0, 0>>", ["x[1] 0 1", "x[2] 1 0"]),
     ("<<[id |-> 1], [id |-> 2]>>", "<<[id |-> 2], [id |-> 3]>>", ["x [id: 1] nil", "x nil [id: 3]"]),
-    ("99999999999999999999998", "-99999999999999999999999", ["x 99999999999999999999998 -99999999999999999999999"]),
+    (
+      "99999999999999999999998", "-99999999999999999999999",
+      ["x 99999999999999999999998 -99999999999999999999999"]
+    ),
   ])
   func onlyTheLeavesThatChange(old: String, new: String, expected: [String]) throws {
     let text = "State 1: <Initial predicate>\n/\\ x = \(old)\n\nState 2: <Next>\n/\\ x = \(new)\n"

@@ -67,8 +67,7 @@ struct TLAValueTests {
       ("", 0, "a value"), ("<<1", 3, "a comma or >>"), ("{1 2}", 3, "a comma or }"),
       ("[a |-> 1", 8, "a comma or ]"),
       ("(a :> 1 @@ b)", 12, ":>"), ("(a 1)", 3, ":> or )"),
-      ("99999999999999999999", 0, "a 64-bit integer"),
-      ("1 2", 2, "nothing after the value"), ("<1>", 0, "<<"), ("-x", 0, "a 64-bit integer"),
+      ("1 2", 2, "nothing after the value"), ("<1>", 0, "<<"), ("-x", 0, "an integer"),
       ("[a |-> 1, 2]", 9, "a field and |->"), ("1..99999999", 3, "an interval of at most 10000 numbers"),
       ("-1..9223372036854775807", 4, "an interval of at most 10000 numbers"),
     ])

@@ -83,13 +83,10 @@ struct TLCTextReaderTests {
     #expect(reading.dialect.isComplete == false)
   }
 
-  @Test("A specification of something else is refused with the names of its variables")
+  @Test("A specification of something else has no events, and is no error")
   func otherSpecification() throws {
     let reading = try read("State 1: <Initial predicate>\n/\\ big = 0\n/\\ small = 3\n\n")
-    let error = try #require(reading.errors.first)
-    #expect(error.line == 1 && error.description.contains("the variables big, small"))
-    #expect(error.description.contains("Documentation/Mappings.md"))
-    #expect(error.category == .malformed)
+    #expect(reading.errors.isEmpty && reading.events.isEmpty)
   }
 
   @Test(

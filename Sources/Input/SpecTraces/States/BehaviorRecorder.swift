@@ -18,7 +18,8 @@ package struct BehaviorRecorder {
   func lastNumber(in group: GroupID) -> Int? { groups.last == group ? previous?.number : nil }
 
   /// A state with its action and its differences from the previous one, which it then replaces.
-  mutating func compare(_ state: SpecState, _ vocabulary: SpecVocabulary, in group: GroupID) -> BehaviorState {
+  mutating func compare(_ state: SpecState, _ vocabulary: SpecVocabulary, in group: GroupID) -> BehaviorState
+  {
     if groups.last != group { begin(group) }
     let name = state.action ?? SpecLayout.action(in: state, vocabulary)
     let arguments = state.parameters.map { $0.name ?? $0.textTLA }
@@ -95,6 +96,8 @@ extension BehaviorState {
   /// Each 256 bytes of a value count as one more difference.
   fileprivate var size: Int {
     let texts = differences.flatMap { [$0.key, $0.old, $0.new] }.reduce(0) { $0 + ($1?.utf8.count ?? 0) }
-    return servers.reduce(1 + events.count + differences.count + texts / 256) { $0 + 1 + ($1.log?.count ?? 0) }
+    return servers.reduce(1 + events.count + differences.count + texts / 256) {
+      $0 + 1 + ($1.log?.count ?? 0)
+    }
   }
 }

@@ -85,11 +85,15 @@ struct SpecInventory {
     }
     if let log = layout.unread[.log] {
       let parts = log.parts(in: state)
-      lines.append("  # If logs are compacted, the index before the first entry:")
-      lines.append("  #" + Self.choice(for: .logOffset, among: parts + unused, state).dropFirst())
-      let fields = parts.filter { $0.holds(in: state) { SpecConcept.log.mayHold($0) } }.compactMap(\.fields.last)
+      let offset = Self.choice(for: .logOffset, among: parts + unused, state)
+      let hasNumber = parts.contains { $0.holds(in: state, \.isNumber) }
+      lines.append("  # The index before the first entry, only if logs are compacted:")
+      lines.append(hasNumber ? offset : "  #" + offset.dropFirst())
+      let fields = parts.filter { $0.holds(in: state) { SpecConcept.log.mayHold($0) } }.compactMap(
+        \.fields.last)
       if !parts.isEmpty { lines.append("log: {entries: FIELD}" + Self.comment(fields)) }
-      for case .set(let entries) in log.values(in: state).filter({ $0.elements?.isEmpty == false }).prefix(1) {
+      for case .set(let entries) in log.values(in: state).filter({ $0.elements?.isEmpty == false }).prefix(1)
+      {
         lines.append("log: {index: FIELD}" + Self.comment(entries[0].fieldNames))
       }
     }
@@ -101,7 +105,9 @@ struct SpecInventory {
     places.flatMap { [$0] + leaves(of: $0.parts(in: state), state) }
   }
 
-  private static func choice(for concept: SpecConcept, among places: [SpecPlace], _ state: SpecState) -> String {
+  private static func choice(for concept: SpecConcept, among places: [SpecPlace], _ state: SpecState)
+    -> String
+  {
     let fitting = places.filter { $0.holds(in: state) { concept.mayHold($0) } }
     return "  \(concept.rawValue): NAME" + comment(fitting.map(\.name))
   }
@@ -114,15 +120,20 @@ struct SpecInventory {
   private static func roleLines(_ words: [String]) -> [String] {
     guard !words.isEmpty else { return ["roles: {WORD1: follower, WORD2: candidate, WORD3: leader}"] }
     let pairs = words.map { "\(SpecValue.text($0).yamlKey): ROLE" }
-    if pairs.count > 4 { return ["# Each ROLE is follower, candidate or leader.", "roles: {\(pairs.joined(separator: ", "))}"] }
+    if pairs.count > 4 {
+      return ["# Each ROLE is follower, candidate or leader.", "roles: {\(pairs.joined(separator: ", "))}"]
+    }
     return ["roles:  # follower, candidate or leader"] + pairs.map { "  " + $0 }
   }
 
   private static func text(_ lines: [String]) -> String {
-    (["states: my-specification", "variables:"] + lines).map { ReadingError.escape($0) }.joined(separator: "\n")
+    (["states: my-specification", "variables:"] + lines).map { ReadingError.escape($0) }.joined(
+      separator: "\n")
   }
 }
 
 extension SpecValue {
-  fileprivate var yamlKey: String { shownText.hasPrefix("#") || shownText.hasPrefix("-") ? textTLA : shownText }
+  fileprivate var yamlKey: String {
+    shownText.hasPrefix("#") || shownText.hasPrefix("-") ? textTLA : shownText
+  }
 }

@@ -51,6 +51,10 @@ struct SpecLayout {
     allServersAreMembers = !(all + columns).contains {
       $0.mentions(["config", "member", "learner", "quorum", "cluster", "peers", "observer", "joint"])
     }
+    // Whatever its name, a variable in which a server starts with a set of servers may be the membership.
+    if unusedColumns.contains(where: { $0.values(in: state).contains(where: listsServers) }) {
+      allServersAreMembers = false
+    }
     modelsDisk = unusedColumns.contains { $0.mentions(["durable", "persist", "fsync", "flush", "stable"]) }
   }
 
@@ -73,6 +77,16 @@ struct SpecLayout {
 
   var unusedColumns: [SpecPlace] {
     columns.filter { column in column != messages && !places.values.contains { column.contains($0) } }
+  }
+
+  /// Whether a value contains a collection of servers; a sequence of numbers is more likely one of indices.
+  private func listsServers(_ value: SpecValue) -> Bool {
+    let parts = value.elements ?? value.pairs?.map(\.value) ?? []
+    guard value.elements?.isEmpty == false, parts.allSatisfy({ servers.contains($0.name ?? "") }) else {
+      return parts.contains(where: listsServers)
+    }
+    guard case .set = value else { return !parts[0].isNumber }
+    return true
   }
 
   /// Stops reading a concept whose values are not understood.
@@ -137,7 +151,8 @@ struct SpecLayout {
   }
 
   /// Prefers a variable that begins empty, because `msg` may be the message that a client is about to send.
-  private mutating func findMessages(among all: [SpecPlace], _ state: SpecState, _ vocabulary: SpecVocabulary) {
+  private mutating func findMessages(among all: [SpecPlace], _ state: SpecState, _ vocabulary: SpecVocabulary)
+  {
     func isEmpty(_ value: SpecValue?) -> Bool {
       (value?.elements ?? value?.pairs?.map(\.value))?.allSatisfy(isEmpty) ?? false
     }
@@ -189,7 +204,8 @@ struct SpecLayout {
     if places[.log] == nil { unread[.log] = columns.first(called: vocabulary.variables[.log]) }
   }
 
-  private mutating func find(among candidates: [SpecPlace], _ state: SpecState, _ vocabulary: SpecVocabulary) {
+  private mutating func find(among candidates: [SpecPlace], _ state: SpecState, _ vocabulary: SpecVocabulary)
+  {
     for concept in SpecConcept.allCases
     where places[concept] == nil && ![.currentTerm, .messages, .action].contains(concept) {
       places[concept] = candidates.first(called: vocabulary.variables[concept]) { place in

@@ -10,7 +10,9 @@ struct SpecMessage {
 
   /// Whether the message was understood; one that lacks standard fields but has unknown ones was not.
   var isKnown: Bool {
-    if case .requestVoteResponse(let response)? = message?.body { return !hasUnknownField || response.voteGranted.isKnown }
+    if case .requestVoteResponse(let response)? = message?.body {
+      return !hasUnknownField || response.voteGranted.isKnown
+    }
     guard case .appendEntriesRequest? = message?.body else { return message != nil }
     return !hasUnknownField || [.prevLogIndex, .prevLogTerm, .entries].allSatisfy { fields[$0] != nil }
   }

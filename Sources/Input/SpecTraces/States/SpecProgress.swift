@@ -17,7 +17,8 @@ struct SpecProgress {
     let matches = servers.flatMap { $0.volatile.matchIndex?.pairs ?? [] }.compactMap(\.value.integer)
     let nexts = servers.flatMap { $0.volatile.nextIndex?.pairs ?? [] }.compactMap(\.value.integer)
     countsMatchAsRaft =
-      state.variables["pc"] == nil && (reading.indexShift == 0 || !matches.isEmpty && matches.allSatisfy { $0 == -1 })
+      state.variables["pc"] == nil
+      && (reading.indexShift == 0 || !matches.isEmpty && matches.allSatisfy { $0 == -1 })
     countsNextAsRaft = !nexts.isEmpty && nexts.allSatisfy { reading.index($0) ?? .zero > .zero }
   }
 

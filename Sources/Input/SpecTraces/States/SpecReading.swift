@@ -264,10 +264,13 @@ struct SpecReading {
     if case .sequence? = list, !hasSetsAsSequences { return list }
     let indexed = elements.compactMap { entry in indexField(of: entry).map { (index: $0, entry: entry) } }
       .sorted { $0.index < $1.index }
-    if indexed.count == elements.count, zip(indexed, indexed.dropFirst()).allSatisfy({ $0.index &+ 1 == $1.index }) {
+    if indexed.count == elements.count,
+      zip(indexed, indexed.dropFirst()).allSatisfy({ $0.index &+ 1 == $1.index })
+    {
       return .sequence(indexed.map(\.entry))
     }
-    if case .set? = list { return nil } else { return list }
+    guard case .set? = list else { return list }
+    return nil
   }
 
   /// An entry of a log or of a message: a record, a tuple of term and value, or its term alone.

@@ -47,7 +47,8 @@ struct SpecRecognition {
         && ($0 != .currentTerm || reading.layout.globalTerm == nil && !hasSeenCampaign)
     }
     if wanted.contains(.currentTerm) {
-      hasSeenCampaign = reading.layout.servers.contains(where: Step(old: old, new: new, reading: reading).campaigns)
+      hasSeenCampaign = reading.layout.servers.contains(
+        where: Step(old: old, new: new, reading: reading).campaigns)
     }
     guard !wanted.isEmpty else { return [] }
     var changed = unchanged.filter { $0.values(in: old) != $0.values(in: new) }

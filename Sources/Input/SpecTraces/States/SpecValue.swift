@@ -38,6 +38,8 @@ public struct SpecState: Sendable {
   /// The action that led here with its arguments, and where it is defined.
   package var definition: BehaviorState.Action?
 
+  /// The lines of the state in TLC's text, if a `StateCollector` receives it.
+  package var printedText: String?
   /// Whether the source writes sets as sequences, as TLC's JSON does.
   package var hasSetsAsSequences = false
 

@@ -21,7 +21,8 @@ package struct StateComparison {
     new.sorted { $0.key < $1.key }.flatMap { differences(of: $0.key, from: old[$0.key], to: $0.value) }
   }
 
-  package func differences(of variable: String, from old: SpecValue?, to new: SpecValue) -> [StateDifference] {
+  package func differences(of variable: String, from old: SpecValue?, to new: SpecValue) -> [StateDifference]
+  {
     var comparison = self
     comparison.compare(old, new, at: variable)
     return comparison.differences
@@ -52,7 +53,9 @@ package struct StateComparison {
 
   private func isRecord(_ pairs: [SpecValue.Pair]) -> Bool {
     pairs.contains { pair in
-      guard case .text(let name) = pair.key, name.utf8.count > 1, !indices.contains(name) else { return false }
+      guard case .text(let name) = pair.key, name.utf8.count > 1, !indices.contains(name) else {
+        return false
+      }
       return name.utf8.allSatisfy { $0.isLetter || $0 == UInt8(ascii: "_") }
     }
   }
@@ -107,7 +110,9 @@ package struct StateComparison {
     }
   }
 
-  private mutating func add(_ kind: StateDifference.Kind, key: String? = nil, old: SpecValue?, new: SpecValue?) {
+  private mutating func add(
+    _ kind: StateDifference.Kind, key: String? = nil, old: SpecValue?, new: SpecValue?
+  ) {
     differences.append(StateDifference(kind, at: path, key: key, old: old.map(text), new: new.map(text)))
   }
 

@@ -144,7 +144,8 @@ public struct StateInterpreter {
     }
     state.globalTerm = behavior.reading.globalTerm(in: behavior.state)
     for (i, difference) in state.differences.enumerated() {
-      state.differences[i].part = behavior.reading.part(of: difference, behavior.servers, behavior.network)?.rawValue
+      state.differences[i].part =
+        behavior.reading.part(of: difference, behavior.servers, behavior.network)?.rawValue
     }
     recorder.keep(state, in: group)
     if layout.globalTerm != nil || !layout.unread.isEmpty { dialect.isComplete = false }

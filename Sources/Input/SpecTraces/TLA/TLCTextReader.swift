@@ -31,11 +31,12 @@ public struct TLCTextReader: TraceReader {
   /// Whether the text begins as TLC's whole output does, in which statistics follow the last state.
   private var hasBanner = false
   private var endsInState = false
+  private let keepsText: Bool
 
   /// Interns names in `symbols`, which all readers of an input share.
   public init(_ lines: LineReader, mapping: SpecMapping, symbols: TraceSymbols) {
     self.lines = lines
-    self.symbols = symbols
+    (self.symbols, keepsText) = (symbols, mapping.collector != nil)
     file = symbols.file(lines.name)
     interpreter = StateInterpreter(mapping: mapping, symbols: symbols)
   }
@@ -152,6 +153,7 @@ public struct TLCTextReader: TraceReader {
         variables: variables, action: header.action?.name,
         position: SourcePosition(file: file, line: UInt32(clamping: line)))
       (state.number, state.definition) = (header.number, header.action)
+      if keepsText { state.printedText = String(decoding: text, as: UTF8.self) }
       interpreter.append(state, of: lines.name, to: &events)
       outcome.record(for: interpreter.group, in: symbols)
     } catch {
@@ -205,7 +207,8 @@ private enum LineRole {
 
   /// Apalache wraps a long value so that a bracket begins a line.
   private static func closes(_ text: [UInt8], _ line: Span<UInt8>) -> Bool {
-    !text.isEmpty && line.count > 0 && (line[0].isOne(of: "}]),[{(\"") || line.matches(">>") || line.matches("<<"))
+    !text.isEmpty && line.count > 0
+      && (line[0].isOne(of: "}]),[{(\"") || line.matches(">>") || line.matches("<<"))
       && (try? TLAState.variables(text.span)) == nil
   }
 

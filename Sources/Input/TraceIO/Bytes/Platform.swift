@@ -236,7 +236,59 @@ package enum Platform {
   /// Starts a program from `PATH` with its standard streams on /dev/null, and does not wait for it.
   ///
   /// It gets a process group of its own, so that Ctrl-C in the terminal does not end it.
-  package static func launch(_ words: [String]) throws(Failure) {
+  package static func launch(_ words: [String]) throws(Failure) { _ = try spawn(words, streams: []) }
+
+  /// A running program, with pipes to its standard input and from its standard output.
+  package struct Child {
+    fileprivate let process: pid_t
+    /// The parent holds the reading end too, so that writing to a dead child raises no SIGPIPE.
+    fileprivate let spare: CInt
+    package let input: CInt
+    package let output: CInt
+  }
+
+  /// Starts a program as `launch` does, but with pipes, and with its standard error in a file.
+  package static func start(_ words: [String], errors: CInt) throws(Failure) -> Child {
+    var (input, output): ([CInt], [CInt]) = ([-1, -1], [-1, -1])
+    try check(pipe(&input))
+    try check(pipe(&output))
+    // The child must not hold the other ends, or it would never see the end of its input.
+    for descriptor in input + output { _ = fcntl(descriptor, F_SETFD, FD_CLOEXEC) }
+    defer { _ = systemClose(output[1]) }
+    do {
+      let process = try spawn(words, streams: [input[0], output[1], errors])
+      return Child(process: process, spare: input[0], input: input[1], output: output[0])
+    } catch {
+      for descriptor in input + [output[0]] { _ = systemClose(descriptor) }
+      throw error
+    }
+  }
+
+  /// Kills a child with its process group, and waits for it.
+  package static func stop(_ child: Child) {
+    kill(-child.process, SIGKILL)
+    while waitpid(child.process, nil, 0) < 0, errno == EINTR {}
+    for descriptor in [child.spare, child.input, child.output] { _ = systemClose(descriptor) }
+  }
+
+  /// Makes a new folder that only this user can read.
+  package static func makeTemporaryFolder() throws(Failure) -> String {
+    var path = Array("\(environment("TMPDIR") ?? "/tmp")/raft-trace-XXXXXX".utf8CString)
+    guard mkdtemp(&path) != nil else { throw .latest }
+    return String(decoding: path.dropLast().map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
+  }
+
+  /// Removes a folder with its contents; links are not followed.
+  package static func removeFolder(_ path: String) {
+    for name in names(in: path) where name != "." && name != ".." {
+      let entry = "\(path)/\(name)"
+      if unlink(entry) != 0, linkTarget(of: entry) == nil { removeFolder(entry) }
+    }
+    rmdir(path)
+  }
+
+  /// - Parameter streams: the child's first descriptors; its other standard streams are on /dev/null.
+  private static func spawn(_ words: [String], streams: [CInt]) throws(Failure) -> pid_t {
     #if canImport(Darwin)
       var (actions, attributes): (posix_spawn_file_actions_t?, posix_spawnattr_t?) = (nil, nil)
     #else
@@ -251,12 +303,17 @@ package enum Platform {
       posix_spawn_file_actions_destroy(&actions)
     }
     for stream in [standardInput, standardOutput, standardError] {
-      posix_spawn_file_actions_addopen(&actions, stream, "/dev/null", O_RDWR, 0)
+      if Int(stream) < streams.count {
+        posix_spawn_file_actions_adddup2(&actions, streams[Int(stream)], stream)
+      } else {
+        posix_spawn_file_actions_addopen(&actions, stream, "/dev/null", O_RDWR, 0)
+      }
     }
     posix_spawnattr_setflags(&attributes, Int16(POSIX_SPAWN_SETPGROUP))
     var process = pid_t()
     let code = posix_spawnp(&process, words[0], &actions, &attributes, arguments, environ)
     if code != 0 { throw Failure(code: code) }
+    return process
   }
 
   package static func isTerminal(_ descriptor: CInt) -> Bool { isatty(descriptor) == 1 }

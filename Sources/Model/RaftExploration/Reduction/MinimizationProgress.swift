@@ -6,10 +6,21 @@ public struct MinimizationProgress: Sendable {
   public var size: Int
   /// The number of candidates tested so far.
   public var oracleCalls: Int
+  /// Whether the search is in the middle of a candidate, or before the first, so that only the time may stop it.
+  package var isWaiting = false
 
   public init(pass: StaticString, size: Int, oracleCalls: Int) {
     self.pass = pass
     self.size = size
     self.oracleCalls = oracleCalls
+  }
+}
+
+extension MinimizationProgress {
+  /// The same progress, reported again during a long piece of work.
+  package var waiting: MinimizationProgress {
+    var progress = self
+    progress.isWaiting = true
+    return progress
   }
 }

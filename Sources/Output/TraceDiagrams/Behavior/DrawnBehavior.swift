@@ -49,7 +49,10 @@ package struct DrawnBehavior: Sendable {
   }
 
   /// A group's behavior without the report's words; fails if it has no states.
-  package init?(_ group: GroupID, story: BehaviorStory? = nil, detail: BehaviorSentences.Detail = .brief, _ symbols: TraceSymbols) {
+  package init?(
+    _ group: GroupID, story: BehaviorStory? = nil, detail: BehaviorSentences.Detail = .brief,
+    _ symbols: TraceSymbols
+  ) {
     guard let source = symbols.behaviors[group] else { return nil }
     let sentences = Sentences(forDiagrams: symbols)
     var words = BehaviorSentences(source, sentences: sentences)

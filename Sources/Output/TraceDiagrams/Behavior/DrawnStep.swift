@@ -18,7 +18,8 @@ package struct DrawnStep: Sendable {
   ///   - actor: the server that takes the step, if the check has found it.
   ///   - lane: the server for a step that names none.
   init(
-    _ state: BehaviorState, actor: ServerID?, otherwise lane: ServerID, group: GroupID, _ words: BehaviorSentences,
+    _ state: BehaviorState, actor: ServerID?, otherwise lane: ServerID, group: GroupID,
+    _ words: BehaviorSentences,
     _ symbols: TraceSymbols
   ) {
     let main = state.events.filter { $0.server == actor ?? $0.server }.max { $0.kind.weight < $1.kind.weight }

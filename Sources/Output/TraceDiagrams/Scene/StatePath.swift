@@ -72,7 +72,8 @@ struct StatePath {
   /// Whether a step is unmarked and leaves the table as it was, so that it needs no state of its own.
   func repeatsTable(at place: Int) -> Bool {
     place > 0 && place < steps.count - 1 && steps[place].step.mark == nil && steps[place].violated.isEmpty
-      && !steps[place].servers.isEmpty && steps[place].servers == steps[place - 1].servers && steps[place].step.importance != .fault
+      && !steps[place].servers.isEmpty && steps[place].servers == steps[place - 1].servers
+      && steps[place].step.importance != .fault
   }
 
   /// Applies the events and the changes of health in order, and records a step for each that is drawn.

@@ -18,8 +18,8 @@ public struct MinimizationJSON {
     JSONWriter.document { writer in
       writer.member("schema", Self.schema)
       writeTarget(to: &writer)
-      write(minimization.before, as: "before", to: &writer)
-      write(minimization.after, as: "after", to: &writer)
+      Self.write(minimization.before, as: "before", to: &writer)
+      Self.write(minimization.after, as: "after", to: &writer)
       writeMethod(to: &writer)
       writeSteps(to: &writer)
       writer.member("candidates", minimization.oracleCalls)
@@ -42,7 +42,7 @@ public struct MinimizationJSON {
     }
   }
 
-  private func write(_ size: TraceSize, as key: StaticString, to writer: inout JSONWriter) {
+  static func write(_ size: TraceSize, as key: StaticString, to writer: inout JSONWriter) {
     writer.object(key) { writer in
       writer.member("events", size.events)
       writer.member("steps", size.steps)
@@ -71,20 +71,23 @@ public struct MinimizationJSON {
     }
   }
 
+  /// Writes the steps of a model's behavior.
+  static func writeSteps(_ table: StepTable, of account: BehaviorAccount, to writer: inout JSONWriter) {
+    writer.member("isExcerpt", account.behavior.origin == .excerpt)
+    writer.objects("steps", table.states.compactMap { account.words[$0] }) { writer, state in
+      writer.member("state", state.number)
+      if let action = state.action {
+        writer.member("action", action.name)
+        writer.member("arguments", action.arguments)
+      }
+      writer.member("says", table.words.effect(of: table.words[state.number] ?? state))
+      writer.member("isDeviation", state.number == account.wrongStep?.state)
+    }
+  }
+
   private func writeSteps(to writer: inout JSONWriter) {
     if let account = summary.account {
-      writer.member("isExcerpt", account.behavior.origin == .excerpt)
-      let table = summary.table(account)
-      writer.objects("steps", table.states.compactMap { account.words[$0] }) { writer, state in
-        writer.member("state", state.number)
-        if let action = state.action {
-          writer.member("action", action.name)
-          writer.member("arguments", action.arguments)
-        }
-        writer.member("says", table.words.effect(of: table.words[state.number] ?? state))
-        writer.member("isDeviation", state.number == account.wrongStep?.state)
-      }
-      return
+      return Self.writeSteps(summary.table(account), of: account, to: &writer)
     }
     guard case .rerun = minimization.method else { return }
     writer.objects("steps", summary.steps) { writer, step in

@@ -45,7 +45,8 @@ public struct MinimizationText {
     page.labelled("Method:", account.map { method(for: $0.behavior) } ?? method)
     page.flow([TextSpan("Size:", .heading)] + TextSpan.list(sizes), hanging: 2)
     if account == nil || summary.isVerified || summary.ending != .finished { writeProof(to: &page) }
-    page.next(commands: next)
+    if let hint = summary.original?.behavior.specificationHint { page.labelled("Hint:", hint) }
+    page.next(commands: Self.next(for: file))
   }
 
   private func method(for behavior: CheckedBehavior) -> String {
@@ -146,8 +147,11 @@ public struct MinimizationText {
       ? [TextSpan("verified", .held), TextSpan("– \(verification)")]
       : [TextSpan("not proven", .undecided), TextSpan("– \(excuse)")]
     page.flow([TextSpan("1-minimal:", .heading)] + proof, hanging: 2)
-    let time = summary.seconds.map { " in \(Self.seconds($0))" } ?? ""
-    page.labelled("Search:", "\(Numerals.count(minimization.oracleCalls, "candidate")) checked\(time)")
+    page.labelled("Search:", Self.search(candidates: minimization.oracleCalls, seconds: summary.seconds))
+  }
+
+  static func search(candidates: Int, seconds: Double?) -> String {
+    "\(Numerals.count(candidates, "candidate")) checked" + (seconds.map { " in \(Self.seconds($0))" } ?? "")
   }
 
   private var verification: String {
@@ -171,7 +175,11 @@ public struct MinimizationText {
     guard minimization.isConfirmed(by: summary.report) else {
       return "the check of the written trace does not agree with the result"
     }
-    return switch summary.ending {
+    return Self.excuse(for: summary.ending)
+  }
+
+  static func excuse(for ending: MinimizationSummary.Ending) -> String {
+    switch ending {
     case .finished: "not every part of the result was shown to be necessary for the violation"
     case .budget: "the budget ran out; this is the smallest trace found so far"
     case .interrupted: "interrupted; this is the smallest trace found so far"
@@ -211,10 +219,11 @@ public struct MinimizationText {
     return [frame.heading, screen.steps(of: story, .standard), screen.conclusion(of: story, .standard)]
   }
 
-  private var next: [[String]] {
+  static func next(for file: String?) -> [[String]] {
     guard let file else { return [] }
     let name = file.split(separator: "/").last.map(String.init) ?? file
-    let stem = name.hasSuffix(".ndjson") ? String(name.dropLast(".ndjson".count)) : name
+    let stem =
+      [".ndjson", ".out"].first(where: name.hasSuffix).map { String(name.dropLast($0.count)) } ?? name
     let picture = (stem.hasPrefix("-") ? "./" : "") + stem + ".svg"
     return [
       ["raft-trace", "check", file],

@@ -45,9 +45,12 @@ package struct BehaviorAccount {
       return words.failureClause.map { "\($0); \(reason.clause)" } ?? reason.clause
     }
     let scope = report.isRestricted ? "the chosen properties" : "Raft's safety"
-    let clause = "no violation of \(scope)" + (context.unfinishedCount > 0 ? " in the part that was read" : "")
+    let clause =
+      "no violation of \(scope)" + (context.unfinishedCount > 0 ? " in the part that was read" : "")
     guard let failure = words.failureClause else { return clause }
-    let isPlain = !report.isRestricted && context.unfinishedCount == 0 && context.tally.badLines == 0 && words.gaps == nil && asides.isEmpty && story.followsRules && report.conformance?.isPartial != true
+    let isPlain =
+      !report.isRestricted && context.unfinishedCount == 0 && context.tally.badLines == 0 && words.gaps == nil
+      && asides.isEmpty && story.followsRules && report.conformance?.isPartial != true
     return "\(isPlain ? "Raft's rules hold" : clause), but \(failure)"
   }
 
@@ -67,7 +70,10 @@ package struct BehaviorAccount {
   /// What the check found, for a picture whose title is the model checker's result.
   package var assessment: String {
     let clause = InconclusiveReason(report, context: context).map { "Inconclusive: \($0.clause)" }
-    return (clause ?? "This check found no violation of \(report.isRestricted ? "the chosen properties" : "Raft's safety")") + "."
+    return
+      (clause
+      ?? "This check found no violation of \(report.isRestricted ? "the chosen properties" : "Raft's safety")")
+      + "."
   }
 
   /// How the states differ from a whole behavior.
@@ -88,7 +94,9 @@ package struct BehaviorAccount {
 
   private var wrongPlace: String? {
     guard let wrongStep else { return violation?.position.map { "The violation is in \(place(of: $0))." } }
-    if words[wrongStep.state]?.followsGap == true { return "The wrong step shows in state \(wrongStep.state), after a gap." }
+    if words[wrongStep.state]?.followsGap == true {
+      return "The wrong step shows in state \(wrongStep.state), after a gap."
+    }
     return behavior.failure != nil && wrongStep.state == words.finalState?.number
       ? "The wrong step is the last one." : "The wrong step leads to state \(wrongStep.state)."
   }
@@ -195,14 +203,16 @@ package struct BehaviorAccount {
   /// The number of states that were read, including those of FizzBee that lie within one step.
   package var stateCount: Int {
     let count = behavior.states.count + behavior.droppedStates
-    return behavior.origin == .printed && words.gaps == nil ? max(count, behavior.states.last?.number ?? 0) : count
+    return behavior.origin == .printed && words.gaps == nil
+      ? max(count, behavior.states.last?.number ?? 0) : count
   }
 
   /// What was read, and what the verdict does not cover.
   package func coverage(variableMaximum: Int = .max) -> String {
     let read = "Read \(Numerals.count(stateCount, "state")) (--details)."
     if behavior.hasNoServers {
-      return "Read \(Numerals.count(stateCount, "state")). --details has all steps, and a mapping if this is Raft."
+      return
+        "Read \(Numerals.count(stateCount, "state")). --details has all steps, and a mapping if this is Raft."
     }
     let unused = behavior.unusedVariables.map { VisibleText.escaped($0) }
     let rest = unused.count > variableMaximum ? " and \(unused.count - variableMaximum) more" : ""

@@ -26,7 +26,9 @@ extension BehaviorSentences {
     if state.followsGap { return (effect(acrossGapTo: state, from: before), before != nil) }
     if before == nil, state.number <= 1 {
       let isOnlyState = behavior.states.count == 1
-      guard detail == .whole || isOnlyState, !state.differences.isEmpty else { return ("The run begins", false) }
+      guard detail == .whole || isOnlyState, !state.differences.isEmpty else {
+        return ("The run begins", false)
+      }
       return ("The run begins with \(words(for: state).text(state.differences))", true)
     }
     let effect = StepEffect(before: before, after: state, sentences: sentences)
@@ -39,11 +41,17 @@ extension BehaviorSentences {
       return (names.isEmpty ? "Nothing changes" : "The step changes \(Numerals.list(names, "and"))", false)
     }
     if detail == .brief, !effect.onlyReceives { return (deeds, false) }
-    // Beside a deed, PlusCal's program counter only repeats the names of the actions.
-    let untold = (detail == .whole ? state.differences : rates.telling(state.differences).filter { $0.variable != "pc" })
-      .filter(effect.omits)
+    let untold = state.differences.filter { effect.omits($0) && (detail == .whole || !isRoutine($0)) }
     let text = values(untold, of: state, isAside: !effect.onlyReceives)
     return text.isEmpty ? (deeds, false) : ("\(deeds); \(text)", true)
+  }
+
+  /// Whether a difference adds nothing to a step that is understood, as PlusCal's program counter or a clock does.
+  private func isRoutine(_ difference: StateDifference) -> Bool {
+    let isScalar = difference.kind == .value && difference.owner == nil
+    return difference.variable == "pc"
+      || behavior.states.count > 3 && rates[difference.variable] >= 0.8
+        && (isScalar || rates.counters.contains(difference.variable))
   }
 
   private func effect(acrossGapTo state: BehaviorState, from before: BehaviorState?) -> String {
@@ -53,10 +61,15 @@ extension BehaviorSentences {
   }
 
   /// The differences, those of the variables that change least often first, and counters last.
-  private func values(_ differences: [StateDifference], of state: BehaviorState, isAside: Bool = false) -> String {
+  private func values(_ differences: [StateDifference], of state: BehaviorState, isAside: Bool = false)
+    -> String
+  {
     let shown = detail == .whole ? differences : rates.telling(differences)
     func rank(_ difference: StateDifference) -> (Int, Double) {
-      (rates.counters.contains(difference.variable) ? 2 : difference.part == nil ? 0 : 1, rates[difference.variable])
+      (
+        rates.counters.contains(difference.variable) ? 2 : difference.part == nil ? 0 : 1,
+        rates[difference.variable]
+      )
     }
     return words(for: state, isAside: isAside).text(shown.sorted { rank($0) < rank($1) })
   }

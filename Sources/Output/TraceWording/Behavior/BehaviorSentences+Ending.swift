@@ -39,12 +39,15 @@ extension BehaviorSentences {
   var gaps: String? {
     guard behavior.origin != .excerpt else { return nil }
     let spans = behavior.states.filter(\.followsGap).map { state in
-      guard let first = predecessor(of: state).map({ $0.number + 1 }) else { return "those before \(state.number)" }
+      guard let first = predecessor(of: state).map({ $0.number + 1 }) else {
+        return "those before \(state.number)"
+      }
       return first == state.number - 1 ? "\(first)" : "\(first)–\(state.number - 1)"
     }
     guard !spans.isEmpty else { return nil }
     let listed = spans.prefix(3).joined(separator: ", ") + (spans.count > 3 ? " and more" : "")
-    return "The behavior has \(spans.count == 1 ? "a gap" : "gaps"), where steps are not checked. States left out: \(listed)."
+    return
+      "The behavior has \(spans.count == 1 ? "a gap" : "gaps"), where steps are not checked. States left out: \(listed)."
   }
 
   /// How the states relate to those that the model checker printed; nil if they are the same.

@@ -11,7 +11,10 @@ struct DifferenceWords {
     var (shown, length) = ([String](), 0)
     var rest = Self.groups(differences)[...]
     while let group = rest.first {
-      let text = Self.path(of: group) + changes(of: group)
+      let (path, changes) = (Self.path(of: group), changes(of: group))
+      // The values have been masked already. After `token:`, the outputs would take a server or a sign for a secret.
+      let isTakenForSecret = changes.hasPrefix(":") && SecretMask.masked(path + changes) != path + changes
+      let text = path + changes.dropFirst(isTakenForSecret ? 1 : 0)
       length += text.count + 2
       guard shown.isEmpty || length <= lengthMaximum else { break }
       shown.append(text)
@@ -72,12 +75,14 @@ struct DifferenceWords {
   private func change(from old: String, to new: String) -> String {
     let common = zip(old, new).prefix { $0 == $1 }.count
     let (start, omitted) = common > valueMaximum / 3 ? ("…", common - 8) : ("", 0)
-    return ": \(value(start + old.dropFirst(omitted), maximum: valueMaximum / 2)) → \(value(start + new.dropFirst(omitted)))"
+    return
+      ": \(value(start + old.dropFirst(omitted), maximum: valueMaximum / 2)) → \(value(start + new.dropFirst(omitted)))"
   }
 
   private func element(_ difference: StateDifference) -> String {
     let copies = difference.kind == .copies && abs(difference.gain) > 1 ? "\(abs(difference.gain))× " : ""
-    return (difference.added == nil ? "- " : "+ ") + copies + value(StateDifference.shown(difference.added ?? difference.removed ?? ""))
+    return (difference.added == nil ? "- " : "+ ") + copies
+      + value(StateDifference.shown(difference.added ?? difference.removed ?? ""))
   }
 
   private func value(_ text: String, maximum: Int? = nil) -> String {

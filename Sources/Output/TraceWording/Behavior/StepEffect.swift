@@ -84,7 +84,9 @@ struct StepEffect {
     if answers.contains(where: { $0.verb == "vote" }) {
       deeds.removeAll { ["move", "keep"].contains($0.verb) }
     }
-    deeds += deeds.isEmpty ? answers : answers.filter { ["vote", "answer"].contains($0.verb) && !deeds.contains($0) }
+    deeds +=
+      deeds.isEmpty
+      ? answers : answers.filter { ["vote", "answer"].contains($0.verb) && !deeds.contains($0) }
     // Without roles, the request is all that shows a campaign.
     if deeds.map(\.verb) == ["move"], let message = sent.first, message.body.type == .requestVoteRequest {
       deeds.append(request(message, among: sent))

@@ -10,7 +10,7 @@ struct BehaviorExcerpt: ReductionProblem {
   private let required: Set<Int>
 
   /// Of more dependencies than this, an excerpt keeps only those that the check needs.
-  private static let fewSteps = 20
+  static let fewSteps = 20
 
   init(_ original: Counterexample, target: ViolationTarget?, _ symbols: TraceSymbols) {
     (self.original, self.target, self.symbols) = (original, target, symbols)

@@ -18,6 +18,7 @@ extension Minimizer {
         after: result.size(symbols), result: result.trace, report: result.report, oracleCalls: calls,
         isOneMinimal: isOneMinimal, counterexample: result)
     }
+    var unfinished: Minimization?
     let learning = MinimizationProgress(pass: "rules", size: count - 1, oracleCalls: 0)
     if approach != .evidence,
       let search = ShorterBehavior(original, target: target, symbols, mayContinue: { progress(learning) })
@@ -26,7 +27,12 @@ extension Minimizer {
       calls = search.calls
       if let best = search.best {
         let rules = Minimization.RerunDescription(mutation: nil, deviationCount: 1, servers: [])
-        return minimization(best, .rerun(rules), isOneMinimal: search.isOneMinimal)
+        let run = minimization(best, .rerun(rules), isOneMinimal: search.isOneMinimal)
+        // A search that was stopped may have removed next to nothing, and an excerpt needs no search.
+        guard search.isStopped, best.behavior.states.count - 1 > BehaviorExcerpt.fewSteps, approach != .rerun,
+          original.behavior.origin != .rerun
+        else { return run }
+        unfinished = run
       }
     }
     guard approach != .rerun else { return nil }
@@ -44,6 +50,7 @@ extension Minimizer {
       result.contextStates = Set(steps.map(\.number)).subtracting(original.story.dependencies)
       result.after.steps = steps.count - result.contextStates.count
     }
+    if let unfinished, !result.after.isLess(than: unfinished.after) { return unfinished }
     return result
   }
 }

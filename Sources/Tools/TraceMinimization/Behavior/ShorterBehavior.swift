@@ -12,12 +12,15 @@ final class ShorterBehavior: ReductionProblem {
   private(set) var best: Counterexample?
   private(set) var calls = 0
   private(set) var isOneMinimal = false
+  /// Whether the search was ended before it had finished.
+  private(set) var isStopped = false
   private let original: Counterexample
   private let target: ViolationTarget
   private let symbols: TraceSymbols
   private let rerun: SpecRerun
   private let wrongStep: SpecStep
   private let keptRules: KeptRules
+  private var mayContinue: () -> Bool = { true }
   /// A longer run is not worth a check.
   private var lengthMaximum = Int.max
 
@@ -34,19 +37,26 @@ final class ShorterBehavior: ReductionProblem {
   }
 
   func run(progress: @escaping (MinimizationProgress) -> Bool) {
-    guard var reduction = Reduction(self, start: rerun.schedule, progress: progress) else { return }
+    var latest = MinimizationProgress(pass: "steps", size: rerun.schedule.count, oracleCalls: 0)
+    mayContinue = { progress(latest.waiting) }
+    func report(_ now: MinimizationProgress) -> Bool {
+      latest = now
+      return progress(now)
+    }
+    guard var reduction = Reduction(self, start: rerun.schedule, progress: report) else { return }
     reduction.pass = "steps"
     ChunkReduction.reduce(&reduction)
     repeat {
       OneByOne.reduce(&reduction)
     } while OneByOne.removePair(&reduction) || splice(&reduction) || merge(&reduction)
-    calls = reduction.callCount
+    (calls, isStopped) = (reduction.callCount, reduction.isStopped)
     isOneMinimal = !reduction.isStopped && best?.behavior.states.count == reduction.current.count + 1
   }
 
   func attempt(_ candidate: [Element]) -> [Element]? {
-    let run = rerun.run(candidate)
-    guard let place = run.steps.firstIndex(where: wrongStep.repeats), place < lengthMaximum else {
+    guard let run = rerun.run(candidate, mayContinue: mayContinue),
+      let place = run.steps.firstIndex(where: wrongStep.repeats), place < lengthMaximum
+    else {
       return nil
     }
     let states = run.states(from: original.behavior.states[0], in: original.group, symbols)
@@ -71,6 +81,7 @@ final class ShorterBehavior: ReductionProblem {
     let states = whole.behavior.states
     let ends = ViolationTarget.all(of: whole.report).compactMap { whole.end(of: $0, from: first) }
     for end in Set(ends).sorted() where end < states.count {
+      guard mayContinue() else { return nil }
       let prefix = original.replacing(states: Array(states.prefix(end)), origin: .rerun, symbols)
       if prefix?.end(of: target, from: wrong) != nil { return prefix }
     }

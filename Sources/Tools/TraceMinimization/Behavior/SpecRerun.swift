@@ -73,9 +73,13 @@ struct SpecRerun {
     }
   }
 
-  func run(_ moves: [Move]) -> Run {
+  /// Nil if `mayContinue` returns false, because thousands of steps can take longer than the budget.
+  func run(_ moves: [Move], mayContinue: () -> Bool) -> Run? {
     var run = beginning
-    for move in moves { take(move, &run) }
+    for (count, move) in moves.enumerated() {
+      guard count % 32 < 31 || mayContinue() else { return nil }
+      take(move, &run)
+    }
     return run
   }
 

@@ -114,7 +114,9 @@ struct BehaviorIndex {
   func isExact(_ step: Int) -> Bool {
     // After a state that could not be read, all servers start again.
     let events = states[step].events
-    guard step > 0, !states[step].followsGap, events.count < 2 || events.contains(where: { $0.kind != .start }) else { return false }
+    guard step > 0, !states[step].followsGap,
+      events.count < 2 || events.contains(where: { $0.kind != .start })
+    else { return false }
     return !isExcerpt || states[step - 1].number == states[step].number - 1
   }
 

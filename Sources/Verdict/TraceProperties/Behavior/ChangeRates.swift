@@ -14,7 +14,9 @@ package struct ChangeRates: Sendable {
     var others: Set<String> = []
     for step in steps {
       for variable in step.changedVariables { counts[variable, default: 0] += 1 }
-      for difference in step.differences where !Self.onlyCounts(difference) { others.insert(difference.variable) }
+      for difference in step.differences where !Self.onlyCounts(difference) {
+        others.insert(difference.variable)
+      }
     }
     rates = counts.mapValues { Double($0) / Double(steps.count) }
     counters = Set(counts.keys).subtracting(others)

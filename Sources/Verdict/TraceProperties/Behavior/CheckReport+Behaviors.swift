@@ -41,11 +41,14 @@ extension CheckReport {
     func isUnproven(_ rules: [RuleTable], at position: SourcePosition?) -> Bool {
       let needsVotes = rules.contains { [.leaderHasVotes, .countedVotesArrived].contains($0) }
       if needsVotes, !showsVotes { return true }
-      guard !showsMessages, needsVotes || rules.contains(.commitNeedsQuorum), let position else { return false }
+      guard !showsMessages, needsVotes || rules.contains(.commitNeedsQuorum), let position else {
+        return false
+      }
       return !confirmed.contains(position)
     }
     func isVoid(_ refutation: Refutation) -> Bool {
-      refutation.group == group && isUnproven(refutation.nearMisses.map(\.rule.entry), at: refutation.position)
+      refutation.group == group
+        && isUnproven(refutation.nearMisses.map(\.rule.entry), at: refutation.position)
     }
     withdraw(forWantOf: "the servers' votes and messages") { violation in
       violation.group == group
@@ -119,12 +122,16 @@ extension ConformanceResult {
 
 extension CheckedBehavior {
   /// Whether every server's vote was read in every state.
-  fileprivate var showsVotes: Bool { states.allSatisfy { $0.servers.allSatisfy(\.observation.votedFor.isKnown) } }
+  fileprivate var showsVotes: Bool {
+    states.allSatisfy { $0.servers.allSatisfy(\.observation.votedFor.isKnown) }
+  }
 
   /// Whether there is a network, and all that passed through it was understood.
   fileprivate var showsMessages: Bool {
     guard let name = usedVariables["messages"] else { return false }
-    return states.dropFirst().allSatisfy { !$0.differences.contains { $0.variable == name && $0.part == nil } }
+    return states.dropFirst().allSatisfy {
+      !$0.differences.contains { $0.variable == name && $0.part == nil }
+    }
   }
 
   /// Whether the states have something that only Raft has; many protocols have an epoch, a leader or a log, and other rules.
@@ -135,7 +142,9 @@ extension CheckedBehavior {
       || states.contains { state in
         state.events.contains { $0.kind.message != nil }
           || state.servers.contains { server in
-            let (hasRole, hasEntry) = (server.observation.role.isKnown, server.log?.last?.term.isKnown == true)
+            let (hasRole, hasEntry) = (
+              server.observation.role.isKnown, server.log?.last?.term.isKnown == true
+            )
             return server.has(.candidate) || server.shownVote != nil || hasRole && (hasEntry || isTerm)
               || isRaftsTerm && (hasEntry || server.observation.votedFor.isKnown)
           }

@@ -164,7 +164,8 @@ struct FailureSlice {
       guard let first = turn?.0.act.step, let last = turn?.1.act.step else { continue }
       landmarks += [first, last]
       // The first of these votes may itself follow one that the server forgot.
-      let earliest = index.votes[term]?.first { $0.act.server == voter }?.act.step ?? first
+      let previous = index.votes[term]?.last { $0.act.server == voter && $0.act.step < first }
+      let earliest = previous.flatMap { $0.candidate == turn?.0.candidate ? nil : $0.act.step } ?? first
       for change in index.changes[earliest...last].joined()
       where change.id == voter && change.before.shownVote != change.after.shownVote {
         mark(change.step)

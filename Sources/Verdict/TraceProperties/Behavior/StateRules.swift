@@ -63,7 +63,9 @@ struct StateRules {
     guard let candidate = index.answeredCandidate(in: change) else { return }
     let leaders = (index.elections[act.term] ?? []).map(\.server)
     let campaigns = index.asksItself ? [] : index.campaigns(of: act.server, in: act.term, through: act.step)
-    let answers = (index.votes[act.term] ?? []).filter { $0.act.server == act.server && $0.act.step < act.step }
+    let answers = (index.votes[act.term] ?? []).filter {
+      $0.act.server == act.server && $0.act.step < act.step
+    }
     guard leaders.contains(candidate),
       let first = (campaigns.map { (act: $0, candidate: act.server) } + answers).first(where: {
         $0.candidate != candidate && leaders.contains($0.candidate)

@@ -41,7 +41,9 @@ package struct ValueSlice {
     steps = states.map { Self.step($0, servers, rates, invariant) }
     var scores = steps.indices.last.map { [$0: 1.0] } ?? [:]
     var chosen: Set<Int> = []
-    while chosen.count < count, let (place, score) = scores.max(by: { ($0.value, $0.key) < ($1.value, $1.key) }) {
+    while chosen.count < count,
+      let (place, score) = scores.max(by: { ($0.value, $0.key) < ($1.value, $1.key) })
+    {
       scores[place] = nil
       chosen.insert(place)
       ranked.append(states[place].number)
@@ -55,7 +57,8 @@ package struct ValueSlice {
     _ state: BehaviorState, _ servers: Set<String>, _ rates: ChangeRates, _ invariant: String
   ) -> Step {
     func names(in text: String) -> Set<String> {
-      servers.intersection(text.split { !$0.isLetter && !$0.isNumber && $0 != "_" && $0 != "#" }.map(String.init))
+      servers.intersection(
+        text.split { !$0.isLetter && !$0.isNumber && $0 != "_" && $0 != "#" }.map(String.init))
     }
     var step = Step()
     for difference in rates.telling(state.differences) {
@@ -69,7 +72,8 @@ package struct ValueSlice {
         Write(
           leaf: difference.path.joined() + (difference.owner == nil ? named.sorted().joined() : ""),
           shape: difference.path.filter { !$0.hasPrefix("[") }.joined(), names: named,
-          isShared: difference.owner == nil, isCounter: named.isEmpty && rates.counters.contains(difference.variable), added: difference.added,
+          isShared: difference.owner == nil,
+          isCounter: named.isEmpty && rates.counters.contains(difference.variable), added: difference.added,
           weight: isInInvariant ? 1 : 1 - 0.3 * rates[difference.variable]))
     }
     let owners = Set(step.writes.filter { !$0.isShared }.flatMap(\.names))

@@ -49,7 +49,9 @@ extension CheckReport {
   /// Sets the verdict from the results of both layers.
   mutating func decide() {
     verdict = Verdict(properties, conformance)
-    if verdict == .conforms, reservation != nil || lacksVariables || lacksGuarantees { verdict = .inconclusive }
+    if verdict == .conforms, reservation != nil || lacksVariables || lacksGuarantees {
+      verdict = .inconclusive
+    }
   }
 
   /// Withdraws the findings that rely on a doubtful line order, and returns the first position that caused

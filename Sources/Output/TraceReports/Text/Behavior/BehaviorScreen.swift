@@ -31,7 +31,9 @@ struct BehaviorScreen {
       guard isBrief, asides.count > 0, account.wrongStep != nil || asides.count > 3 else {
         return write(asides, to: &page)
       }
-      page.paragraph("--details lists \(Numerals.count(asides.count, "other kind", "other kinds")) of departure from Raft.")
+      page.paragraph(
+        "--details lists \(Numerals.count(asides.count, "other kind", "other kinds")) of departure from Raft."
+      )
     }
     let end = section { page in
       // The mapping says what is missing.

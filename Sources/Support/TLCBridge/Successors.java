@@ -1,0 +1,200 @@
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.OutputStreamWriter;
+import java.io.PrintWriter;
+import java.lang.reflect.Field;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import tlc2.tool.Action;
+import tlc2.tool.StateVec;
+import tlc2.tool.TLCState;
+import tlc2.tool.impl.FastTool;
+import tlc2.util.FP64;
+import tlc2.util.IdThread;
+import tlc2.value.IValue;
+import util.SimpleFilenameToStream;
+import util.ToolIO;
+
+/**
+ * Loads a model into TLC once, and answers questions about its states.
+ *
+ * <p>The arguments are the module's folder, its name, and the configuration's path without ".cfg". Requests and
+ * answers are lines with fields between tabs, and each answer ends with "end". TLCProcess.swift is the other side.
+ *
+ * <pre>
+ * (at the start)        variable NAME, action LABEL, property NAME
+ * init                  state ID VALUE... (after "value TEXT" for each new value; IDs count from 0)
+ * next ID LEVEL ACTION  the same for the successors by that action
+ * check FROM ID LEVEL   violated NAME, excluded (by a constraint); FROM is -1 for an initial state
+ * </pre>
+ *
+ * <p>An exception of TLC is answered with "error TEXT". It uses only what release 1.7.4 and the later builds have in common.
+ */
+public final class Successors {
+  private static final PrintWriter OUT =
+      new PrintWriter(new OutputStreamWriter(new FileOutputStream(FileDescriptor.out), StandardCharsets.UTF_8));
+
+  private final FastTool tool;
+  private final Action[] actions;
+  private final String[] variables;
+  private final Field level = TLCState.class.getDeclaredField("level");
+  private final List<TLCState> states = new ArrayList<>();
+  private final List<List<Integer>> valuesOfStates = new ArrayList<>();
+  private final Map<List<Integer>, Integer> stateNumbers = new HashMap<>();
+  private final Map<String, Integer> valueNumbers = new HashMap<>();
+
+  private Successors(String folder, String module, String configuration) throws NoSuchFieldException {
+    FP64.Init();
+    ToolIO.setUserDir(folder);
+    tool = new FastTool(module, configuration, new SimpleFilenameToStream(folder));
+    actions = tool.getActions();
+    variables = Arrays.stream(TLCState.Empty.getVars()).map(node -> node.getName().toString()).toArray(String[]::new);
+    level.setAccessible(true);
+    for (String name : variables) {
+      say("variable", name);
+    }
+    for (Action action : actions) {
+      say("action", action.getLocation());
+    }
+    for (String[] names : List.of(tool.getInvNames(), tool.getImpliedActNames())) {
+      for (String name : names) {
+        say("property", name);
+      }
+    }
+  }
+
+  public static void main(String[] arguments) throws InterruptedException {
+    // What the specification prints would drown TLC's messages about a model that cannot be loaded.
+    System.setOut(System.err);
+    ToolIO.out = System.err;
+    BlockingQueue<String> requests = new LinkedBlockingQueue<>();
+    new Thread(() -> listen(requests)).start();
+    Successors model = null;
+    while (true) {
+      try {
+        if (model == null) {
+          model = new Successors(arguments[0], arguments[1], arguments[2]);
+        } else {
+          model.answer(requests.take().split("\t"));
+        }
+      } catch (ReflectiveOperationException | LinkageError error) {
+        say("incompatible", error.toString());
+      } catch (RuntimeException | StackOverflowError | OutOfMemoryError error) {
+        say("error", String.valueOf(error.getMessage()));
+      }
+      OUT.println("end");
+      OUT.flush();
+      while (model == null) {
+        requests.take();
+      }
+    }
+  }
+
+  /** Ends the JVM when raft-trace has ended, even in the middle of an evaluation, and removes their folder. */
+  private static void listen(BlockingQueue<String> requests) {
+    try (BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
+      input.lines().forEach(requests::add);
+    } catch (IOException error) {
+      System.err.println(error);
+    } finally {
+      String folder = System.getProperty("rafttrace.folder");
+      if (folder != null) {
+        remove(new File(folder));
+      }
+      Runtime.getRuntime().halt(0);
+    }
+  }
+
+  private static void remove(File file) {
+    File[] children = Files.isSymbolicLink(file.toPath()) ? null : file.listFiles();
+    for (File child : children == null ? new File[0] : children) {
+      remove(child);
+    }
+    file.delete();
+  }
+
+  private static void say(String word, String text) {
+    OUT.println(word + "\t" + text.replace('\n', ' ').replace('\r', ' ').replace('\t', ' '));
+  }
+
+  private void answer(String[] request) throws IllegalAccessException {
+    if (request[0].equals("init")) {
+      list(tool.getInitStates(), -1);
+      return;
+    }
+    int from = Integer.parseInt(request[1]);
+    int second = Integer.parseInt(request[2]);
+    int third = Integer.parseInt(request[3]);
+    if (request[0].equals("next")) {
+      list(tool.getNextStates(actions[third], enter(from, second)), from);
+    } else {
+      check(from < 0 ? null : enter(from, third - 1), enter(second, third));
+    }
+  }
+
+  /** Gives a state its place in the behavior, which TLCGet("level") returns. */
+  private TLCState enter(int number, int place) throws IllegalAccessException {
+    TLCState state = states.get(number);
+    level.set(state, (short) Math.min(place, Short.MAX_VALUE));
+    IdThread.setCurrentState(state);
+    return state;
+  }
+
+  private void check(TLCState previous, TLCState state) {
+    if (!tool.isInModel(state) || previous != null && !tool.isInActions(previous, state)) {
+      say("excluded", "");
+    }
+    for (int i = 0; i < tool.getInvariants().length; i++) {
+      if (!tool.isValid(tool.getInvariants()[i], state)) {
+        say("violated", tool.getInvNames()[i]);
+      }
+    }
+    for (int i = 0; previous != null && i < tool.getImpliedActions().length; i++) {
+      if (!tool.isValid(tool.getImpliedActions()[i], previous, state)) {
+        say("violated", tool.getImpliedActNames()[i]);
+      }
+    }
+  }
+
+  private void list(StateVec found, int from) {
+    for (int i = 0; i < found.size(); i++) {
+      TLCState state = found.elementAt(i);
+      if (!tool.isGoodState(state)) {
+        throw new IllegalStateException("An action does not give every variable a value.");
+      }
+      state.deepNormalize();
+      List<Integer> values = new ArrayList<>();
+      for (int k = 0; k < variables.length; k++) {
+        IValue value = state.lookup(variables[k]);
+        boolean isUnchanged = from >= 0 && value == states.get(from).lookup(variables[k]);
+        values.add(isUnchanged ? valuesOfStates.get(from).get(k) : number(value));
+      }
+      if (stateNumbers.putIfAbsent(values, states.size()) == null) {
+        states.add(state);
+        valuesOfStates.add(values);
+      }
+      StringBuilder line = new StringBuilder("state\t").append(stateNumbers.get(values));
+      values.forEach(value -> line.append('\t').append(value));
+      OUT.println(line);
+    }
+  }
+
+  private int number(IValue value) {
+    String text = value.toString();
+    if (valueNumbers.putIfAbsent(text, valueNumbers.size()) == null) {
+      say("value", text);
+    }
+    return valueNumbers.get(text);
+  }
+}
