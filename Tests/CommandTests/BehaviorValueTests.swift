@@ -111,6 +111,14 @@ struct BehaviorValueTests {
     #expect(status == 0 && text.contains("epoch[a]: 1 → 0") && !text.contains("restarts"))
   }
 
+  @Test func aLabelOfPlusCalIsNoRole() throws {
+    let steps = [
+      "Init; pc = \(Self.each("L", "L", "L")); term = \(Self.each("0", "0", "0"))",
+      "L; pc = \(Self.each("R", "L", "L"))",
+    ]
+    #expect(try run("raft-trace check MC.out", on: steps).status == 2)
+  }
+
   @Test func aSuggestedMappingCanNameAnyLeaf() throws {
     func node(_ era: Int, _ mood: String) -> String { "[deep |-> [era |-> \(era)], pair |-> <<0, \(mood)>>]" }
     let steps = [

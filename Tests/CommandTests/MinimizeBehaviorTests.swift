@@ -57,6 +57,13 @@ struct MinimizeBehaviorTests {
     #expect(all.count { $0.hasSuffix("BecomeLeader") } == 2)
   }
 
+  @Test("A run that the budget leaves long gives way to an excerpt")
+  func budget() throws {
+    let report = try Sandbox().run("raft-trace minimize --max-candidates 1 -o small.ndjson \(Self.staleLog)")
+      .output
+    #expect(report.contains("This is an excerpt") && report.contains("--spec"))
+  }
+
   @Test(
     "JSON lists the steps with their actions, also without any budget",
     arguments: [("--max-candidates 50", false), ("--approach evidence", true), ("--max-candidates 0", true)])

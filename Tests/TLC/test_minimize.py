@@ -31,9 +31,8 @@ def environment(folder, **changes):
 
 
 def run(folder, *arguments, **changes):
-    result = subprocess.run(
-        [BINARY, *arguments], cwd=folder, env=environment(folder, **changes), capture_output=True, text=True, timeout=120
-    )
+    variables = environment(folder, **changes)
+    result = subprocess.run([BINARY, *arguments], cwd=folder, env=variables, capture_output=True, text=True, timeout=120, check=False)
     assert list((folder / "tmp").iterdir()) == []
     return result
 
@@ -92,8 +91,16 @@ def raft(tmp_path):
     return tmp_path
 
 
+def test_a_constraint_can_read_the_level(raft):
+    # FewElections allows a second term only from level 30 on.
+    assert minimize(raft, "SmallRaft").returncode == 0
+    assert 30 < len(actions(raft)) < 52
+    assert is_confirmed(raft, "SmallRaft", "LeaderHasCommittedEntries")
+
+
 @pytest.mark.parametrize("trace", ["MC.out", "MC.json"])
 def test_raft_keeps_its_invariant_and_its_wrong_step(raft, trace):
+    (raft / "SmallRaft.cfg").write_text((raft / "SmallRaft.cfg").read_text().replace("CONSTRAINT FewElections", ""))
     result = minimize(raft, "SmallRaft", trace=trace)
     assert result.returncode == 0, result.stderr
     assert result.stdout.startswith("MINIMIZED")
@@ -133,6 +140,13 @@ def test_the_configuration_decides_what_must_stay(climb, climbs, failure, lines,
     result = minimize(climb, "Climb", "--config", "other.config")
     assert result.returncode == 0, result.stderr
     assert actions(climb) == expected.split()
+
+
+def test_an_assumption_may_set_a_register(climb):
+    text = (climb / "Climb.tla").read_text().replace("Naturals", "Naturals, TLC")
+    (climb / "Climb.tla").write_text(text.replace("Low == height < 9", "ASSUME TLCSet(1, 9)\nLow == height < TLCGet(1)"))
+    assert minimize(climb, "Climb").returncode == 0
+    assert actions(climb) == ["Step", "Step", "Leap"]
 
 
 def test_a_temporal_property_is_refused(climb, climbs):

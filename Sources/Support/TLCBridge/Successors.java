@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import tla2sany.semantic.ExprNode;
 import tlc2.tool.Action;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
@@ -29,8 +30,9 @@ import util.ToolIO;
 /**
  * Loads a model into TLC once, and answers questions about its states.
  *
- * <p>The arguments are the module's folder, its name, and the configuration's path without ".cfg". Requests and
- * answers are lines with fields between tabs, and each answer ends with "end". TLCProcess.swift is the other side.
+ * <p>The arguments are the module's folder, its name, and a temporary folder with the configuration.
+ * Requests and answers are lines with fields between tabs, and each answer ends with "end".
+ * TLCProcess.swift is the other side.
  *
  * <pre>
  * (at the start)        variable NAME, action LABEL, property NAME
@@ -39,7 +41,8 @@ import util.ToolIO;
  * check FROM ID LEVEL   violated NAME, excluded (by a constraint); FROM is -1 for an initial state
  * </pre>
  *
- * <p>An exception of TLC is answered with "error TEXT". It uses only what release 1.7.4 and the later builds have in common.
+ * <p>An exception of TLC is answered with "error TEXT".
+ * This file uses only what release 1.7.4 and the later builds have in common.
  */
 public final class Successors {
   private static final PrintWriter OUT =
@@ -54,10 +57,19 @@ public final class Successors {
   private final Map<List<Integer>, Integer> stateNumbers = new HashMap<>();
   private final Map<String, Integer> valueNumbers = new HashMap<>();
 
-  private Successors(String folder, String module, String configuration) throws NoSuchFieldException {
+  private Successors(String folder, String module, String temporary) throws NoSuchFieldException {
     FP64.Init();
     ToolIO.setUserDir(folder);
-    tool = new FastTool(module, configuration, new SimpleFilenameToStream(folder));
+    // Older jars find a configuration only by its name, in a folder of modules.
+    tool = new FastTool(module, "raft-trace-model", new SimpleFilenameToStream(new String[] {folder, temporary}));
+    // An assumption may initialize a register of TLCSet.
+    for (ExprNode assumption : tool.getAssumptions()) {
+      try {
+        tool.isValid(assumption);
+      } catch (RuntimeException needsChecker) {
+        System.err.println("An assumption was not evaluated.");
+      }
+    }
     actions = tool.getActions();
     variables = Arrays.stream(TLCState.Empty.getVars()).map(node -> node.getName().toString()).toArray(String[]::new);
     level.setAccessible(true);
@@ -67,21 +79,36 @@ public final class Successors {
     for (Action action : actions) {
       say("action", action.getLocation());
     }
-    for (String[] names : List.of(tool.getInvNames(), tool.getImpliedActNames())) {
+    for (String[] names : List.of(tool.getInvNames(), tool.getImpliedActNames(), tool.getImpliedInitNames())) {
       for (String name : names) {
         say("property", name);
       }
     }
   }
 
-  public static void main(String[] arguments) throws InterruptedException {
+  public static void main(String[] arguments) {
     // What the specification prints would drown TLC's messages about a model that cannot be loaded.
     System.setOut(System.err);
     ToolIO.out = System.err;
     BlockingQueue<String> requests = new LinkedBlockingQueue<>();
-    new Thread(() -> listen(requests)).start();
+    // TLCSet keeps its registers in a thread of TLC's own kind.
+    new IdThread(0) {
+      @Override
+      public void run() {
+        try {
+          serve(arguments, requests);
+        } catch (InterruptedException | Error error) {
+          error.printStackTrace();
+          Runtime.getRuntime().halt(1);
+        }
+      }
+    }.start();
+    listen(requests, arguments[2]);
+  }
+
+  private static void serve(String[] arguments, BlockingQueue<String> requests) throws InterruptedException {
     Successors model = null;
-    while (true) {
+    do {
       try {
         if (model == null) {
           model = new Successors(arguments[0], arguments[1], arguments[2]);
@@ -90,28 +117,22 @@ public final class Successors {
         }
       } catch (ReflectiveOperationException | LinkageError error) {
         say("incompatible", error.toString());
-      } catch (RuntimeException | StackOverflowError | OutOfMemoryError error) {
+      } catch (RuntimeException | StackOverflowError error) {
         say("error", String.valueOf(error.getMessage()));
       }
       OUT.println("end");
       OUT.flush();
-      while (model == null) {
-        requests.take();
-      }
-    }
+    } while (model != null);
   }
 
   /** Ends the JVM when raft-trace has ended, even in the middle of an evaluation, and removes their folder. */
-  private static void listen(BlockingQueue<String> requests) {
+  private static void listen(BlockingQueue<String> requests, String folder) {
     try (BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
       input.lines().forEach(requests::add);
     } catch (IOException error) {
       System.err.println(error);
     } finally {
-      String folder = System.getProperty("rafttrace.folder");
-      if (folder != null) {
-        remove(new File(folder));
-      }
+      remove(new File(folder));
       Runtime.getRuntime().halt(0);
     }
   }
@@ -158,6 +179,11 @@ public final class Successors {
     for (int i = 0; i < tool.getInvariants().length; i++) {
       if (!tool.isValid(tool.getInvariants()[i], state)) {
         say("violated", tool.getInvNames()[i]);
+      }
+    }
+    for (int i = 0; previous == null && state.isInitial() && i < tool.getImpliedInits().length; i++) {
+      if (!tool.isValid(tool.getImpliedInits()[i], state)) {
+        say("violated", tool.getImpliedInitNames()[i]);
       }
     }
     for (int i = 0; previous != null && i < tool.getImpliedActions().length; i++) {

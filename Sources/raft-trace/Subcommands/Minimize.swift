@@ -86,9 +86,13 @@ struct Minimize: Subcommand {
     if specification.spec == nil, to == .tlc {
       throw ValidationError("--output-format tlc needs --spec, because only TLC can compute whole states.")
     }
-    if specification.spec != nil, writesLogs || property != nil || approach == .evidence {
+    if specification.spec != nil, to != .tlc, to != .trace(.native) {
       throw ValidationError(
-        "--spec keeps the failure that TLC reported in a new behavior, so --only, --approach evidence and --output-format logs do not apply."
+        "--spec writes the format tlc or native, because the others lack the specification's own variables.")
+    }
+    if specification.spec != nil, property != nil || approach == .evidence {
+      throw ValidationError(
+        "--spec keeps the failure that TLC reported in a new behavior, so --only and --approach evidence do not apply."
       )
     }
     if writesLogs, approach == .rerun {

@@ -58,6 +58,20 @@ struct BehaviorStoryTests {
   @Test("The states alone show the cause", arguments: faults)
   func cause(kind: String, text: String) throws { try expectBug(kind, in: text) }
 
+  @Test("A forgotten vote is the cause, and not the second vote that follows it")
+  func forgottenOwnVote() throws {
+    let votes =
+      "Timeout b C1 >b\nBug b F1 >\nTimeout a C1 >a\nVote b >a\nForget b >\nTimeout c C1 >c\nVote b >c\n"
+    try expectBug("voteIsKept", in: votes + "Lead a L1\nLead c L1")
+  }
+
+  @Test("Without messages, a commit may count a copy that has been removed since")
+  func removedBeforeCommit() throws {
+    let election = "Timeout a C1 >a\nVote b F1 >a\nLead a L1\n"
+    let loss = "Write a =1\nCopy b =1\nBug b =\nCommit a !1\n"
+    try expectBug("truncateOnlyOnConflict", in: election + loss + "Timeout b C2 >b\nVote c F2 >b\nLead b L2")
+  }
+
   @Test("The story of a vote that is counted in a later term")
   func oldVote() throws {
     let text = """

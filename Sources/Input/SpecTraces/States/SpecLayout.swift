@@ -124,7 +124,7 @@ struct SpecLayout {
     -> SpecPlace?
   {
     let fitting = (all + all.flatMap { $0.parts(in: state) }).filter { place in
-      place.holds(in: state) { vocabulary.role(of: $0) != nil }
+      place.holds(in: state) { vocabulary.role(of: $0) != nil } && !holdsLabels(place, state, vocabulary)
     }
     return fitting.first(called: vocabulary.variables[.role]) ?? fitting.sole
   }
@@ -133,6 +133,16 @@ struct SpecLayout {
   private static func holdsRoles(_ place: SpecPlace, _ state: SpecState, _ vocabulary: SpecVocabulary) -> Bool
   {
     place.values(in: state).contains { (vocabulary.role(of: $0) ?? .learner) != .learner }
+      && !holdsLabels(place, state, vocabulary)
+  }
+
+  /// Whether a place has PlusCal's labels, or letters such as `L` that only a role's variable would make a role.
+  private static func holdsLabels(_ place: SpecPlace, _ state: SpecState, _ vocabulary: SpecVocabulary)
+    -> Bool
+  {
+    place.path == ["pc"]
+      || [place].first(called: vocabulary.variables[.role]) == nil
+        && place.holds(in: state) { $0.caseName?.count == 1 && vocabulary.role(of: $0) != .follower }
   }
 
   private mutating func findColumns(among all: [SpecPlace], _ state: SpecState) {

@@ -37,7 +37,12 @@ package struct ShorteningReport {
     let left = TextSpan("– \(Numerals.count(count, "step")) \(count == 1 ? "is" : "are") left")
     let sections = [
       section { $0.flow([TextSpan(verdict, isShorter ? .held : .undecided), left], hanging: 4) },
-      section { $0.flow(Headline(report, context: context).spans, hanging: 4) },
+      // Unless Raft is violated, the verdict on it would only cast doubt on a failure that TLC has confirmed.
+      section {
+        $0.flow(
+          account.title.map { [TextSpan($0 + ".", .heading)] } ?? Headline(report, context: context).spans,
+          hanging: 4)
+      },
       section(StepTable(words: account.words, states: states, marked: account.wrongStep?.state).write),
       section { for (label, text) in account.findings { $0.labelled(label, text) } },
       section { page in

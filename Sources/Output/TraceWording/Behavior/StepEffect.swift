@@ -80,7 +80,8 @@ struct StepEffect {
       deeds = kinds.compactMap { deed($0, of: id) }.uniqued
     }
     if !kinds.contains(.start), kinds.contains(.crash) || kinds.contains(.stop) { return [Deed("stop")] }
-    let answers = sent.compactMap(answer)
+    let votes = deeds.contains { $0.verb == "vote" }
+    let answers = sent.compactMap(answer).filter { !votes || $0.verb != "answer" }
     if answers.contains(where: { $0.verb == "vote" }) {
       deeds.removeAll { ["move", "keep"].contains($0.verb) }
     }

@@ -4,12 +4,16 @@ package import TraceFormat
 extension TLCError {
   /// The cause, and then the remedy.
   package var sentences: String {
-    func quoted(_ output: String) -> String {
+    func quoted(_ whole: String) -> String {
+      // The signature of an overridden operator precedes its message.
+      let output = String(whole.split(separator: "produced the following error:").last ?? "")
       let text = VisibleText.escaped(
         Redaction.quotation(output).split(whereSeparator: \.isWhitespace).joined(separator: " "))
       return "“\(text.prefix(600))\(text.count > 600 ? "…" : "")”"
     }
     let remedy = "Use the specification and the configuration that produced the counterexample."
+    let limits =
+      "--spec does not support RandomElement, or a TLCGet that asks about the whole search, such as \"diameter\"."
     switch self {
     case .noJava(let reason):
       return
@@ -31,7 +35,8 @@ extension TLCError {
       return
         "TLC cannot find the module \(VisibleText.escaped(name)). Put \(VisibleText.escaped(name)).tla beside the specification, or the jar that has it, such as CommunityModules-deps.jar, into CLASSPATH."
     case .invalidModel(let output):
-      return "TLC cannot evaluate the model: \(quoted(output)). Correct it until TLC itself runs it."
+      return
+        "TLC cannot evaluate the model: \(quoted(output)). \(output.contains("TLCGet") ? limits : "Correct it until TLC itself runs it.")"
     case .ended(let output):
       return
         "Java ended unexpectedly\(output.isEmpty ? "" : ": " + quoted(output)). If it ran out of memory, raise -Xmx in JAVA_TOOL_OPTIONS."
@@ -50,7 +55,8 @@ extension TLCError {
         ? ""
         : ", and the closest one differs in \(VisibleText.escaped(Numerals.list(Array(variables.prefix(6)), "and")))"
       let cause = error.map { " TLC could not evaluate an action there: \(quoted($0))." } ?? ""
-      return "the counterexample is no behavior of this specification: \(place)\(closest).\(cause) \(remedy)"
+      return
+        "the counterexample is no behavior of this specification: \(place)\(closest).\(cause) \(remedy) If you did, run TLC without an ALIAS that changes values; \(limits)"
     case .gap(let state):
       return "states before state \(state) are missing from the counterexample. Pass TLC's whole output."
     case .excluded(let state):
@@ -59,12 +65,13 @@ extension TLCError {
       return
         "the configuration does not check \(VisibleText.escaped(name)). Add it as an INVARIANT or a PROPERTY, or name another with --config."
     case .notConfigured(nil):
-      return "no invariant or action property of the configuration fails in the last state. \(remedy)"
+      return
+        "no invariant or action property of the configuration fails in the last state. If the file was cut off, pass TLC's whole output. Otherwise: \(remedy)"
     case .holds(let name, let state):
       return "in this specification, \(VisibleText.escaped(name)) holds in state \(state). \(remedy)"
     case .stopped:
       return
-        "the search stopped before TLC had followed the counterexample, so nothing was written. Raise --max-seconds."
+        "the search stopped before TLC had followed the counterexample, so nothing was written. Let it run longer (--max-seconds)."
     }
   }
 }

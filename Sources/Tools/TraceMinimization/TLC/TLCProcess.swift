@@ -26,14 +26,16 @@ final class TLCProcess {
     // A search is short, so a JVM that starts quickly beats one that optimizes. TLC evaluates recursively.
     let words = [
       home.flatMap { Platform.status(of: $0) == nil ? nil : $0 } ?? "java", "-XX:TieredStopAtLevel=1",
-      "-XX:-UsePerfData", "-Xss64m", "-Djava.io.tmpdir=\(folder)", "-Drafttrace.folder=\(folder)",
+      "-XX:-UsePerfData", "-Xss64m", "-Djava.io.tmpdir=\(folder)",
       "-XX:ErrorFile=\(folder)/crash.log", "-Dtlc2.tool.impl.Tool.cdot=true", "-cp", model.classPath,
-      "\(folder)/Successors.java", model.folder, model.module, "\(folder)/model",
+      "\(folder)/Successors.java", model.folder, model.module, folder,
     ]
     do { child = try Platform.start(words, errors: errors) } catch { throw .noJava(reason: error.reason) }
   }
 
   deinit {
+    // A second Ctrl-C can end this process while it waits for the JVM, which may write until it is stopped.
+    Platform.removeFolder(folder)
     if let child { Platform.stop(child) }
     Platform.removeFolder(folder)
   }
@@ -47,7 +49,7 @@ final class TLCProcess {
     }
     let source = Array(String(cString: rt_tlc_bridge_source()).utf8)
     do throws(Platform.Failure) {
-      for (name, bytes) in [("Successors.java", source), ("model.cfg", configuration)] {
+      for (name, bytes) in [("Successors.java", source), ("raft-trace-model.cfg", configuration)] {
         let file = try Platform.create("\(folder)/\(name)", like: nil)
         defer { try? Platform.close(file) }
         try Platform.write(bytes, to: file)
@@ -106,7 +108,7 @@ final class TLCProcess {
   /// What Java and TLC have printed, without TLC's progress.
   private var messages: [String] {
     let bytes = (try? ByteSource(path: "\(folder)/output").readToEnd(lengthMaximum: 1 << 24)) ?? []
-    let routine = ["Parsing file", "Semantic processing", "Linting of", "Picked up", "\tat "]
+    let routine = ["Parsing file", "Semantic processing", "Linting of", "Picked up", "Starting...", "\tat "]
     return String(decoding: bytes, as: UTF8.self).replacing("\(folder)/", with: "").split(separator: "\n")
       .filter { line in !routine.contains(where: line.hasPrefix) && !line.allSatisfy(\.isWhitespace) }
       .map(String.init)
@@ -117,7 +119,9 @@ final class TLCProcess {
   private func modelError(_ message: String) -> TLCError {
     let text = (messages.prefix(12) + (message == "null" ? [] : [message])).joined(separator: " ")
     guard let start = text.firstRange(of: "Cannot find source file for module ") else {
-      return .invalidModel(output: text.replacing("\(folder)/model.cfg", with: model.configuration))
+      // The parser prints its errors, and its exception only says that there were some.
+      let cause = message == "null" || message.contains("Parsing or semantic") ? text : message
+      return .invalidModel(output: cause.replacing("raft-trace-model.cfg", with: model.configuration))
     }
     return .missingModule(
       String(text[start.upperBound...].prefix { $0.isLetter || $0.isNumber || $0 == "_" }))

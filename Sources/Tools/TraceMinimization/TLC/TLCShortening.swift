@@ -35,7 +35,7 @@ package struct TLCShortening {
     (failure, text) = (behavior.failure ?? .init(.invariant), "")
     do throws(TLCError) {
       try search(states, behavior.failure, model, options, progress)
-    } catch .stopped where states.allSatisfy({ $0.printedText != nil }) {
+    } catch .stopped where behavior.failure != nil && states.allSatisfy({ $0.printedText != nil }) {
       text = failure.text(of: states.map { ($0.label, $0.printedText ?? "") })
     }
   }
