@@ -22,7 +22,20 @@ struct ConvertToTests {
     let found = try JSONValue(written.output)
     #expect(found["verdict"] == expected["verdict"])
     #expect(found["properties"] == expected["properties"])
-    #expect(found["violations"] == expected["violations"] || files.hasSuffix(".ndjson"))
+    #expect(
+      proofs(in: found, like: expected) == proofs(in: expected, like: expected) || files.hasSuffix(".ndjson"))
+  }
+
+  /// The violations; only a model's states, which ShiViz's form lacks, show the wrong step that precedes each.
+  private func proofs(in report: JSONValue, like original: JSONValue) -> JSONValue? {
+    guard original["behavior"] != nil, case .array(let violations)? = report["violations"] else {
+      return report["violations"]
+    }
+    return .array(
+      violations.map { violation in
+        guard case .object(let members) = violation else { return violation }
+        return .object(members.filter { $0.key != "firstUnexplained" })
+      })
   }
 
   @Test("A timeline of a sample is JSON with a process for each server", arguments: Samples.traces)
