@@ -10,7 +10,7 @@ from pathlib import Path
 from statistics import median
 
 ROOT = Path(__file__).resolve().parents[2]
-SEARCH_SECONDS = 60
+SEARCH_SECONDS = 30
 SAMPLES = {
     "SmallRaft": (ROOT / "Tests/Fixtures/Behaviors/SmallRaft.tla", ROOT / "samples/tlc-stale-log/MC.out"),
     "TwoPhase": (ROOT / "Documentation/Guides/TwoPhase/TwoPhase.tla", ROOT / "Documentation/Guides/TwoPhase/MC.out"),
