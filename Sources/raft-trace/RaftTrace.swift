@@ -17,6 +17,7 @@ struct RaftTrace: ParsableCommand {
         raft-trace render -o trace.svg logs/
         raft-trace minimize -o small.ndjson trace.ndjson
         raft-trace explain ElectionSafety
+        raft-trace explore --serve    (the whiteboard: play Raft in a browser)
 
       Without a command, raft-trace checks the files. Without files, a command reads what is piped in.
 

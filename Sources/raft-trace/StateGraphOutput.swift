@@ -41,16 +41,16 @@ extension PictureFile {
     #endif
   }
 
-  /// Writes a space-time diagram or a timeline as SVG, or has Graphviz paint it as PNG.
+  /// Writes a diagram whose layout is done as SVG or DOT, or has Graphviz paint it.
   func bytes(of drawing: Drawing) throws -> [UInt8] {
-    guard self == .png else { return Array(drawing.svg.utf8) }
+    guard self == .png || self == .pdf else { return Array((self == .dot ? drawing.dot : drawing.svg).utf8) }
     #if Graphviz
-      guard let dot = drawing.dot else {
+      guard let dot = self == .png ? drawing.bitmapDOT : drawing.dot else {
         throw Console.fail(
           "the diagram is too large for a .png file; write an .svg file, or draw less", .usage)
       }
       do throws(GraphvizError) {
-        return try GraphvizLayout.render(dot: dot, as: .png, engine: .neato).bytes
+        return try GraphvizLayout.render(dot: dot, as: self == .png ? .png : .pdf, engine: .neato).bytes
       } catch {
         throw Console.fail("\(error)", .internalError)
       }

@@ -15,6 +15,10 @@ package enum StrayTimes {
       runs[runs.count - 1].places.append(place)
     }
     guard runs.count > 2 else { return [] }
+    if isFixedDate(runs.map(\.time)) {
+      let fixed = Set(runs.filter { $0.time == runs[0].time }.flatMap(\.places))
+      return fixed.union(places(in: times.indices.map { fixed.contains($0) ? nil : times[$0] }))
+    }
     if let other = otherYears(runs.map(\.time)) { return Set(other.flatMap { runs[$0].places }) }
     var isStray = [Bool](repeating: false, count: runs.count)
     let last = runs.count - 1
@@ -35,6 +39,11 @@ package enum StrayTimes {
         && (time - after > disorderMinimum || before - time > disorderMinimum)
     }
     return Set(runs.indices.filter { isStray[$0] }.flatMap { runs[$0].places })
+  }
+
+  /// Whether the first timestamp returns, long before its neighbour, as the date of a build does in each start's banner.
+  private static func isFixedDate(_ times: [Int128]) -> Bool {
+    times[1] - times[0] > disorderMinimum && times.dropFirst().contains(times[0])
   }
 
   /// The indices of the timestamps in a wrong year; nil unless there are several and the year changes back.

@@ -5,6 +5,8 @@ struct DirectiveInterpreter {
   /// The dialect of the sources that declare none.
   var headerDialect = SourceDialect()
   var section = TraceSection()
+  /// The line and the time of the event before the next directive; nil if the reader does not follow them.
+  var latestEvent: SourcePosition?
 
   private let symbols: TraceSymbols
   private var dialects: [Int: SourceDialect] = [:]
@@ -37,9 +39,9 @@ struct DirectiveInterpreter {
     case .alias: symbols.addOtherName(strings[.name] ?? "", of: server)
     case .ambiguous: symbols.doubt(server, other)
     case .displayName: symbols.setDisplayName(strings[.name].map { symbols.name($0) }, of: server)
-    case .link where strings[.state] == "up":
-      symbols.testNotes.cutLinks.remove(.init(from: server, to: other))
-    case .link: symbols.testNotes.cutLinks.insert(.init(from: server, to: other))
+    case .link:
+      symbols.testNotes.change(
+        .init(from: server, to: other), isCut: strings[.state] != "up", line: line, after: latestEvent)
     case .network: symbols.testNotes.isUnreliable = strings[.state] == "unreliable"
     case .testFailed:
       symbols.testNotes.failure = (strings[.name] ?? "", strings[.reason])

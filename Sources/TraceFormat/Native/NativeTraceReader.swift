@@ -45,11 +45,18 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
     directives = DirectiveInterpreter(symbols: symbols)
     behaviors = NativeBehaviorParser(symbols: symbols, file: symbols.file(lines.name))
     parser = NativeEventParser(symbols: symbols, file: symbols.file(lines.name))
+    directives.latestEvent = SourcePosition(file: symbols.file(lines.name), line: 0)
   }
 
   public mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
     directives.section.notes = []
     let start = events.count
+    defer {
+      if events.count > start, let last = events.last {
+        directives.latestEvent = last.position
+        directives.latestEvent?.time = last.time.value
+      }
+    }
     switch pending.take() {
     case .event(let event, let source):
       directives.section.source = source

@@ -8,10 +8,13 @@ extension Render {
   /// Whether the states are folded by a projection, instead of being drawn one after the other.
   var isFolded: Bool { each || layout.fold != nil || layout.maxNodes != nil }
 
-  /// Draws the states of one trace, on one page unless the user has chosen the events.
+  /// Draws the states of one trace, as a storyboard or on one page unless the user has chosen the events.
   func stateGraph(_ selection: EventSelection, _ symbols: TraceSymbols, as format: PictureFile) throws
     -> DrawnFile
   {
+    if let board = Storyboard(selection, symbols: symbols) {
+      return DrawnFile(bytes: try format.bytes(of: board.drawing), summary: board.summary)
+    }
     let fitsPage = !selection.isExhaustive && max == nil && !filter.isNarrowing
     return try format.graph(layout) { budget in
       fitsPage

@@ -11,12 +11,12 @@ struct Render: Subcommand {
     discussion: """
       Examples:
         raft-trace render --view space-time -o trace.svg n1.log n2.log n3.log
-        raft-trace render --view timeline -o incident.png --since 1h logs/
-        raft-trace render -o states.svg trace.ndjson
+        raft-trace render -o incident.png --since 1h logs/
+        raft-trace render -o storyboard.svg trace.ndjson
         raft-trace render -o election.mmd --from t4 --to t6 trace.ndjson
 
-      The trace is checked first. A diagram shows the events that explain the violation, or else the elections and faults, \
-      and of long logs the current incident. --all, --max-events and the filters show more.
+      The trace is checked first, and the finding chooses the diagram: a storyboard of at most five steps for a violation, and a \
+      timeline for a cluster's phases or a stuck test. --all, --max-events and the filters show more.
       """)
 
   static let commonOptions = [
@@ -43,7 +43,7 @@ struct Render: Subcommand {
 
   @Option(
     help:
-      "The diagram: state, space-time or timeline. The name sequence also means space-time. (default: space-time for .mmd and for a client history, timeline with --marks, otherwise state)"
+      "The diagram: state, space-time or timeline. The name sequence also means space-time. (default: space-time for .mmd and for a client history, timeline for a cluster without a violation, for a stuck test and with --marks, otherwise state)"
   )
   var view: DiagramView?
 
@@ -112,28 +112,26 @@ struct Render: Subcommand {
     guard result.hasSteps else { throw Console.fail("the trace has no events to draw", .undecided) }
 
     let notes = try picture.notes(marks, in: result)
+    let isPicture = format == .svg || format == .png
+    // A client history has no servers, and so no states.
+    let isHistory = isPicture && result.report.servers.isEmpty && result.symbols.behaviors.isEmpty
+    let asked = view ?? (marks != nil ? .timeline : format == .mmd || isHistory ? .sequence : nil)
+    let choosesEvents = all || max != nil || filter.from != nil || filter.to != nil || filter.key != nil
+    let wantsTimeline = asked == .timeline || asked == nil && isPicture && !choosesEvents && result.isBestDrawnOverTime
     var drawing: DrawnFile
     let omitsSome: Bool
-    // A client history has no servers, and so no states.
-    let isHistory =
-      [.svg, .png].contains(format) && result.report.servers.isEmpty && result.symbols.behaviors.isEmpty
-    switch view ?? (marks != nil ? .timeline : format == .mmd || isHistory ? .sequence : .state) {
-    case .state:
-      let selection = try select(.stateGraph, result, input, files, title: notes.title)
-      omitsSome = selection.omission.shown < selection.omission.total
-      drawing = try stateGraph(selection, result.symbols, as: format)
-    case .sequence:
-      let selection = try select(.sequenceDiagram, result, input, files, title: notes.title)
-      omitsSome = selection.omission.shown < selection.omission.total
-      let bytes =
-        format == .mmd
-        ? Array(SequenceDiagram(selection, symbols: result.symbols).mermaid().utf8)
-        : try format.bytes(of: SpaceTimeDiagram(selection, symbols: result.symbols).drawing)
-      drawing = DrawnFile(bytes: bytes, summary: selection.omission.sentence)
-    case .timeline:
-      let page = try timeline(result, notes)
+    if wantsTimeline, let page = try timeline(result, notes, input, files) {
       drawing = DrawnFile(bytes: try format.bytes(of: page.drawing), summary: page.summary)
       omitsSome = page.omitsHistory
+    } else if asked == .timeline {
+      if filter.isNarrowing { throw FilterOptions.noMatch }
+      throw Console.fail("there are no roles or terms to draw; try --view space-time", .undecided)
+    } else {
+      let selection = try select(asked == .sequence ? .sequenceDiagram : .stateGraph, result, input, files, title: notes.title)
+      omitsSome = selection.omission.shown < selection.omission.total
+      drawing =
+        asked == .sequence
+        ? try spaceTimeDiagram(selection, result.symbols, as: format) : try stateGraph(selection, result.symbols, as: format)
     }
     if omitsSome, !all { drawing.summary += "; --all draws everything" }
     try drawing.write(to: output, protecting: input.protected)
@@ -155,13 +153,23 @@ struct Render: Subcommand {
     return selection
   }
 
-  private func timeline(_ result: CheckResult, _ notes: PictureNotes) throws -> TimelinePage {
-    guard let page = TimelinePage(result, filter: try filter.resolved(result), notes: notes, isWhole: all)
-    else {
-      if filter.isNarrowing { throw FilterOptions.noMatch }
-      throw Console.fail("there are no roles or terms to draw; try --view space-time", .undecided)
+  private func spaceTimeDiagram(_ selection: EventSelection, _ symbols: TraceSymbols, as format: PictureFile) throws -> DrawnFile {
+    let bytes =
+      format == .mmd
+      ? Array(SequenceDiagram(selection, symbols: symbols).mermaid().utf8)
+      : try format.bytes(of: SpaceTimeDiagram(selection, symbols: symbols).drawing)
+    return DrawnFile(bytes: bytes, summary: selection.omission.sentence)
+  }
+
+  /// Reads a stuck test once more, to find its loop; nil if there is nothing to draw.
+  private func timeline(_ result: CheckResult, _ notes: PictureNotes, _ input: CommandInput, _ files: RereadableFiles) throws -> TimelinePage? {
+    var loop = all || filter.isNarrowing || filter.group != nil || !notes.marks.isEmpty ? nil : LoopRecorder(result)
+    if loop != nil {
+      _ = try input.read(files, symbols: result.symbols, reportsErrors: false) { events, _ in
+        for event in events { loop?.add(event) }
+      }
     }
-    return page
+    return TimelinePage(result, filter: try filter.resolved(result), notes: notes, isWhole: all, loop: loop)
   }
 
   private var format: PictureFile {
@@ -175,6 +183,11 @@ struct Render: Subcommand {
 }
 
 extension CheckResult {
+  /// Whether the finding is a cluster's state or a test's lack of progress, and not a wrong step.
+  var isBestDrawnOverTime: Bool {
+    verdict != .violates && (Headline(self).cluster != nil && symbols.hasServerLogs || LoopRecorder(self) != nil)
+  }
+
   /// Whether there is anything to draw; the behavior of another system has states, but no Raft events.
   var hasSteps: Bool { report.events > 0 || symbols.behaviors.values.contains { !$0.states.isEmpty } }
 }
@@ -185,11 +198,8 @@ extension CommandInput {
     _ selector: StorySelector, _ files: RereadableFiles, _ symbols: TraceSymbols
   ) throws -> EventSelection {
     var selector = selector
-    let trace = try read(files, symbols: symbols, reportsErrors: false) { events, batch in
+    _ = try read(files, symbols: symbols, reportsErrors: false) { events, batch in
       for event in events { selector.add(event, dialect: batch.dialect) }
-    }
-    if trace.files.indices.allSatisfy({ trace.producer(of: $0) == ResultTrace.producer }) {
-      selector.noteMinimized()
     }
     return selector.finish()
   }

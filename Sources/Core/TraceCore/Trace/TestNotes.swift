@@ -10,8 +10,31 @@ package struct TestNotes: Sendable {
     }
   }
 
+  /// The events after `begin`, up to and including `end`, during which a server could not reach a majority.
+  package struct Partition: Hashable, Sendable {
+    package let begin: SourcePosition
+    /// Nil if it lasts until the trace ends.
+    package var end: SourcePosition?
+
+    package func contains(_ line: SourcePosition) -> Bool {
+      line.file == begin.file && line > begin && line <= end ?? line
+    }
+  }
+
+  private struct LinkChange: Sendable {
+    let link: Link
+    let isCut: Bool
+    let line: Int
+    /// The latest event before the change, with its time.
+    let event: SourcePosition
+  }
+
+  /// Later changes are not kept, so that no partition is known from then on.
+  private static let changeMaximum = 50_000
+
   /// The links that the tester has cut and not restored.
   package var cutLinks: Set<Link> = []
+  private var changes: [LinkChange] = []
   /// Whether the tester was dropping and delaying messages when the trace ends.
   package var isUnreliable = false
   /// The test's name and the tester's message, if it failed.
@@ -22,6 +45,33 @@ package struct TestNotes: Sendable {
   /// Whether a server and the voters that it can send requests to are a majority.
   package func reachesMajority(_ server: ServerID, of voters: [ServerID]) -> Bool {
     2 * voters.count { $0 == server || !cutLinks.contains(Link(from: server, to: $0)) } > voters.count
+  }
+
+  /// Cuts or restores a link after an event; a line that is read again adds nothing to the history.
+  package mutating func change(_ link: Link, isCut: Bool, line: Int, after event: SourcePosition?) {
+    if isCut { cutLinks.insert(link) } else { cutLinks.remove(link) }
+    guard let event, changes.count < Self.changeMaximum else { return }
+    if let last = changes.last, last.event.file != event.file || last.line >= line { return }
+    changes.append(LinkChange(link: link, isCut: isCut, line: line, event: event))
+  }
+
+  /// The periods in which the tester had cut a server off from a majority, in order.
+  package func partitions(of server: ServerID, among voters: [ServerID]) -> [Partition] {
+    var (links, partitions) = (TestNotes(), [Partition]())
+    for change in changes where change.link.source == server {
+      let wasConnected = links.reachesMajority(server, of: voters)
+      links.change(change.link, isCut: change.isCut, line: change.line, after: nil)
+      guard links.reachesMajority(server, of: voters) != wasConnected else { continue }
+      if !wasConnected {
+        partitions[partitions.count - 1].end = change.event
+      } else if partitions.last?.end == change.event {
+        partitions[partitions.count - 1].end = nil
+      } else {
+        partitions.append(Partition(begin: change.event))
+      }
+    }
+    if changes.count == Self.changeMaximum, partitions.last?.end == nil { _ = partitions.popLast() }
+    return partitions.filter { $0.begin != $0.end }
   }
 }
 

@@ -46,7 +46,7 @@ extension Cause {
   package var isEndOfProcess: Bool {
     isRequestedStop || [Cause.killed, .stoppedAfterStart, .fatalError].contains(self)
   }
-  var isRequestedStop: Bool { self == Cause.shutDown || self == Cause.sealedOnRequest }
+  package var isRequestedStop: Bool { self == Cause.shutDown || self == Cause.sealedOnRequest }
 }
 
 extension Claim {

@@ -47,7 +47,7 @@ package struct Problem: Hashable, Sendable {
   package internal(set) var isContinuous = true
   package internal(set) var interval: Interval
   /// The periods in which the delays that its lines state occurred.
-  var delays: [Interval] = []
+  package internal(set) var delays: [Interval] = []
 
   var effect: Cause.Effect { cause?.effect ?? .symptom }
 

@@ -24,10 +24,14 @@ struct ServerTimelineBuilder {
     addRoles(spans)
     let (health, role) = (health, finalRole(after: spans.last))
     if let last = periods.last { periods.cover(with: role.part(from: last.during.end)) }
-    for silence in silences { periods.cover(with: silence) }
+    let partitions = recordedPartitions
+    for silence in silences where !partitions.contains(where: { $0.during.overlaps(silence.during) }) {
+      periods.cover(with: silence)
+    }
     if health.condition == .failing { periods.cover(with: health, sparing: [.leader]) }
     for fault in pauses + addDowntimes() + removals { periods.cover(with: fault) }
     for link in failedLinks { periods.cover(with: link, sparing: [.leader, .down, .paused, .removed]) }
+    for partition in partitions { periods.cover(with: partition, sparing: [.down, .removed]) }
 
     // These three say more about a server that has neither a known fault nor the leadership.
     let isRefined = [.silent, .cutOff, .possiblyDown].contains(periods.last?.condition)
@@ -176,6 +180,16 @@ struct ServerTimelineBuilder {
         ![.unknown, .up].contains($0.condition) && ($0.condition != .leader || $0.term != end.leadership.term)
       }
       return period(.silent, from, next?.during.begin ?? seen.end, isGuess: true, line: end.lines.first)
+    }
+  }
+
+  /// The times in which a tester says that it had cut the server off.
+  private var recordedPartitions: [Period] {
+    guard let server = party.server else { return [] }
+    return seen.group.symbols.testNotes.partitions(of: server, among: seen.group.participants).compactMap {
+      partition in
+      guard let begin = time(partition.begin.time, by: partition.begin) else { return nil }
+      return period(.cutOff, begin, time(partition.end?.time, by: partition.end) ?? seen.end, line: nil)
     }
   }
 

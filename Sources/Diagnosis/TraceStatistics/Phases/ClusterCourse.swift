@@ -13,6 +13,8 @@ package struct ClusterCourse: Sendable {
   package let open: OpenFindings
   /// In order and without gaps, through all lifetimes of the cluster; never empty.
   package let phases: [Phase]
+  /// The faults of all phases, each once.
+  package let faults: [ClusterFault]
   /// The period that the user chose; it is unbounded if there is none.
   package let bounds: Period
   /// That period with its worst incident as its fault; nil unless the period has an end.
@@ -55,7 +57,7 @@ package struct ClusterCourse: Sendable {
     let blindness: Phase.Blindness? = open.isPaste ? .paste : statistics.mayShowLostPeer ? nil : .format
     // The past of a server that is on its own is that of the cluster which it failed to join.
     let joined = open.incidents.first?.isStray == true ? clusters.max { $0.logs.count < $1.logs.count } : nil
-    phases = Self.phases(endingWith: last, of: joined ?? group, among: all, blindness, symbols)
+    (phases, faults) = Self.phases(endingWith: last, of: joined ?? group, among: all, blindness, symbols)
     bounds = statistics.period
     guard bounds.until != nil else { return }
     chosenPhase = Self.phase(of: statistics.period, group, clusters, open, blindness)
@@ -80,8 +82,8 @@ package struct ClusterCourse: Sendable {
   private static func phases(
     endingWith last: Phase, of main: StatisticsReport.Group, among all: [StatisticsReport.Group],
     _ blindness: Phase.Blindness?, _ symbols: TraceSymbols
-  ) -> [Phase] {
-    var phases = [last]
+  ) -> (phases: [Phase], faults: [ClusterFault]) {
+    var (phases, faults) = ([last], last.during.end == 0 ? last.faults : [])
     var lifetime: StatisticsReport.Group? = main
     while let group = lifetime, let ledger = group.ledger, last.during.end != 0 {
       let isLast = group.group == main.group
@@ -90,10 +92,11 @@ package struct ClusterCourse: Sendable {
         phases[0].during.begin = min(max(last.during.begin, change), last.during.end)
       }
       phases = sweep.phases(until: phases[0].during.begin) + phases
+      faults = sweep.faults + faults
       let predecessor = symbols.lifetimes.beginning(of: group.group)?.predecessor
       lifetime = all.first { $0.group == predecessor }
     }
-    return phases
+    return (phases, faults)
   }
 
   private static func phase(

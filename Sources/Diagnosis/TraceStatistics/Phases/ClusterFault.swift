@@ -72,6 +72,15 @@ extension ClusterFault {
       began: incident.period.lowerBound)
   }
 
+  /// One fault for each server that an incident takes out, because they may have failed one after the other.
+  func parts(_ ledger: Ledger) -> [ClusterFault] {
+    guard incident != nil, effect == .takesOut, servers.count > 1 else { return [self] }
+    let claims = servers.compactMap { server in
+      ledger.current(.down, .unreachable, .cutOff, .cannotJoin, about: server).first { $0.says.subjects == [server] }
+    }
+    return claims.count == servers.count ? claims.map { ClusterFault($0, ledger, in: group) } : [self]
+  }
+
   init(_ claim: Claim, _ ledger: Ledger, in group: GroupID) {
     let stopsCluster = [.noLeader, .noQuorum, .refusesWrites].contains(claim.kind)
     self.init(

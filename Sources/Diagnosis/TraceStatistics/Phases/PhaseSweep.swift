@@ -5,7 +5,7 @@ struct PhaseSweep {
   private let group: StatisticsReport.Group
   private let blindness: Phase.Blindness?
   /// By their beginnings.
-  private let faults: [ClusterFault]
+  let faults: [ClusterFault]
   /// The times at which the leader changed, in order.
   private var leaders: [(time: Int64, leader: Phase.Leader)] = []
 
@@ -14,7 +14,7 @@ struct PhaseSweep {
   ///   - blindness: why no fault would have shown at any time.
   init(_ group: StatisticsReport.Group, _ ledger: Ledger, open: [ClusterFault], blindness: Phase.Blindness?) {
     (self.group, self.blindness) = (group, blindness)
-    faults = (Self.endedFaults(in: group, ledger) + open).sorted { $0.began < $1.began }
+    faults = (Self.endedFaults(in: group, ledger) + open.flatMap { $0.parts(ledger) }).sorted { $0.began < $1.began }
     let ends = ledger.all(.leadershipEnded).filter { $0.fact is ClusterHistory.LeadershipEnd }
     let endings = Dictionary(ends.map { ($0.says.count, $0.during.begin) }) { first, _ in first }
     let elections = ledger.all(.elected)
@@ -49,9 +49,9 @@ struct PhaseSweep {
     }
   }
 
-  /// The latest time at which a fault ended, or the membership changed.
+  /// The latest time at which a fault began or ended, or the membership changed.
   var lastChange: Int64? {
-    (faults.compactMap(\.ended) + group.history.membershipChanges.map(\.lines.latest)).max()
+    (faults.map { $0.ended ?? $0.began } + group.history.membershipChanges.map(\.lines.latest)).max()
   }
 
   /// The phases from the group's first line up to a time.

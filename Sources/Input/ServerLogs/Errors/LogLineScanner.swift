@@ -30,10 +30,34 @@ package struct LogLineScanner {
   package mutating func scan(_ line: Span<UInt8>, _ origin: LineOrigin) -> (
     level: LogLevel?, time: Int64?, wording: UInt64
   ) {
-    let time = LineHeader.time(of: line, origin, hasCollectorTimes: hasCollectorTimes, calendar: &calendar)
+    let level = LineHeader(line)?.level
+    // An indented line continues a message or a banner, such as `   Version: Vault v2.0.1, built 2025-12-29T22:48:47Z`.
+    let isIndented = level == nil && hasCollectorTimes != true && Self.isIndentedText(line)
+    let time =
+      isIndented
+      ? nil : LineHeader.time(of: line, origin, hasCollectorTimes: hasCollectorTimes, calendar: &calendar)
     let words = recent.fingerprint(of: line.extracting(first: ErrorMessage.lengthMaximum))
-    return (
-      LineHeader(line)?.level, time.map { years.aligned($0.nanoseconds) }, words.form &* 31 &+ words.peers
-    )
+    return (level, time.map { years.aligned($0.nanoseconds) }, words.form &* 31 &+ words.peers)
+  }
+
+  private static func isIndentedText(_ line: Span<UInt8>) -> Bool {
+    let start = line.skipping(from: 0) { $0.is(" ") || $0.is("\t") }
+    return start > 1 && line.byte(start).isLetter
+  }
+
+  /// The offset at which the message of a line begins, after its time, its level and where it was logged.
+  ///
+  /// A fatal level is part of the message, because it says more than "error".
+  package static func startOfMessage(in line: [UInt8]) -> Int {
+    let afterTime = LineHeader.startOfMessage(in: line, after: 0)
+    guard let header = LineHeader(line.span) else { return afterTime }
+    let word = line.span.skippingBack(from: header.end) { $0.isLetter }
+    // A level that follows plain words is part of the message.
+    let before = line[min(afterTime, word)..<word].split(separator: UInt8(ascii: " "))
+    guard !before.contains(where: { $0.count > 2 && $0.allSatisfy { $0.isLetter && !$0.isCapital } }) else {
+      return afterTime
+    }
+    guard header.level != .fatal else { return word > 0 && line[word - 1].is("[") ? word - 1 : word }
+    return LineHeader.startOfMessage(in: line, after: header.end)
   }
 }

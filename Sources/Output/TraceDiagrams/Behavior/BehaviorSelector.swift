@@ -5,8 +5,6 @@ import TraceFormat
 struct BehaviorSelector {
   /// The places of the steps that pass the filter, the most important first.
   private let ranked: [Int]
-  /// How many of them are part of the story or change a server; the others only move messages.
-  let tellingCount: Int
   private let behavior: DrawnBehavior
   private let marks: StoryMarks
   /// The messages of each step, with the place of the step at their other end.
@@ -65,13 +63,24 @@ struct BehaviorSelector {
       picture == .stateGraph ? [0] + others : others.flatMap { [$0] + lead($0) },
     ]
     let telling = Array(tiers.joined()).uniqued
-    tellingCount = telling.count
     ranked = (telling + needed + all).uniqued.filter { steps[$0].passes(filter, symbols) }
+  }
+
+  /// The beats, and the steps that sent the messages which they receive.
+  func selectionOfBeats(context: WitnessContext) -> EventSelection {
+    let beats = behavior.beats.all.map(\.place)
+    let senders = beats.flatMap { place in messages[place].compactMap(\.partner).filter { $0 < place } }
+    var selection = selection(of: (beats + senders).uniqued, context: context)
+    selection.beats = behavior.beats
+    return selection
   }
 
   /// The most important steps.
   func selection(upTo maximum: Int, context: WitnessContext) -> EventSelection {
-    let chosen = Array(ranked.prefix(maximum))
+    selection(of: Array(ranked.prefix(maximum)), context: context)
+  }
+
+  private func selection(of chosen: [Int], context: WitnessContext) -> EventSelection {
     var omission = Omission(
       shown: chosen.count, total: ranked.count + behavior.source.droppedStates, leftOut: [],
       filtered: behavior.steps.count - ranked.count, ofOtherGroups: 0)

@@ -5,9 +5,6 @@ package import TraceFormat
 ///
 /// A "place" is an index into `steps`.
 package struct DrawnBehavior: Sendable {
-  /// A loop can have any number of steps, and a page has room to mark this many.
-  private static let toldMaximum = 12
-
   package let group: GroupID
   /// Never empty.
   package let steps: [DrawnStep]
@@ -23,8 +20,9 @@ package struct DrawnBehavior: Sendable {
   private(set) var isTitledByFailure = false
   /// The report's sentences around its table of steps.
   package private(set) var explanation: [(label: String, text: String)] = []
-  /// The numbers of the states in that table, and of the one after the wrong step.
-  private var told: [Int] = []
+  private(set) var heading: PictureHeading
+  private(set) var beats = Beats()
+  /// The number of the state after the wrong step.
   private(set) var wrongState: Int?
 
   /// Fails unless the input holds the states of a model.
@@ -36,31 +34,32 @@ package struct DrawnBehavior: Sendable {
     else { return nil }
     let isReported = group ?? account.group == account.group
     self.init(
-      group ?? account.group, story: isReported ? account.story : nil,
-      detail: isReported ? account.words.detail : .values, result.symbols)
+      group ?? account.group, account: isReported ? account : nil,
+      result.symbols)
     guard isReported else { return }
     violatedRule = result.verdict == .violates ? account.violation?.name ?? "Raft" : nil
     (headline, wrongState) = (account.title ?? account.headline, account.wrongStep?.state)
     isTitledByFailure = account.title != nil
-    told = Array(account.rankedSteps.prefix(account.words.detail == .brief ? Self.toldMaximum : 8))
+    heading = PictureHeading(account, result.verdict)
     let opening = isTitledByFailure ? [account.assessment] + account.caveats : [account.opening]
     explanation = [("", opening.joined(separator: " "))] + account.findings + [("", account.ending)]
     explanation.removeAll { $0.text.isEmpty }
   }
 
   /// A group's behavior without the report's words; fails if it has no states.
-  package init?(
-    _ group: GroupID, story: BehaviorStory? = nil, detail: BehaviorSentences.Detail = .brief,
-    _ symbols: TraceSymbols
-  ) {
+  package init?(_ group: GroupID, _ symbols: TraceSymbols) { self.init(group, account: nil, symbols) }
+
+  private init?(_ group: GroupID, account: BehaviorAccount?, _ symbols: TraceSymbols) {
+    let story = account?.story
     guard let source = symbols.behaviors[group] else { return nil }
     let sentences = Sentences(forDiagrams: symbols)
     var words = BehaviorSentences(source, sentences: sentences)
-    words.detail = detail
+    words.detail = account?.words.detail ?? .values
     // The steps of a specification without servers are drawn on one lane.
     let lane = source.states.lazy.compactMap(\.servers.first).first?.id ?? symbols.server("model")
     (self.group, self.source, self.story) = (group, source, story)
     headline = "the states of \(sentences.name(group))"
+    heading = PictureHeading(title: headline.asSentenceStart)
     steps = source.states.map { state in
       let actor = story?.wrongStep.flatMap { $0.state == state.number ? $0.server : nil }
       return DrawnStep(state, actor: actor, otherwise: lane, group: group, words, symbols)
@@ -69,6 +68,7 @@ package struct DrawnBehavior: Sendable {
       NaturalOrder.isBefore(sentences.name($0), sentences.name($1))
     }
     if steps.isEmpty { return nil }
+    beats = BehaviorBeats(steps, servers: servers, account: account, words, sentences).beats
   }
 
   /// The invariant or action property that fails in the last state.
@@ -87,10 +87,10 @@ package struct DrawnBehavior: Sendable {
     return names
   }
 
-  /// The report's steps, each marked with the number of its state.
+  /// The beats and the last step, each marked with the number of its state.
   var marks: [StoryMark] {
     let (last, violations) = (steps[steps.count - 1].state.number, violations)
-    let told = Set(told + [last])
+    let told = Set(beats.all.map(\.number) + [last])
     return steps.filter { told.contains($0.state.number) }.map { step in
       let number = step.state.number
       let (part, word): (StoryMark.Part, String) =

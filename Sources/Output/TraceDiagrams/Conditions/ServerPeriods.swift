@@ -65,6 +65,10 @@ struct ServerPeriods {
       let isBrief = all[i].state == all[i - 1].state || all[i].to &- all[i].from < Interval.second
       if all[i].condition.isGuess, isBrief { all[i].isSequel = true }
     }
+    // The edges of a paste begin and end nothing.
+    for i in all.indices where group.situation?.paste != nil && (all[i].lastsUntilLogsEnd || all[i].from <= clock.range.lowerBound) {
+      all[i].isPiece = true
+    }
     if let last = all.last, last.from == last.to, last.state == .unknown { all.removeLast() }
   }
 

@@ -1,7 +1,7 @@
-/// Writes a drawing as a graph that needs no layout, so that Graphviz can paint it as PNG.
+/// Writes a drawing as a graph that needs no layout, so that `dot` and `neato` draw it as it is.
 ///
-/// The shapes are the graph's background, in xdot operations. The texts are nodes at fixed positions, because text in a background
-/// crashes Graphviz 2.42.
+/// The shapes are the graph's background, in xdot operations. Texts are nodes at fixed positions, because text in a background
+/// crashes Graphviz 2.42. Arrows are edges between points.
 struct BackgroundDOT {
   /// Cairo refuses a bitmap with a longer side, in pixels.
   private static let sideMaximum = 32_000.0
@@ -15,22 +15,24 @@ struct BackgroundDOT {
   private var operations: [String] = []
   private var nodes: [String] = []
 
-  /// Nil if the drawing is too large.
-  init?(_ drawing: Drawing) {
+  init(_ drawing: Drawing) {
     (width, height) = (drawing.width.rounded(.up), drawing.height.rounded(.up))
-    guard max(width, height) <= Self.sideMaximum else { return nil }
     add(.rectangle((0, 0), width: width, height: height, fill: Palette.background, stroke: nil, title: nil))
     for shape in drawing.canvas.shapes { add(shape) }
   }
 
+  /// The number of pixels per unit in a bitmap; nil if the drawing is too large for one.
+  var bitmapScale: Int? {
+    guard max(width, height) <= Self.sideMaximum else { return nil }
+    return 2 * max(width, height) <= Self.sideMaximum && width * height <= Self.doubledAreaMaximum ? 2 : 1
+  }
+
   /// Each operation is a string of its own, because Graphviz limits the length of one.
-  var text: String {
-    let scale =
-      2 * max(width, height) <= Self.sideMaximum && width * height <= Self.doubledAreaMaximum ? 2 : 1
+  func text(scale: Int) -> String {
     let viewport = [width, height, 1, width / 2, height / 2].map(SVGText.number).joined(separator: ",")
     return """
-      graph drawing {
-      graph [layout=nop, notranslate=true, overlap=true, pad=0, dpi=\(72 * scale), viewport="\(viewport)",
+      digraph raft_trace {
+      graph [layout=nop2, notranslate=true, overlap=true, pad=0, dpi=\(72 * scale), viewport="\(viewport)",
       _background=\(operations.map { "\"\($0) \"" }.joined(separator: "+\n"))];
       node [shape=plaintext, fixedsize=true, margin=0, height=0.5];
       \(nodes.joined(separator: "\n"))
@@ -53,12 +55,33 @@ struct BackgroundDOT {
       operations.append("\(pen(stroke)) C \(Self.counted(fill)) E \(point(centre)) \(size) \(size)")
     case .polygon(let points, let fill, let stroke):
       operations.append("\(pen(stroke)) \(fill.map { "C \(Self.counted($0)) P" } ?? "L") \(list(points))")
+    case .frame(let corner, let width, let height, let stroke, let thickness, let dashes):
+      let (x, y) = corner
+      let corners = [(x, y), (x + width, y), (x + width, y + height), (x, y + height)]
+      guard dashes != nil else {
+        return operations.append("\(pen(stroke, width: thickness)) p \(list(corners))")
+      }
+      for (from, to) in zip(corners, corners.dropFirst() + [corner]) {
+        add(.line(from, to, stroke: stroke, width: thickness, dashes: dashes))
+      }
+    case .arrow(let curve, let stroke): join(curve, stroke)
     case .text(let content, let at, let style, let anchor, let hasHalo):
       for offset in hasHalo ? Self.haloOffsets : [] {
         write(content, at: (at.x + offset.x, at.y + offset.y), style.coloured(Palette.background), anchor)
       }
       write(content, at: at, style, anchor)
     }
+  }
+
+  private mutating func join(_ curve: [Canvas.Point], _ colour: String) {
+    let (head, name) = (Canvas.head(of: curve), "p\(nodes.count)")
+    let base = ((head[0].x + head[2].x) / 2, (head[0].y + head[2].y) / 2)
+    let route = (curve.dropLast() + [base]).map { point($0, separator: ",") }.joined(separator: " ")
+    for (suffix, end) in [("a", curve[0]), ("b", curve[3])] {
+      nodes.append("\(name)\(suffix) [shape=point, style=invis, width=0.01, height=0.01, pos=\"\(point(end, separator: ","))\"];")
+    }
+    nodes.append(
+      "\(name)a -> \(name)b [pos=\"e,\(point(curve[3], separator: ",")) \(route)\", color=\"\(colour)\", penwidth=1.5];")
   }
 
   /// Adds a node that is wider than its text, with the text at the side of its anchor.
@@ -71,7 +94,7 @@ struct BackgroundDOT {
       case .end: (-1, "\\r")
       }
     let centre = point((at.x + side * inches * 36, at.y - style.size * 0.3), separator: ",")
-    let font = "fontname=\"Arial\(style.isBold ? " Bold" : "")\", fontsize=\(SVGText.number(style.size))"
+    let font = "fontname=\"\(style.isCode ? "Courier New" : "Arial")\(style.isBold ? " Bold" : "")\", fontsize=\(SVGText.number(style.size))"
     nodes.append(
       "t\(nodes.count) [pos=\"\(centre)\", width=\(SVGText.number(inches)), \(font), "
         + "fontcolor=\"\(style.colour)\", label=\(DOTText.quoted(text).dropLast())\(ending)\"];")

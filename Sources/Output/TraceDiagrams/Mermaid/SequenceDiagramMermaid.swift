@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import TraceFormat
 
 extension SequenceDiagram {
@@ -15,6 +16,10 @@ private struct SequenceDiagramMermaid {
   /// The most bytes that a wait and a date add to a block once the blocks before it are left out.
   private static let gapMaximum = 120
 
+  private static let titleMaximum = 120
+  /// A shorter wait gets no note, because the notes have their times; in nanoseconds.
+  private static let waitMinimum = 5 * Interval.second
+
   private let diagram: SequenceDiagram
   private let names: [String]
   private let ids: [String]
@@ -28,7 +33,7 @@ private struct SequenceDiagramMermaid {
   }
 
   func text() -> String {
-    let (head, count) = (header + introduction, diagram.elements.count)
+    let (head, count) = (header, diagram.elements.count)
     let required = diagram.elements.map(isKept)
     let reserve = 400 + footer(leftOut: count).utf8.count + required.count { $0 } * Self.gapMaximum
     let drawn = SizeBudget(limit: Self.lengthMaximum - head.utf8.count - reserve).fit(
@@ -40,18 +45,18 @@ private struct SequenceDiagramMermaid {
     let participants = zip(ids, names).prefix(Self.participantMaximum).map { id, name in
       "  participant \(id)\(id == name ? "" : " as \(MermaidText.escaped(name))")\n"
     }
-    return "sequenceDiagram\n" + participants.joined()
+    return "sequenceDiagram\n" + title + participants.joined()
   }
 
-  /// The report's opening sentences, above everything else.
-  private var introduction: String {
-    diagram.heading.isEmpty || diagram.participants.isEmpty ? "" : over(joined(wrapped(diagram.heading)))
+  /// Mermaid draws a title above the diagram, on one line.
+  private var title: String {
+    diagram.title.map { "  title \(MermaidText.escaped(ClippedText.words($0, limit: Self.titleMaximum)))\n" } ?? ""
   }
 
   /// Breaks sentences to the width of the diagram, because Mermaid does not.
   private func wrapped(_ sentences: [String]) -> [String] {
     // Mermaid puts lanes at least 200 pixels apart, and a note reaches a little beyond the outer ones.
-    let width = Double(min(max(diagram.participants.count, 2), 5) - 1) * 200 + 40
+    let width = Double(min(max(diagram.participants.count, 2), 5) - 1) * 170 + 34
     return sentences.flatMap { TextStyle().lines(of: $0, width: width, maximum: 9) }
   }
 
@@ -66,7 +71,7 @@ private struct SequenceDiagramMermaid {
     return indices.map { i in
       let element = diagram.elements[i]
       guard let time = diagram.times[i] else { return block(element, moment: "") }
-      let wait = previous.flatMap { Wait.words(from: $0.nanoseconds, to: time.nanoseconds) }
+      let wait = previous.flatMap { Wait.words(from: $0.nanoseconds, to: time.nanoseconds, atLeast: Self.waitMinimum) }
       previous = time
       var moment = diagram.clock.stamp(time)
       if case .note = element, let date = diagram.clock.date(time), date != shownDate {
@@ -110,7 +115,7 @@ private struct SequenceDiagramMermaid {
 
   private func noteLine(_ note: SequenceDiagram.Note, moment: String) -> String {
     let lines =
-      note.lines.flatMap { TextStyle().lines(of: $0, width: 280, maximum: 6) } + [
+      note.lines.flatMap { TextStyle().lines(of: $0, width: 240, maximum: 6) } + [
         marks(note.witness), moment,
       ]
     return "  Note over \(ids[note.participant]): \(joined(lines.filter { !$0.isEmpty }))\n"

@@ -16,6 +16,10 @@ struct Canvas {
     case line(Point, Point, stroke: String, width: Double, dashes: String?)
     case circle(Point, radius: Double, fill: String, stroke: String?)
     case polygon([Point], fill: String?, stroke: String?)
+    /// The outline of a rectangle.
+    case frame(Point, width: Double, height: Double, stroke: String, thickness: Double, dashes: String?)
+    /// The four points of a cubic Bézier curve, which ends in an arrowhead.
+    case arrow([Point], stroke: String)
     /// The point is on the baseline.
     case text(String, Point, TextStyle, Anchor, hasHalo: Bool)
   }
@@ -40,6 +44,32 @@ struct Canvas {
     shapes.append(.circle((x, y), radius: radius, fill: fill, stroke: stroke))
   }
 
+  mutating func frame(
+    x: Double, y: Double, width: Double, height: Double, stroke: String, thickness: Double = 1,
+    dashes: String? = nil
+  ) {
+    shapes.append(.frame((x, y), width: width, height: height, stroke: stroke, thickness: thickness, dashes: dashes))
+  }
+
+  /// - Parameter bend: the x coordinate towards which the arrow curves; nil for a straight one.
+  mutating func arrow(from start: Point, to end: Point, bend: Double? = nil, stroke: String) {
+    let middle = ((start.x + end.x) / 2, (start.y + end.y) / 2)
+    let controls: [Point] = bend.map { [($0, start.y), ($0, end.y)] } ?? [middle, middle]
+    shapes.append(.arrow([start] + controls + [end], stroke: stroke))
+  }
+
+  /// The three corners of the head of an arrow's curve; the tip is in the middle.
+  static func head(of curve: [Point]) -> [Point] {
+    let (from, tip) = (curve[2], curve[3])
+    let length = max(((tip.x - from.x) * (tip.x - from.x) + (tip.y - from.y) * (tip.y - from.y)).squareRoot(), 1)
+    let (dx, dy) = ((tip.x - from.x) / length, (tip.y - from.y) / length)
+    let base: Point = (tip.x - 9 * dx, tip.y - 9 * dy)
+    return [(base.x - 4 * dy, base.y + 4 * dx), tip, (base.x + 4 * dy, base.y - 4 * dx)]
+  }
+
+  /// Paints another canvas on top of this one.
+  mutating func add(_ other: Canvas) { shapes += other.shapes }
+
   /// Joins points; a shape without a fill stays open.
   mutating func shape(_ points: [Point], fill: String? = nil, stroke: String? = nil) {
     shapes.append(.polygon(points, fill: fill, stroke: stroke))
@@ -52,6 +82,7 @@ struct Canvas {
     _ content: String, x: Double, y: Double, _ style: TextStyle, anchor: Anchor = .start,
     hasHalo: Bool = false
   ) {
+    guard !content.isEmpty else { return }
     shapes.append(.text(content, (x, y + style.size * 0.35), style, anchor, hasHalo: hasHalo))
   }
 }

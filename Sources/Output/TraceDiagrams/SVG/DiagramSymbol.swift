@@ -13,7 +13,7 @@ package enum DiagramSymbol: Hashable {
     switch self {
     case .event: 3
     case .mark(nil, _), .restart, .stop, .crash, .membership: 6
-    case .mark: 10
+    case .mark(let number?, _): number < 100 ? 10 : 14
     }
   }
 
@@ -28,7 +28,7 @@ package enum DiagramSymbol: Hashable {
       canvas.circle(x: x, y: y, radius: radius, fill: part.colour, stroke: Palette.background)
       guard let number else { return }
       canvas.label(
-        "\(number)", x: x, y: y, TextStyle(size: number < 100 ? 11 : 8, colour: Palette.white, isBold: true),
+        "\(number)", x: x, y: y, TextStyle(size: 12, colour: Palette.white, isBold: true),
         anchor: .middle)
     }
   }
@@ -43,10 +43,9 @@ extension StoryMark.Part {
   /// The colour of the mark and of its text.
   var colour: String {
     switch self {
-    case .proof, .consequence: Palette.proof
-    case .cause: Palette.cause
+    case .cause, .consequence: Palette.wrong
     case .warning: Palette.warning
-    case .context: Palette.text
+    case .proof, .context: Palette.text
     }
   }
 }

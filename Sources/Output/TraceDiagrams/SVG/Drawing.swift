@@ -9,6 +9,12 @@ package struct Drawing {
 
   package var svg: String { SVGText(drawing: self).document }
 
-  /// A DOT graph that paints the diagram (see `BackgroundDOT`); nil if the diagram is too large for a bitmap.
-  package var dot: String? { BackgroundDOT(self)?.text }
+  /// A DOT graph that draws the diagram (see `BackgroundDOT`).
+  package var dot: String { BackgroundDOT(self).text(scale: 1) }
+
+  /// The same at the resolution of a bitmap; nil if the diagram is too large for one.
+  package var bitmapDOT: String? {
+    let graph = BackgroundDOT(self)
+    return graph.bitmapScale.map(graph.text)
+  }
 }

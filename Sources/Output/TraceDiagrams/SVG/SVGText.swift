@@ -43,10 +43,22 @@ struct SVGText {
       return element(
         fill == nil ? "polyline" : "polygon",
         [("points", list), ("fill", fill ?? "none"), ("stroke", stroke)])
+    case .frame(let corner, let width, let height, let stroke, let thickness, let dashes):
+      let geometry = numbers(["x": corner.x, "y": corner.y, "width": width, "height": height, "stroke-width": thickness])
+      return element("rect", geometry + [("fill", "none"), ("stroke", stroke), ("stroke-dasharray", dashes)])
+    case .arrow(let curve, let stroke):
+      let points = curve.map { "\(number($0.x)),\(number($0.y))" }
+      let path = "M\(points[0]) C\(points.dropFirst().joined(separator: " "))"
+      return element("path", [("d", path), ("fill", "none"), ("stroke", stroke), ("stroke-width", "1.5")])
+        + element(.polygon(Canvas.head(of: curve), fill: stroke, stroke: stroke))
     case .text(let content, let point, let style, let anchor, let hasHalo):
       var attributes = numbers(["x": point.x, "y": point.y, "font-size": style.size])
       attributes.append(("fill", style.colour))
       if style.isBold { attributes.append(("font-weight", "bold")) }
+      if style.isCode { attributes.append(("font-family", "Menlo, Consolas, monospace")) }
+      if content.count > 2, style.isMeasured(content) {
+        attributes += [("textLength", number(style.width(of: content))), ("lengthAdjust", "spacingAndGlyphs")]
+      }
       if anchor != .start { attributes.append(("text-anchor", anchor.rawValue)) }
       if hasHalo {
         attributes += [("stroke", Palette.background), ("stroke-width", "5"), ("paint-order", "stroke")]

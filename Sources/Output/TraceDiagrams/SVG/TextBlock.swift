@@ -5,16 +5,22 @@ struct TextBlock {
 
   init(width: Double) { self.width = width }
 
-  /// The title of a diagram and the sentences that explain it.
-  init(heading marks: StoryMarks, width: Double) {
+  init(_ text: String, _ style: TextStyle, width: Double, maximum: Int) {
     self.width = width
-    add(marks.title, TextStyle.title.coloured(marks.isViolation ? Palette.proof : Palette.text), maximum: 6)
-    for sentence in marks.explanation { add(sentence, .paragraph, maximum: 8) }
+    add(text, style, maximum: maximum)
+  }
+
+  /// The title of a diagram and the sentence below it.
+  init(_ heading: PictureHeading, width: Double) {
+    self.init(heading.title, .title, width: width, maximum: 4)
+    add(heading.sentence ?? "", .subtitle, maximum: 3)
   }
 
   var height: Double { lines.reduce(0) { $0 + $1.style.lineHeight } }
 
-  /// An upper bound for the width of the longest line.
+  /// Whether the text has lost its end.
+  var isCut: Bool { lines.last?.text.last == "…" }
+  /// The width of the longest line.
   var usedWidth: Double { lines.map { $0.style.width(of: $0.text) }.max() ?? 0 }
 
   mutating func add(_ text: String, _ style: TextStyle, maximum: Int) {

@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import TraceFormat
 
 /// Keeps, in bounded memory, the events among which a diagram chooses.
@@ -10,6 +11,9 @@ struct EventPool {
   private static let windowSize = 300
   /// The number of events that each buffer keeps at least, at either end.
   private static let endSize = 1_500
+
+  /// The number of events after the last marked line in which its damage is sought.
+  private static let aftermathSize = 1_000
 
   private let marks: StoryMarks
   private let tracker: StateTracker
@@ -29,12 +33,19 @@ struct EventPool {
   /// The latest event of each server, by its number.
   private var latest: [SelectedEvent?] = []
 
-  /// - Parameter capacity: the number of events up to which all that the filter admits are kept.
-  init(marks: StoryMarks, tracker: StateTracker, capacity: Int) {
+  private(set) var rebuilder = LogRebuilder()
+  /// The marked lines that are still to come; nil if the trace matters to its end.
+  private var awaited: Set<SourcePosition>?
+
+  /// - Parameters:
+  ///   - capacity: the number of events up to which all that the filter admits are kept.
+  ///   - endsWithMarks: whether only a short aftermath is kept after the last marked line, so that more is kept before it.
+  init(marks: StoryMarks, tracker: StateTracker, capacity: Int, endsWithMarks: Bool) {
+    awaited = endsWithMarks ? Set(marks.all.map(\.position)) : nil
     self.tracker = tracker
     self.marks = marks
     terms = Set(marks.all.flatMap(\.statements).compactMap(\.term))
-    indices = marks.logIndices
+    indices = (marks.logIndices + (marks.finding?.argument.indices ?? [])).uniqued
     ends = EndsBuffer(capacity: max(capacity, Self.endSize))
   }
 
@@ -44,12 +55,22 @@ struct EventPool {
   }
 
   /// Returns the event with its server's state before and after it, without adding it to the pool.
-  func advance(_ event: TraceEvent, ordinal: Int, dialect: SourceDialect) -> SelectedEvent {
-    let server = Int(event.server.rawValue)
-    return SelectedEvent(
-      event, ordinal: ordinal, following: server < latest.count ? latest[server] : nil, tracker: tracker,
-      dialect: dialect)
+  mutating func advance(_ event: TraceEvent, ordinal: Int, dialect: SourceDialect) -> SelectedEvent {
+    var selected = SelectedEvent(
+      event, ordinal: ordinal, following: latestEvent(of: event.server), tracker: tracker, dialect: dialect)
+    guard dialect.showsMessages else { return selected }
+    var rebuilder = rebuilder
+    selected.logAfter = rebuilder.log(after: selected) { latestEvent(of: $0)?.logAfter }
+    self.rebuilder = rebuilder
+    return selected
   }
+
+  private func latestEvent(of server: ServerID) -> SelectedEvent? {
+    Int(server.rawValue) < latest.count ? latest[Int(server.rawValue)] : nil
+  }
+
+  /// Whether later events no longer matter.
+  var isComplete: Bool { awaited?.isEmpty == true && remainingInWindow == 0 }
 
   mutating func add(_ selected: SelectedEvent) {
     let server = Int(selected.event.server.rawValue)
@@ -60,12 +81,13 @@ struct EventPool {
     }
     if !selected.isSetting || latest[server] == nil { latest[server] = selected }
     if selected.isTurn { turns.append(selected) }
-    if selected.isTurn || (selected.isAdmitted && !wasAdmitted) { addBystanders(of: selected) }
+    let isOrigin = indices.contains { selected.logBefore[$0].term != selected.logAfter[$0].term }
+    if selected.isTurn || isOrigin || (selected.isAdmitted && !wasAdmitted) { addBystanders(of: selected) }
     wasAdmitted = selected.isAdmitted
     guard selected.isAdmitted else { return }
-    ends.append(selected)
+    if awaited?.isEmpty != true { ends.append(selected) }
     if selected.event.kind.isElectionStep { elections.append(selected) }
-    if isRelated(selected) { related.append(selected) }
+    if isOrigin || isRelated(selected) { related.append(selected) }
     addToWindow(selected)
   }
 
@@ -120,7 +142,8 @@ struct EventPool {
     if marks.mark(at: selected.event.position) != nil {
       windows += recent.suffix(Self.windowSize)
       recent = []
-      remainingInWindow = Self.windowSize
+      awaited?.remove(selected.event.position)
+      remainingInWindow = awaited?.isEmpty == true ? Self.aftermathSize : Self.windowSize
     }
     if remainingInWindow > 0 {
       remainingInWindow -= 1

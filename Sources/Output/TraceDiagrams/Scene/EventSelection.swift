@@ -3,7 +3,7 @@ public import TraceFormat
 
 /// The events that a diagram shows, and the counts of those that it omits.
 public struct EventSelection: Sendable {
-  package let events: [SelectedEvent]
+  package internal(set) var events: [SelectedEvent]
   public internal(set) var omission: Omission
   let context: WitnessContext
   /// The report's story; nil if the events were chosen without the result of a check.
@@ -24,6 +24,8 @@ public struct EventSelection: Sendable {
   /// The model checker's behavior that is drawn, and the places of its chosen steps, the most important first.
   var behavior: DrawnBehavior?
   var places: [Int] = []
+  /// Nil unless the events are those of beats.
+  var beats: Beats?
   /// Whether the trace is known to lack no event.
   var isComplete = false
 
@@ -40,6 +42,17 @@ extension EventSelection {
     var selector = EventSelector(for: picture, filter: filter, maximum: maximum, violations: violations)
     for event in events { selector.add(event) }
     self = selector.finish()
+  }
+
+  /// The marks of the beats, if these make an argument.
+  package var beatMarks: [StoryMark]? { beats != nil && marks?.finding != nil ? marks?.all : nil }
+
+  /// Numbers the beats, whose events have these ordinals, in place of the report's lines.
+  mutating func markOnlyBeats(at ordinals: [Int], _ lines: LinePlaces) {
+    marks?.markOnly(beats?.all ?? [], lines)
+    for i in events.indices {
+      events[i].mark = ordinals.contains(events[i].ordinal) ? marks?.mark(at: events[i].event.position) : nil
+    }
   }
 
   /// The drawn violations, each with the index of its last drawn witness; nil if none is drawn.
@@ -62,7 +75,7 @@ extension EventSelection {
     let drawn = Set(
       events.compactMap(\.mark?.position) + places.compactMap { behavior?.steps[$0].state.position })
     // The heading describes a past incident well enough without its line.
-    let cited = marks?.focus?.past == nil ? marks?.numbered ?? [] : []
+    let cited = marks?.focus?.past == nil && beats == nil ? marks?.numbered ?? [] : []
     let missing = cited.filter {
       // The heading already draws the conclusion from an incident's evidence.
       !drawn.contains($0.position) && $0.word != "evidence"
@@ -78,7 +91,7 @@ extension EventSelection {
       omission.ofOtherGroups > 0 ? "Group \(sentences.name($0.event.group))." : nil
     }
     let extent = [
-      group, begin == .max ? omission.note : "The earlier part of the logs and routine events are not drawn.",
+      group, begin != .max ? "The earlier part of the logs and routine events are not drawn." : beats == nil ? omission.note : nil,
     ]
     .compactMap { $0 }.joined(separator: " ")
     return remarks + sentences.shortenedNames.asList + (extent.isEmpty ? [] : [extent])

@@ -14,7 +14,7 @@ struct Focus: Sendable {
 
   init(_ cluster: ClusterAccount) {
     let group = cluster.group
-    let unplanned = cluster.earlier.filter { $0.incident?.isPlanned != true }
+    let unplanned = cluster.earlier.filter { !$0.isPlanned }
     func time(_ past: ClusterAccount.Past) -> Int64 { past.line?.time?.nanoseconds ?? 0 }
     let latest = unplanned.map(time).max() ?? 0
     let recent = unplanned.filter { time($0) >= latest &- Thresholds.recurrence }.min { $0.place < $1.place }

@@ -8,18 +8,13 @@ package enum Palette {
   static let orange = "#E69F00"
   static let skyBlue = "#56B4E9"
   static let green = "#009E73"
-  static let yellow = "#F0E442"
   static let blue = "#0072B2"
   static let purple = "#CC79A7"
-  /// The palette's vermilion (#D55E00) thinned with white, as a background for text.
-  static let paleVermilion = "#FBE9DE"
-  static let paleOutage = "#F2BF99"
   static let paleOrange = "#F8DFA8"
   static let lightPurple = "#E3B5CF"
   static let palePurple = "#F3DEEA"
   static let paleBlue = "#BBE1F6"
   static let faintBlue = "#E8F3FA"
-  static let paleGreen = "#A9E0D0"
   static let grey = "#999999"
   static let darkGrey = "#555555"
   static let lightGrey = "#C4C4C4"
@@ -29,6 +24,15 @@ package enum Palette {
 
   static let background = white
   static let text = "#1A1A1A"
+  /// What is wrong, as a line or as text, as a bar, and as a background.
+  static let wrong = "#C0300B"
+  static let lightWrong = "#F6C9B8"
+  static let paleWrong = "#FDEEE8"
+  static let leader = "#27496D"
+  static let paleLeader = "#A9B6C5"
+  static let healthy = "#CDE6D8"
+  static let idle = "#E6EAF0"
+
   /// The events that prove a violation, and lost messages.
   package static let proof = "#B84A00"
   /// The events that caused a violation.
@@ -53,6 +57,12 @@ package enum Palette {
   package static let termColours = [
     "#D9D9D9", "#BBE1F6", "#F8DFA8", "#A9E0D0", "#EBC9DC", "#F8F2A6", "#F2BF99",
   ]
+
+  /// A colour with three fifths of white, for what takes no part.
+  static func faded(_ colour: String) -> String {
+    let value = Int(colour.dropFirst(), radix: 16) ?? 0
+    return "#" + [16, 8, 0].map { String(153 + (value >> $0 & 255) * 2 / 5, radix: 16, uppercase: true) }.joined()
+  }
 
   static func colour(of term: Term) -> String { termColours[Int(term.rawValue % UInt64(termColours.count))] }
 }

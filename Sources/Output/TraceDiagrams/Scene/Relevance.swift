@@ -42,7 +42,7 @@ struct RelevanceRating {
     let markedSteps = marked.map { steps[$0] }
     span = isViolation ? (markedSteps.min() ?? 0)...(markedSteps.max() ?? 0) : 0...events.count
     for place in marked {
-      if let election = Self.election(of: events[place]) { elections.insert(election) }
+      if let election = events[place].election { elections.insert(election) }
       if let operation = events[place].event.kind.operation { keys.append(operation.key) }
       if let trigger = Self.trigger(of: place, in: events) { triggers.insert(trigger.ordinal) }
     }
@@ -58,7 +58,7 @@ struct RelevanceRating {
     guard !selected.isBookkeeping else { return .noise }
     guard step <= span.upperBound else { return .routine }
     let isDuring = span.contains(step)
-    let isPartOfElection = Self.election(of: selected).map(elections.contains) ?? false
+    let isPartOfElection = selected.election.map(elections.contains) ?? false
     if selected.becomes(.leader) { return isPartOfElection ? .landmark : isDuring ? .surrounding : .routine }
     if selected.becomes(.candidate) {
       return isPartOfElection ? .turn : isViolation ? .routine : .surrounding
@@ -99,22 +99,24 @@ struct RelevanceRating {
       return !message.body.isResponse
     }
   }
-
-  /// The election that an event is a step of.
-  private static func election(of selected: SelectedEvent) -> ServerTerm? {
-    guard let term = selected.term.value else { return nil }
-    switch selected.event.kind {
-    case .voteDecided(let vote): return vote.isPreVote ? nil : ServerTerm(server: vote.candidate, term: term)
-    case .messageReceived(let message) where message.body.type == .requestVoteResponse:
-      return ServerTerm(server: selected.event.server, term: term)
-    default:
-      let isStanding = selected.after.role == .known(.leader) || selected.after.role == .known(.candidate)
-      return isStanding ? ServerTerm(server: selected.event.server, term: term) : nil
-    }
-  }
 }
 
 extension SelectedEvent {
+  /// The election that the event is a step of.
+  var election: ServerTerm? {
+    guard let term = term.value else { return nil }
+    switch event.kind {
+    case .voteDecided(let vote): return vote.isPreVote ? nil : ServerTerm(server: vote.candidate, term: term)
+    case .messageReceived(let message) where message.body.type == .requestVoteResponse:
+      return ServerTerm(server: event.server, term: term)
+    case .messageSent(let message) where message.body.type == .requestVoteResponse:
+      return message.destination.value.map { ServerTerm(server: $0, term: term) }
+    default:
+      let isStanding = after.role == .known(.leader) || after.role == .known(.candidate)
+      return isStanding ? ServerTerm(server: event.server, term: term) : nil
+    }
+  }
+
   /// Whether the server takes up a role, or takes it up again in a new term.
   package func becomes(_ role: Role) -> Bool {
     guard after.role == .known(role) else { return false }

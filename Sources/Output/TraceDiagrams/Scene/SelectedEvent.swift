@@ -17,6 +17,9 @@ package struct SelectedEvent: Sendable {
   package let after: ShownState
   var logBefore = ShownLog()
   var logAfter = ShownLog()
+  /// The commit index that a leader has announced, before and after the event, if no line of its own shows more.
+  var announcedBefore: LogIndex?
+  var announced: LogIndex?
   /// The story's mark, if this is the event of the marked line that shows what the report cites.
   var mark: StoryMark?
   /// The state's number and the sentence of the step that the event stands for, in a model checker's behavior.
@@ -96,6 +99,12 @@ extension SelectedEvent {
     }
     logAfter = logBefore
     logAfter.follow(event)
+    (announcedBefore, announced) = (previous?.announced, event.kind == .start ? nil : previous?.announced)
+    if case .messageSent(let message) = event.kind, let index = Statement.sent(message).commitIndex {
+      announced = max(index, announced ?? index)
+    }
+    let showsOwn = event.observation.commitIndex.isKnown || event.kind.name == .committed
+    if showsOwn || announced ?? .zero <= after.commitIndex.lowerBound ?? .zero { announced = nil }
   }
 
   /// Whether a server can log the event while it is set up.

@@ -57,8 +57,8 @@ public struct SequenceDiagram: Sendable {
   /// The timestamp of each element, if it has one.
   let times: [WallTime?]
   let clock: ClockWords
-  /// The report's opening sentences or the user's title; empty if the diagram has neither.
-  let heading: [String]
+  /// What went wrong, or the user's title; nil if the text around the diagram says it.
+  package var title: String?
   /// Whether the diagram has no prose around it.
   let isBare: Bool
   /// The sentences on what is not drawn.
@@ -72,10 +72,10 @@ public struct SequenceDiagram: Sendable {
     furtherViolations = selection.marks == nil ? selection.context.furtherViolations : 0
     omission = selection.omission
     isBare = selection.marks?.isBare == true
-    heading = isBare ? [] : selection.marks.map { [$0.title] + $0.explanation } ?? []
+    title = isBare ? nil : selection.marks?.heading.title
     let repeats =
       builder.skipped > 0 ? ["Repeated notes and messages of a server to itself are not drawn."] : []
-    let guesses = builder.hasGuess ? ["“Probably” marks a guess."] : []
-    remarks = guesses + selection.remarks(Sentences(forDiagrams: symbols)) + repeats
+    let doubts = selection.marks?.heading.remarks ?? []
+    remarks = doubts + selection.remarks(Sentences(forDiagrams: symbols)) + (selection.beats == nil ? repeats : [])
   }
 }

@@ -18,8 +18,6 @@ struct SequenceDiagramBuilder {
   let participants: Participants
   /// The number of events that would only repeat a note, or show a server's message to itself.
   private(set) var skipped = 0
-  /// Whether a note states a guess about a server's condition.
-  private(set) var hasGuess = false
   /// The timestamp of each element; for a message, that of the end at which it is drawn.
   private(set) var times: [WallTime?] = []
 
@@ -88,7 +86,6 @@ struct SequenceDiagramBuilder {
       guard let lane = participants.lane(of: change.server) else { continue }
       add(.note(Note(participant: lane, lines: [text], witness: nil)), at: WallTime(nanoseconds: change.time))
       lastNote[lane] = text
-      hasGuess = hasGuess || text.hasPrefix("is probably ")
     }
   }
 

@@ -314,7 +314,7 @@ extension EventRanking {
 
 extension SelectedEvent {
   /// Whether the pool may lack events of this server that happened before another server's event.
-  fileprivate func hasUnseenSteps(before other: SelectedEvent) -> Bool {
+  func hasUnseenSteps(before other: SelectedEvent) -> Bool {
     guard let knownUntil else { return false }
     return other.event.position.file != event.position.file || other.ordinal > knownUntil
   }

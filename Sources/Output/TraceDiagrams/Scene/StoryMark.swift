@@ -45,7 +45,7 @@ package struct StoryMark: Sendable {
   package var sentence: String { sentences.joined(separator: "; ") }
 
   /// The line's part in a violation, as a diagram names it; nil if the line is only evidence.
-  var role: String? { part == .context || ["evidence", "warning"].contains(word) ? nil : word }
+  var role: String? { part == .context || ["evidence", "warning", "origin"].contains(word) ? nil : word }
 
   /// How well an event of the marked line fits the mark; one line can hold several events.
   package func fit(_ event: TraceEvent) -> Int {

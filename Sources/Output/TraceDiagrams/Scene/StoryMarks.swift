@@ -26,6 +26,10 @@ package struct StoryMarks: Sendable {
   private let userTitle: String?
   /// What the diagram of a cluster is about; nil for a violation, a test or a model.
   private(set) var focus: Focus?
+  /// The wrong step and its lines; nil if no step is blamed.
+  private(set) var finding: CitedFinding?
+  /// The short heading, which all diagrams but the boxes of a state graph have.
+  private(set) var heading = PictureHeading(title: "")
   /// What a read that is not linearizable returned, and what it could have returned.
   private var alternatives: String?
   /// The report's verdict, if the title is about something else.
@@ -72,6 +76,7 @@ package struct StoryMarks: Sendable {
     account = report.story?.failures.prefix(1).map(\.sentence) ?? []
     if let behavior {
       describe(behavior)
+      heading = behavior.heading.titled(title)
       for mark in behavior.marks { add(mark) }
       return
     }
@@ -91,6 +96,11 @@ package struct StoryMarks: Sendable {
       markConsequences(of: story, words, lines)
     }
     if let cluster = report.cluster { describe(cluster, words, lines) }
+    finding = CitedFinding(result, report, words)
+    heading = PictureHeading(report, result.verdict, focus: focus, words)
+    heading.sentence = alternatives ?? heading.sentence
+    heading = heading.titled(title)
+    if let finding, !isViolation { markLines(of: finding, lines) }
     var shown =
       focus?.incidents.isEmpty == false ? result.diagnosis.unexplainedWarnings : result.diagnosis.warnings
     // In long logs, a warning of days ago does not explain the title.
@@ -99,6 +109,25 @@ package struct StoryMarks: Sendable {
     if !isViolation { warnings += DeviationSentences.summary(of: result.report).map { [$0] } ?? [] }
     let cited = all.indices.filter { all[$0].part != .context && all[$0].part != .consequence }
     for (number, place) in zip(1..., cited) { all[place].number = number }
+  }
+
+  /// Marks the beats in place of the report's lines; a cited line keeps the report's sentence.
+  mutating func markOnly(_ beats: [Beat], _ lines: LinePlaces) {
+    let marks = beats.map { beat in
+      let cited = mark(at: beat.position)
+      let (part, word): (StoryMark.Part, String) =
+        switch beat.part {
+        case .origin: (.proof, cited?.part == .cause ? cited?.word ?? "" : "origin")
+        case .wrongStep: (.cause, beat.detail ?? "")
+        case .damage: (.consequence, beat.detail ?? "damage")
+        }
+      return StoryMark(
+        position: beat.position, server: beat.server, part: part, number: beat.number, word: word,
+        sentences: cited?.sentences ?? [beat.caption], location: lines.location(beat.position, isNamed: true),
+        statements: cited?.statements ?? [])
+    }
+    (all, places) = ([], [:])
+    for mark in marks { add(mark) }
   }
 
   /// The mark of a line, if the report cites it.
@@ -229,6 +258,16 @@ package struct StoryMarks: Sendable {
       case .finding: break
       }
       add(mark)
+    }
+  }
+
+  private mutating func markLines(of finding: CitedFinding, _ places: LinePlaces) {
+    group = finding.group
+    for line in finding.lines {
+      add(
+        StoryMark(
+          position: line.position, server: line.server, part: .warning, word: "warning", sentences: [line.sentence],
+          location: places.location(line.position, isNamed: true), statements: line.statement.asList))
     }
   }
 

@@ -5,7 +5,7 @@ package import TraceFormat
 package struct StorySelector {
   /// How much of a trace is drawn.
   package enum Extent: Equatable {
-    /// The story and what makes it understandable, as far as it fits on a page.
+    /// The beats; for a cluster's boxes and for a history of clients, the story and what makes it understandable.
     case story
     /// Up to this many events, the most relevant first.
     case upTo(Int)
@@ -14,8 +14,11 @@ package struct StorySelector {
     package static var all: Extent { .upTo(20_000) }
   }
 
+  /// The most events of a history of clients, unless the proof has more.
+  private static let operationMaximum = 30
+
   private let picture: PictureKind
-  private var extent: Extent
+  private let extent: Extent
   private let filter: EventFilter
   private let symbols: TraceSymbols
   private let marks: StoryMarks
@@ -53,7 +56,8 @@ package struct StorySelector {
     conditions = ConditionPlacement(result, group: group)
     var capacity = 0
     if case .upTo(let maximum) = extent { capacity = maximum }
-    pool = EventPool(marks: marks, tracker: StateTracker(result), capacity: capacity)
+    let endsWithMarks = extent == .story && marks.finding != nil && result.files.count == 1 && !isFromLogs
+    pool = EventPool(marks: marks, tracker: StateTracker(result), capacity: capacity, endsWithMarks: endsWithMarks)
   }
 
   /// The number of events in memory.
@@ -73,12 +77,7 @@ package struct StorySelector {
     located.position = symbols.located(event.position)
     selected.isAdmitted = filter.admits(located, term: event.latestTerm(leaving: selected.after))
     tally.count(event, isAdmitted: selected.isAdmitted)
-    pool.add(selected)
-  }
-
-  /// Draws all of a minimized trace, unless a number of events was asked for.
-  package mutating func noteMinimized() {
-    if extent == .story { extent = .all }
+    if !pool.isComplete { pool.add(selected) }
   }
 
   /// The chosen events, and what was left out.
@@ -88,26 +87,49 @@ package struct StorySelector {
     switch extent {
     case .upTo(let maximum): return selection(ranking, ranking.places(upTo: maximum))
     case .story:
-      return picture == .sequenceDiagram
-        ? storyThatFits { story(ranking, upTo: $0) } : story(ranking, upTo: picture.defaultMaximum)
+      if let beats = selectionOfBeats(ranking) { return beats }
+      let maximum = picture == .stateGraph ? picture.defaultMaximum : max(Self.operationMaximum, marks.all.count)
+      return story(ranking, upTo: maximum)
     }
   }
 
   private func selection(of behavior: DrawnBehavior) -> EventSelection {
     let selector = BehaviorSelector(behavior, marks: marks, for: picture, filter: filter, symbols)
-    guard case .upTo(let maximum) = extent else {
-      guard picture == .sequenceDiagram else {
-        return selector.selection(upTo: picture.defaultMaximum, context: context)
-      }
-      // The steps that only move messages are drawn if the behavior is so short that their arrows do not tangle.
-      return storyThatFits {
-        selector.selection(
-          upTo: min($0, 14) >= behavior.steps.count ? $0 : min($0, selector.tellingCount), context: context)
-      }
-    }
+    guard case .upTo(let maximum) = extent else { return selector.selectionOfBeats(context: context) }
     var selection = selector.selection(upTo: maximum, context: context)
     selection.isExhaustive = extent == .all
     return selection
+  }
+
+  /// Nil for a history of clients, and for the state graph of a cluster without a violation.
+  private func selectionOfBeats(_ ranking: EventRanking) -> EventSelection? {
+    let sentences = Sentences(forDiagrams: symbols)
+    let argued = marks.finding.flatMap { $0.group == group ? EventBeats($0, in: ranking.pool, sentences) : nil }
+    let hasClients = ranking.events.contains { symbols.areClients($0.event.server) }
+    guard argued != nil || !hasClients && (picture == .sequenceDiagram || marks.focus == nil) else { return nil }
+    let begin = group == marks.group ?? group ? marks.focus?.begin : nil
+    let chosen = argued ?? EventBeats(of: ranking.landmarks(since: begin ?? .min), in: ranking.pool, sentences)
+    let (events, anchors) = (chosen.ordered.events, chosen.beats.all.map { chosen.ordered.events[$0.place].ordinal })
+    let ordinals = Set(chosen.beats.all.flatMap(\.places).map { events[$0].ordinal })
+    var selection = selection(ranking, ranking.events.indices.filter { ordinals.contains(ranking.events[$0].ordinal) })
+    selection.beats = chosen.beats
+    selection.beats?.sources = sources(of: chosen.beats)
+    if argued != nil { selection.markOnlyBeats(at: anchors, LinePlaces(symbols)) }
+    if let begin { focus(&selection, on: begin) }
+    return selection
+  }
+
+  private func sources(of beats: Beats) -> [String] {
+    let (places, lines) = (LinePlaces(symbols), beats.all.map(\.position))
+    let steps = lines.count == 1 ? "The step is" : "The steps are"
+    guard let first = lines.first else { return [] }
+    guard lines.allSatisfy({ symbols.located($0).file == symbols.located(first).file }) else {
+      let list = Numerals.list(lines.map { places.location($0, isNamed: true) }, "and")
+      return ["\(steps) \(list).", "Each column has the latest values of each log, by their timestamps."]
+    }
+    let list = lines.enumerated().map { places.location($1, isNamed: $0 == 0) }
+    let isRebuilt = pool.rebuilder.hasRebuilt && [.logs, .commands].contains(beats.argument.subject)
+    return ["\(steps) \(Numerals.list(list, "and"))."] + (isRebuilt ? ["Logs are drawn as far as messages show them."] : [])
   }
 
   private func story(_ ranking: EventRanking, upTo maximum: Int) -> EventSelection {
@@ -120,29 +142,16 @@ package struct StorySelector {
     let latest = elections.max { ranking.events[$0].displayKey < ranking.events[$1].displayKey }
     var selection = selection(
       ranking, places.isEmpty ? (latest ?? ranking.events.indices.last).asList : places)
+    focus(&selection, on: begin)
+    return selection
+  }
+
+  /// Leaves out the servers that were no longer members when an incident began.
+  private func focus(_ selection: inout EventSelection, on begin: Int64) {
     selection.begin = begin
     let former = conditions.servers(removedBefore: begin).subtracting(selection.events.map(\.event.server))
     selection.background.removeAll { former.contains($0.event.server) }
     selection.preceding.removeAll { former.contains($0.event.server) }
-    return selection
-  }
-
-  /// The longest story whose space-time diagram fits on a page; the numbered lines are kept even if they do not fit.
-  private func storyThatFits(_ story: (_ maximum: Int) -> EventSelection) -> EventSelection {
-    // A binary search for the number of events, which tries the maximum first.
-    var fitting = min(max(marks.numbered.count, 1), picture.defaultMaximum)
-    let leastWidth = SpaceTimeDiagram(story(fitting), symbols: symbols).layout.width
-    var tooMany = picture.defaultMaximum + 1
-    var candidate = picture.defaultMaximum
-    while candidate > fitting {
-      let diagram = SpaceTimeDiagram(story(candidate), symbols: symbols)
-      let fits =
-        diagram.height <= SpaceTimeDiagram.pageHeight
-        && diagram.layout.width <= max(leastWidth, SpaceTimeLayout.pageWidthMaximum)
-      if fits { fitting = candidate } else { tooMany = candidate }
-      candidate = (fitting + tooMany) / 2
-    }
-    return story(fitting)
   }
 
   private func selection(_ ranking: EventRanking, _ places: [Int]) -> EventSelection {

@@ -4,7 +4,7 @@ enum Wait {
   private static let minimum: Int64 = 500_000_000
 
   /// "1.5 s later" for two times in nanoseconds; nil if the wait is too short to draw.
-  static func words(from start: Int64, to end: Int64) -> String? {
+  static func words(from start: Int64, to end: Int64, atLeast minimum: Int64 = minimum) -> String? {
     guard case let length = end &- start, length >= minimum else { return nil }
     return (length < 10_000_000_000 ? DurationWords.text(length) : DurationWords.whole(length)) + " later"
   }

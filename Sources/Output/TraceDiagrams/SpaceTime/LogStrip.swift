@@ -15,7 +15,7 @@ struct LogStrip {
 
   static let height = 21.0
   private static let cellMaximum: UInt64 = 6
-  private static let style = TextStyle(size: 11)
+  private static let style = TextStyle()
 
   private(set) var cells: [Cell]
 

@@ -3,8 +3,6 @@ package import TraceFormat
 
 /// A run as an SVG diagram: one lane per server, roles as bands, and messages as arrows that take time.
 package struct SpaceTimeDiagram {
-  /// The height that the default selection does not exceed.
-  static let pageHeight = 1_100.0
   private static let margin = SpaceTimeLayout.margin
   private static let laneNameStyle = TextStyle(size: 15, isBold: true)
 
@@ -20,11 +18,11 @@ package struct SpaceTimeDiagram {
     scene = SpaceTimeSceneBuilder(selection, symbols: symbols).scene
     layout = Self.layout(of: scene)
     let width = min(layout.width, SpaceTimeLayout.pageWidthMaximum) - 2 * Self.margin
-    let remarks = selection.remarks(Sentences(forDiagrams: symbols))
+    let remarks = selection.remarks(Sentences(forDiagrams: symbols)) + (selection.marks?.heading.remarks ?? [])
     let steps = selection.marks?.numbered.map { "\($0.number ?? 0). \($0.sentence) (\($0.location))." } ?? []
-    title = selection.marks.flatMap { $0.isBare ? nil : $0.title } ?? "Space-time diagram"
+    title = selection.marks?.heading.name ?? "Space-time diagram"
     summary = ((selection.marks?.explanation ?? []) + steps + remarks).joined(separator: " ")
-    heading = selection.marks.map { TextBlock(heading: $0, width: width) } ?? TextBlock(width: width)
+    heading = selection.marks.map { TextBlock($0.heading, width: width) } ?? TextBlock(width: width)
     legend = Self.legend(of: scene, layout, width: width)
     var footer = TextBlock(width: width)
     for remark in remarks { footer.add(remark, .remark, maximum: 3) }
@@ -96,8 +94,7 @@ package struct SpaceTimeDiagram {
     let top = lanesTop + text.top
     var y = text.top
     for (content, style) in text.block.lines {
-      // `TextStyle.width` is an upper bound, so a tenth is taken off.
-      let width = style.width(of: content) * 0.9
+      let width = style.width(of: content)
       let left = text.isLeftOfLane ? text.x - width : text.x
       if layout.lines.contains(where: { $0.crosses(left...left + width, y + 2...y + style.lineHeight - 2) }) {
         canvas.rectangle(

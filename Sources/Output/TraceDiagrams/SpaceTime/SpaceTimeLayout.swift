@@ -5,7 +5,7 @@ import RaftTraceChecker
 /// The space between two lanes is a column, and so is the space on either side. Every text is wrapped to one column and placed below
 /// whatever that column already holds, so no two texts can overlap. Items never move up, so the vertical order is the order of events.
 struct SpaceTimeLayout {
-  static let pageWidthMaximum = 1_400.0
+  static let pageWidthMaximum = Page.width
   static let margin = 24.0
   /// The distance from the middle of a lane to the end of an arrow, and to a text.
   static let arrowInset = 11.0

@@ -46,10 +46,10 @@ extension SpaceTimeScene.Band {
     }
     let stroke: (colour: String, width: Double, dashes: String?) =
       switch self {
-      case .role(.leader): (Palette.colour(of: Role.leader), 18, nil)
+      case .role(.leader): (Palette.leader, 18, nil)
       case .role(.candidate), .role(.preCandidate), .campaigning:
-        (Palette.colour(of: Role.candidate), 12, nil)
-      case .role(.follower): (Palette.colour(of: Role.follower), 5, nil)
+        (Palette.skyBlue, 12, nil)
+      case .role(.follower): (Palette.paleBlue, 5, nil)
       case .role(.learner): (Palette.colour(of: Role.learner), 3, nil)
       case .removed: (Palette.grey, 1.5, "8 6")
       case .unknown, .idle, .condition: (Palette.grey, 1.5, nil)
@@ -89,5 +89,27 @@ extension SpaceTimeScene.Arrow {
     case .onlySent: "arrival not shown"
     case .onlyReceived: "sending not shown"
     }
+  }
+}
+
+extension ServerCondition {
+  /// Conditions differ in thickness, border or label as well as in colour.
+  var look: BarLook {
+    let (look, pale): (BarLook, String?) =
+      switch state {
+      case .unknown, .up: (.unknown(Palette.darkGrey), nil)
+      case .possiblyDown: (.unknown(Palette.darkGrey, thickness: 16), nil)
+      case .follower: (BarLook(Palette.paleBlue, thickness: 5), nil)
+      case .learner: (BarLook(Palette.colour(of: Role.learner), thickness: 3), Palette.palePurple)
+      case .leaderless: (BarLook(Palette.paleBlue, thickness: 9), nil)
+      case .candidate: (BarLook(Palette.skyBlue, thickness: 12), Palette.paleBlue)
+      case .removed: (BarLook(Palette.faintGrey, thickness: 16), nil)
+      case .silent, .failing: (BarLook(Palette.paleOrange, thickness: 16), nil)
+      case .cutOff, .unreachable: (BarLook(Palette.lightPurple, thickness: 16), Palette.palePurple)
+      case .paused: (BarLook(Palette.orange, border: Palette.darkGrey, thickness: 16), nil)
+      case .down: (BarLook(Palette.darkGrey, thickness: 16), Palette.paleGrey)
+      case .leader: (BarLook(Palette.leader, thickness: 18), Palette.paleLeader)
+      }
+    return isGuess ? look.guessed(pale) : look
   }
 }

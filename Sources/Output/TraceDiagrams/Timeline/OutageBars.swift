@@ -11,10 +11,12 @@ struct OutageBars {
   private let clock: TimelineClock
   private let words: StatisticsSentences
   private let incidents: [Incident]
+  private let isPaste: Bool
 
   init(_ group: StatisticsReport.Group, _ clock: TimelineClock, _ words: StatisticsSentences) {
     (history, cluster, self.clock, self.words) = (group.history, group.timelines.cluster, clock, words)
     incidents = group.incidents.filter { $0.impact == .noLeader }
+    isPaste = group.situation?.paste != nil
     guard clock.scale == .time else { return }
     for index in history.leaderships.indices where history.leaderships[index].rivals.isEmpty {
       add(before: index)
@@ -91,7 +93,9 @@ struct OutageBars {
       : ["no later leader is shown in the last \(length)", "no later leader"]
     add(
       outage, isGuess: last?.isGuess, possible: min(possible, certain),
-      certain: certain, end: end, labels)
+      certain: certain, end: end,
+      // The edge of a paste measures nothing.
+      isPaste ? Array(labels.dropFirst()) : labels)
   }
 
   private mutating func add(

@@ -1,166 +1,95 @@
 import RaftTraceChecker
 import TraceFormat
 
-/// Converts the axis positions of a timeline to x coordinates.
+/// Converts the positions of a timeline to x coordinates, linearly between a few anchors.
 ///
-/// If a few short incidents are hours or days apart, the quiet time between them is cut out, so that each keeps a readable width.
+/// A second may matter as much as the day before it, so the anchors are spaced by what their labels need.
 struct TimelineAxis {
-  /// A part of the axis that is drawn to scale.
-  struct Section {
-    var range: ClosedRange<Int64>
-    var left: Double
-    var right: Double
+  private static let columnMaximum = 8
+  private static let columnWidthMinimum = 58.0
+
+  /// In order, from the beginning of the window to its end.
+  private(set) var anchors: [(at: Int64, x: Double)]
+
+  var window: Interval { Interval(anchors[0].at, anchors[anchors.count - 1].at) }
+  var left: Double { anchors[0].x }
+  var right: Double { anchors[anchors.count - 1].x }
+  var isToScale: Bool { anchors.count == 2 }
+
+  init(_ window: Interval, left: Double, right: Double) {
+    anchors = [(window.begin, left), (window.end, right)]
   }
 
-  private static let cutWidth = 18.0
-  private static let cutMaximum = 8
-  /// A shorter quiet time is never cut, in nanoseconds.
-  private static let quietMinimum = 120e9
-  /// The least distance between two ticks, in pixels.
-  private static let tickDistance = 95.0
-  private static let second: Int64 = 1_000_000_000
-  private static let timeSteps =
-    [1, 2, 5, 10, 20, 50, 100, 200, 500].map { $0 * second / 1000 }
-    + [
-      1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 21_600, 43_200, 86_400, 172_800, 604_800,
-    ]
-    .map { $0 * second }
-
-  let scale: TimelineScene.Scale
-  private(set) var sections: [Section] = []
-
-  var left: Double { sections[0].left }
-  var right: Double { sections[sections.count - 1].right }
-
-  var range: ClosedRange<Int64> {
-    sections[0].range.lowerBound...sections[sections.count - 1].range.upperBound
-  }
-
-  /// One axis for scenes of the same scale.
-  ///
-  /// - Parameter marked: further positions that must not be cut out.
-  init(_ scenes: [TimelineScene], marked: [Int64], left: Double, right: Double) {
-    scale = scenes[0].scale
-    let first = scenes.map(\.range.lowerBound).min() ?? 0
-    let last = scenes.map(\.range.upperBound).max() ?? 0
-    let begin = min(scenes.map { $0.focus ?? $0.range.lowerBound }.min() ?? 0, last)
-    let rows = scenes.flatMap(\.rows)
-    let bars = rows.flatMap(\.bars)
-    let moments =
-      ([begin, last] + marked + bars.flatMap { [$0.from, $0.to] } + rows.flatMap(\.pins).map(\.at))
-      .filter((begin...last).contains).sorted()
-    // The end of the logs is drawn to scale if every fault there is wide enough to be seen.
-    let least = (Double(last) - Double(begin)) / 40
-    let isReadable =
-      scenes[0].focus != nil
-      && bars.allSatisfy { bar in
-        bar.to < begin || bar.style.state != nil && !bar.style.isTrouble
-          || Double(bar.to) - Double(bar.from) >= least
-      }
-    var ranges = scale == .time && !isReadable ? Self.busyRanges(moments) : [begin...last]
-    func length(_ range: ClosedRange<Int64>) -> Double {
-      max(Double(range.upperBound) - Double(range.lowerBound), 1)
+  /// - Parameters:
+  ///   - changes: the positions that should get an anchor, the most important first.
+  ///   - resolution: a change that is this close to an anchor gets none.
+  ///   - lanes: their faults and leaderships get room for their labels.
+  init(_ window: Interval, changes: [Int64], resolution: Int64, lanes: [Lane], left: Double, right: Double) {
+    var times = [window.begin, window.end]
+    for change in changes.uniqued where times.count <= Self.columnMaximum && change > window.begin && change < window.end {
+      // The first change gets its column even if it comes with the last line.
+      let others = change == changes.first ? times.prefix(1) : times[...]
+      if others.allSatisfy({ Interval($0, change).length > resolution }) { times.append(change) }
     }
-    let total = ranges.map(length).reduce(0, +)
-    ranges[0] = begin - Int64(min(Double(begin) - Double(first), total / 12))...ranges[0].upperBound
-    // Every section has room for the label of one tick.
-    let lengths = ranges.map { max(length($0), total / Double(max(2 * ranges.count, 9))) }
-    let perUnit = (right - left - Self.cutWidth * Double(ranges.count - 1)) / lengths.reduce(0, +)
+    times.sort()
+    let columns = zip(times, times.dropFirst()).map { Interval($0, $1) }
+    var widths = columns.map { _ in Self.columnWidthMinimum }
+    let demands = lanes.flatMap { $0.bars(in: window) }.filter { $0.tone != .idle && $0.tone != .campaigning }.map { bar in
+      (columns: columns.indices.filter { 2 * columns[$0].sharedLength(with: bar.during) > columns[$0].length }, width: bar.neededWidth)
+    }
+    for (own, width) in demands.filter({ !$0.columns.isEmpty }).sorted(by: { $0.columns.count < $1.columns.count }) {
+      let lack = width - own.reduce(0) { $0 + widths[$1] }
+      for i in own where lack > 0 { widths[i] += lack / Double(own.count) }
+    }
+    // A longer phase gets more of the spare room, but far less than in proportion.
+    let weights = columns.map { Double(max($0.length, 1)).squareRoot().squareRoot() }
+    let spare = right - left - widths.reduce(0, +)
+    let shares = spare > 0 ? weights : widths
     var x = left
-    for (range, length) in zip(ranges, lengths) {
-      sections.append(Section(range: range, left: x, right: x + length * perUnit))
-      x += length * perUnit + Self.cutWidth
+    anchors = [(window.begin, left)]
+    for i in columns.indices {
+      x += widths[i] + spare * shares[i] / shares.reduce(0, +)
+      anchors.append((columns[i].end, x))
     }
   }
 
-  /// Whether the scenes have a time scale and overlap enough to share an axis.
-  static func canShare(_ scenes: [TimelineScene]) -> Bool {
-    let (firsts, lasts) = (
-      scenes.map { Double($0.range.lowerBound) }, scenes.map { Double($0.range.upperBound) }
-    )
-    guard scenes.allSatisfy({ $0.scale == .time }), let first = firsts.min(), let last = lasts.max() else {
-      return false
-    }
-    return last - first <= 2 * (zip(lasts, firsts).map(-).max() ?? 0)
+  func x(_ position: Int64) -> Double {
+    let i = min(max(anchors.partitioningIndex { $0.at >= position }, 1), anchors.count - 1)
+    let (from, to) = (anchors[i - 1], anchors[i])
+    let share = Double(Int128(position) - Int128(from.at)) / Double(max(Interval(from.at, to.at).length, 1))
+    return from.x + (to.x - from.x) * min(max(share, 0), 1)
   }
 
-  func x(_ value: Int64) -> Double {
-    let i = min(sections.partitioningIndex { $0.range.upperBound >= value }, sections.count - 1)
-    let section = sections[i]
-    let (first, last, from, to) =
-      value < section.range.lowerBound && i > 0
-      ? (sections[i - 1].range.upperBound, section.range.lowerBound, sections[i - 1].right, section.left)
-      : (section.range.lowerBound, section.range.upperBound, section.left, section.right)
-    let share = Double(Int128(value) - Int128(first)) / max(Double(Int128(last) - Int128(first)), 1)
-    return from + (to - from) * min(max(share, 0), 1)
+  /// At most `count` round times in the window, counted from an origin, and the step between them.
+  func roundTimes(from origin: Int64, count: Int) -> (step: Int64, times: [Int64]) {
+    let seconds: [Int64] = [1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 10_800, 21_600, 43_200, 86_400]
+    let steps = [1, 10, 50, 100, 200, 500].map { $0 * Interval.second / 1000 } + seconds.map { $0 * Interval.second }
+    let least = window.length / Int64(count)
+    let step = steps.first { $0 >= least } ?? (least / Interval.day + 1) * Interval.day
+    let (first, last) = ((Int128(window.begin) - Int128(origin)) / Int128(step), (Int128(window.end) - Int128(origin)) / Int128(step))
+    return (step, (first...last).map { Int64(clamping: Int128(origin) + $0 * Int128(step)) }.filter { $0 >= window.begin })
+  }
+}
+
+extension Interval {
+  func sharedLength(with other: Interval) -> Int64 {
+    overlaps(other) ? Interval(max(begin, other.begin), min(end, other.end)).length : 0
   }
 
-  /// The places where time is cut out, with its length.
-  var cuts: [(left: Double, right: Double, label: String)] {
-    zip(sections, sections.dropFirst()).map {
-      ($0.right, $1.left, DurationWords.whole($1.range.lowerBound &- $0.range.upperBound))
-    }
-  }
+  func contains(_ time: Int64) -> Bool { begin <= time && time <= end }
 
-  /// Round values with their labels; a date is given where it changes.
-  func ticks(_ clock: ClockWords) -> [(x: Double, label: String, date: String?)] {
-    switch scale {
-    case .time:
-      var day = clock.date(WallTime(nanoseconds: sections[0].range.lowerBound))
-      let isOneDay = day == clock.date(WallTime(nanoseconds: sections[sections.count - 1].range.upperBound))
-      if !isOneDay { day = nil }
-      return sections.flatMap { section in
-        var (step, values) = Self.multiples(of: Self.timeSteps, in: section)
-        if values.isEmpty { values = [section.range.lowerBound / 2 + section.range.upperBound / 2] }
-        // The number of characters in "12:34:56.789", "12:34:56" or "12:34".
-        let length = step < Self.second ? 12 : step < 60 * Self.second || sections.count > 1 ? 8 : 5
-        return values.map { value in
-          let moment = WallTime(nanoseconds: value)
-          defer { day = clock.date(moment) }
-          let date = clock.date(moment).flatMap { $0 == day ? nil : String($0.prefix { $0 != " " }) }
-          return (x(value), String(clock.time(moment).prefix(length)), date)
-        }
-      }
-    case .lines, .states:
-      let steps: [Int64] = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000]
-      let values = Self.multiples(of: steps, in: sections[0]).values
-      let unit = scale == .states ? "state" : "line"
-      return values.filter { $0 < sections[0].range.upperBound }.map { (x($0), "\(unit) \($0)", nil) }
-    case .terms(let terms):
-      return stride(from: 0, to: terms.count, by: terms.count / 9 + 1).map {
-        (x(Int64($0) * TimelineScene.termWidth), "term \(terms[$0])", nil)
-      }
-    }
+  /// The interval with margins, as far as another one reaches.
+  func widened(before: Int64, after: Int64, within limit: Interval) -> Interval {
+    Interval(
+      Int64(max(Int128(begin) - Int128(before), Int128(limit.begin))), Int64(min(Int128(end) + Int128(after), Int128(limit.end))))
   }
+}
 
-  /// Cuts out the longest quiet times and returns the rest; each cut is longer than the rest in total.
-  private static func busyRanges(_ moments: [Int64]) -> [ClosedRange<Int64>] {
-    func length(_ gap: Int) -> Double { Double(moments[gap + 1]) - Double(moments[gap]) }
-    let gaps = moments.indices.dropLast().filter { length($0) >= quietMinimum }.sorted {
-      length($0) > length($1)
-    }
-    var rest = Double(moments[moments.count - 1]) - Double(moments[0])
-    var (count, busy) = (0, rest)
-    for (i, gap) in gaps.prefix(cutMaximum).enumerated() {
-      rest -= length(gap)
-      if length(gap) > rest { (count, busy) = (i + 1, rest) }
-    }
-    let margin = Int64(max(busy / Double(4 * (count + 1)), 2e9))
-    var first = moments[0]
-    var ranges: [ClosedRange<Int64>] = []
-    for gap in gaps.prefix(count).sorted() {
-      ranges.append(first...moments[gap] + margin)
-      first = moments[gap + 1] - margin
-    }
-    return ranges + [first...moments[moments.count - 1]]
-  }
-
-  /// The multiples of the first step whose labels have room; beyond the steps, the last one is doubled.
-  private static func multiples(of steps: [Int64], in section: Section) -> (step: Int64, values: [Int64]) {
-    let (begin, end) = (section.range.lowerBound, section.range.upperBound)
-    let least = (Double(end) - Double(begin)) * tickDistance / max(section.right - section.left, 1)
-    var step = steps.first { Double($0) >= least } ?? steps[steps.count - 1]
-    while Double(step) < least, step < .max / 2 { step *= 2 }
-    return (step, ((begin / step)...(end / step)).map { $0 * step }.filter(section.range.contains))
+extension Lane.Bar {
+  /// The width at which the first label fits on two lines, beside a number.
+  fileprivate var neededWidth: Double {
+    let parts = (labels.first ?? "").split(separator: "\n").map { tone.textStyle.width(of: $0) }
+    let widest = parts.max() ?? 0
+    return min(parts.count > 1 ? widest + 14 : widest * 0.62 + (isFault ? 34 : 24), 190)
   }
 }

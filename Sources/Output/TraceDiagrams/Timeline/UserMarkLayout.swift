@@ -1,3 +1,4 @@
+import RaftTraceChecker
 import TraceFormat
 
 /// Places the user's marks above a timeline, each label on the lowest level that has room for it.
@@ -11,10 +12,10 @@ struct UserMarkLayout {
     var level: Int?
   }
 
-  private static let style = TextStyle(size: 11, colour: Palette.blue, isBold: true)
+  private static let style = TextStyle(colour: Palette.blue, isBold: true)
   private static let levelHeight = 17.0
   private static let levelMaximum = 12
-  private static let labelWidthMaximum = 480.0
+  private static let labelWidthMaximum = 400.0
 
   private var flags: [Flag] = []
 
@@ -22,10 +23,10 @@ struct UserMarkLayout {
     // From the right, so that the labels of close marks form steps, which no line crosses.
     for mark in marks.reversed() {
       let (from, to) = (mark.time.nanoseconds, (mark.end ?? mark.time).nanoseconds)
-      guard axis.scale == .time, axis.range.overlaps(from...max(from, to)) else { continue }
+      guard axis.window.overlaps(Interval(from, to)) else { continue }
       let text = Self.style.clipped(mark.label, width: Self.labelWidthMaximum)
       let (x, width) = (axis.x(from), Self.style.width(of: text))
-      let left = x + 4 + width <= TimelineSVG.pageWidth - 4 ? x + 4 : x - 4 - width
+      let left = x + 4 + width <= Page.width - 4 ? x + 4 : x - 4 - width
       let label = left...left + width
       let taken = Set(flags.filter { $0.label.overlaps(left - 8...left + width + 8) }.map(\.level))
       let level = (0..<Self.levelMaximum).first { !taken.contains($0) }
@@ -37,21 +38,23 @@ struct UserMarkLayout {
 
   var unlabelledCount: Int { flags.count { $0.level == nil } }
 
-  /// Shades the periods from below the labels, which begin at `top`, down to `bottom`.
+  /// Shades the periods between two heights.
   func shade(top: Double, bottom: Double, into canvas: inout Canvas) {
     for flag in flags where flag.span.lowerBound < flag.span.upperBound {
       canvas.rectangle(
-        x: flag.span.lowerBound, y: top + height, width: flag.span.upperBound - flag.span.lowerBound,
-        height: bottom - top - height, fill: Palette.faintBlue, title: flag.text)
+        x: flag.span.lowerBound, y: top, width: flag.span.upperBound - flag.span.lowerBound,
+        height: bottom - top, fill: Palette.faintBlue, title: flag.text)
     }
   }
 
-  /// Draws the labels below `top`, and their lines down to `bottom`.
-  func draw(top: Double, bottom: Double, into canvas: inout Canvas) {
+  /// Draws the labels below `top`, and their lines down to `bottom`, except where the axis has its words.
+  func draw(top: Double, lanesTop: Double, bottom: Double, into canvas: inout Canvas) {
     func y(_ flag: Flag) -> Double { top + height - Double((flag.level ?? -1) + 1) * Self.levelHeight }
     for flag in flags {
       let x = flag.span.lowerBound
-      canvas.line(x1: x, y1: y(flag) + 2, x2: x, y2: bottom, stroke: Palette.blue, width: 1.2)
+      for (from, to) in [(y(flag) + 2, top + height), (lanesTop, bottom)] {
+        canvas.line(x1: x, y1: from, x2: x, y2: to, stroke: Palette.blue, width: 1.2)
+      }
     }
     for flag in flags where flag.level != nil {
       let isLeft = flag.label.lowerBound < flag.span.lowerBound

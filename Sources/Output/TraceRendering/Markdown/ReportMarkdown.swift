@@ -15,7 +15,9 @@ public struct ReportMarkdown {
   public init(_ report: CheckReport, context: ReportContext, diagram: SequenceDiagram? = nil) {
     self.report = report
     self.context = context
-    self.diagram = diagram
+    var untitled = diagram
+    untitled?.title = nil
+    self.diagram = untitled
     sentences = Sentences(symbols: context.symbols)
   }
 

@@ -32,7 +32,9 @@ package struct ViewerTrace {
         conditions: ConditionPlacement(recording.result, group: group), behavior: recording.behaviors[group],
         account: headline.cluster, words: StatisticsSentences(forDiagrams: symbols))
     }
-    let (findings, chosen) = (recording.findings, recording.storyOrdinals)
+    var findings = recording.findings
+    let (chosen, beatMarks) = recording.beats
+    if let beatMarks, findings.first?.isViolation == true { findings[0].marks = beatMarks }
     self.title = VisibleText.name(title)
     report = recording.result.report
     context = ReportContext(recording.result)

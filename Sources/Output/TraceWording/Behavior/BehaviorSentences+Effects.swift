@@ -21,6 +21,27 @@ extension BehaviorSentences {
     return effect.endsInValue ? effect.text : effect.text + "."
   }
 
+  /// What one server does in the step into a state, in a few words; nil unless Raft's terms say that.
+  package func caption(of state: BehaviorState, actor: ServerID) -> String? {
+    guard !state.followsGap else { return nil }
+    let before = predecessor(of: state)
+    if before == nil, state.number <= 1 { return "The run begins" }
+    guard state.differences.isEmpty || resemblesRaft && before?.servers.isEmpty != true else { return nil }
+    return StepEffect(before: before, after: state, sentences: sentences).caption(preferring: actor)
+  }
+
+  /// The differences of a step that say most about it, the most telling first.
+  package func tellingDifferences(of state: BehaviorState) -> [StateDifference] {
+    let telling = rates.telling(state.differences)
+    let rare = telling.filter { !isRoutine($0) }
+    return ranked(rare.isEmpty ? telling : rare)
+  }
+
+  /// Each difference as its path and its change: `commitPoint[n1].term` and `0 → 2`.
+  package func changes(_ differences: [StateDifference], valueMaximum: Int) -> [(path: String, change: String)] {
+    DifferenceWords(valueMaximum: valueMaximum, lengthMaximum: valueMaximum).rows(differences)
+  }
+
   private func parts(of state: BehaviorState) -> (text: String, endsInValue: Bool) {
     let before = predecessor(of: state)
     if state.followsGap { return (effect(acrossGapTo: state, from: before), before != nil) }
@@ -60,18 +81,21 @@ extension BehaviorSentences {
     return "Since state \(before.number), across the gap: \(text.isEmpty ? "nothing differs" : text)"
   }
 
-  /// The differences, those of the variables that change least often first, and counters last.
   private func values(_ differences: [StateDifference], of state: BehaviorState, isAside: Bool = false)
     -> String
   {
-    let shown = detail == .whole ? differences : rates.telling(differences)
+    words(for: state, isAside: isAside).text(ranked(detail == .whole ? differences : rates.telling(differences)))
+  }
+
+  /// The differences, those of the variables that change least often first, and counters last.
+  private func ranked(_ differences: [StateDifference]) -> [StateDifference] {
     func rank(_ difference: StateDifference) -> (Int, Double) {
       (
         rates.counters.contains(difference.variable) ? 2 : difference.part == nil ? 0 : 1,
         rates[difference.variable]
       )
     }
-    return words(for: state, isAside: isAside).text(shown.sorted { rank($0) < rank($1) })
+    return differences.sorted { rank($0) < rank($1) }
   }
 
   private func words(for state: BehaviorState, isAside: Bool = false) -> DifferenceWords {

@@ -24,6 +24,11 @@ struct DifferenceWords {
     return shown.joined(separator: "; ")
   }
 
+  /// The differences for a table: each path, and how its value changes.
+  func rows(_ differences: [StateDifference]) -> [(path: String, change: String)] {
+    Self.groups(differences).map { (Self.path(of: $0), String(changes(of: $0).drop { $0 == ":" || $0 == " " })) }
+  }
+
   /// Joins the changes of one collection, and equal changes at neighboring indices.
   private static func groups(_ differences: [StateDifference]) -> [[StateDifference]] {
     var groups: [[StateDifference]] = []

@@ -36,6 +36,18 @@ struct StepEffect {
     return clauses.isEmpty ? withoutServer : clauses.joined(separator: "; ")
   }
 
+  /// The first two things that one server does; nil if nothing in the step is understood.
+  func caption(preferring actor: ServerID) -> String? {
+    guard let (server, deeds) = all.first(where: { $0.server == actor }) ?? all.first else {
+      return withoutServer
+    }
+    let effects = deeds.count > 1 ? deeds.filter { !["receive", "accept", "answer"].contains($0.verb) } : deeds
+    let words = (effects.isEmpty ? deeds : effects).prefix(2).map {
+      $0.verb + "s" + ($0.rest.isEmpty ? "" : " \($0.rest)")
+    }
+    return "\(sentences.name(server)) \(Numerals.list(words, "and"))"
+  }
+
   /// Whether the text says only that a message arrives or leaves, and not what it does.
   var onlyReceives: Bool { verbs.isSubset(of: ["receive", "answer"]) }
 

@@ -23,6 +23,8 @@ package struct ClusterAccount {
     package var line: SourcePosition?
     /// The latest of the incidents; nil for a warning or a change of leader.
     package var incident: Incident?
+    /// Whether an operator asked for it.
+    package var isPlanned = false
     /// Zero for the one that cost the most.
     package var place = 0
   }

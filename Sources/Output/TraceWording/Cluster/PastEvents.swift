@@ -56,7 +56,7 @@ struct PastEvents {
     var list = events.map {
       ClusterAccount.Past(
         age: times.age(of: $0.shownTime(times)), sentence: $0.sentences.joined(separator: " "), line: $0.line,
-        incident: $0.incident)
+        incident: $0.incident, isPlanned: $0.isPlanned)
     }
     let costs = events.map { ($0.isPlanned ? 1 : 0, $0.impact) }
     for (place, i) in costs.indices.sorted(by: { costs[$0] < costs[$1] }).enumerated() {

@@ -107,7 +107,7 @@ extension Phase.Blindness {
 
 extension ClusterFault {
   /// What is wrong, in the present tense.
-  func sentence(_ words: StatisticsSentences) -> String {
+  package func sentence(_ words: StatisticsSentences) -> String {
     func clause(of claims: [Claim]) -> String {
       (claims.first(where: \.isGuess) ?? claims[0]).clause(words, about: claims.compactMap(\.subject).uniqued)
     }

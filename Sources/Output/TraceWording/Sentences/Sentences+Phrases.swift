@@ -84,7 +84,7 @@ extension Sentences {
   }
 
   /// A list of servers in running text; `none` if it is empty.
-  func names(_ servers: [ServerID]) -> String {
+  package func names(_ servers: [ServerID]) -> String {
     servers.isEmpty ? "none" : Numerals.list(servers.map { name($0) }, "and")
   }
 }

@@ -94,6 +94,7 @@ extension RunStory {
 
   private mutating func describe(_ suspect: Refutation, _ sentences: Sentences) {
     let explanation = sentences.explanation(of: suspect)
+    blamed = suspect
     steps = (suspect.causes + [suspect.witness]).map {
       Step(
         line: $0.position, sentence: sentences.sentence($0.statement, of: $0.server) + ".",
@@ -107,6 +108,7 @@ extension RunStory {
   }
 
   private mutating func describe(_ words: DeviationSentences) {
+    blamed = words.deviation.lines.first
     steps = words.deviation.lines.enumerated().map { rank, line in
       Step(line: line.position, sentence: words.sentence(line) + ".", isWrong: rank == 0, rank: rank)
     }

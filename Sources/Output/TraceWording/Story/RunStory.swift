@@ -33,6 +33,8 @@ package struct RunStory {
   package var alsoViolated: [String] = []
   /// One sentence for each warning or deviation that the story is not about.
   package internal(set) var alsoSeen: [String] = []
+  /// The deviation or the unproven wrong step that the steps show, if nothing is violated.
+  package internal(set) var blamed: Refutation?
   /// The warning that the steps show.
   package internal(set) var warning: ClusterWarning?
 

@@ -96,7 +96,7 @@
 
 /**
  * The scene of the SVG timeline. Its times are those of `steps.time`, on the group's common clock.
- * @typedef {{from: number, to: number, legend: [style: string, isGuess: number, meaning: string][], rows: TimelineRowData[]}} TimelineData
+ * @typedef {{from: number, to: number, legend: [style: string, isGuess: number, meaning: string][], phases: PhaseData[], rows: TimelineRowData[]}} TimelineData
  */
 
 /**
@@ -223,12 +223,15 @@
  * @property {boolean} isFiltered Whether the command line excluded lines.
  */
 
+/** @typedef {[from: number, to: number, tone: string, ...labels: number[]]} PhaseData The tone is a `Lane.Tone` in Swift. */
+
 /**
  * The lines of a file that the page holds, oldest first. Each array has one element per line.
  * @typedef {object} FileLinesData
  * @property {number} total The number of lines in the file; 0 if it could not be read.
  * @property {number} cutCount The number of lines whose end is missing.
  * @property {string[]} text
+ * @property {number[]} message Where the message begins in the text, after the logger's header.
  * @property {number[]} line The difference from the number of the previous line.
  * @property {number[]} part Which entry or state of a line with several, from 1; otherwise 0.
  * @property {(number|null)[]} time Microseconds since the previous timestamp, or since 1970.

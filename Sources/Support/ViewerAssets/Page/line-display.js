@@ -5,50 +5,8 @@ const MESSAGE_KEYS = ['msg', 'message', '@message', 'M', '@m', 'MESSAGE', 'short
 const ERROR_KEY = /^(err|error|reason|cause|exception)$/i;
 /** The keys whose values the pane has columns for, or that say where a line was logged. */
 const HEADER_KEY = /^[@$]?(ts|t|time|timestamp|date|level|lvl|severity|s|l|caller|logger|module|stream)$/i;
-/** The time and the host of syslog. */
-const SYSLOG = /^(?:[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:\.\d+)?|\d{4}-\d\d-\d\dT\S+) [\w.-]+ (?=[\w./-]+(?:\[\d+\])?: )/;
 /** How Docker Compose and kubectl say whose line it is. */
 const SOURCE = /^(?:[a-zA-Z][\w.-]* +\| |\[pod\/\S+\] )/;
-/** The levels that need no mention, and those that the pane has a column for. A fatal level says more than the column. */
-const QUIET = 'TRACE|TRC|DEBUG|DBG|INFO|INF|NOTICE';
-const LOUD = 'WARNING|WARN|WRN|ERROR|ERR';
-const DATE_TIME = String.raw`\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z| UTC| ?[+-]\d\d:?\d\d)?`;
-const CALLER = String.raw`\[?[\w./@-]+\.(?:go|cc|cpp|c|rs):\d+\]?`;
-
-/**
- * A logger's header: a timestamp, with the level, the process, the sequence number and the caller around it. The groups capture the level.
- * @param {string} words The levels that belong to it.
- * @param {string} letters Their abbreviations.
- */
-function headerPattern(words, letters) {
-  const level = String.raw`(\[(?:${words}|${words.toLowerCase()}) *\]|(?:${words}):?|level=(?:${words.toLowerCase()})|[${letters}] \|)`;
-  const process = String.raw`(?:[\w./-]+\[\d+\]: |\[\d+\] )?\s*`;
-  const stamp = String.raw`(?:raft|time=|ts=)?["[]?${DATE_TIME}["\]]?`;
-  const forms = [
-    String.raw`${stamp}\|\d+\|(?:\w+\|(${words})\|)?`, // Open vSwitch
-    String.raw`([${letters}])\d{4,8} \d\d:\d\d:\d\d\.\d+ +\d+ (?:${CALLER} )?`, // glog
-    String.raw`LIB[A-Z]+ +(?:\[\d+\] )?\d{19} `, // dqlite
-    String.raw`${level} +${stamp}\s`,
-    String.raw`${stamp}\s+(?:std(?:out|err) [FP] )?(?:${CALLER}\s+)?(?:${level}\s+)?(?:(?:${CALLER}|<\d+\.\d+\.\d+>)\s)?`,
-  ];
-  return new RegExp(String.raw`^${process}(?:${forms.join('|')})\s*`);
-}
-
-/** By whether the column shows a level. */
-const HEADERS = [headerPattern(QUIET, 'DI'), headerPattern(`${QUIET}|${LOUD}`, 'DIWE')];
-
-/**
- * @param {string} message
- * @param {boolean} showsLevel Whether the column says that it is a warning or an error.
- */
-function withoutHeader(message, showsLevel) {
-  const [source = ''] = SOURCE.exec(message) || [];
-  const [header, line] = [HEADERS[Number(showsLevel)], message.slice(source.length).replace(SYSLOG, '')];
-  const [first = '', ...levels] = header.exec(line) || [];
-  const rest = line.slice(first.length);
-  // A timestamp without a level may be a collector's, which the program's own header follows.
-  return source + (levels.some(Boolean) ? rest : rest.replace(header, ''));
-}
 
 /** @param {string} text The content of a JSON string; only escapes of printable ASCII are resolved. */
 function unescaped(text) {
@@ -58,21 +16,27 @@ function unescaped(text) {
 /**
  * The message of a line, and the other values of a JSON line: errors first, and without its header.
  * @param {string} line
+ * @param {number} header The length of the logger's header, which `LineHeader` in Swift has found.
  * @returns {{message: string, details: string}}
  */
-function messageFirst(line) {
+function messageFirst(line, header) {
   // A field of a CSV file doubles its quotation marks.
   const record = line.includes('"{""') ? line.replace(/""/g, '"') : line;
   const start = record.indexOf('{"');
   const members = start < 0 ? [] : [...record.slice(start).matchAll(MEMBER)];
   const own = MESSAGE_KEYS.map((key) => members.find((member) => member[1] === key && member[2] !== undefined)).find(Boolean);
   // A text line may quote an object; only a collector's prefix may precede a JSON line.
-  if (!own || (start > 0 && !members.some(([, key]) => HEADER_KEY.test(key)))) return { message: line, details: '' };
+  if (!own || (start > 0 && !members.some(([, key]) => HEADER_KEY.test(key)))) {
+    const [source = ''] = SOURCE.exec(line) || [];
+    return { message: source + line.slice(Math.max(header, source.length)), details: '' };
+  }
   // A collector's record may hold the program's JSON line.
-  const inner = messageFirst(unescaped(own[2].replace(/\\n$/, '')));
-  const others = members.filter((member) => member !== own && !HEADER_KEY.test(member[1])).map(([, key, text, bare]) => ({
+  const skipped = header - (start + (own.index || 0) + own[0].indexOf(own[2], own[1].length + 2));
+  const text = record === line && skipped > 0 && skipped < own[2].length && !own[2].includes('{\\"') ? own[2].slice(skipped) : own[2];
+  const inner = messageFirst(unescaped(text.replace(/\\n$/, '')), 0);
+  const others = members.filter((member) => member !== own && !HEADER_KEY.test(member[1])).map(([, key, quoted, bare]) => ({
     weight: ERROR_KEY.test(key) ? 0 : key.startsWith('local-') ? 2 : 1,
-    pair: `${key}=${text === undefined ? bare : /^\S+$/.test(text) ? unescaped(text) : `"${unescaped(text)}"`}`,
+    pair: `${key}=${quoted === undefined ? bare : /^\S+$/.test(quoted) ? unescaped(quoted) : `"${unescaped(quoted)}"`}`,
   }));
   const details = [inner.details, ...others.sort((a, b) => a.weight - b.weight).map(({ pair }) => pair)];
   return { message: inner.message, details: details.filter(Boolean).join(' ') };
@@ -114,8 +78,7 @@ export class LineDisplay {
    * @param {number} line
    */
   parts(store, line) {
-    const { message, details } = messageFirst(store.text[line]);
-    return { message: Number.isNaN(store.time[line]) ? message : withoutHeader(message, store.level[line] > 0), details };
+    return messageFirst(store.text[line], store.header[line]);
   }
 
   /**

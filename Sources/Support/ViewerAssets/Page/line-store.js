@@ -26,6 +26,8 @@ export class LineStore {
     this.line = new Uint32Array(count);
     this.part = new Uint32Array(count);
     this.level = new Uint8Array(count);
+    /** Where the message begins in the text. */
+    this.header = new Uint16Array(count);
     /** An index into the trace's `writers`; for an unknown writer, their count plus the number of the file. */
     this.writer = new Int32Array(count);
     this.stream = new Int32Array(count);
@@ -75,6 +77,7 @@ export class LineStore {
     if (length > 0 && file.skipped[length] > 0) this.gapsAfter.set(start + length - 1, file.skipped[length]);
     this.part.set(file.part, start);
     this.level.set(file.level, start);
+    this.header.set(file.message, start);
     this.streamCount += heads.length;
   }
 

@@ -28,6 +28,7 @@ const LOOKS = {
   removed: ['surface-hover', 0.8], silent: ['highlight', 0.8], paused: ['bar-paused', 0.8, 'ink-on-colour'], outage: ['bad', 0.8, 'ink-on-mark'],
   possibleOutage: ['bad', 0.8], unreachable: ['bar-unreachable', 0.8], cutOff: ['bar-unreachable', 0.8],
   failing: ['highlight', 0.8], problem: ['bar-problem', 0.8], read: ['bar-leaderless', 0.8], write: ['border', 0.8],
+  healthy: ['bar-healthy', 0.8], degraded: ['candidate', 0.8, 'ink-on-colour'], stopped: ['bad', 0.8, 'ink-on-mark'],
 };
 /** The styles of periods about which little is known. */
 const UNKNOWN = ['unknown', 'possiblyDown', 'possibleOutage'];

@@ -22,6 +22,7 @@ const ROW_MAXIMUM = 24;
 /** More clients than this share one row. */
 const CLIENT_MAXIMUM = 8;
 const STYLES = new Map([['pre-candidate', 'candidate'], ['campaigning', 'candidate'], ['possibly down', 'possiblyDown'], ['cut off', 'cutOff']]);
+const PHASE_STYLES = new Map([['healthy', 'healthy'], ['degraded', 'degraded'], ['outage', 'stopped']]);
 const MEANINGS = new Map([['outage', 'no leader'], ['unknown', 'role unknown'], ['possiblyDown', 'possibly down'], ['cutOff', 'cut off']]);
 
 /**
@@ -31,7 +32,7 @@ const MEANINGS = new Map([['outage', 'no leader'], ['unknown', 'role unknown'], 
 export function timelineRows(scale) {
   const { run } = scale;
   const { timeline } = run.data;
-  const servers = scale.isTime && timeline ? timeline.rows.map((row) => sceneRow(row, run.trace.texts))
+  const servers = scale.isTime && timeline ? [...phaseRows(timeline.phases, run.trace.texts), ...timeline.rows.map((row) => sceneRow(row, run.trace.texts))]
     : [...outageRows(scale), ...run.servers.map((lane) => serverRow(scale, lane))];
   const meanings = new Map(timelineLegend(scale, servers).map(([style, isGuess, meaning]) => [`${style} ${isGuess}`, meaning]));
   // Every bar can be labelled in place.
@@ -57,6 +58,18 @@ export function timelineLegend(scale, rows) {
     entries.set(meaning, [style, Number(isGuess), meaning]);
   }
   return [...entries.values()];
+}
+
+/**
+ * The top row of the static timeline, which counts the voters that work.
+ * @param {import('./data.js').PhaseData[]} phases
+ * @param {string[]} texts
+ * @returns {Row[]}
+ */
+function phaseRows(phases, texts) {
+  const bars = phases.map(([from, to, tone, ...labels]) => (
+    { from, to, style: PHASE_STYLES.get(tone) || 'removed', step: -1, title: texts[labels[0]], labels: labels.map((one) => texts[one]) }));
+  return bars.length > 0 ? [{ name: 'voters', bars, pins: [], rates: [] }] : [];
 }
 
 /**

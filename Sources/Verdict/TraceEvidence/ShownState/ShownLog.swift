@@ -85,6 +85,40 @@ package struct ShownLog: Hashable, Sendable {
     if observation.moment == .after { observe(observation) }
   }
 
+  /// Notes that the log has an entry, wherever it lies; it replaces a different one together with all that follow.
+  package mutating func hold(_ entry: LogEntry) {
+    guard entry.index > .zero else { return }
+    if contradicts(entry.term, at: entry.index) || !self[entry.index].payload.agrees(with: entry.payload) {
+      truncate(from: entry.index)
+    }
+    if let last = end.value, last < entry.index { end = .known(entry.index) }
+    if let term = entry.term.value { insert(Run(indices: entry.index...entry.index, term: term)) }
+    guard entry.payload.isKnown, entriesWithPayloads.last?.index ?? .zero < entry.index else { return }
+    entriesWithPayloads.append(entry)
+    if !keepsAll, entriesWithPayloads.count > Self.payloadMaximum { entriesWithPayloads.removeFirst() }
+  }
+
+  /// Takes the unknown terms up to an index from a log that agrees with this one there (Raft §5.3, Log Matching).
+  package mutating func complete(from other: ShownLog, through index: LogIndex) {
+    guard term(at: index).isKnown, term(at: index) == other.term(at: index) else { return }
+    for run in other.runs where run.indices.lowerBound <= index {
+      let part = Run(indices: run.indices.lowerBound...min(run.indices.upperBound, index), term: run.term)
+      guard !runs.contains(where: { $0.term != part.term && $0.indices.overlaps(part.indices) }) else { continue }
+      insert(part)
+    }
+  }
+
+  /// Neighbours of one term are joined, because the terms of a log never decrease.
+  private mutating func insert(_ run: Run) {
+    runs.insert(run, at: runs.partitioningIndex { $0.indices.lowerBound > run.indices.lowerBound })
+    runs = runs.reduce(into: []) { joined, next in
+      guard let last = joined.last, last.term == next.term else { return joined.append(next) }
+      joined[joined.count - 1].indices =
+        last.indices.lowerBound...max(last.indices.upperBound, next.indices.upperBound)
+    }
+    if !keepsAll, runs.count > Self.runMaximum { runs.removeFirst() }
+  }
+
   private func term(at index: LogIndex) -> Observed<Term> {
     Observed(runs.last { $0.indices.contains(index) }?.term)
   }
@@ -114,7 +148,7 @@ package struct ShownLog: Hashable, Sendable {
   }
 
   /// A truncation beyond the known end shows that this end was out of date.
-  private mutating func truncate(from index: LogIndex) {
+  package mutating func truncate(from index: LogIndex) {
     let isBeyondEnd = end.value.map { $0 < index.previous } ?? false
     remove(from: isBeyondEnd ? .zero : index)
     end = isBeyondEnd ? .unknown : .known(index.previous)

@@ -74,9 +74,7 @@ struct ViewerFinding {
     (name, headline, group, marks) = (cited.property ?? "", behavior.headline, behavior.group, cited.all)
     details = behavior.explanation
     isViolation = cited.isViolation
-    let needed = Set(behavior.story?.dependencies ?? [])
-    let isWhole = behavior.source.origin != .printed || !cited.isViolation
-    states = behavior.steps.map(\.state).filter { isWhole || needed.contains($0.number) }.map(\.position)
+    states = cited.all.map(\.position)
   }
 
   private init(_ violation: ReportedViolation, _ sentences: Sentences) {

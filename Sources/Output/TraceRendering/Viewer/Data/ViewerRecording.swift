@@ -85,7 +85,7 @@ package struct ViewerRecording {
   /// - Parameters:
   ///   - result: a check of the same events.
   ///   - anchors: the lines to keep windows around, the most important first; by default those that the findings cite.
-  ///   - selectsStory: whether the first finding gets the story of the static diagrams, which takes several layouts.
+  ///   - selectsStory: whether the first finding gets the story of the static diagrams.
   package init(
     of result: CheckResult, anchors: [SourcePosition]? = nil, filter: EventFilter = EventFilter(),
     limit: Int = defaultLimit, selectsStory: Bool = true
@@ -110,8 +110,11 @@ package struct ViewerRecording {
     }
   }
 
-  /// The ordinals of the events that the static diagrams choose to explain the first finding.
-  var storyOrdinals: Set<Int> { Set(story?.finish().events.map(\.ordinal) ?? []) }
+  /// The beats that the static diagrams choose to explain the first finding: the ordinals of their events, and their marks.
+  var beats: (ordinals: Set<Int>, marks: [StoryMark]?) {
+    let selection = story?.finish()
+    return (Set(selection?.events.map(\.ordinal) ?? []), selection?.beatMarks)
+  }
 
   /// The number of events that passed the filter.
   package var totalCount: Int { groupCounts.values.reduce(0, +) }

@@ -41,6 +41,8 @@ struct ViewerRun {
   private(set) var outages: [(from: Int, to: Int, isGuess: Bool)] = []
   /// The timelines of the group's clusters, if they have a time scale.
   private(set) var scenes: [TimelineScene] = []
+  /// The phases of the cluster, if this is its main group.
+  private(set) var phases: [Lane.Bar] = []
   /// Each step's time in nanoseconds, or that of its server's previous step if the timestamp is a stray one.
   private(set) var times: [Int64?] = []
   private(set) var clock = ViewerClock(first: nil)
@@ -82,6 +84,9 @@ struct ViewerRun {
     times = StrayTimes.repaired(steps.map(\.event.time.value?.nanoseconds), of: steps.map(\.event.server))
     clock = ViewerClock(first: times.compactMap { $0 }.min())
     scenes = clusters.map { TimelineScene($0, words: words, period: period) }.filter { $0.scale == .time }
+    if let course = account?.course, course.group.group == group, symbols.hasServerLogs, !scenes.isEmpty {
+      phases = Lane(phasesOf: course).bars
+    }
     findOutages()
     outline = (elections + steps.indices.filter { steps[$0].isFault }).uniqued.sorted()
     pairOperations(symbols)

@@ -7,6 +7,8 @@ struct FileLinesJSON {
   private static let repetitionReach = 8
   /// An entry that comes this many nanoseconds later is no repetition.
   private static let pauseMaximum: UInt64 = 300_000_000_000
+  /// A message begins within this many bytes.
+  private static let headerMaximum = 400
 
   let file: SourceFile
 
@@ -37,7 +39,14 @@ struct FileLinesJSON {
         latest = time / 1000
       }
     }
+    json.member("message", lines.map { file.isLog && $0.time != nil ? Self.startOfMessage(in: $0.text) : 0 })
     json.array("text") { json in for line in lines { json.value(line.text) } }
+  }
+
+  /// In UTF-16 units, as JavaScript counts.
+  private static func startOfMessage(in text: String) -> Int {
+    let bytes = Array(text.utf8.prefix(headerMaximum))
+    return String(decoding: bytes[..<LogLineScanner.startOfMessage(in: bytes)], as: UTF8.self).utf16.count
   }
 
   /// For each line, the distance to the earlier line that it repeats, or 0.

@@ -1,0 +1,118 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// Rebuilds the logs of servers that show no appends, from the requests that they send and accept (Raft §5.3).
+struct LogRebuilder {
+  private struct Request {
+    let message: Message
+    /// The sender's log when the request arrived.
+    let senderLog: ShownLog
+  }
+
+  /// A server's older unanswered requests are forgotten.
+  private static let pendingMaximum = 32
+
+  private var pending: [ServerID: [Request]] = [:]
+  private var ledTerms: [ServerID: Term] = [:]
+  /// The servers whose own lines show their appends.
+  private var appending: Set<ServerID> = []
+  /// Whether a message has added to a log.
+  private(set) var hasRebuilt = false
+
+  /// The log after an event.
+  ///
+  /// - Parameter logOf: the present log of another server.
+  mutating func log(after selected: SelectedEvent, logOf: (ServerID) -> ShownLog?) -> ShownLog {
+    let (event, server) = (selected.event, selected.event.server)
+    if case .entriesAppended = event.kind { appending.insert(server) }
+    guard !appending.contains(server) else { return selected.logAfter }
+    if let term = selected.after.ledTerm { ledTerms[server] = term }
+    var log = selected.logBefore
+    switch event.kind {
+    case .start: pending[server] = nil
+    case .messageReceived(let message) where message.body.comesFromLeader:
+      let request = Request(message: message, senderLog: logOf(message.source) ?? ShownLog())
+      pending[server] = pending[server, default: []].suffix(Self.pendingMaximum) + [request]
+    case .messageSent(let message): take(message, of: server, into: &log)
+    default: break
+    }
+    if let end = event.observation.lastLog.value { explain(end, of: server, in: &log) }
+    log.follow(event)
+    return log
+  }
+
+  private mutating func take(_ message: Message, of server: ServerID, into log: inout ShownLog) {
+    switch message.body {
+    case .appendEntriesRequest(let request):
+      // A request that was built before the log changed says nothing about it now.
+      guard request.entries.entries.allSatisfy({ log[$0.index].term.agrees(with: $0.term) }) else { return }
+      store(request, from: ShownLog(), in: &log, isOwn: true)
+    case .requestVoteRequest(let request):
+      if let end = request.lastLog.value { explain(end, of: server, in: &log) }
+    case .appendEntriesResponse(let response): answer(message, response.success, response.matchIndex, into: &log)
+    case .installSnapshotResponse(let response): answer(message, response.success, response.matchIndex, into: &log)
+    default: break
+    }
+  }
+
+  private mutating func answer(
+    _ reply: Message, _ success: Observed<Bool>, _ match: Observed<LogIndex>, into log: inout ShownLog
+  ) {
+    let requests = pending[reply.source] ?? []
+    let answered = requests.indices.filter { i in
+      let message = requests[i].message
+      return .known(message.source) == reply.destination && message.body.replyType == reply.body.type
+        && (success != .known(true) || message.term.agrees(with: reply.term) && match.agrees(with: message.lastEntry.map(\.index)))
+    }
+    guard let place = answered.last else { return }
+    pending[reply.source]?.remove(at: place)
+    if success == .known(true) { store(requests[place], in: &log) }
+  }
+
+  /// Accounts for a shown end of a log, if a request that is not answered yet or the server's own leadership has led to it.
+  private mutating func explain(_ end: LogPosition, of server: ServerID, in log: inout ShownLog) {
+    guard log[end.index].term != .known(end.term) else { return }
+    if let request = pending[server]?.last(where: { $0.message.lastEntry == .known(end) }) {
+      store(request, in: &log)
+    } else if ledTerms[server] == end.term {
+      log.hold(LogEntry(index: end.index, term: .known(end.term)))
+    }
+  }
+
+  private mutating func store(_ request: Request, in log: inout ShownLog) {
+    switch request.message.body {
+    case .appendEntriesRequest(let body): store(body, from: request.senderLog, in: &log, isOwn: false)
+    case .installSnapshotRequest(let body):
+      log.hold(LogEntry(index: body.snapshot.lastIncludedIndex, term: body.snapshot.lastIncludedTerm))
+    default: break
+    }
+  }
+
+  /// A log that cannot have the entry before the request's keeps what it has, because the trace does not show what it did.
+  private mutating func store(_ request: AppendEntriesRequest, from sender: ShownLog, in log: inout ShownLog, isOwn: Bool) {
+    if let previous = request.prevLog.value, previous.index > .zero {
+      let isBeyondEnd = !isOwn && log.end.value.map { $0 < previous.index } == true
+      guard log[previous.index].term.agrees(with: .known(previous.term)), !isBeyondEnd else { return }
+      log.hold(LogEntry(index: previous.index, term: .known(previous.term)))
+      log.complete(from: sender, through: previous.index)
+    }
+    for entry in request.entries.entries { log.hold(entry) }
+    hasRebuilt = true
+  }
+}
+
+extension Message {
+  /// The entry up to which a follower's log equals the leader's once it has accepted this request.
+  fileprivate var lastEntry: Observed<LogPosition> {
+    let last: LogEntry?
+    switch body {
+    case .appendEntriesRequest(let request) where request.entries.isWhole:
+      guard let entry = request.entries.entries.last else { return request.prevLog }
+      last = entry
+    case .installSnapshotRequest(let request):
+      last = LogEntry(index: request.snapshot.lastIncludedIndex, term: request.snapshot.lastIncludedTerm)
+    default: last = nil
+    }
+    return last?.position ?? .unknown
+  }
+}

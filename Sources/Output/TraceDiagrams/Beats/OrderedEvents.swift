@@ -1,0 +1,81 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The pooled events in the order of display, with the values of all servers at each.
+///
+/// A "place" is an index into `events`.
+struct OrderedEvents {
+  let events: [SelectedEvent]
+  /// One for each event.
+  let changes: [ValueChange]
+  /// The servers that have a state, in natural order.
+  let servers: [ServerID]
+  /// For each event, the places of its exchange (see `Exchanges`).
+  private let exchanges: [[Int]]
+  private let partitions: [ServerID: [TestNotes.Partition]]
+  private let isOneFile: Bool
+
+  /// - Parameter indices: if there are any, only the entries at these indices count as applied.
+  init(_ pool: [SelectedEvent], appliedAt indices: [LogIndex], _ sentences: Sentences) {
+    let events = pool.sorted { $0.displayKey < $1.displayKey }
+    var applied: [ServerID: LogEntry] = [:]
+    changes = events.enumerated().map { place, selected in
+      let server = selected.event.server
+      var (before, after) = (ServerValues(selected.before, selected.logBefore), ServerValues(selected.after, selected.logAfter))
+      before.applied = applied[server]
+      if selected.event.kind == .start { applied[server] = nil }
+      if case .applied(let entry) = selected.event.kind, indices.isEmpty || indices.contains(entry.index) {
+        applied[server] = entry
+      }
+      after.applied = applied[server]
+      (before.commit, after.commit) = (selected.announcedBefore ?? before.commit, selected.announced ?? after.commit)
+      return ValueChange(place: place, server: server, before: before, after: after)
+    }
+    var exchanges = events.indices.map { [$0] }
+    for places in Exchanges.all(of: events, pairing: MessagePairing(events.map(\.event))) {
+      for place in places { exchanges[place] = places }
+    }
+    let servers = events.map(\.event.server).uniqued.filter { !sentences.symbols.areClients($0) }
+    let notes = sentences.symbols.testNotes
+    partitions = Dictionary(uniqueKeysWithValues: servers.map { ($0, notes.partitions(of: $0, among: servers)) })
+    self.servers = servers.sorted { NaturalOrder.isBefore(sentences.name($0), sentences.name($1)) }
+    (self.events, self.exchanges, isOneFile) = (events, exchanges, events.areFromOneFile)
+  }
+
+  /// The event of a line that shows a statement best; one line can hold several.
+  func place(of position: SourcePosition, _ server: ServerID, _ statement: Statement?) -> Int? {
+    let mark = StoryMark(
+      position: position, server: server, part: .proof, word: "", sentences: [], location: "", statements: statement.asList)
+    return events.indices.reversed().filter { events[$0].event.position == position }
+      .max { mark.fit(events[$0].event) < mark.fit(events[$1].event) }
+  }
+
+  func exchange(of place: Int) -> [Int] { exchanges[place] }
+
+  /// The candidacy and the granted votes that led to the election at a place.
+  func election(endingAt end: Int) -> [Int] {
+    guard let term = events[end].after.term.value else { return [] }
+    let election = ServerTerm(server: events[end].event.server, term: term)
+    let steps = (0..<end).filter { events[$0].election == election && !events[$0].isBookkeeping }
+    let votes = steps.filter { events[$0].event.kind.grantsVote }
+    return steps.filter { events[$0].becomes(.candidate) && events[$0].event.kind.message == nil }
+      + votes.flatMap(exchange).filter { $0 < end }
+  }
+
+  /// Each server's values after the event at a place; none for a server whose events until then were not kept.
+  func values(at place: Int) -> [ServerID: ServerValues] {
+    var values: [ServerID: ServerValues] = [:]
+    let now = events[place]
+    for server in servers {
+      guard let own = events[...place].lastIndex(where: { $0.event.server == server }) else { continue }
+      let isOutdated = own != place && isOneFile && events[own].hasUnseenSteps(before: now)
+      var known = isOutdated ? ServerValues() : changes[own].after
+      if own != place, !isOneFile, events[own].hasUnseenSteps(before: now) {
+        known = ServerValues(events[own].after.afterUnseenSteps, ShownLog())
+      }
+      known.isCutOff = partitions[server]?.contains { $0.contains(now.event.position) } == true
+      values[server] = known
+    }
+    return values
+  }
+}

@@ -1,0 +1,223 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// One fault of one machine, which is one bar of a timeline.
+struct DrawnFault {
+  /// Nil for a fault of the whole cluster.
+  var server: String?
+  var during: Interval
+  var tone: Lane.Tone
+  /// The condition, which can follow "is": "down".
+  var word: String
+  var isGuess = false
+  var cause: Cause?
+  var isCauseGuess = false
+  var line: SourcePosition?
+  /// The incident that the report states it in.
+  var incident: Incident?
+  var isOpen = false
+
+  var isPlanned: Bool { tone == .absent }
+
+  func bar(_ words: StatisticsSentences) -> Lane.Bar {
+    let reason = cause.map { IncidentSentences.reason($0, isGuess: false, words) }
+    let labels = reason.map { word == Self.vague ? [$0] : ["\(word): \($0)", $0, word] } ?? [word]
+    return Lane.Bar(during: during, tone: tone, labels: labels, isGuess: isGuess || isCauseGuess)
+  }
+
+  /// The condition, or else the cause.
+  func briefly(_ words: StatisticsSentences) -> String {
+    guard word == Self.vague, let cause else { return (isGuess ? "probably " : "") + word }
+    return IncidentSentences.reason(cause, isGuess: isCauseGuess, words)
+  }
+
+  /// What is wrong with some machines, as a sentence.
+  func sentence(about names: [String], _ words: StatisticsSentences) -> String {
+    let reason = cause.map { IncidentSentences.reason($0, isGuess: isCauseGuess && !isGuess, words) }
+    let subject = names.isEmpty ? "The cluster" : Numerals.list(names, "and")
+    if word == Self.vague, let reason { return "\(subject): \(isGuess ? "probably " : "")\(reason)." }
+    return "\(subject) \(names.count > 1 ? "are" : "is") \(isGuess ? "probably " : "")\(word)\(reason.map { ": \($0)" } ?? "")."
+  }
+
+  /// The word for a fault that only its cause describes.
+  fileprivate static let vague = "affected"
+  static let down = "down"
+}
+
+/// Lists the faults of a cluster's phases, and the past incidents that changed no phase.
+struct DrawnFaults {
+  private(set) var all: [DrawnFault] = []
+  private let course: ClusterCourse
+  private let words: StatisticsSentences
+  private let end: Int64
+
+  init(_ course: ClusterCourse, _ words: StatisticsSentences) {
+    (self.course, self.words, end) = (course, words, course.open.end)
+    let recurring = (course.open.incidents + course.open.pastIncidents).filter { $0.recurrence != nil }
+    let episodes = recurring.flatMap(episodes)
+    let others = course.faults.filter { $0.incident?.recurrence == nil }.flatMap(drawn).filter { fault in
+      !episodes.contains { $0.server == fault.server && $0.during.overlaps(fault.during) } || fault.isOpen
+    }
+    all = Self.joined(episodes, gap: Thresholds.jitter) + Self.joined(others, gap: Thresholds.reaction)
+    let past = course.open.pastIncidents.filter { !$0.isPlanned && !$0.isIrrelevantOnceOver && $0.recurrence == nil }
+    for fault in Self.joined(past.suffix(Thresholds.detail).flatMap(traces), gap: Thresholds.pause)
+    where !all.contains(where: { $0.server == fault.server && $0.during.overlaps(fault.during) }) {
+      all.append(fault)
+    }
+    removeRepetitions()
+    all.sort { $0.during.begin < $1.during.begin }
+  }
+
+  /// A fault begins after a downtime that it begins with, and one of the whole cluster is not also one of each server.
+  private mutating func removeRepetitions() {
+    let (downtimes, shared) = (all.filter { $0.word == DrawnFault.down }, all.filter { $0.server == nil })
+    all = all.compactMap { fault in
+      guard fault.server != nil, fault.word != DrawnFault.down else { return fault }
+      guard !shared.contains(where: { $0.cause == fault.cause && $0.during.overlaps(fault.during) }) else { return nil }
+      let start = Interval(fault.during.begin, fault.during.begin)
+      guard let down = downtimes.last(where: { $0.server == fault.server && $0.during.overlaps(start, slack: Thresholds.reaction) }),
+        down.during.end > fault.during.begin
+      else { return fault }
+      var rest = fault
+      rest.during.begin = down.during.end
+      // Peers notice a restart some seconds late.
+      let isOwn = rest.during.begin < rest.during.end && (fault.isOpen || rest.during.length > Thresholds.staleReport)
+      return isOwn ? rest : nil
+    }
+  }
+
+  /// Gaps in the evidence do not split a fault.
+  private static func joined(_ faults: [DrawnFault], gap: Int64) -> [DrawnFault] {
+    var (joined, latest): ([DrawnFault], [String?: Int]) = ([], [:])
+    for fault in faults.sorted(by: { $0.during.begin < $1.during.begin }) {
+      if let i = latest[fault.server], joined[i].cause == fault.cause, joined[i].tone == fault.tone,
+        joined[i].during.overlaps(fault.during, slack: gap)
+      {
+        joined[i].during = joined[i].during.union(fault.during)
+        if fault.isOpen { (joined[i].isOpen, joined[i].incident) = (true, fault.incident) }
+      } else {
+        latest[fault.server] = joined.count
+        joined.append(fault)
+      }
+    }
+    return joined
+  }
+
+  private func group(_ id: GroupID) -> StatisticsReport.Group { course.groups.first { $0.group == id } ?? course.group }
+
+  private func drawn(_ fault: ClusterFault) -> [DrawnFault] {
+    let group = group(fault.group)
+    let ledger = group.ledger ?? course.ledger
+    var base = DrawnFault(
+      during: Interval(fault.began, fault.ended ?? max(end, fault.began)), tone: fault.effect == .impairs ? .impaired : .out,
+      word: DrawnFault.vague, cause: fault.cause, incident: fault.incident, isOpen: fault.ended == nil)
+    var claims: [Party?: Claim] = [:]
+    switch fault.evidence {
+    case .claim(let claim, _):
+      // The top row shows a missing leader or quorum.
+      guard claim.kind != .noLeader, claim.kind != .noQuorum else { return [] }
+      claims[fault.servers.first] = claim
+      base.incident = group.incidents.first { ($0.effects + $0.missingVoters.map(\.fault)).contains { $0.id == claim.id } }
+    case .incident(let incident):
+      (base.isCauseGuess, base.line) = (incident.isGuess, IncidentSentences(incident, words).line)
+      base.word = incident.word
+      if incident.isPlanned { base.tone = .absent }
+      for server in fault.servers {
+        claims[server] = incident.effects.first { $0.says.subjects == [server] && $0.condition(words) != nil }
+      }
+    case .warning(let warning): (base.word, base.line) = (DrawnFault.vague, warning.facts[0].mainLine)
+    case .withoutLeader(let own), .downInOtherGroups(let own): for claim in own { claims[claim.subject] = claim }
+    case .otherCluster(let claim): claims[claim.subject] = claim
+    case .errors(let errors): (base.word, base.line) = ("logging errors", errors.first?.lines.first)
+    case .groupsWithoutLeader, .frequentElections, .noSuccessor: return []
+    }
+    let parties: [Party?] = fault.servers.isEmpty ? [nil] : fault.servers
+    return parties.compactMap { party in
+      var own = base
+      own.server = party.map(words.name)
+      if let claim = claims[party] { describe(&own, by: claim, ledger) }
+      return own.word == DrawnFault.vague && own.cause == nil ? nil : own
+    }
+  }
+
+  private func describe(_ fault: inout DrawnFault, by claim: Claim, _ ledger: Ledger) {
+    let explanation = ledger.cause(of: claim)
+    (fault.word, fault.cause) = (claim.condition(words) ?? fault.word, explanation?.says.cause ?? fault.cause)
+    // If the cause is at the server, it does not matter who noticed.
+    if claim.kind == .unreachable, fault.cause?.effect.isAboutLink == false { fault.word = "unreachable" }
+    fault.isGuess = claim.isGuess
+    if fault.cause != fault.incident?.cause { fault.isCauseGuess = explanation?.isGuess == true }
+    if fault.cause == fault.incident?.cause { fault.isCauseGuess = fault.incident?.isGuess == true }
+    if fault.cause?.isRequestedStop == true { fault.tone = .absent }
+    let error = ledger.derivation(of: [claim]).first { $0.fact is Problem }?.lines.first
+    fault.line = fault.line ?? (claim.kind == .down && fault.isOpen ? claim.lines.last : claim.lines.first) ?? error
+  }
+
+  /// One fault for each time that a recurring one struck.
+  private func episodes(of incident: Incident) -> [DrawnFault] {
+    guard let effect = incident.recurrence, let ledger = course.groups.first(where: { $0.incidents.contains(incident) })?.ledger
+    else { return [] }
+    return ledger.premises(of: effect).compactMap { claim in
+      guard let server = claim.subject else { return nil }
+      let isOut = [.down, .unreachable, .lacksLeader].contains(claim.kind)
+      guard isOut || effect.kind == .keepsLosingLeader else { return nil }
+      return DrawnFault(
+        server: words.name(server), during: claim.during, tone: .out,
+        word: incident.cause == nil || effect.kind == .keepsFailing ? claim.condition(words) ?? "deposed" : DrawnFault.vague, cause: incident.cause,
+        isCauseGuess: incident.isGuess, line: claim.lines.first, incident: incident, isOpen: claim.isCurrent)
+    }
+  }
+
+  /// The periods in which the lines of an incident that set no condition were logged.
+  private func traces(of incident: Incident) -> [DrawnFault] {
+    var base = DrawnFault(
+      during: Interval(incident.period.lowerBound, incident.period.upperBound), tone: .impaired, word: DrawnFault.vague,
+      cause: incident.cause, isCauseGuess: incident.isGuess, line: IncidentSentences(incident, words).line, incident: incident)
+    guard incident.cause != nil, incident.impact != .refusesWrites else { return [] }
+    let slow = incident.evidence.all(Problem.self).filter { $0.cause?.effect == .slows }
+    guard slow.isEmpty else {
+      return slow.flatMap { problem in
+        (problem.delays.isEmpty ? [problem.interval] : problem.delays).map { during in
+          (base.server, base.during, base.cause) = (words.name(problem.culprit ?? problem.reporter), during, problem.cause)
+          (base.line, base.isCauseGuess) = (problem.lines[0], false)
+          return base
+        }
+      }
+    }
+    return (incident.culprits.isEmpty ? incident.victims : incident.culprits).map { party in
+      base.server = words.name(party)
+      return base
+    }
+  }
+}
+
+extension Incident {
+  /// The claim that it keeps returning.
+  var recurrence: Claim? { effects.first { $0.kind == .keepsFailing || $0.kind == .keepsLosingLeader } }
+
+  fileprivate var word: String {
+    switch impact {
+    case _ where isStray: "on its own"
+    case .down: DrawnFault.down
+    case .cannotJoin: "unable to join"
+    case .removed: "removed"
+    default: DrawnFault.vague
+    }
+  }
+}
+
+extension Claim {
+  /// The words for the condition that the claim states; nil if it states none.
+  fileprivate func condition(_ words: StatisticsSentences) -> String? {
+    switch kind {
+    case .down: DrawnFault.down
+    case .unreachable: says.others.count == 1 && isCurrent ? "unreachable from \(words.names(says.others))" : "unreachable"
+    case .cutOff: says.count == nil && !says.others.isEmpty ? "cut off from \(words.names(says.others))" : "cut off"
+    case .cannotJoin: "unable to join"
+    case .lacksLeader: "without a leader"
+    case .refusesWrites: "refusing writes"
+    case .failing: "failing"
+    default: nil
+    }
+  }
+}

@@ -1,0 +1,75 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The words around a diagram: a title that says what went wrong, one sentence, and what a reader must know besides.
+struct PictureHeading: Sendable {
+  /// Empty for a bare diagram, which has no prose.
+  private(set) var title: String
+  var sentence: String?
+  /// Sentences for the footer.
+  var remarks: [String] = []
+  /// The title for a screen reader and a browser's tab, which also names the violated property.
+  private(set) var name: String
+
+  var isBare: Bool { title.isEmpty }
+
+  init(title: String, sentence: String? = nil) { (self.title, self.sentence, name) = (title, sentence, title) }
+
+  /// - Parameter focus: what the diagram of a cluster is about.
+  init(_ report: Headline, _ verdict: Verdict, focus: Focus?, _ words: StatisticsSentences) {
+    let outcome = verdict == .inconclusive ? "Inconclusive: \(report.clause)" : report.clause.asSentence.withoutFullStop
+    if let cluster = report.cluster, let focus {
+      self.init(cluster, focus, words)
+    } else if let story = report.story {
+      let reason = story.cause.map { ($0.isCertain ? "" : "Probable cause: ") + $0.text.firstSentence }
+      self.init(title: story.headline.asSentenceStart, sentence: reason ?? story.failures.first?.sentence)
+    } else {
+      self.init(title: report.finding?.withoutFullStop ?? (report.name == nil ? outcome : report.clause))
+    }
+    if let property = report.name { name = "Violates \(property): \(report.clause)" }
+    if verdict == .inconclusive, title != outcome { remarks = [outcome + "."] }
+  }
+
+  /// A fault that is over is the title, and the state at the end of the logs follows.
+  init(_ cluster: ClusterAccount, _ focus: Focus, _ words: StatisticsSentences) {
+    let state = cluster.state.map { "\($0.word): " } ?? ""
+    if let past = focus.past, !focus.isCurrent {
+      let age = past.age.hasSuffix(" ago") ? "That was \(past.age.dropLast(4)) before the logs end. " : ""
+      self.init(title: past.sentence.withoutFullStop, sentence: Self.stateAtEnd(of: cluster.course, words).map { age + $0 })
+      return
+    }
+    let sentence = cluster.remarks.isEmpty ? nil : cluster.remarks.prefix(2).joined(separator: " ")
+    self.init(title: state + cluster.sentence.withoutFullStop, sentence: sentence)
+  }
+
+  /// Nil if the user has chosen a period that ends earlier.
+  static func stateAtEnd(of course: ClusterCourse, _ words: StatisticsSentences) -> String? {
+    guard course.chosenPhase == nil else { return nil }
+    let opening = course.phase.state == .noFault ? "No fault is open at the end: " : "At the end: "
+    return opening + PhaseSentences(course.phase, words).text
+  }
+
+  /// The heading with the user's title, if there is one.
+  func titled(_ own: String?) -> PictureHeading {
+    guard let own else { return self }
+    var heading = own.isEmpty ? PictureHeading(title: "") : self
+    (heading.title, heading.name) = (own, own.isEmpty ? "Diagram of a Raft run" : own)
+    return heading
+  }
+
+  /// The heading of a model checker's behavior.
+  init(_ account: BehaviorAccount, _ verdict: Verdict) {
+    let outcome = verdict == .inconclusive ? "Inconclusive: \(account.headline)" : account.headline.asSentence.withoutFullStop
+    self.init(title: account.title ?? (verdict == .violates ? account.headline.asSentenceStart : outcome))
+    sentence = account.title == nil ? account.words.statedFailure : account.assessment
+    remarks = account.caveats
+    if verdict == .violates { name = "Violates \(account.violation?.name ?? "Raft"): \(account.headline)" }
+  }
+}
+
+extension String {
+  var withoutFullStop: String { hasSuffix(".") ? String(dropLast()) : self }
+
+  /// Up to and including the first full stop that a blank follows.
+  var firstSentence: String { firstRange(of: ". ").map { String(self[...$0.lowerBound]) } ?? self }
+}

@@ -1,0 +1,169 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// What a storyboard shows of each server at each beat, without coordinates.
+struct StoryboardCells {
+  /// A log entry, or a value such as a term or a vote.
+  struct Box: Equatable {
+    enum Kind: Equatable {
+      case value
+      /// The term is nil if it is unknown.
+      case entry(Term?)
+      /// The place of an entry that the log lacks.
+      case gap
+    }
+
+    var kind = Kind.value
+    var text = ""
+    var isCommitted = false
+    /// Whether it is one of the two values that clash.
+    var isFramed = false
+  }
+
+  struct Cell {
+    /// The role and the like, above the boxes.
+    var tag = ""
+    var isTagFramed = false
+    /// For a log, one for each of `indices`; nil where it has no entry.
+    var boxes: [Box?] = []
+    /// Whether the log has entries after the last index.
+    var continues = false
+    var isEmpty = false
+    var leads = false
+    /// Whether the server takes no part, because it is down or cut off.
+    var isFaded = false
+  }
+
+  /// The log indices that are drawn, in order; empty unless the rows are logs.
+  private(set) var indices: [LogIndex] = []
+  /// The servers of which anything is drawn, with a cell for each beat.
+  private(set) var rows: [(server: ServerID, cells: [Cell])] = []
+  private let beats: Beats
+  private let sentences: Sentences
+  private var subject: Argument.Subject
+
+  /// - Parameter room: the width that is left for the entries of one log.
+  init(_ beats: Beats, room: Double, _ sentences: Sentences) {
+    (self.beats, self.sentences, subject) = (beats, sentences, beats.argument.subject)
+    let all = beats.all.flatMap(\.values.values)
+    if subject == .logs || subject == .commands {
+      chooseIndices(top: all.map(\.log.lastKnownIndex).max() ?? .zero, room: room)
+      if indices.isEmpty { subject = .terms }
+    }
+    if subject == .votes, all.allSatisfy({ !$0.vote.isKnown }) { subject = .terms }
+    rows = beats.servers.map { server in (server, beats.all.map { cell(of: server, at: $0) }) }
+    for side in beats.argument.sides + beats.argument.details { frame(side) }
+    rows.removeAll { $0.cells.allSatisfy { $0.tag.isEmpty && !$0.isEmpty && $0.boxes.allSatisfy { $0 == nil } } }
+  }
+
+  /// The width of one log entry.
+  var entryWidth: Double {
+    let texts = rows.flatMap(\.cells).flatMap(\.boxes).compactMap { $0?.text }
+    return max(Self.width(of: indices.last ?? .zero), (texts.map { TextStyle.paragraph.width(of: $0) }.max() ?? 0) + 8)
+  }
+
+  private static func width(of index: LogIndex) -> Double { max(26, TextStyle.strong.width(of: "\(index)") + 4) }
+
+  /// The compared indices, and as many of their neighbours as fit.
+  private mutating func chooseIndices(top: LogIndex, room: Double) {
+    var compared = beats.argument.indices
+    if compared.isEmpty, top > .zero {
+      let last = beats.all.first { $0.part == .wrongStep } ?? beats.all.last
+      compared = [last?.values[last?.server ?? beats.servers[0]]?.log.lastKnownIndex ?? top].map { $0 == .zero ? top : $0 }
+    }
+    guard let highest = compared.max() else { return }
+    let last = max(top, highest)
+    let width = max(Self.width(of: highest.next), subject == .commands ? 44 : 0)
+    let count = max(compared.count, min(Int(room / width), 6))
+    var chosen = Set(compared)
+    for distance in 1...UInt64(count) {
+      let neighbours = compared.sorted().flatMap { [$0.rawValue &- distance, $0.rawValue &+ distance] }
+      for number in neighbours where (1...last.rawValue).contains(number) && chosen.count < count { chosen.insert(LogIndex(number)) }
+    }
+    indices = chosen.sorted()
+  }
+
+  private func cell(of server: ServerID, at beat: Beat) -> Cell {
+    guard let values = beat.values[server] else { return Cell() }
+    var cell = Cell(leads: values.leads, isFaded: values.isCutOff || values.role == .down)
+    cell.tag = tag(values, of: server, at: beat).joined(separator: ", ")
+    let term = values.term.map { Box(text: "term \($0)") }
+    switch subject {
+    case .terms: cell.boxes = [term]
+    case .votes:
+      let vote = values.vote.value.map { $0.map { "vote: " + name($0) } ?? "no vote" }
+      cell.boxes = [term, vote.map { Box(text: $0) }]
+    case .applied:
+      let command = values.applied?.payload.value.map { ": " + ClippedText.end(sentences.phrase($0), limit: 10) }
+      cell.boxes = [values.applied.map { Box(text: "applied \($0.index)\(command ?? "")") }]
+    case .members:
+      cell.boxes = [values.members.map { Box(text: sentences.symbols[$0].voters.map { name($0) }.joined(separator: " ")) }]
+    case .logs, .commands:
+      cell.boxes = indices.map { entry(at: $0, values) }
+      cell.isEmpty = values.log.end == .known(.zero)
+      cell.continues = values.log.lastKnownIndex > indices.last ?? .zero
+    }
+    return cell
+  }
+
+  private func name(_ server: ServerID) -> String { ClippedText.middle(sentences.name(server), limit: 12) }
+
+  private func entry(at index: LogIndex, _ values: ServerValues) -> Box? {
+    guard index <= values.log.lastKnownIndex else { return nil }
+    let entry = values.log[index]
+    let command = entry.payload.value.map { ClippedText.middle(sentences.phrase($0), limit: 6) }
+    let text = subject == .commands ? command : entry.term.value.map { "\($0)" }
+    return Box(kind: .entry(entry.term.value), text: text ?? "", isCommitted: index <= values.commit ?? .zero)
+  }
+
+  /// The words above a server's boxes; a follower needs none.
+  private func tag(_ values: ServerValues, of server: ServerID, at beat: Beat) -> [String] {
+    var parts = values.role == .role(.follower) ? [] : values.role.word.asList
+    let showsTerm = subject != .terms && subject != .votes && (values.leads || values.role == .role(.candidate))
+    if showsTerm, let term = values.term { parts.append("term \(term)") }
+    if subject == .votes, let counted = values.counted, counted.contains(where: { $0 != server }) {
+      parts.append("counts " + counted.map { name($0) }.sorted(by: NaturalOrder.isBefore).joined(separator: " "))
+    }
+    if values.isCutOff, values.role != .down { parts.append("cut off") }
+    let isExcluded = beats.argument.supporters.map { !$0.contains(server) } == true
+    if beat.part == .wrongStep, isExcluded, server != beat.server { parts.append("does not count") }
+    return parts
+  }
+
+  /// Frames a compared value where it is drawn: at the proof's last step, or else at the first beat that has it since.
+  private mutating func frame(_ side: Argument.Side) {
+    guard let value = side.value else { return }
+    let wrong = beats.all.firstIndex { $0.part == .wrongStep } ?? 0
+    let own = beats.all.indices.filter { beats.all[$0].server == side.server }
+    let order =
+      side.isNow || side.server == nil
+      ? Array(wrong..<beats.all.count) + (0..<wrong).reversed() : own + (0..<wrong).reversed() + (wrong..<beats.all.count)
+    for column in order {
+      let values = beats.all[column].values
+      let showing = rows.indices.filter { rows[$0].server == side.server ?? rows[$0].server && values[rows[$0].server]?.shows(value) == true }
+      guard let row = showing.first(where: { values[rows[$0].server]?.leads == true }) ?? showing.first else { continue }
+      return frame(value, row: row, column: column)
+    }
+  }
+
+  private mutating func frame(_ value: ServerValues.Value, row: Int, column: Int) {
+    var cell = rows[row].cells[column]
+    defer { rows[row].cells[column] = cell }
+    // A value that is part of the argument is drawn in full, even at a server that is cut off.
+    cell.isFaded = false
+    let place = value.index.flatMap(indices.firstIndex)
+    switch (value, subject) {
+    case (.leads, _): cell.isTagFramed = true
+    case (.term, .terms), (.term, .votes), (.applied, .applied): cell.boxes[0]?.isFramed = true
+    case (.vote, .votes): cell.boxes[1]?.isFramed = true
+    case (.commit(let index), _):
+      cell.isTagFramed = true
+      cell.tag = (cell.leads ? "leader, " : "") + "commit index \(index)"
+    case (.entry, _), (.noEntry, _):
+      guard let place else { return }
+      cell.boxes[place] = cell.boxes[place] ?? Box(kind: .gap)
+      cell.boxes[place]?.isFramed = true
+    default: break
+    }
+  }
+}
