@@ -22,5 +22,5 @@ extension Cause {
   static var stoppedAfterStart: Cause? { CauseTable.builtIn["StoppedAfterStart"] }
   package static var duplicateIdentity: Cause? { CauseTable.builtIn["DuplicateIdentity"] }
   static var peerSeen: Cause? { CauseTable.builtIn["PeerSeen"] }
-  static var memberRemoved: Cause? { CauseTable.builtIn["MemberRemoved"] }
+  package static var memberRemoved: Cause? { CauseTable.builtIn["MemberRemoved"] }
 }

@@ -11,7 +11,7 @@ extension Argument {
       ?? comparisons.fallback(refutation.proof, values: [miss?.expected, miss?.found].compactMap { $0 })
     (conclusion, rule) = (conclusion ?? words.cause, words.rule)
     code = refutation.position.caller.map { VisibleText.escaped(sentences.symbols[$0]) }
-    distrustsMessage = [.requestShowsOwnLog, .entriesSentAreOwn].contains(miss?.rule.entry)
+    if [.requestShowsOwnLog, .entriesSentAreOwn].contains(miss?.rule.entry) { distrustsMessage = true }
   }
 
   init(_ violation: Violation, _ sentences: Sentences) {
@@ -66,7 +66,7 @@ extension Argument {
 extension Comparisons {
   fileprivate func of(_ refutation: Refutation, _ miss: NearMiss) -> Argument? {
     ofTerms(refutation, miss) ?? ofVotes(refutation, miss) ?? ofLogs(refutation, miss) ?? ofCommits(refutation, miss)
-      ?? ofAppliedEntries(refutation.proof)
+      ?? ofAppliedEntries(refutation.proof, inLogs: true)
   }
 
   private func ofTerms(_ refutation: Refutation, _ miss: NearMiss) -> Argument? {
@@ -161,20 +161,24 @@ extension Comparisons {
       return applies(index, "\(n)'s commit index", commit, "\(index) > \(commit), so \(n) must not apply it yet.")
     case (.appliedInOrder, .index(let next)?, .index(let index)?) where index != next:
       guard case .applied = refutation.shown else { return nil }
-      return applies(index, "the next entry to apply", next, "\(n) must apply each entry once, and in order.")
+      var argument = applies(index, "the next entry to apply", next, "\(n) must apply each entry once, and in order.")
+      argument.details = [earlier("", "", .applied(LogEntry(index: next.previous, term: .unknown)))]
+      return argument
     default: return nil
     }
   }
 
   /// Two lines that apply different commands at one index.
-  private func ofAppliedEntries(_ lines: [Witness]) -> Argument? {
+  ///
+  /// - Parameter inLogs: whether the broken rule is about the logs that the commands come from.
+  private func ofAppliedEntries(_ lines: [Witness], inLogs: Bool = false) -> Argument? {
     let applied = lines.compactMap { line in
       if case .applied(let entry) = line.statement { (server: line.server, entry: entry) } else { nil }
     }
     guard applied.count == 2, applied[0].entry.index == applied[1].entry.index,
       !applied[0].entry.payload.agrees(with: applied[1].entry.payload)
     else { return nil }
-    return entries(applied[0], applied[1], areApplied: true)
+    return entries(applied[0], applied[1], areApplied: !inLogs)
   }
 
   fileprivate static func of(_ clash: Clash, _ lines: [Witness], _ sentences: Sentences) -> Argument? {

@@ -39,6 +39,8 @@ struct Argument: Sendable {
   /// Whether the wrong step's own message misstates its sender's log.
   var distrustsMessage = false
 
+  var comparesCommands: Bool { subject == .commands || subject == .applied && sides.count { $0.value != nil } == 2 }
+
   var indices: [LogIndex] { (sides + details).compactMap { $0.value?.index }.filter { $0 > .zero }.uniqued }
 
   /// Adds the entry that a server wrongly commits, and the different one that the latest leader has at its index.
@@ -166,10 +168,12 @@ struct Comparisons {
   /// - Parameter own: the term of the server's entry at that index; nil if it has none.
   func acceptance(after previous: LogPosition, own: Term?) -> Argument {
     let value = own.map { entry(LogPosition(term: $0, index: previous.index)) } ?? .noEntry(previous.index)
-    return compare(
+    var argument = compare(
       .logs, plain("the leader's entry \(previous.index)", "term \(previous.term)", entry(previous)),
       now("\(n)'s entry \(previous.index)", own.map { "term \($0)" } ?? "none", value),
       "They differ, so \(n) must reject a request that follows this entry.")
+    argument.distrustsMessage = own == nil
+    return argument
   }
 
   /// Two entries at one index, with the servers that have them.

@@ -66,7 +66,7 @@ struct BeatCaptions {
       index < before.commit ?? .zero
         ? "lowers its commit index to \(index)" : index == .zero ? "has commit index 0" : "commits entry \(index)"
     case .applied(let entry):
-      entry.payload.value.flatMap(sentences.text).map { "applies \(ClippedText.end($0, limit: 14)) as entry \(entry.index)" }
+      entry.payload.value.flatMap { argument.comparesCommands ? sentences.text(of: $0) : nil }.map { "applies \(ClippedText.end($0, limit: 14)) as entry \(entry.index)" }
         ?? "applies entry \(entry.index)"
     case .sent(let message): sending(message, by: server)
     case .received(let message): "gets \(name(message.source))'s \(noun(message, isCurrent: message.term.value == before.term))"

@@ -19,8 +19,7 @@ struct EventBeats {
   /// Nil if the lines of the finding are not among the events.
   init?(_ finding: CitedFinding, in pool: [SelectedEvent], _ sentences: Sentences) {
     let argument = finding.argument
-    let comparesCommands = argument.subject == .applied && argument.sides.allSatisfy { $0.value != nil }
-    self.init(OrderedEvents(pool, appliedAt: comparesCommands ? argument.indices : [], sentences), argument, sentences)
+    self.init(OrderedEvents(pool, appliedAt: argument.comparesCommands ? argument.indices : [], sentences), argument, sentences)
     addCitedLines(of: finding)
     let end = candidates.last { $0.lines.contains { $0.position == finding.end } }?.beat.place
     guard let end = end ?? candidates.last?.beat.place else { return nil }
@@ -82,7 +81,10 @@ struct EventBeats {
       let before = ordered.changes[place].before
       // A first start shows nothing that a later beat would not.
       if case .started? = line.statement, !line.isCause, ordered.events[place].isFirst { continue }
-      let caption = line.statement.map { captions.caption($0, of: line.server, before: before) } ?? line.sentence
+      var statement = line.statement
+      // The replay's term after an arrival is the one that the server should have.
+      if case .inTerm? = statement, let message = ordered.events[place].event.arrivingMessage { statement = .received(message) }
+      let caption = statement.map { captions.caption($0, of: line.server, before: before) } ?? line.sentence
       var next = Candidate(beat: beat(at: place, caption), rank: line.isContext ? 6 : 3, lines: [line])
       while let last = candidates.last, let joined = joining(last, with: next, trigger: finding.trigger) {
         next = joined
@@ -193,8 +195,8 @@ struct EventBeats {
         return own.place == change.place
           || candidate.beat.part == .origin && own.server == change.server && own.after.shows(value)
       }
-      guard !isCited else { continue }
       var beat = beat(at: change.place, captions.caption(change, bringing: value))
+      guard !isCited, !candidates.contains(where: { $0.beat.caption == beat.caption }) else { continue }
       if ordered.events[change.place].event.departingMessage?.body.isResponse == false { beat.arrow = nil }
       candidates.append(Candidate(beat: beat, rank: 4))
     }
@@ -216,7 +218,8 @@ struct EventBeats {
         beat.values[line.server] = ordered.place(of: line.position, line.server, line.statement).map { ordered.changes[$0].after }
       }
       for line in candidate.lines where line.server == beat.server && line.position == beat.position {
-        if let entry = line.statement?.entry, entry.term.isKnown { beat.values[beat.server]?.take(.entry(entry)) }
+        guard let entry = line.statement?.entry, entry.term.isKnown || beats.argument.subject == .commands else { continue }
+        beat.values[beat.server]?.take(.entry(entry))
       }
       return beat
     }

@@ -46,7 +46,7 @@ struct LogRebuilder {
     case .appendEntriesRequest(let request):
       // A request that was built before the log changed says nothing about it now.
       guard request.entries.entries.allSatisfy({ log[$0.index].term.agrees(with: $0.term) }) else { return }
-      store(request, from: ShownLog(), in: &log, isOwn: true)
+      store(request, from: ShownLog(), in: &log)
     case .requestVoteRequest(let request):
       if let end = request.lastLog.value { explain(end, of: server, in: &log) }
     case .appendEntriesResponse(let response): answer(message, response.success, response.matchIndex, into: &log)
@@ -81,18 +81,17 @@ struct LogRebuilder {
 
   private mutating func store(_ request: Request, in log: inout ShownLog) {
     switch request.message.body {
-    case .appendEntriesRequest(let body): store(body, from: request.senderLog, in: &log, isOwn: false)
+    case .appendEntriesRequest(let body): store(body, from: request.senderLog, in: &log)
     case .installSnapshotRequest(let body):
       log.hold(LogEntry(index: body.snapshot.lastIncludedIndex, term: body.snapshot.lastIncludedTerm))
     default: break
     }
   }
 
-  /// A log that cannot have the entry before the request's keeps what it has, because the trace does not show what it did.
-  private mutating func store(_ request: AppendEntriesRequest, from sender: ShownLog, in log: inout ShownLog, isOwn: Bool) {
+  /// A log with another entry before the request's keeps what it has, because the trace does not show what it did.
+  private mutating func store(_ request: AppendEntriesRequest, from sender: ShownLog, in log: inout ShownLog) {
     if let previous = request.prevLog.value, previous.index > .zero {
-      let isBeyondEnd = !isOwn && log.end.value.map { $0 < previous.index } == true
-      guard log[previous.index].term.agrees(with: .known(previous.term)), !isBeyondEnd else { return }
+      guard log[previous.index].term.agrees(with: .known(previous.term)) else { return }
       log.hold(LogEntry(index: previous.index, term: .known(previous.term)))
       log.complete(from: sender, through: previous.index)
     }

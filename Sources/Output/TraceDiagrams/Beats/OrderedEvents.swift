@@ -8,7 +8,7 @@ struct OrderedEvents {
   let events: [SelectedEvent]
   /// One for each event.
   let changes: [ValueChange]
-  /// The servers that have a state, in natural order.
+  /// Without clients, in natural order.
   let servers: [ServerID]
   /// For each event, the places of its exchange (see `Exchanges`).
   private let exchanges: [[Int]]
@@ -35,7 +35,8 @@ struct OrderedEvents {
     for places in Exchanges.all(of: events, pairing: MessagePairing(events.map(\.event))) {
       for place in places { exchanges[place] = places }
     }
-    let servers = events.map(\.event.server).uniqued.filter { !sentences.symbols.areClients($0) }
+    let peers = events.compactMap(\.event.kind.message).flatMap { [$0.source] + $0.destination.value.asList }
+    let servers = (events.map(\.event.server) + peers).uniqued.filter { !sentences.symbols.areClients($0) }
     let notes = sentences.symbols.testNotes
     partitions = Dictionary(uniqueKeysWithValues: servers.map { ($0, notes.partitions(of: $0, among: servers)) })
     self.servers = servers.sorted { NaturalOrder.isBefore(sentences.name($0), sentences.name($1)) }
@@ -72,6 +73,12 @@ struct OrderedEvents {
       var known = isOutdated ? ServerValues() : changes[own].after
       if own != place, !isOneFile, events[own].hasUnseenSteps(before: now) {
         known = ServerValues(events[own].after.afterUnseenSteps, ShownLog())
+      }
+      if own == place, !now.event.observation.currentTerm.isKnown {
+        // What a server makes of a message shows only later.
+        let before = changes[own].before
+        if now.event.arrivingMessage != nil { (known.role, known.term, known.vote) = (before.role, before.term, before.vote) }
+        known.term = known.term ?? now.event.departingMessage?.term.value
       }
       known.isCutOff = partitions[server]?.contains { $0.contains(now.event.position) } == true
       values[server] = known

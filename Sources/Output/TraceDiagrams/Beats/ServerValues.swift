@@ -55,7 +55,7 @@ struct ServerValues: Equatable, Sendable {
     case .entry(let entry):
       entry.index > .zero && entry.index <= log.lastKnownIndex
         && entry.term.or(log[entry.index].term) == log[entry.index].term
-        && entry.payload.agrees(with: log[entry.index].payload)
+        && entry.payload.or(log[entry.index].payload) == log[entry.index].payload
     case .noEntry(let index): log.end.value.map { $0 < index } ?? false
     case .commit(let index): commit == index
     case .applied(let entry): applied?.index == entry.index && applied?.payload.agrees(with: entry.payload) == true
@@ -64,16 +64,15 @@ struct ServerValues: Equatable, Sendable {
 
   /// Takes a value that the check has established.
   mutating func take(_ value: Value) {
+    guard !shows(value) else { return }
     switch value {
     case .term(let shown): term = shown
     case .vote(let candidate, let shown): (vote, term) = (.known(candidate), shown ?? term)
     case .leads(let shown): (role, term) = (.role(.leader), shown)
     case .entry(let entry):
-      if !entry.term.isKnown, entry.index > log.lastKnownIndex, !log.end.isKnown {
-        log = ShownLog(entries: [entry])
-      }
       log.hold(entry)
-    case .noEntry(let index): if !shows(value) { log.truncate(from: index) }
+      if entry.index > log.lastKnownIndex { log = ShownLog(entries: [entry]) }
+    case .noEntry(let index): log.truncate(from: index)
     case .commit(let index): commit = index
     case .applied(let entry): applied = entry
     }

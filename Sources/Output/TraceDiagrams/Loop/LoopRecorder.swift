@@ -49,6 +49,8 @@ package struct LoopRecorder {
   private(set) var opening: Line?
   /// Whether there were more attempts than are kept.
   private(set) var isPartial = false
+  /// The server of each line that the story's steps cite.
+  private(set) var writers: [SourcePosition: ServerID] = [:]
   private var all: [Attempt] = []
   private var latestRequests: [ServerID: [ServerID: Line]] = [:]
   private var latestLedTerm: Term?
@@ -88,6 +90,7 @@ package struct LoopRecorder {
 
   /// Adds the next event, in reading order.
   package mutating func add(_ event: TraceEvent) {
+    if story.steps.contains(where: { $0.line == event.position }) { writers[event.position] = symbols.canonical(event.server) }
     guard let failure, event.group == group, !isOver, let first = failure.lines.min(), let last = cited.max() else { return }
     let event = event.withCanonicalServers(symbols)
     guard let message = event.arrivingMessage ?? event.departingMessage, event.kind.name != .messageDropped else { return }

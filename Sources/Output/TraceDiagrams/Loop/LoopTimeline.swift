@@ -26,11 +26,10 @@ struct LoopTimeline {
     let axis = TimelineAxis(Interval(scene.range.lowerBound, end), left: LaneChart.left(of: lanes), right: Page.right)
     chart = LaneChart(lanes: lanes.map { $0.plain(in: axis.window) }, axis: axis, laneHeight: 22)
     let places = LinePlaces(words.sentences.symbols)
-    let owners = loop.story.warning?.facts.map { ($0.mainLine, $0.subject) } ?? []
     chart.pins = zip(1..., steps).map { number, step in
-      let server = owners.first { $0.0 == step.line }?.1
+      let server = step.line.flatMap { loop.writers[$0] }
       let note = Page.Note(
-        number: number, time: "", text: step.sentence, location: step.line.map { places.location($0, isNamed: true) } ?? "", isWrong: server != nil)
+        number: number, time: "", text: step.sentence, location: step.line.map { places.location($0, isNamed: true) } ?? "", isWrong: loop.story.warning != nil)
       let at = step.line.flatMap { scene.clock.at($0, of: server) }
       return LaneChart.Pin(lane: at == nil ? "" : server.map(words.name) ?? "", at: at ?? 0, note: note)
     }

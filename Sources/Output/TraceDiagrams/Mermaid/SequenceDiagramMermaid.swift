@@ -178,7 +178,7 @@ private struct SequenceDiagramMermaid {
   }
 
   private func highlighted(_ line: String, _ witness: SequenceDiagram.WitnessMark?) -> String {
-    witness == nil ? line : rect(line, Self.witnessColor)
+    witness.map { rect(line, $0.isWrong ? Self.witnessColor : Self.originColor) } ?? line
   }
 
   private func rect(_ content: String, _ color: String) -> String {
@@ -187,6 +187,7 @@ private struct SequenceDiagramMermaid {
 
   /// The vermilion of `Palette`, translucent so that it suits Mermaid's light and dark themes; `rect` takes no hexadecimal colour.
   private static let witnessColor = "rgba(213, 94, 0, 0.15)"
+  private static let originColor = "rgba(128, 128, 128, 0.15)"
   private static let violationColor = "rgba(213, 94, 0, 0.35)"
 }
 

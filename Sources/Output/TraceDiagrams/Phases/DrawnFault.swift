@@ -21,7 +21,7 @@ struct DrawnFault {
 
   func bar(_ words: StatisticsSentences) -> Lane.Bar {
     let reason = cause.map { IncidentSentences.reason($0, isGuess: false, words) }
-    let labels = reason.map { word == Self.vague ? [$0] : ["\(word): \($0)", $0, word] } ?? [word]
+    let labels = reason.map { word == Self.vague ? [$0] : isPlanned ? [$0, word] : ["\(word): \($0)", $0, word] } ?? [word]
     return Lane.Bar(during: during, tone: tone, labels: labels, isGuess: isGuess || isCauseGuess)
   }
 
@@ -58,7 +58,7 @@ struct DrawnFaults {
     let others = course.faults.filter { $0.incident?.recurrence == nil }.flatMap(drawn).filter { fault in
       !episodes.contains { $0.server == fault.server && $0.during.overlaps(fault.during) } || fault.isOpen
     }
-    all = Self.joined(episodes, gap: Thresholds.jitter) + Self.joined(others, gap: Thresholds.reaction)
+    all = episodes + Self.joined(others, gap: Thresholds.reaction)
     let past = course.open.pastIncidents.filter { !$0.isPlanned && !$0.isIrrelevantOnceOver && $0.recurrence == nil }
     for fault in Self.joined(past.suffix(Thresholds.detail).flatMap(traces), gap: Thresholds.pause)
     where !all.contains(where: { $0.server == fault.server && $0.during.overlaps(fault.during) }) {
@@ -94,6 +94,7 @@ struct DrawnFaults {
         joined[i].during.overlaps(fault.during, slack: gap)
       {
         joined[i].during = joined[i].during.union(fault.during)
+        joined[i].line = joined[i].line ?? fault.line
         if fault.isOpen { (joined[i].isOpen, joined[i].incident) = (true, fault.incident) }
       } else {
         latest[fault.server] = joined.count
@@ -148,7 +149,7 @@ struct DrawnFaults {
     fault.isGuess = claim.isGuess
     if fault.cause != fault.incident?.cause { fault.isCauseGuess = explanation?.isGuess == true }
     if fault.cause == fault.incident?.cause { fault.isCauseGuess = fault.incident?.isGuess == true }
-    if fault.cause?.isRequestedStop == true { fault.tone = .absent }
+    if fault.cause?.isRequestedStop == true || fault.cause == Cause.memberRemoved && !fault.isOpen { fault.tone = .absent }
     let error = ledger.derivation(of: [claim]).first { $0.fact is Problem }?.lines.first
     fault.line = fault.line ?? (claim.kind == .down && fault.isOpen ? claim.lines.last : claim.lines.first) ?? error
   }
@@ -157,7 +158,7 @@ struct DrawnFaults {
   private func episodes(of incident: Incident) -> [DrawnFault] {
     guard let effect = incident.recurrence, let ledger = course.groups.first(where: { $0.incidents.contains(incident) })?.ledger
     else { return [] }
-    return ledger.premises(of: effect).compactMap { claim in
+    let pieces = ledger.premises(of: effect).compactMap { claim -> DrawnFault? in
       guard let server = claim.subject else { return nil }
       let isOut = [.down, .unreachable, .lacksLeader].contains(claim.kind)
       guard isOut || effect.kind == .keepsLosingLeader else { return nil }
@@ -166,6 +167,8 @@ struct DrawnFaults {
         word: incident.cause == nil || effect.kind == .keepsFailing ? claim.condition(words) ?? "deposed" : DrawnFault.vague, cause: incident.cause,
         isCauseGuess: incident.isGuess, line: claim.lines.first, incident: incident, isOpen: claim.isCurrent)
     }
+    let episodes = pieces.sorted { $0.during.begin < $1.during.begin }.episodes(count: effect.says.count ?? 0)
+    return episodes.flatMap { Self.joined($0, gap: Thresholds.recurrence) }
   }
 
   /// The periods in which the lines of an incident that set no condition were logged.
@@ -174,12 +177,17 @@ struct DrawnFaults {
       during: Interval(incident.period.lowerBound, incident.period.upperBound), tone: .impaired, word: DrawnFault.vague,
       cause: incident.cause, isCauseGuess: incident.isGuess, line: IncidentSentences(incident, words).line, incident: incident)
     guard incident.cause != nil, incident.impact != .refusesWrites else { return [] }
-    let slow = incident.evidence.all(Problem.self).filter { $0.cause?.effect == .slows }
+    // An incident cites the lines of only some of its servers.
+    let others = (course.group.situation?.problems ?? []).filter {
+      $0.cause == incident.cause && incident.culprits.contains($0.reporter) && $0.interval.overlaps(base.during)
+    }
+    let slow = (incident.evidence.all(Problem.self) + others).filter { $0.cause?.effect == .slows }.uniqued
     guard slow.isEmpty else {
       return slow.flatMap { problem in
         (problem.delays.isEmpty ? [problem.interval] : problem.delays).map { during in
           (base.server, base.during, base.cause) = (words.name(problem.culprit ?? problem.reporter), during, problem.cause)
-          (base.line, base.isCauseGuess) = (problem.lines[0], false)
+          base.line = problem.lines.first { $0.time.map { during.overlaps(Interval($0.nanoseconds, $0.nanoseconds), slack: Thresholds.retry) } == true }
+          base.isCauseGuess = false
           return base
         }
       }
@@ -188,6 +196,30 @@ struct DrawnFaults {
       base.server = words.name(party)
       return base
     }
+  }
+}
+
+/// The faults are in the order of their beginnings.
+extension [DrawnFault] {
+  /// For each fault, the time since all earlier ones have ended.
+  private var gaps: [Int64] {
+    var end = first?.during.begin ?? 0
+    return map { fault in
+      defer { end = Swift.max(end, fault.during.end) }
+      return fault.during.begin > end ? Interval(end, fault.during.begin).length : 0
+    }
+  }
+
+  func episodes(apartBy least: Int64) -> [[DrawnFault]] {
+    zip(self, gaps).reduce(into: []) { episodes, next in
+      if episodes.isEmpty || next.1 >= least { episodes.append([]) }
+      episodes[episodes.count - 1].append(next.0)
+    }
+  }
+
+  /// Divided at the longest gaps into as many episodes as the report counts.
+  func episodes(count: Int) -> [[DrawnFault]] {
+    episodes(apartBy: Swift.max(gaps.sorted(by: >).prefix(Swift.max(count - 1, 0)).last ?? .max, 1))
   }
 }
 

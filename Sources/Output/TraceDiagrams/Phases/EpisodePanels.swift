@@ -22,24 +22,15 @@ struct EpisodePanels {
     isHistory = lead.recurrence == nil
     if isHistory {
       guard !focus.isCurrent else { return nil }
-      let all = Self.episodes(of: lanes.faults.filter { !$0.isPlanned }, gap: Thresholds.recurrence)
+      let all = lanes.faults.filter { !$0.isPlanned }.episodes(apartBy: Thresholds.recurrence)
       let own = all.last { $0.contains { $0.incident == lead } } ?? []
       let causes = (own.filter { $0.incident == lead } + own).compactMap(\.cause).uniqued
       let series = causes.map { cause in all.map { $0.filter { $0.cause == cause } }.filter { !$0.isEmpty } }
       episodes = series.first { $0.count >= Thresholds.repetitions } ?? []
     } else {
-      episodes = Self.episodes(of: lanes.faults.filter { $0.incident == lead }, gap: Thresholds.jitter)
+      episodes = lanes.faults.filter { $0.incident == lead }.episodes(count: lead.recurrence?.says.count ?? 0)
     }
     if episodes.count < Thresholds.repetitions { return nil }
-  }
-
-  private static func episodes(of faults: [DrawnFault], gap: Int64) -> [[DrawnFault]] {
-    var end = Int64.min
-    return faults.reduce(into: []) { episodes, fault in
-      if episodes.isEmpty || fault.during.begin > end && Interval(end, fault.during.begin).length > gap { episodes.append([]) }
-      episodes[episodes.count - 1].append(fault)
-      end = max(end, fault.during.end)
-    }
   }
 
   private var shown: [[DrawnFault]] { episodes.suffix(Self.panelMaximum) }
@@ -99,12 +90,10 @@ struct EpisodePanels {
     let (during, names) = (span(of: episode), episode.compactMap(\.server).uniqued.sorted(by: NaturalOrder.isBefore))
     let length = during.length < Interval.second ? "" : ", for \(DurationWords.whole(during.length))" + (episode.contains(where: \.isOpen) ? " so far" : "")
     let reason = episode[0].cause.map { IncidentSentences.reason($0, isGuess: episode[0].isCauseGuess && isHistory, words) } ?? episode[0].word
-    let election = lanes.course.ledger.all(.elected).last { window(of: episode).contains($0.during.begin) }.flatMap { claim in
-      claim.subject.map { " \(words.name($0).asSentenceStart) is elected\(words.sentences.phrase(Observed(claim.says.term), after: "in"))." }
-    }
+    let election = lanes.course.ledger.all(.elected).last { window(of: episode).contains($0.during.begin) }.map { " " + lanes.sentence(election: $0) }
     return Page.Note(
       number: number(of: panel), time: "", text: "\(Numerals.list(names, "and")): \(reason)\(length).\(election ?? "")",
-      location: episode[0].line.map { LinePlaces(words.sentences.symbols).location($0, isNamed: true) } ?? "", isWrong: true)
+      location: episode.lazy.compactMap(\.line).first.map { LinePlaces(words.sentences.symbols).location($0, isNamed: true) } ?? "", isWrong: true)
   }
 
   /// The count is the title, and the report's sentence about the worst episode follows.

@@ -27,7 +27,11 @@ struct PhaseLanes {
       return fault
     }
     var lanes: [String: Lane] = [:]
-    func cover(_ name: String, with bar: Lane.Bar) { lanes[name, default: Lane(name: name)].cover(with: bar) }
+    func cover(_ name: String, with bar: Lane.Bar) {
+      var bar = bar
+      if bar.during.end == last.during.end { bar.during.end = end }
+      lanes[name, default: Lane(name: name)].cover(with: bar)
+    }
     for party in course.phases.flatMap(\.servers).uniqued { lanes[words.name(party)] = Lane(name: words.name(party)) }
     for phase in course.phases {
       for party in phase.servers where phase.condition(of: party) == .works {
@@ -55,7 +59,7 @@ struct PhaseLanes {
   }
 
   private static func labels(ofLeaderIn term: Term?) -> [String] {
-    term.map { ["leader, term \($0)", "leader", "\($0)"] } ?? ["leader"]
+    term.map { ["leader, term \($0)", "leader"] } ?? ["leader"]
   }
 
   /// The roles that lines show; a campaign of under a second is part of following.
@@ -83,6 +87,15 @@ struct PhaseLanes {
     return servers.filter { lane in
       members.contains(lane.name) || lane.bars(in: window).contains { $0.tone != .absent || window.contains($0.during.begin) }
     }
+  }
+
+  /// A line of a follower shows that a server leads, but not when it was elected.
+  func sentence(election claim: Claim) -> String {
+    let files = claim.subject?.server.flatMap(course.group.history.server)?.files ?? []
+    let (name, term) = (claim.subject.map(words.name) ?? "A server", Observed(claim.says.term))
+    return claim.lines.contains { files.contains($0.file) }
+      ? "\(name.asSentenceStart) is elected\(words.sentences.phrase(term, after: "in"))."
+      : "\(name.asSentenceStart) is seen as leader\(words.sentences.phrase(term, after: "of"))."
   }
 
   /// The leaders by their names, and the times without one.
@@ -160,7 +173,9 @@ extension Phase {
     case .fault?: return outCount > 0 && total > 0 ? ["\(outCount) of \(total) out"] : ["fault"]
     case .degraded?:
       let impaired = (voters ?? []).count { condition(of: $0) == .impaired }
-      guard let count, let work, outCount + impaired > 0 else { return ["degraded"] }
+      guard let count, let work, outCount + impaired > 0 else {
+        return (total == 0 && outCount > 0 ? ["\(Numerals.count(outCount, "server")) out"] : []) + ["degraded"]
+      }
       return impaired == 0 ? [work, count] : outCount == 0 ? ["\(impaired) of \(total) impaired", "degraded"] : ["\(work), \(impaired) impaired", work, count]
     }
   }

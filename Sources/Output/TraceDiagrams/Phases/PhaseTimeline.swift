@@ -15,7 +15,11 @@ struct PhaseTimeline {
   private let marks: UserMarkLayout
   private var quietGroups = 0
 
-  var omitsHistory: Bool { chart.axis.window.length < lanes.whole.length / 2 }
+  /// Whether the logs have earlier or later faults, or much more time.
+  var omitsHistory: Bool {
+    let window = chart.axis.window
+    return lanes.faults.contains { !$0.during.overlaps(window) } || lanes.whole.length - window.length > Thresholds.pause
+  }
   var serverCount: Int { chart.lanes.count { lane in lanes.servers.contains { $0.name == lane.name } } }
   var unlabelledCount: Int { marks.unlabelledCount }
 
@@ -38,9 +42,9 @@ struct PhaseTimeline {
     quietGroups = groups.count - min(groups.suffering.count, Self.groupMaximum)
     let pins = Self.pins(of: lanes, focus, in: window, among: rows.map(\.name))
     let states = lanes.cluster.bars(in: window).sorted { ($0.tone == .outage ? 1 : 0, $0.during.length) > ($1.tone == .outage ? 1 : 0, $1.during.length) }
-    let changes = (lanes.cluster.bars.last?.during.begin).asList + pins.map(\.at) + times + states.flatMap { [$0.during.begin, $0.during.end] }
+    let changes = pins.map(\.at) + times + states.flatMap { [$0.during.begin, $0.during.end] }
     let axis = TimelineAxis(
-      window, changes: changes, resolution: min(Self.resolution, window.length / 100), lanes: rows, left: LaneChart.left(of: rows), right: Page.right)
+      window, changes: changes, last: focus.isCurrent ? lanes.cluster.bars.last?.during.begin : nil, resolution: min(Self.resolution, window.length / 100), lanes: rows, left: LaneChart.left(of: rows), right: Page.right)
     chart = LaneChart(lanes: rows, axis: axis, pins: pins)
     self.marks = UserMarkLayout(marks, on: chart.axis)
   }
@@ -108,7 +112,7 @@ struct PhaseTimeline {
       let text = first.sentence(about: servers, words) + (isMain ? quotation(for: first, words) : "")
       ranked.append((isMain ? 0 : 2, servers.isEmpty ? [lanes.cluster.name] : servers, first.during.begin, text, first.line, isMain && !first.isPlanned))
       let successor = lanes.faults.contains { $0.server == first.server && $0.during.begin > first.during.begin && $0.during.overlaps(first.during, slack: Thresholds.reaction) }
-      guard !first.isOpen, !successor, window.contains(first.during.end), first.word == DrawnFault.down, let server = first.server else { continue }
+      guard !first.isOpen, !first.isPlanned, !successor, window.contains(first.during.end), first.word == DrawnFault.down, let server = first.server else { continue }
       let start = lanes.course.ledger.all(.started).first {
         $0.subject.map(words.name) == server && Interval($0.during.begin, first.during.end).length < Thresholds.reaction
       }
@@ -116,8 +120,13 @@ struct PhaseTimeline {
     }
     for claim in lanes.course.ledger.all(.elected).reversed() where window.begin < claim.during.begin && claim.during.begin <= window.end {
       guard let server = claim.subject.map(words.name), names.contains(server) else { continue }
-      let text = "\(server) is elected\(words.sentences.phrase(Observed(claim.says.term), after: "in"))."
+      let text = lanes.sentence(election: claim)
       ranked.append((ranked.contains { $0.rank == 1 } ? 4 : 1, [server], claim.during.begin, text, claim.lines.first, false))
+    }
+    for (rank, fact, text, parties) in otherEvents(of: lanes, focus) {
+      guard let line = fact.mainLine, let time = line.time?.nanoseconds, window.contains(time) else { continue }
+      let own = parties.map { words.name($0) }.filter(names.contains)
+      ranked.append((rank, own.count == 1 ? own : [lanes.cluster.name], time, text, line, rank == 0))
     }
     let chosen = ranked.sorted { $0.rank < $1.rank }.prefix(Beat.maximum).sorted { $0.at < $1.at }
     let clock = ClockWords(words.sentences.symbols)
@@ -126,6 +135,20 @@ struct PhaseTimeline {
         number: number, time: clock.second(beat.at), text: beat.text, location: beat.line.map { places.location($0, isNamed: true) } ?? "", isWrong: beat.isWrong)
       return beat.lanes.map { LaneChart.Pin(lane: $0, at: beat.at, note: note) }
     }
+  }
+
+  /// What the report tells of and no bar shows: an incident without a lasting effect, a warning, or an operator's change.
+  private static func otherEvents(of lanes: PhaseLanes, _ focus: Focus) -> [(rank: Int, fact: any Fact, text: String, parties: [Party])] {
+    let (words, course) = (lanes.words, lanes.course)
+    let incidents = focus.incidents.filter { incident in
+      incident.impact != .noLeader && !lanes.faults.contains { $0.incident == incident || $0.isOpen && $0.cause == incident.cause }
+    }
+    let warnings = course.warningsToExplain + course.open.pastWarnings.filter { $0.facts[0].mainLine == focus.past?.line }
+    var events: [(Int, any Fact, String, [Party])] = incidents.map { incident in
+      (0, incident, (incident.explanation(words) ?? IncidentSentences(incident, words).summary).firstSentence, incident.culprits + incident.victims.filter { _ in incident.culprits.isEmpty })
+    }
+    events += warnings.map { ($0.kind.category == .guaranteesSuspended ? 0 : 2, $0.facts[0], words.sentence($0.facts[0]).firstSentence, $0.facts[0].subject.map(Party.server).asList) }
+    return events + (course.group.situation?.plannedChanges ?? []).map { (3, $0, words.sentence($0), $0.servers) }
   }
 
   /// The message of the cited line, after a blank; empty unless it is an error that names the cause.

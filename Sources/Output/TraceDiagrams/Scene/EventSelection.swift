@@ -49,7 +49,7 @@ extension EventSelection {
 
   /// Numbers the beats, whose events have these ordinals, in place of the report's lines.
   mutating func markOnlyBeats(at ordinals: [Int], _ lines: LinePlaces) {
-    marks?.markOnly(beats?.all ?? [], lines)
+    if let beats { marks?.markOnly(beats, lines) }
     for i in events.indices {
       events[i].mark = ordinals.contains(events[i].ordinal) ? marks?.mark(at: events[i].event.position) : nil
     }

@@ -22,12 +22,20 @@ struct PictureHeading: Sendable {
       self.init(cluster, focus, words)
     } else if let story = report.story {
       let reason = story.cause.map { ($0.isCertain ? "" : "Probable cause: ") + $0.text.firstSentence }
-      self.init(title: story.headline.asSentenceStart, sentence: reason ?? story.failures.first?.sentence)
+      self.init(title: story.headline, sentence: reason ?? story.failures.first?.sentence)
+      if let deviation = story.blamed, story.failures.isEmpty {
+        let says = words.sentences.explanation(of: deviation)
+        self.init(title: says.headline, sentence: says.cause?.firstSentence)
+        if verdict == .conforms { remarks = ["This departs from the paper, but the check found no safety violation."] }
+      }
     } else {
       self.init(title: report.finding?.withoutFullStop ?? (report.name == nil ? outcome : report.clause))
     }
+    // A server's name keeps its spelling.
+    let names = words.sentences.symbols.servers.map { words.name($0) }
+    title = names.contains(where: title.hasPrefix) ? title.asSentenceStart : title.prefix(1).uppercased() + title.dropFirst()
     if let property = report.name { name = "Violates \(property): \(report.clause)" }
-    if verdict == .inconclusive, title != outcome { remarks = [outcome + "."] }
+    if verdict == .inconclusive, title != outcome { remarks += [outcome + "."] }
   }
 
   /// A fault that is over is the title, and the state at the end of the logs follows.

@@ -46,6 +46,8 @@ public struct SequenceDiagram: Sendable {
     public var locations: [String]
     /// The report's word for the line, such as "cause"; nil if the diagram has no story.
     var word: String?
+    /// False for a line that only shows where a fact came from.
+    var isWrong = true
   }
 
   /// The servers' names, in natural order.

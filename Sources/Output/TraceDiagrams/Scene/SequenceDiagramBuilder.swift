@@ -225,7 +225,7 @@ struct SequenceDiagramBuilder {
       let caller = words.labels.sentences.caller(of: mark.position)
       return SequenceDiagram.WitnessMark(
         numbers: selection.behavior == nil ? mark.number.asList : [], locations: [mark.location],
-        word: String(((mark.role ?? "") + caller).drop { $0 == " " }))
+        word: String(((mark.role ?? "") + caller).drop { $0 == " " }), isWrong: mark.word != "origin")
     }
     var mark = SequenceDiagram.WitnessMark(numbers: [], locations: [])
     for position in places.map({ events[$0].event.position }) {

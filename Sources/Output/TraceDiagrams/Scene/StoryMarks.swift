@@ -112,14 +112,15 @@ package struct StoryMarks: Sendable {
   }
 
   /// Marks the beats in place of the report's lines; a cited line keeps the report's sentence.
-  mutating func markOnly(_ beats: [Beat], _ lines: LinePlaces) {
-    let marks = beats.map { beat in
+  mutating func markOnly(_ beats: Beats, _ lines: LinePlaces) {
+    if !isBare { heading.sentence = beats.damage ?? heading.sentence }
+    let marks = beats.all.map { beat in
       let cited = mark(at: beat.position)
       let (part, word): (StoryMark.Part, String) =
         switch beat.part {
         case .origin: (.proof, cited?.part == .cause ? cited?.word ?? "" : "origin")
         case .wrongStep: (.cause, beat.detail ?? "")
-        case .damage: (.consequence, beat.detail ?? "damage")
+        case .damage: (.consequence, "the damage")
         }
       return StoryMark(
         position: beat.position, server: beat.server, part: part, number: beat.number, word: word,

@@ -53,7 +53,14 @@ struct StoryboardCells {
     if subject == .votes, all.allSatisfy({ !$0.vote.isKnown }) { subject = .terms }
     rows = beats.servers.map { server in (server, beats.all.map { cell(of: server, at: $0) }) }
     for side in beats.argument.sides + beats.argument.details { frame(side) }
-    rows.removeAll { $0.cells.allSatisfy { $0.tag.isEmpty && !$0.isEmpty && $0.boxes.allSatisfy { $0 == nil } } }
+    let involved = Set(beats.all.flatMap { [$0.server] + ($0.arrow.map { [$0.from, $0.to] } ?? []) })
+    // A state machine's argument is about its server alone.
+    let showsBystanders = subject != .applied
+    rows.removeAll { server, cells in
+      let hasValues = cells.contains { $0.boxes.contains { $0 != nil } }
+      let hasWords = cells.contains { !$0.tag.isEmpty || $0.isEmpty }
+      return !involved.contains(server) && !hasValues && !(showsBystanders && hasWords)
+    }
   }
 
   /// The width of one log entry.
@@ -84,7 +91,7 @@ struct StoryboardCells {
   }
 
   private func cell(of server: ServerID, at beat: Beat) -> Cell {
-    guard let values = beat.values[server] else { return Cell() }
+    let values = beat.values[server] ?? ServerValues()
     var cell = Cell(leads: values.leads, isFaded: values.isCutOff || values.role == .down)
     cell.tag = tag(values, of: server, at: beat).joined(separator: ", ")
     let term = values.term.map { Box(text: "term \($0)") }
@@ -125,8 +132,9 @@ struct StoryboardCells {
       parts.append("counts " + counted.map { name($0) }.sorted(by: NaturalOrder.isBefore).joined(separator: " "))
     }
     if values.isCutOff, values.role != .down { parts.append("cut off") }
-    let isExcluded = beats.argument.supporters.map { !$0.contains(server) } == true
-    if beat.part == .wrongStep, isExcluded, server != beat.server { parts.append("does not count") }
+    if beat.part == .wrongStep, server != beat.server, let supporters = beats.argument.supporters {
+      parts.append(supporters.contains(server) ? "counts" : "does not count")
+    }
     return parts
   }
 

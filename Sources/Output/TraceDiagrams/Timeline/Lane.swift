@@ -65,7 +65,7 @@ extension Lane {
     for bar in row.bars {
       guard let tone = Tone(bar.style, isTest: isTest) else { continue }
       let word = bar.style.state.map { $0 == .up ? "running" : $0.word } ?? "no leader"
-      let terms = bar.term.map { ["\(word), term \($0)", "term \($0)", "\($0)"] } ?? []
+      let terms = bar.term.map { ["\(word), term \($0)", "term \($0)"] } ?? []
       let labels = tone == .leader && !terms.isEmpty ? terms : isTest && word == "cut off" ? ["cut off by the test", word] : [word]
       cover(with: Bar(during: Interval(bar.from, bar.to), tone: tone, labels: labels, isGuess: bar.style.isGuess && tone != .idle))
     }

@@ -22,14 +22,13 @@ struct TimelineAxis {
 
   /// - Parameters:
   ///   - changes: the positions that should get an anchor, the most important first.
+  ///   - last: a change that gets an anchor even if it comes with the last line.
   ///   - resolution: a change that is this close to an anchor gets none.
   ///   - lanes: their faults and leaderships get room for their labels.
-  init(_ window: Interval, changes: [Int64], resolution: Int64, lanes: [Lane], left: Double, right: Double) {
-    var times = [window.begin, window.end]
-    for change in changes.uniqued where times.count <= Self.columnMaximum && change > window.begin && change < window.end {
-      // The first change gets its column even if it comes with the last line.
-      let others = change == changes.first ? times.prefix(1) : times[...]
-      if others.allSatisfy({ Interval($0, change).length > resolution }) { times.append(change) }
+  init(_ window: Interval, changes: [Int64], last: Int64? = nil, resolution: Int64, lanes: [Lane], left: Double, right: Double) {
+    var times = [window.begin, window.end] + last.asList.filter { window.begin < $0 && $0 < window.end }
+    for change in changes where times.count <= Self.columnMaximum && change > window.begin && change < window.end {
+      if times.allSatisfy({ Interval($0, change).length > resolution }) { times.append(change) }
     }
     times.sort()
     let columns = zip(times, times.dropFirst()).map { Interval($0, $1) }

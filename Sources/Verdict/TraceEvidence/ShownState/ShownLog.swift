@@ -93,8 +93,8 @@ package struct ShownLog: Hashable, Sendable {
     }
     if let last = end.value, last < entry.index { end = .known(entry.index) }
     if let term = entry.term.value { insert(Run(indices: entry.index...entry.index, term: term)) }
-    guard entry.payload.isKnown, entriesWithPayloads.last?.index ?? .zero < entry.index else { return }
-    entriesWithPayloads.append(entry)
+    guard entry.payload.isKnown, !self[entry.index].payload.isKnown else { return }
+    entriesWithPayloads.insert(entry, at: entriesWithPayloads.partitioningIndex { $0.index > entry.index })
     if !keepsAll, entriesWithPayloads.count > Self.payloadMaximum { entriesWithPayloads.removeFirst() }
   }
 
