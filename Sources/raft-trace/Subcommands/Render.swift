@@ -117,7 +117,8 @@ struct Render: Subcommand {
     let isHistory = isPicture && result.report.servers.isEmpty && result.symbols.behaviors.isEmpty
     let asked = view ?? (marks != nil ? .timeline : format == .mmd || isHistory ? .sequence : nil)
     let choosesEvents = all || max != nil || filter.from != nil || filter.to != nil || filter.key != nil
-    let wantsTimeline = asked == .timeline || asked == nil && isPicture && !choosesEvents && result.isBestDrawnOverTime
+    let wantsTimeline =
+      asked == .timeline || asked == nil && isPicture && !choosesEvents && result.isBestDrawnOverTime
     var drawing: DrawnFile
     let omitsSome: Bool
     if wantsTimeline, let page = try timeline(result, notes, input, files) {
@@ -127,11 +128,13 @@ struct Render: Subcommand {
       if filter.isNarrowing { throw FilterOptions.noMatch }
       throw Console.fail("there are no roles or terms to draw; try --view space-time", .undecided)
     } else {
-      let selection = try select(asked == .sequence ? .sequenceDiagram : .stateGraph, result, input, files, title: notes.title)
+      let selection = try select(
+        asked == .sequence ? .sequenceDiagram : .stateGraph, result, input, files, title: notes.title)
       omitsSome = selection.omission.shown < selection.omission.total
       drawing =
         asked == .sequence
-        ? try spaceTimeDiagram(selection, result.symbols, as: format) : try stateGraph(selection, result.symbols, as: format)
+        ? try spaceTimeDiagram(selection, result.symbols, as: format)
+        : try stateGraph(selection, result.symbols, as: format)
     }
     if omitsSome, !all { drawing.summary += "; --all draws everything" }
     try drawing.write(to: output, protecting: input.protected)
@@ -153,7 +156,9 @@ struct Render: Subcommand {
     return selection
   }
 
-  private func spaceTimeDiagram(_ selection: EventSelection, _ symbols: TraceSymbols, as format: PictureFile) throws -> DrawnFile {
+  private func spaceTimeDiagram(_ selection: EventSelection, _ symbols: TraceSymbols, as format: PictureFile)
+    throws -> DrawnFile
+  {
     let bytes =
       format == .mmd
       ? Array(SequenceDiagram(selection, symbols: symbols).mermaid().utf8)
@@ -162,8 +167,11 @@ struct Render: Subcommand {
   }
 
   /// Reads a stuck test once more, to find its loop; nil if there is nothing to draw.
-  private func timeline(_ result: CheckResult, _ notes: PictureNotes, _ input: CommandInput, _ files: RereadableFiles) throws -> TimelinePage? {
-    var loop = all || filter.isNarrowing || filter.group != nil || !notes.marks.isEmpty ? nil : LoopRecorder(result)
+  private func timeline(
+    _ result: CheckResult, _ notes: PictureNotes, _ input: CommandInput, _ files: RereadableFiles
+  ) throws -> TimelinePage? {
+    var loop =
+      all || filter.isNarrowing || filter.group != nil || !notes.marks.isEmpty ? nil : LoopRecorder(result)
     if loop != nil {
       _ = try input.read(files, symbols: result.symbols, reportsErrors: false) { events, _ in
         for event in events { loop?.add(event) }
@@ -185,7 +193,8 @@ struct Render: Subcommand {
 extension CheckResult {
   /// Whether the finding is a cluster's state or a test's lack of progress, and not a wrong step.
   var isBestDrawnOverTime: Bool {
-    verdict != .violates && (Headline(self).cluster != nil && symbols.hasServerLogs || LoopRecorder(self) != nil)
+    verdict != .violates
+      && (Headline(self).cluster != nil && symbols.hasServerLogs || LoopRecorder(self) != nil)
   }
 
   /// Whether there is anything to draw; the behavior of another system has states, but no Raft events.

@@ -9,7 +9,8 @@ import TraceFormat
 @Suite("A diagram states only what its trace shows")
 struct DiagramTruthTests {
   private func pooled(_ trace: SampleTrace, isComplete: Bool = false) -> [SelectedEvent] {
-    var pool = EventPool(marks: marks, tracker: StateTracker(symbols: trace.symbols), capacity: 0)
+    var pool = EventPool(
+      marks: marks, tracker: StateTracker(symbols: trace.symbols), capacity: 0, endsWithMarks: false)
     var dialect = SourceDialect()
     dialect.isComplete = isComplete
     for (i, event) in trace.events.enumerated() {

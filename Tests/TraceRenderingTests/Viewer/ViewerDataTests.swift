@@ -27,7 +27,7 @@ struct ViewerDataTests {
     let trace = try ViewedTrace(paths: Self.twoLeaders)
     let recording = trace.recording()
     let runs = ViewerTrace(recording, title: "").runs
-    let placed = PlacedFinding(recording.findings[0], in: runs, chosen: recording.storyOrdinals)
+    let placed = PlacedFinding(recording.findings[0], in: runs, chosen: recording.beats.ordinals)
     let numbered = placed.marks.filter { $0.mark.number != nil }
     #expect(numbered.map(\.mark.position) == StoryMarks(trace.result).numbered.map(\.position))
     #expect(

@@ -144,7 +144,7 @@ package struct Ledger: Sendable {
   }
 
   /// The claims about a party that overlap a period.
-  func all(
+  package func all(
     _ kind: Proposition.Kind, about party: Party, during period: Interval, slack: Int64 = Thresholds.reaction
   ) -> [Claim] {
     (bySubject[party]?[kind] ?? []).filter { claims[$0].during.overlaps(period, slack: slack) }.map {

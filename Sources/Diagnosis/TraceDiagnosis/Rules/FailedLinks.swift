@@ -201,7 +201,12 @@ private struct FailedLinks {
     if says.kind == .cutOff, cause.says.cause?.isPermanent == true { says.cause = cause.says.cause }
     // A server that went down afterwards is no longer merely unreachable.
     let isDown = says.subjects.contains { !ledger.current(.down, .removed, about: $0).isEmpty }
-    let extent = isDown ? min(reports.extent, .open) : reports.extent
+    var extent = isDown ? min(reports.extent, .open) : reports.extent
+    // An error that names only an address cannot be ended by its server's restart before the suspect is known.
+    let later = Interval(reports.period.end, seen.end)
+    if extent == .open, !isDown, !ledger.all(.started, about: says.subjects[0], during: later).isEmpty {
+      extent = .ended
+    }
     // The last lines may report probes that failed before the recovery.
     says.nanoseconds =
       extent == .current ? nil : reports.map { max($0.during.length &- Thresholds.staleReport, 0) }.max()

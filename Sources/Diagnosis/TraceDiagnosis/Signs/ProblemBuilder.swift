@@ -212,8 +212,7 @@ struct ProblemBuilder {
   ) -> Problem {
     let (reporter, peer) = (directory.reporter(of: error), directory.peer(of: error))
     var problem = Problem(
-      cause: error.match?.cause
-        ?? (error.level == .fatal ? Cause.fatalError : trouble.flatMap(SignKinds.cause)), reporter: reporter,
+      cause: SignKinds.cause(of: error, mappedTo: trouble), reporter: reporter,
       level: error.level,
       text: error.text, count: burst.count, longest: burst.longest,
       lines: [burst.first.position, burst.last.position].uniqued,

@@ -16,8 +16,14 @@ enum SignKinds {
       "DiskFull": .diskFailed, "ReadOnlyDisk": .diskFailed, "ClusterIDMismatch": .misdirected,
     ]) { $1 }
 
-  static func cause(of trouble: TroubleReport.Trouble) -> Cause? {
-    causes[trouble].flatMap { CauseTable.builtIn[$0] }
+  /// The table's cause, or else the one that the mapping implies.
+  static func cause(of error: ErrorGroup, mappedTo trouble: TroubleReport.Trouble?) -> Cause? {
+    if let cause = error.match?.cause { return cause }
+    if error.level == .fatal { return Cause.fatalError }
+    // The mapping knows that `failed to heartbeat to: peer=…` is a failed link, whatever the reason that follows.
+    let name =
+      trouble == .peerUnreachable && error.level == .error ? "Unreachable" : trouble.flatMap { causes[$0] }
+    return name.flatMap { CauseTable.builtIn[$0] }
   }
 
   /// How the mapping reads each wording, which is the same in every group of a process.

@@ -50,6 +50,9 @@ struct LeaderWatch {
     /// The rejections that have not led to a lower prevLogIndex, and those that led to the next lower one.
     var rejections: Run?
     var steps: Repetition?
+    /// The values of prevLogIndex that the run of `rejections` has met, and the highest of them.
+    var rejected: Set<LogIndex> = []
+    var highestRejected = LogIndex.zero
     /// The rejections since prevLogIndex last fell, each of which may lower it by one.
     var recentRejections: UInt64 = 0
     var answer: (answer: LatestEntry.Answer, line: SourcePosition)?
@@ -136,6 +139,11 @@ struct LeaderWatch {
     // The leader has gone back, even if that request is never answered.
     if let previous = call.previous, previous < follower.rejections?.index ?? previous {
       follower.rejections?.repetition = Repetition(stamp)
+    } else if let previous = call.previous, previous < follower.highestRejected,
+      !follower.rejected.contains(previous)
+    {
+      // It has gone back from a later rejection, as a leader does whose heartbeats name its last entry.
+      (follower.rejections, follower.highestRejected) = (nil, .zero)
     }
     if follower.calls.count == Self.callMaximum { follower.calls = [:] }
     follower.calls[rpc] = call
@@ -262,7 +270,11 @@ struct LeaderWatch {
         follower.steps?.add(stamp)
       }
       follower.rejections = Run(index: previous, since: sentCount, repetition: Repetition(stamp))
-      follower.recentRejections = 0
+      (follower.recentRejections, follower.rejected, follower.highestRejected) = (0, [], previous)
+    }
+    if follower.rejected.count < Self.callMaximum {
+      follower.rejected.insert(previous)
+      follower.highestRejected = max(follower.highestRejected, previous)
     }
     follower.recentRejections += 1
     followers[peer] = follower

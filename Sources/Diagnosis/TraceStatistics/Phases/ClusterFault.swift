@@ -41,6 +41,8 @@ package struct ClusterFault: Sendable {
 
   package var incident: Incident? { if case .incident(let incident) = evidence { incident } else { nil } }
 
+  var isDowntime: Bool { if case .claim(let claim, _) = evidence { claim.kind == .down } else { false } }
+
   package var cause: Cause? {
     switch evidence {
     case .incident(let incident): incident.cause
@@ -76,7 +78,9 @@ extension ClusterFault {
   func parts(_ ledger: Ledger) -> [ClusterFault] {
     guard incident != nil, effect == .takesOut, servers.count > 1 else { return [self] }
     let claims = servers.compactMap { server in
-      ledger.current(.down, .unreachable, .cutOff, .cannotJoin, about: server).first { $0.says.subjects == [server] }
+      ledger.current(.down, .unreachable, .cutOff, .cannotJoin, about: server).first {
+        $0.says.subjects == [server]
+      }
     }
     return claims.count == servers.count ? claims.map { ClusterFault($0, ledger, in: group) } : [self]
   }

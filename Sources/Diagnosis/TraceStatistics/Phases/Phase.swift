@@ -53,6 +53,8 @@ package struct Phase: Sendable {
   package var leader = Leader.unknown
   /// The faults that are open, the most serious first.
   package var faults: [ClusterFault] = []
+  /// The servers that may be out, although no line shows it yet, with the reason: `possiblyDown` or `silent`.
+  package var doubts: [Party: ServerTimeline.Condition] = [:]
   /// Whether all servers were shut down on request.
   package var isShutDown = false
   /// Nil if a fault would have shown.
@@ -62,7 +64,7 @@ package struct Phase: Sendable {
   package var state: State? {
     if leader == .nobody || faults.contains(where: { $0.effect == .stopsCluster }) { return .outage }
     guard faults.isEmpty else { return leader == .unknown ? .fault : .degraded }
-    return isShutDown || blindness == nil ? .noFault : nil
+    return isShutDown || blindness == nil && doubts.isEmpty ? .noFault : nil
   }
 
   /// The members, then the other servers that have a fault.
@@ -71,6 +73,7 @@ package struct Phase: Sendable {
   package func condition(of server: Party) -> Condition {
     let own = faults.filter { $0.servers.contains(server) }
     if isShutDown || own.contains(where: { $0.effect == .takesOut }) { return .out }
+    if own.isEmpty, doubts[server] != nil { return .unknown }
     return !own.isEmpty ? .impaired : blindness == nil && leader != .unknown ? .works : .unknown
   }
 }

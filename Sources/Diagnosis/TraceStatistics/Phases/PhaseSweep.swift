@@ -6,6 +6,7 @@ struct PhaseSweep {
   private let blindness: Phase.Blindness?
   /// By their beginnings.
   let faults: [ClusterFault]
+  private let doubts: [(server: Party, reason: ServerTimeline.Condition, during: Interval)]
   /// The times at which the leader changed, in order.
   private var leaders: [(time: Int64, leader: Phase.Leader)] = []
 
@@ -14,7 +15,8 @@ struct PhaseSweep {
   ///   - blindness: why no fault would have shown at any time.
   init(_ group: StatisticsReport.Group, _ ledger: Ledger, open: [ClusterFault], blindness: Phase.Blindness?) {
     (self.group, self.blindness) = (group, blindness)
-    faults = (Self.endedFaults(in: group, ledger) + open.flatMap { $0.parts(ledger) }).sorted { $0.began < $1.began }
+    faults = Self.bridged(Self.endedFaults(in: group, ledger) + open.flatMap { $0.parts(ledger) })
+    doubts = Self.doubts(in: ledger)
     let ends = ledger.all(.leadershipEnded).filter { $0.fact is ClusterHistory.LeadershipEnd }
     let endings = Dictionary(ends.map { ($0.says.count, $0.during.begin) }) { first, _ in first }
     let elections = ledger.all(.elected)
@@ -24,7 +26,12 @@ struct PhaseSweep {
       while let last = leaders.last, last.time >= elected.during.begin { leaders.removeLast() }
       leaders.append(
         (elected.during.begin, .server(elected.says.subjects[0], elected.says.term, isGuess: false)))
-      guard let end = endings[place] else { continue }
+      // A process may start long before its first line about Raft shows that it no longer leads.
+      let office = Interval(elected.during.begin, endings[place] ?? elected.during.begin)
+      let crash = ledger.all(.down, about: elected.says.subjects[0], during: office).first {
+        $0.during.begin > office.begin
+      }
+      guard let end = crash?.during.begin ?? endings[place] else { continue }
       let outage = group.history.leaderships.dropFirst(place + 1).first?.outageBefore
       // A transfer of leadership is no time without a leader.
       if let next = elections.dropFirst(count).first, next.during.begin &- end < Thresholds.jitter {
@@ -49,6 +56,37 @@ struct PhaseSweep {
     }
   }
 
+  /// The periods before a restart in which nothing shows that a server still ran, and those of a leader's silence.
+  ///
+  /// A silent leader's successor misses it within seconds, if it is still out.
+  private static func doubts(in ledger: Ledger) -> [(Party, ServerTimeline.Condition, Interval)] {
+    let elections = ledger.all(.elected).map(\.during.begin)
+    return ledger.timelines.servers.flatMap { timeline in
+      timeline.periods.compactMap { period in
+        var during = period.during
+        if period.condition == .silent, let next = elections.first(where: { $0 >= during.begin }) {
+          during.end = min(during.end, next &+ Thresholds.staleReport)
+        }
+        let isDoubt =
+          [.possiblyDown, .silent].contains(period.condition) && during.length >= Thresholds.reaction
+        return isDoubt ? (timeline.party, period.condition, during) : nil
+      }
+    }
+  }
+
+  /// The faults by their beginnings. One lasts until its server's next, unless there was time to show a recovery.
+  private static func bridged(_ faults: [ClusterFault]) -> [ClusterFault] {
+    var (ordered, latest) = (faults.sorted { $0.began < $1.began }, [[Party]: Int]())
+    for (i, fault) in ordered.enumerated() where !fault.servers.isEmpty {
+      guard let before = latest.updateValue(i, forKey: fault.servers), let end = ordered[before].ended,
+        !ordered[before].isDowntime, end < fault.began,
+        Interval(end, fault.began).length < Thresholds.reaction
+      else { continue }
+      ordered[before].ended = fault.began
+    }
+    return ordered
+  }
+
   /// The latest time at which a fault began or ended, or the membership changed.
   var lastChange: Int64? {
     (faults.map { $0.ended ?? $0.began } + group.history.membershipChanges.map(\.lines.latest)).max()
@@ -57,7 +95,9 @@ struct PhaseSweep {
   /// The phases from the group's first line up to a time.
   func phases(until end: Int64) -> [Phase] {
     let changes = group.history.membershipChanges.suffix(Thresholds.detail).map(\.lines.latest)
-    let all = faults.map(\.began) + faults.compactMap(\.ended) + leaders.map(\.time) + changes
+    let all =
+      faults.map(\.began) + faults.compactMap(\.ended) + leaders.map(\.time) + changes
+      + doubts.flatMap { [$0.during.begin, $0.during.end] }
     let times = Set(all + [group.firstTime]).filter { $0 >= group.firstTime && $0 < end }.sorted()
     var (active, waiting): ([ClusterFault], ArraySlice<ClusterFault>) = ([], faults[...])
     var members = group.members(at: group.firstTime)
@@ -70,6 +110,9 @@ struct PhaseSweep {
         during: Interval(begin, next), voters: members?.voters, learners: members?.learners ?? [])
       phase.leader = leaders[..<leaders.partitioningIndex { $0.time > begin }].last?.leader ?? .unknown
       phase.faults = active.sorted { $0.effect < $1.effect }
+      for doubt in doubts where doubt.during.begin <= begin && begin < doubt.during.end {
+        phase.doubts[doubt.server] = doubt.reason
+      }
       phase.discountLeader()
       // Logs without an election show their leader only at the end.
       let isLed = phase.leader != .unknown || leaders.isEmpty && group.leader != nil

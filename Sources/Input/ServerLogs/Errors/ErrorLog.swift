@@ -202,7 +202,7 @@ struct ErrorLog {
     let text = bytes.extracting(first: ErrorMessage.lengthMaximum).extracting(
       droppingFirst: candidate.headerEnd)
     // A logger that sorts its keys may write the error before the level.
-    let isObject = bytes.byte(0).is("{")
+    let isObject = bytes.firstByteAfterBlanks.is("{")
     var key = Key(
       words: recent.fingerprint(
         of: isObject ? bytes.extracting(first: ErrorMessage.lengthMaximum) : text),

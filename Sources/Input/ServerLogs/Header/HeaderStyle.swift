@@ -9,7 +9,7 @@ struct HeaderStyle: Equatable {
 
   /// Nil if the line is no JSON object and has no time before its message.
   init?(_ line: Span<UInt8>, _ header: LineHeader?) {
-    if line.byte(0).is("{") { return }
+    if line.firstByteAfterBlanks.is("{") { return }
     guard let hour = Self.startOfTime(in: line) else { return nil }
     let (inDate, afterDate) = (line.byte(hour - 4), line.byte(hour - 1))
     time = inDate.isOne(of: "-/.") ? UInt32(inDate) << 16 | UInt32(afterDate) << 8 : 2

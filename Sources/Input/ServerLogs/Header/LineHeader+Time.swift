@@ -3,7 +3,7 @@ extension LineHeader {
   /// The timestamp of a line of any logger.
   static func timestamp(of line: Span<UInt8>) -> Timestamp? {
     // The message of a JSON object may come first and mention another time. MongoDB's begins with its own.
-    if line.byte(0).is("{"), !line.matches("{\"t\":", at: 0),
+    if line.firstByteAfterBlanks.is("{"), !line.matches("{\"t\":", at: 0),
       let key = Platform.firstOffset(of: "\"ts\":", in: line) ?? Platform.firstOffset(
         of: "imestamp\":", in: line)
         ?? Platform.firstOffset(of: "\"time\":", in: line)
@@ -19,7 +19,7 @@ extension LineHeader {
     fileprivate let own: Timestamp?
 
     init(_ line: Span<UInt8>) {
-      start = line.byte(0).is("{") ? 0 : LinePrefix.contents(of: line)?.lowerBound ?? 0
+      start = line.firstByteAfterBlanks.is("{") ? 0 : LinePrefix.contents(of: line)?.lowerBound ?? 0
       own = timestamp(of: line.extracting(start...))
     }
   }

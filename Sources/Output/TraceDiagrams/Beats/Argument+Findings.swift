@@ -4,12 +4,14 @@ import TraceFormat
 /// The argument of each kind of finding. One without a comparison states the report's cause instead.
 extension Argument {
   init(_ refutation: Refutation, _ sentences: Sentences) {
-    let (words, comparisons) = (sentences.explanation(of: refutation), Comparisons(server: refutation.server, sentences: sentences))
+    let (words, comparisons) = (
+      sentences.explanation(of: refutation), Comparisons(server: refutation.server, sentences: sentences)
+    )
     let miss = refutation.nearMisses.first
     self =
       miss.flatMap { comparisons.of(refutation, $0) }
       ?? comparisons.fallback(refutation.proof, values: [miss?.expected, miss?.found].compactMap { $0 })
-    (conclusion, rule) = (conclusion ?? words.cause, words.rule)
+    (conclusion, rule) = (conclusion ?? words.cause, rule ?? words.rule)
     code = refutation.position.caller.map { VisibleText.escaped(sentences.symbols[$0]) }
     if [.requestShowsOwnLog, .entriesSentAreOwn].contains(miss?.rule.entry) { distrustsMessage = true }
   }
@@ -24,7 +26,9 @@ extension Argument {
       violation.wordedClash.flatMap { Comparisons.of($0, violation.witnesses, sentences) }
       ?? Comparisons(server: last.server, sentences: sentences).fallback(violation.witnesses)
     (conclusion, rule, property) = (conclusion ?? words.cause, words.rule, violation.kind.name)
-    code = (violation.firstUnexplained ?? last.position).caller.map { VisibleText.escaped(sentences.symbols[$0]) }
+    code = (violation.firstUnexplained ?? last.position).caller.map {
+      VisibleText.escaped(sentences.symbols[$0])
+    }
   }
 
   init(_ step: BehaviorStory.WrongStep, _ words: BehaviorSentences, _ sentences: Sentences) {
@@ -40,10 +44,12 @@ extension Argument {
     case .voteMiscounted(let voter, let voteTerm, let term):
       let name = sentences.name(voter)
       let given = Side(
-        label: "\(name)'s vote for \(own.n)", text: voteTerm.map { "term \($0)" } ?? "not given", server: voter,
+        label: "\(name)'s vote for \(own.n)", text: voteTerm.map { "term \($0)" } ?? "not given",
+        server: voter,
         value: voteTerm.map { .vote(step.server, in: $0) })
       self = own.compare(
-        .votes, given, own.now("\(own.n)'s election", "term \(term)", .term(term)), "\(own.n) must not count \(name).")
+        .votes, given, own.now("\(own.n)'s election", "term \(term)", .term(term)),
+        "\(own.n) must not count \(name).")
     case .electedWithoutQuorum(let term, let supporters, let voters):
       self = own.election(of: term, by: supporters, needing: Quorum.majority(of: voters))
     case .committedWithoutQuorum(let entry, let holders, let voters):
@@ -65,25 +71,31 @@ extension Argument {
 
 extension Comparisons {
   fileprivate func of(_ refutation: Refutation, _ miss: NearMiss) -> Argument? {
-    ofTerms(refutation, miss) ?? ofVotes(refutation, miss) ?? ofLogs(refutation, miss) ?? ofCommits(refutation, miss)
+    ofTerms(refutation, miss) ?? ofVotes(refutation, miss) ?? ofLogs(refutation, miss) ?? ofCommits(
+      refutation, miss)
       ?? ofAppliedEntries(refutation.proof, inLogs: true)
   }
 
   private func ofTerms(_ refutation: Refutation, _ miss: NearMiss) -> Argument? {
-    guard case .term(let wanted)? = miss.expected, case .term(let term)? = miss.found, term < wanted else { return nil }
+    guard case .term(let wanted)? = miss.expected, case .term(let term)? = miss.found, term < wanted else {
+      return nil
+    }
     switch miss.rule.entry {
     case .termDoesNotFall, .restartKeepsTerm: return termFalls(from: wanted, to: term)
     case .higherTermIsAdopted:
       return compare(
         .terms, plain("term that \(n) has seen", "\(wanted)", .term(wanted)),
-        now("\(n)'s term afterwards", "\(term)", .term(term)), "\(wanted) > \(term), so \(n) must move to term \(wanted).")
+        now("\(n)'s term afterwards", "\(term)", .term(term)),
+        "\(wanted) > \(term), so \(n) must move to term \(wanted).")
     case .staleRequestIsRejected:
       return compare(
-        .terms, earlier("term that \(n) had reached", "\(wanted)", .term(wanted)), plain("term of the request", "\(term)"),
+        .terms, earlier("term that \(n) had reached", "\(wanted)", .term(wanted)),
+        plain("term of the request", "\(term)"),
         "\(term) < \(wanted), so \(n) must reject the request.")
     case .responseOfRequestTerm:
       return compare(
-        .terms, plain("term of the request", "\(wanted)", .term(wanted)), plain("term of \(n)'s reply", "\(term)"),
+        .terms, plain("term of the request", "\(wanted)", .term(wanted)),
+        plain("term of \(n)'s reply", "\(term)"),
         "\(n) accepts the request, so it must reply with term \(wanted).")
     default: return nil
     }
@@ -95,15 +107,20 @@ extension Comparisons {
     case (.voteIsKept, .server(let given?)?, _, .sent(let message)) where message.body.comesFromLeader:
       guard let term else { return nil }
       return compare(
-        .votes, earlier("\(n)'s vote in term \(term)", "for \(sentences.name(given))", .vote(given, in: term)),
-        now("\(n) acts as", "leader of term \(term)", .leads(term)), "A leader needs its own vote, and \(n) has only one.")
-    case (.voteIsKept, .server(let given?)?, .server(let other)?, _), (.grantNeedsVote, .server(let given?)?, .server(let other)?, _),
+        .votes,
+        earlier("\(n)'s vote in term \(term)", "for \(sentences.name(given))", .vote(given, in: term)),
+        now("\(n) acts as", "leader of term \(term)", .leads(term)),
+        "A leader needs its own vote, and \(n) has only one.")
+    case (.voteIsKept, .server(let given?)?, .server(let other)?, _),
+      (.grantNeedsVote, .server(let given?)?, .server(let other)?, _),
       (.restartKeepsVote, .server(let given?)?, .server(let other)?, _):
       return votes(given, then: other, in: term)
     case (.voteLogUpToDate, .position(let own)?, .position(let theirs)?, let shown):
       // The replay knows an entry that the voter has stored, which need not be its last, and may be lost in a restart.
       var argument = shown.peer.map { staleVote(of: server, own, for: $0, theirs) }
-      let hasRestarted = refutation.causes.contains { if case .started = $0.statement { $0.server == server } else { false } }
+      let hasRestarted = refutation.causes.contains {
+        if case .started = $0.statement { $0.server == server } else { false }
+      }
       argument?.sides[0].label = "\(n) had stored"
       argument?.sides[0].isNow = !hasRestarted
       return argument
@@ -117,10 +134,13 @@ extension Comparisons {
     switch (miss.rule.entry, miss.expected, miss.found) {
     case (.requestShowsOwnLog, .position(let own)?, .position(let claimed)?):
       compare(
-        .logs, earlier("\(n)'s log has reached", words(own), entry(own)), plain("its vote request says", words(claimed)),
+        .logs, earlier("\(n)'s log has reached", words(own), entry(own)),
+        plain("its vote request says", words(claimed)),
         "The request must show the end of \(n)'s log.")
-    case (.acceptNeedsPrevious, .position(let previous)?, .term(let own)?): acceptance(after: previous, own: own)
-    case (.acceptNeedsPrevious, .position(let previous)?, .position(let own)?) where own.index == previous.index:
+    case (.acceptNeedsPrevious, .position(let previous)?, .term(let own)?):
+      acceptance(after: previous, own: own)
+    case (.acceptNeedsPrevious, .position(let previous)?, .position(let own)?)
+    where own.index == previous.index:
       acceptance(after: previous, own: own.term)
     case (.acceptNeedsPrevious, .position(let previous)?, .index(let last)?) where last < previous.index:
       acceptance(after: previous, own: nil)
@@ -128,18 +148,42 @@ extension Comparisons {
       (.entriesWereSent, .position(let sent)?, .position(let own)?) where own.index == sent.index:
       compare(
         .logs, plain("the leader's entry \(sent.index)", "term \(sent.term)", entry(sent)),
-        now("\(n)'s entry \(own.index)", "term \(own.term)", entry(own)), "\(n) must store the entry as its leader has it.")
+        now("\(n)'s entry \(own.index)", "term \(own.term)", entry(own)),
+        "\(n) must store the entry as its leader has it.")
+    case (.entriesWereSent, _, .position(let own)?): entryBehindSnapshot(own, refutation.causes)
     case (.installKeepsTerm, .position(let sent)?, .position(let own)?):
       compare(
-        .logs, plain("the snapshot ends at", words(sent), entry(sent)), now("\(n) records", words(own), entry(own)),
+        .logs, plain("the snapshot ends at", words(sent), entry(sent)),
+        now("\(n) records", words(own), entry(own)),
         "\(n) must keep the term of the snapshot.")
     case (.acknowledgedEntryIsKept, .index(let index)?, .index(let last)?) where last < index:
       loss(of: index, "stored", leaving: last)
-    case (.restartKeepsLog, .index(let index)?, .index(let last)?) where last < index: loss(of: index, "stored", leaving: last)
+    case (.restartKeepsLog, .index(let index)?, .index(let last)?) where last < index:
+      loss(of: index, "stored", leaving: last)
     case (.committedNotTruncated, .index(let commit)?, .index(let index)?) where index <= commit:
       loss(of: commit, "committed", leaving: index.previous)
     default: nil
     }
+  }
+
+  /// An entry that a server keeps after a snapshot which ends in a later term.
+  private func entryBehindSnapshot(_ own: LogPosition, _ lines: [Witness]) -> Argument? {
+    let ends = lines.compactMap { line -> LogPosition? in
+      guard case .received(let message) = line.statement,
+        case .installSnapshotRequest(let request) = message.body
+      else { return nil }
+      return request.snapshot.lastIncludedTerm.value.map {
+        LogPosition(term: $0, index: request.snapshot.lastIncludedIndex)
+      }
+    }
+    guard let end = ends.first(where: { $0.index < own.index && $0.term > own.term }) else { return nil }
+    var argument = compare(
+      .logs, plain("the snapshot ends at", words(end), entry(end)),
+      now("\(n) still has", words(own), entry(own)),
+      "Term \(own.term) cannot follow term \(end.term), so \(n) must discard its log.")
+    argument.rule =
+      "A follower keeps the entries after a snapshot only if its log has the snapshot's last entry (Raft §7, Figure 13)."
+    return argument
   }
 
   private func ofCommits(_ refutation: Refutation, _ miss: NearMiss) -> Argument? {
@@ -156,12 +200,15 @@ extension Comparisons {
       return committed.map { commit(of: $0, "acknowledged", by: holders, needing: needed) }
     case (.commitNeedsCurrentTerm, .term(let own)?, .term(let term)?) where term < own:
       return committed.map { commitOfOldTerm($0, term, in: own) }
-    case (.commitNeedsCurrentTerm, .term(let own)?, nil): return committed.map { commitOfOldTerm($0, nil, in: own) }
+    case (.commitNeedsCurrentTerm, .term(let own)?, nil):
+      return committed.map { commitOfOldTerm($0, nil, in: own) }
     case (.appliedWithinCommit, .index(let commit)?, .index(let index)?) where index > commit:
-      return applies(index, "\(n)'s commit index", commit, "\(index) > \(commit), so \(n) must not apply it yet.")
+      return applies(
+        index, "\(n)'s commit index", commit, "\(index) > \(commit), so \(n) must not apply it yet.")
     case (.appliedInOrder, .index(let next)?, .index(let index)?) where index != next:
       guard case .applied = refutation.shown else { return nil }
-      var argument = applies(index, "the next entry to apply", next, "\(n) must apply each entry once, and in order.")
+      var argument = applies(
+        index, "the next entry to apply", next, "\(n) must apply each entry once, and in order.")
       argument.details = [earlier("", "", .applied(LogEntry(index: next.previous, term: .unknown)))]
       return argument
     default: return nil
@@ -182,7 +229,9 @@ extension Comparisons {
   }
 
   fileprivate static func of(_ clash: Clash, _ lines: [Witness], _ sentences: Sentences) -> Argument? {
-    func by(_ server: ServerID) -> Comparisons { Comparisons(server: sentences.symbols.canonical(server), sentences: sentences) }
+    func by(_ server: ServerID) -> Comparisons {
+      Comparisons(server: sentences.symbols.canonical(server), sentences: sentences)
+    }
     switch clash {
     case .twoLeaders(let a, let b, let term):
       let (first, second) = (by(a), by(b))
@@ -190,7 +239,8 @@ extension Comparisons {
         .votes, first.earlier("leader of term \(term)", first.n, .leads(term)),
         second.earlier("leader of term \(term)", second.n, .leads(term)), "A term must not have two leaders.")
     case .twoVotes(let voter, let a, let b, let term): return by(voter).votes(a, then: b, in: term)
-    case .voteForgotten(let voter, let given, let now, let term): return by(voter).votes(given, then: now, in: term)
+    case .voteForgotten(let voter, let given, let now, let term):
+      return by(voter).votes(given, then: now, in: term)
     case .termFell(let server, let had, let term), .durableTermLost(let server, let had, let term):
       return by(server).termFalls(from: had, to: term)
     case .voteForStaleLog(let voter, let candidate, let theirs, let own):
@@ -203,10 +253,12 @@ extension Comparisons {
       let own = by(server)
       let end = own.now("its log", last == .zero ? "is empty" : "ends at entry \(last)", .noEntry(last.next))
       return own.compare(
-        .logs, own.plain("\(own.n) is to commit", "entry \(index)"), end, "\(own.n) cannot commit an entry that it lacks.")
+        .logs, own.plain("\(own.n) is to commit", "entry \(index)"), end,
+        "\(own.n) cannot commit an entry that it lacks.")
     case .committedBeyondVerified(let server, let index, _, let verified):
       return by(server).commit(index, beyond: verified, "its leader's requests allow")
-    case .durableEntriesLost(let server, let had, let last): return by(server).loss(of: had, "committed", leaving: last)
+    case .durableEntriesLost(let server, let had, let last):
+      return by(server).loss(of: had, "committed", leaving: last)
     case .acknowledgedBehindOther(let server, _, let previous, let own):
       return by(server).acceptance(after: previous, own: own)
     case .leaderLacksCommitted(let leader, let term, let log, let index, let entryTerm, _):
@@ -214,7 +266,9 @@ extension Comparisons {
       guard let end = log.position else { return nil }
       let committed = LogEntry(index: index, term: entryTerm)
       var argument = own.compare(
-        .logs, own.plain("committed", "entry \(index)" + sentences.phrase(entryTerm, after: "of"), .entry(committed)),
+        .logs,
+        own.plain(
+          "committed", "entry \(index)" + sentences.phrase(entryTerm, after: "of"), .entry(committed)),
         own.earlier("\(own.n)'s last entry", own.words(end), own.entry(end)),
         "\(own.n) lacks the committed entry, so it must not lead term \(term).")
       argument.leader = own.server
@@ -233,7 +287,8 @@ extension Comparisons {
 
 extension LogEnd {
   fileprivate var position: LogPosition? {
-    index == .known(.zero) ? .zero : index.value.flatMap { index in term.value.map { LogPosition(term: $0, index: index) } }
+    index == .known(.zero)
+      ? .zero : index.value.flatMap { index in term.value.map { LogPosition(term: $0, index: index) } }
   }
 }
 

@@ -39,14 +39,17 @@ struct Argument: Sendable {
   /// Whether the wrong step's own message misstates its sender's log.
   var distrustsMessage = false
 
-  var comparesCommands: Bool { subject == .commands || subject == .applied && sides.count { $0.value != nil } == 2 }
+  var comparesCommands: Bool {
+    subject == .commands || subject == .applied && sides.count { $0.value != nil } == 2
+  }
 
   var indices: [LogIndex] { (sides + details).compactMap { $0.value?.index }.filter { $0 > .zero }.uniqued }
 
   /// Adds the entry that a server wrongly commits, and the different one that the latest leader has at its index.
   mutating func addRivalEntries(in values: [ServerID: ServerValues], of server: ServerID) {
     let leaders = values.filter { $0.key != server && $0.value.leads }
-    guard case .commit(let index)? = sides.first(where: \.isNow)?.value, let own = values[server]?.log[index].term,
+    guard case .commit(let index)? = sides.first(where: \.isNow)?.value,
+      let own = values[server]?.log[index].term,
       let leader = leaders.max(by: { ($0.value.term ?? .zero, $0.key) < ($1.value.term ?? .zero, $1.key) }),
       case let theirs = leader.value.log[index].term, !own.agrees(with: theirs)
     else { return }
@@ -75,19 +78,25 @@ struct Comparisons {
     Argument.Side(label: label, text: text, value: value)
   }
 
-  func compare(_ subject: Argument.Subject, _ a: Argument.Side, _ b: Argument.Side, _ conclusion: String) -> Argument {
+  func compare(_ subject: Argument.Subject, _ a: Argument.Side, _ b: Argument.Side, _ conclusion: String)
+    -> Argument
+  {
     Argument(subject: subject, sides: [a, b], conclusion: conclusion)
   }
 
-  func words(_ end: LogPosition) -> String { end.index == .zero ? "none" : "term \(end.term), index \(end.index)" }
+  func words(_ end: LogPosition) -> String {
+    end.index == .zero ? "none" : "term \(end.term), index \(end.index)"
+  }
 
   func entry(_ position: LogPosition) -> ServerValues.Value {
-    position.index == .zero ? .noEntry(LogIndex(1)) : .entry(LogEntry(index: position.index, term: .known(position.term)))
+    position.index == .zero
+      ? .noEntry(LogIndex(1)) : .entry(LogEntry(index: position.index, term: .known(position.term)))
   }
 
   func termFalls(from had: Term, to term: Term) -> Argument {
     compare(
-      .terms, earlier("\(n)'s term before", "\(had)", .term(had)), now("\(n)'s term now", "\(term)", .term(term)),
+      .terms, earlier("\(n)'s term before", "\(had)", .term(had)),
+      now("\(n)'s term now", "\(term)", .term(term)),
       "\(term) < \(had), but a term must never fall.")
   }
 
@@ -101,22 +110,27 @@ struct Comparisons {
       second == nil ? "\(n) must keep its vote until the term ends." : "\(n) has only one vote in a term.")
   }
 
-  func staleVote(of voter: ServerID, _ own: LogPosition, for candidate: ServerID, _ theirs: LogPosition) -> Argument {
+  func staleVote(of voter: ServerID, _ own: LogPosition, for candidate: ServerID, _ theirs: LogPosition)
+    -> Argument
+  {
     let (v, c) = (sentences.name(voter), sentences.name(candidate))
     let conclusion =
       theirs.term < own.term
       ? "Term \(theirs.term) < term \(own.term), so \(v) must refuse\(theirs.index > own.index ? ", although \(c)'s log is longer" : "")."
       : "The terms are equal and \(theirs.index) < \(own.index), so \(v) must refuse."
     return compare(
-      .logs, .init(label: "\(v)'s last entry", text: words(own), server: voter, value: entry(own), isNow: true),
-      .init(label: "\(c)'s last entry", text: words(theirs), server: candidate, value: entry(theirs), isNow: true),
+      .logs,
+      .init(label: "\(v)'s last entry", text: words(own), server: voter, value: entry(own), isNow: true),
+      .init(
+        label: "\(c)'s last entry", text: words(theirs), server: candidate, value: entry(theirs), isNow: true),
       theirs.index == .zero ? "\(c)'s log is empty, so \(v) must refuse." : conclusion)
   }
 
   func election(of term: Term?, by supporters: [ServerID], needing needed: Int) -> Argument {
     let count = supporters.count
     var argument = compare(
-      .votes, plain("votes for \(n)" + sentences.phrase(Observed(term), after: "in"), tally(supporters)),
+      .votes,
+      plain("votes that \(n) can count" + sentences.phrase(Observed(term), after: "in"), tally(supporters)),
       plain("a quorum", "\(needed)"), "\(count) < \(needed), so \(n) must not lead.")
     if let term { argument.sides[0] = now(argument.sides[0].label, argument.sides[0].text, .leads(term)) }
     (argument.supporters, argument.leader) = (supporters, server)
@@ -124,23 +138,27 @@ struct Comparisons {
   }
 
   /// - Parameter verb: what the supporters have done with the entry.
-  func commit(of index: LogIndex, _ verb: String, by supporters: [ServerID], needing needed: Int) -> Argument {
+  func commit(of index: LogIndex, _ verb: String, by supporters: [ServerID], needing needed: Int) -> Argument
+  {
     var argument = compare(
-      .logs, now("servers that \(verb) entry \(index)", tally(supporters), .commit(index)), plain("a quorum", "\(needed)"),
+      .logs, now("servers that \(verb) entry \(index)", tally(supporters), .commit(index)),
+      plain("a quorum", "\(needed)"),
       "\(supporters.count) < \(needed), so \(n) must not commit it.")
     (argument.supporters, argument.leader) = (supporters, server)
     return argument
   }
 
   private func tally(_ servers: [ServerID]) -> String {
-    "\(servers.count)" + (servers.isEmpty ? "" : " (\(sentences.names(servers)))")
+    if servers == [server] { return "1 (its own)" }
+    return "\(servers.count)" + (servers.isEmpty ? "" : " (\(sentences.names(servers)))")
   }
 
   func commitOfOldTerm(_ index: LogIndex, _ entryTerm: Term?, in term: Term) -> Argument {
     let committed = LogEntry(index: index, term: Observed(entryTerm))
     var argument = compare(
       .logs, now("term of entry \(index)", entryTerm.map { "\($0)" } ?? "below \(term)", .entry(committed)),
-      now("\(n)'s term", "\(term)", .leads(term)), "The entry is of an earlier term, so \(n) must not commit it by counting.")
+      now("\(n)'s term", "\(term)", .leads(term)),
+      "The entry is of an earlier term, so \(n) must not commit it by counting.")
     argument.leader = server
     return argument
   }
@@ -148,7 +166,8 @@ struct Comparisons {
   func commitFalls(from had: LogIndex, to index: LogIndex) -> Argument {
     compare(
       .logs, earlier("\(n)'s commit index before", "\(had)", .commit(had)),
-      now("its commit index now", "\(index)", .commit(index)), "\(index) < \(had), but a commit index must never fall.")
+      now("its commit index now", "\(index)", .commit(index)),
+      "\(index) < \(had), but a commit index must never fall.")
   }
 
   func commit(_ index: LogIndex, beyond bound: LogIndex, _ label: String) -> Argument {
@@ -177,7 +196,9 @@ struct Comparisons {
   }
 
   /// Two entries at one index, with the servers that have them.
-  func entries(_ a: (server: ServerID, entry: LogEntry), _ b: (server: ServerID, entry: LogEntry), areApplied: Bool) -> Argument {
+  func entries(
+    _ a: (server: ServerID, entry: LogEntry), _ b: (server: ServerID, entry: LogEntry), areApplied: Bool
+  ) -> Argument {
     let differInTerm = !a.entry.term.agrees(with: b.entry.term)
     let sides = [a, b].map { server, entry in
       let command = entry.payload.value.map { sentences.phrase($0) }
@@ -187,7 +208,8 @@ struct Comparisons {
         value: areApplied && !differInTerm ? .applied(entry) : .entry(entry))
     }
     return compare(
-      differInTerm ? .logs : areApplied ? .applied : .commands, sides[0], sides[1], "They must be the same entry.")
+      differInTerm ? .logs : areApplied ? .applied : .commands, sides[0], sides[1],
+      "They must be the same entry.")
   }
 
   func applies(_ index: LogIndex, _ label: String, _ other: LogIndex, _ conclusion: String) -> Argument {

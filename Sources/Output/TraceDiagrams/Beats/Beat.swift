@@ -12,6 +12,13 @@ struct Beat: Sendable {
     case damage
   }
 
+  struct Arrow: Sendable {
+    let from: ServerID
+    let to: ServerID
+    /// The kind of message, in a word.
+    let label: String
+  }
+
   static let maximum = 5
 
   /// The step's place among the events, or among a behavior's states.
@@ -23,7 +30,7 @@ struct Beat: Sendable {
   var caption: String
   /// A model's action, or what the step is in the argument.
   var detail: String?
-  var arrow: (from: ServerID, to: ServerID)?
+  var arrow: Arrow?
   /// The places of the events that a diagram of messages draws for it.
   var places: [Int] = []
   /// Counted from 1, or the number of a model checker's state.
@@ -67,8 +74,10 @@ struct ValueChange {
   var news: [(server: ServerID, value: ServerValues.Value)] {
     let last = after.log.lastKnownIndex
     let values: [ServerValues.Value?] = [
-      after.term.map { .term($0) }, after.term.map { .leads($0) }, after.vote.value.map { .vote($0, in: nil) },
-      after.commit.map { .commit($0) }, .entry(after.log[last]), after.log.end.isKnown ? .noEntry(last.next) : nil,
+      after.term.map { .term($0) }, after.term.map { .leads($0) },
+      after.vote.value.map { .vote($0, in: nil) },
+      after.commit.map { .commit($0) }, .entry(after.log[last]),
+      after.log.end.isKnown ? .noEntry(last.next) : nil,
     ]
     return values.compactMap { $0 }.filter(brings).map { (server, $0) }
   }
@@ -92,13 +101,18 @@ extension [ValueChange] {
       }
       entry.term = entry.term.or(own?.after.log[entry.index].term ?? .unknown)
       guard entry.term.isKnown else { continue }
-      if let creation = earlier.first(where: { $0.brings(.entry(entry)) }) { first.append((creation, .entry(entry))) }
-      if let commit = earlier.first(where: { $0.commits(entry) }) { second.append((commit, .commit(entry.index))) }
+      if let creation = earlier.first(where: { $0.brings(.entry(entry)) }) {
+        first.append((creation, .entry(entry)))
+      }
+      if let commit = earlier.first(where: { $0.commits(entry) }) {
+        second.append((commit, .commit(entry.index)))
+      }
     }
     let election = earlier.last { change in
       change.server == argument.leader && change.after.term.map { change.brings(.leads($0)) } == true
     }
-    return first + second + election.asList.compactMap { change in change.after.term.map { (change, .leads($0)) } }
+    return first + second
+      + election.asList.compactMap { change in change.after.term.map { (change, .leads($0)) } }
   }
 
   /// The first change after a place that replaces an entry which a server had committed.
@@ -107,10 +121,31 @@ extension [ValueChange] {
     for change in self {
       for index in indices {
         let (had, has) = (change.before.log[index].term, change.after.log[index].term)
-        if change.place > start, had.isKnown, committed[index] == had, !has.agrees(with: had) { return (change, index) }
-        if has.isKnown, committed[index] == nil, change.after.commit ?? .zero >= index { committed[index] = has }
+        if change.place > start, had.isKnown, committed[index] == had, !has.agrees(with: had) {
+          return (change, index)
+        }
+        if has.isKnown, committed[index] == nil, change.after.commit ?? .zero >= index {
+          committed[index] = has
+        }
       }
     }
     return nil
+  }
+}
+
+extension Beat.Arrow {
+  /// Nil for a request for votes, which goes to all servers, and for a message without a known destination.
+  init?(_ message: Message) {
+    guard let destination = message.destination.value else { return nil }
+    let label: String
+    switch message.body {
+    case .requestVoteRequest: return nil
+    case .requestVoteResponse(let response): label = response.voteGranted.word("vote", "refusal") ?? "reply"
+    case .appendEntriesRequest(let request):
+      label = request.entries.count == .known(0) ? "heartbeat" : "entries"
+    case .installSnapshotRequest: label = "snapshot"
+    default: label = message.body.isResponse ? "reply" : "request"
+    }
+    self.init(from: message.source, to: destination, label: label)
   }
 }

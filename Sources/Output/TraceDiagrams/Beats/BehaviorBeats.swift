@@ -13,31 +13,46 @@ struct BehaviorBeats {
   private let isRaft: Bool
 
   /// - Parameter account: nil if the report is about another behavior.
-  init(_ steps: [DrawnStep], servers: [ServerID], account: BehaviorAccount?, _ words: BehaviorSentences, _ sentences: Sentences) {
+  init(
+    _ steps: [DrawnStep], servers: [ServerID], account: BehaviorAccount?, _ words: BehaviorSentences,
+    _ sentences: Sentences
+  ) {
     (self.steps, self.words, self.sentences) = (steps, words, sentences)
     isRaft = !words.behavior.hasNoServers && words.behavior.resemblesRaft
     beats.servers = isRaft ? servers : []
     let places = Dictionary(zip(steps.map(\.state.number), 0...)) { first, _ in first }
     let ranked = (account?.rankedSteps ?? []).compactMap { places[$0] }
     if let wrong = account?.wrongStep, let place = places[wrong.state] {
-      let outcome = account?.story.outcome.flatMap { outcome in places[outcome.state].map { ($0, outcome.violation) } }
-      explain(wrong, at: place, evidence: wrong.evidence.compactMap { places[$0] }, outcome: outcome, others: ranked)
+      let outcome = account?.story.outcome.flatMap { outcome in
+        places[outcome.state].map { ($0, outcome.violation) }
+      }
+      explain(
+        wrong, at: place, evidence: wrong.evidence.compactMap { places[$0] }, outcome: outcome, others: ranked
+      )
     } else {
       explainLastStep(ranked + steps.indices.reversed().prefix(account == nil ? Beat.maximum : 1))
     }
     let last = steps[steps.count - 1].state
-    let end = "State \(last.number), the last, is at \(LinePlaces(sentences.symbols).location(last.position, isNamed: true))."
-    beats.sources = ["The numbers are those of \(words.behavior.checker.map { VisibleText.escaped($0) } ?? "the model checker")'s states.", end]
+    let end =
+      "State \(last.number), the last, is at \(LinePlaces(sentences.symbols).location(last.position, isNamed: true))."
+    beats.sources = [
+      "The numbers are those of \(words.behavior.checker.map { VisibleText.escaped($0) } ?? "the model checker")'s states.",
+      end,
+    ]
   }
 
   private var changes: [ValueChange] {
     steps.indices.dropFirst().flatMap { place in
-      beats.servers.map { ValueChange(place: place, server: $0, before: values(of: $0, at: place - 1), after: values(of: $0, at: place)) }
+      beats.servers.map {
+        ValueChange(
+          place: place, server: $0, before: values(of: $0, at: place - 1), after: values(of: $0, at: place))
+      }
     }.filter { $0.before != $0.after }
   }
 
   private mutating func explain(
-    _ wrong: BehaviorStory.WrongStep, at place: Int, evidence: [Int], outcome: (place: Int, violation: Violation)?, others: [Int]
+    _ wrong: BehaviorStory.WrongStep, at place: Int, evidence: [Int],
+    outcome: (place: Int, violation: Violation)?, others: [Int]
   ) {
     beats.argument = Argument(wrong, words, sentences)
     beats.argument.code = code(at: place)
@@ -48,7 +63,8 @@ struct BehaviorBeats {
     let required = [place] + (damage?.place).asList
     let telling = others.filter { other in changes.contains { $0.place == other && isVisible($0) } }
     let between = damage.map { end in telling.filter { $0 > place && $0 < end.place } } ?? []
-    let wanted = (required + origins.prefix(2) + evidence.reversed().prefix(2) + origins + between.prefix(1)).uniqued
+    let wanted = (required + origins.prefix(2) + evidence.reversed().prefix(2) + origins + between.prefix(1))
+      .uniqued
     // One or two steps are too few to show how the run got there.
     choose(wanted.count < 3 ? Array((wanted + telling.filter { $0 < place }).uniqued.prefix(4)) : wanted)
     for i in beats.all.indices {
@@ -57,7 +73,12 @@ struct BehaviorBeats {
         (beats.all[i].part, beats.all[i].detail) = (.damage, damage.map { "\($0.violation.kind.name) fails" })
       }
     }
-    beats.damage = damage.map { "In state \(steps[$0.place].state.number), \(sentences.explanation(of: $0.violation).headline) (\($0.violation.kind.name))." }
+    beats.damage = damage.map { place, violation in
+      let harm = violation.wordedClash.flatMap(
+        BeatCaptions(argument: beats.argument, sentences: sentences).harm)
+      return
+        "In state \(steps[place].state.number), \(harm ?? sentences.explanation(of: violation).headline) (\(violation.kind.name))."
+    }
     if !isRaft { addVariables() }
   }
 
@@ -71,13 +92,20 @@ struct BehaviorBeats {
       $0.before.log != $0.after.log || $0.before.commit != $0.after.commit
     }
     let hasEntries = beats.servers.contains { values(of: $0, at: last).log.lastKnownIndex > .zero }
-    let isAboutElection = own.contains { $0.before.vote != $0.after.vote || $0.before.counted != $0.after.counted }
+    let isAboutElection = own.contains {
+      $0.before.vote != $0.after.vote || $0.before.counted != $0.after.counted
+    }
     beats.argument.subject = isAboutLogs || hasEntries && !isAboutElection ? .logs : .votes
-    if own.contains(where: { $0.before.members != $0.after.members }), !isAboutLogs { beats.argument.subject = .members }
+    if own.contains(where: { $0.before.members != $0.after.members }), !isAboutLogs {
+      beats.argument.subject = .members
+    }
     if words.behavior.ending == .finite {
       let others = changed.filter { !isRaft || $0.part != SpecConcept.messages.rawValue }
-      beats.argument.details = own.flatMap(\.news).map { Argument.Side(label: "", text: "", server: $0.server, value: $0.value, isNow: true) }
-      let rows = words.changes(others.isEmpty ? changed : others, valueMaximum: 150).prefix(Self.changeMaximum)
+      beats.argument.details = own.flatMap(\.news).map {
+        Argument.Side(label: "", text: "", server: $0.server, value: $0.value, isNow: true)
+      }
+      let rows = words.changes(others.isEmpty ? changed : others, valueMaximum: 150).prefix(
+        Self.changeMaximum)
       beats.argument.sides = rows.map { Argument.Side(label: $0.path, text: $0.change) }
       (beats.argument.namesVariables, beats.argument.code) = (true, code(at: last))
     }
@@ -88,7 +116,9 @@ struct BehaviorBeats {
         || steps[place].state.differences.contains { $0.part == nil && paths.contains($0.path) }
     }
     choose([last] + telling)
-    if words.behavior.failure != nil, words.behavior.ending == .finite { beats.all[beats.all.count - 1].part = .wrongStep }
+    if words.behavior.failure != nil, words.behavior.ending == .finite {
+      beats.all[beats.all.count - 1].part = .wrongStep
+    }
     addVariables()
   }
 
@@ -96,9 +126,13 @@ struct BehaviorBeats {
   private func isVisible(_ change: ValueChange) -> Bool {
     let (before, after) = (change.before, change.after)
     return switch beats.argument.subject {
-    case .logs, .commands, .applied: before.log != after.log || before.commit != after.commit || after.leads && !before.leads
+    case .logs, .commands, .applied:
+      before.log != after.log || before.commit != after.commit || after.leads && !before.leads
     case .members: before.members != after.members || after.leads && !before.leads
-    case .terms, .votes: (before.role, before.term, before.vote, before.counted) != (after.role, after.term, after.vote, after.counted)
+    case .terms, .votes:
+      (before.role, before.term, before.vote, before.counted) != (
+        after.role, after.term, after.vote, after.counted
+      )
     }
   }
 
@@ -108,10 +142,14 @@ struct BehaviorBeats {
       let effect = isRaft ? words.caption(of: step.state, actor: step.event.server) : nil
       var beat = Beat(
         place: place, position: step.state.position, server: step.event.server,
-        caption: effect ?? step.action ?? "State \(step.state.number)", detail: effect == nil ? nil : step.action)
+        caption: effect ?? step.action ?? "State \(step.state.number)",
+        detail: effect == nil ? nil : step.action)
+      // A step that changes nothing of its server is captioned by what it sends.
+      let isSending =
+        place > 0 && values(of: step.event.server, at: place) == values(of: step.event.server, at: place - 1)
       let vote = step.messages.first { $0.kind.grantsVote }
-      let message = (vote ?? step.messages.first { $0.arrivingMessage != nil } ?? step.messages.first)?.kind.message
-      if let message, let destination = message.destination.value { beat.arrow = (message.source, destination) }
+      let own = step.messages.first { (isSending ? $0.departingMessage : $0.arrivingMessage) != nil }
+      beat.arrow = (vote ?? own ?? step.messages.first)?.kind.message.flatMap(Beat.Arrow.init)
       beat.number = step.state.number
       beat.values = values(at: place)
       return beat
@@ -128,13 +166,17 @@ struct BehaviorBeats {
     let shown = own.observation
     (values.role, values.vote) = (shown.role.value.map(DrawnRole.role) ?? .unknown, shown.votedFor)
     values.term = shown.currentTerm.value ?? (values.leads ? steps[place].state.globalTerm : nil)
-    (values.log, values.commit, values.members) = (steps[place].log(of: server), shown.commitIndex.value, shown.configuration.value)
+    (values.log, values.commit, values.members) = (
+      steps[place].log(of: server), shown.commitIndex.value, shown.configuration.value
+    )
     if values.role == .role(.candidate) || values.leads { values.counted = own.volatile?.votesGranted.value }
     return values
   }
 
   private func code(at place: Int) -> String? {
-    guard !steps[place].state.followsGap, let action = words.action(of: steps[place].state) else { return nil }
+    guard !steps[place].state.followsGap, let action = words.action(of: steps[place].state) else {
+      return nil
+    }
     return ([VisibleText.escaped(action.name)] + steps[place].definition.asList).joined(separator: ", ")
   }
 
@@ -143,11 +185,15 @@ struct BehaviorBeats {
     let changed = beats.all.reversed().map { beat in
       words.tellingDifferences(of: steps[beat.place].state).filter { !isRaft || $0.part == nil }
     }
-    let wanted = isRaft ? Array(changed[0].prefix(2)) : changed[0].prefix(2) + changed.compactMap(\.first) + changed.joined()
+    let wanted =
+      isRaft
+      ? Array(changed[0].prefix(2)) : changed[0].prefix(2) + changed.compactMap(\.first) + changed.joined()
     var seen: Set<[String]> = []
     let leaves = wanted.filter { seen.insert($0.path).inserted }.prefix(Self.variableMaximum)
     beats.variables = leaves.compactMap { leaf in
-      words.changes([leaf], valueMaximum: 60).first.map { ($0.path, beats.all.map { cell(of: leaf, at: $0.place) }) }
+      words.changes([leaf], valueMaximum: 60).first.map {
+        ($0.path, beats.all.map { cell(of: leaf, at: $0.place) })
+      }
     }
   }
 
@@ -165,7 +211,9 @@ struct BehaviorBeats {
     let earlier = steps[...place].reversed().lazy.compactMap { step in
       step.state.differences.last { $0.path.starts(with: leaf.path) || leaf.path.starts(with: $0.path) }
     }.first
-    func isExact(_ difference: StateDifference?) -> Bool { difference?.path == leaf.path && difference?.kind == .value }
+    func isExact(_ difference: StateDifference?) -> Bool {
+      difference?.path == leaf.path && difference?.kind == .value
+    }
     let value = isExact(earlier) ? earlier?.new : isExact(next) ? next?.old : nil
     return value.map { (VisibleText.escaped(StateDifference.shown($0)), false) }
   }

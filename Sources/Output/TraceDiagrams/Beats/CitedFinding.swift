@@ -49,7 +49,8 @@ struct CitedFinding: Sendable {
     (end, trigger) = (refutation.position, refutation.trigger?.position)
     lines = refutation.proof.map {
       Line(
-        position: $0.position, server: $0.server, statement: $0.statement, sentence: sentences.sentence($0.statement, of: $0.server),
+        position: $0.position, server: $0.server, statement: $0.statement,
+        sentence: sentences.sentence($0.statement, of: $0.server),
         isCause: $0.position == refutation.position)
     }
   }
@@ -70,7 +71,8 @@ struct CitedFinding: Sendable {
 extension CitedFinding.Line {
   fileprivate init(_ step: ViolationStory.Step, _ words: StatisticsSentences) {
     self.init(
-      position: step.position, server: words.sentences.symbols.canonical(step.server), sentence: words.sentence(step),
+      position: step.position, server: words.sentences.symbols.canonical(step.server),
+      sentence: words.sentence(step),
       isCause: step.part == .cause, isContext: step.part == .context)
     switch step.content {
     case .statement(let own): statement = own

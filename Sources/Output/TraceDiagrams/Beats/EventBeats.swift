@@ -19,12 +19,19 @@ struct EventBeats {
   /// Nil if the lines of the finding are not among the events.
   init?(_ finding: CitedFinding, in pool: [SelectedEvent], _ sentences: Sentences) {
     let argument = finding.argument
-    self.init(OrderedEvents(pool, appliedAt: argument.comparesCommands ? argument.indices : [], sentences), argument, sentences)
+    self.init(
+      OrderedEvents(pool, appliedAt: argument.comparesCommands ? argument.indices : [], sentences), argument,
+      sentences)
     addCitedLines(of: finding)
     let end = candidates.last { $0.lines.contains { $0.position == finding.end } }?.beat.place
     guard let end = end ?? candidates.last?.beat.place else { return nil }
-    let wrong = candidates.lastIndex { $0.lines.contains(where: \.isCause) } ?? candidates.firstIndex { $0.beat.place == end } ?? 0
-    (candidates[wrong].beat.part, candidates[wrong].beat.detail, candidates[wrong].rank) = (.wrongStep, finding.verdict, 0)
+    let wrong =
+      candidates.lastIndex { $0.lines.contains(where: \.isCause) } ?? candidates.firstIndex {
+        $0.beat.place == end
+      } ?? 0
+    (candidates[wrong].beat.part, candidates[wrong].beat.detail, candidates[wrong].rank) = (
+      .wrongStep, finding.verdict, 0
+    )
     let wrongPlace = candidates[wrong].beat.place
     for i in candidates.indices where candidates[i].beat.place == end && i != wrong { candidates[i].rank = 0 }
     addDamage(of: finding, after: max(wrongPlace, end))
@@ -42,9 +49,13 @@ struct EventBeats {
     let places = Dictionary(zip(ordered.events.map(\.ordinal), 0...)) { first, _ in first }
     let labels = EventLabels(sentences)
     for place in ordinals.compactMap({ places[$0] }) where candidates.count < Beat.maximum {
-      guard !candidates.contains(where: { $0.beat.places.contains(place) }) || ordered.events[place].mark != nil else { continue }
+      guard
+        !candidates.contains(where: { $0.beat.places.contains(place) }) || ordered.events[place].mark != nil
+      else { continue }
       let (selected, change) = (ordered.events[place], ordered.changes[place])
-      let election = change.after.term.flatMap { selected.becomes(.leader) ? captions.caption(change, bringing: .leads($0)) : nil }
+      let election = change.after.term.flatMap {
+        selected.becomes(.leader) ? captions.caption(change, bringing: .leads($0)) : nil
+      }
       let caption = election ?? "\(labels.name(selected.event.server)) \(labels.label(selected))"
       candidates.append(Candidate(beat: beat(at: place, caption), rank: candidates.count))
     }
@@ -59,14 +70,24 @@ struct EventBeats {
 
   private func beat(at place: Int, _ caption: String) -> Beat {
     let selected = ordered.events[place]
-    var beat = Beat(place: place, position: selected.event.position, server: selected.event.server, caption: caption)
-    beat.places = ordered.exchange(of: place) + (selected.becomes(.leader) ? ordered.election(endingAt: place) : [])
+    var beat = Beat(
+      place: place, position: selected.event.position, server: selected.event.server, caption: caption)
+    beat.places =
+      ordered.exchange(of: place) + (selected.becomes(.leader) ? ordered.election(endingAt: place) : [])
     guard !selected.becomes(.leader) || selected.mark?.part == .cause else { return beat }
-    if case .voteDecided(let vote) = selected.event.kind { beat.arrow = (beat.server, vote.candidate) }
-    if let message = selected.event.kind.message, let destination = message.destination.value {
-      // A follower's acceptance is drawn as the entries that it takes.
-      let isAcceptance = message.body.isResponse && message.body.type != .requestVoteResponse && message.source == beat.server
-      beat.arrow = isAcceptance ? (destination, message.source) : (message.source, destination)
+    if case .voteDecided(let vote) = selected.event.kind {
+      beat.arrow = Beat.Arrow(
+        from: beat.server, to: vote.candidate, label: selected.event.kind.grantsVote ? "vote" : "refusal")
+    }
+    if let message = selected.event.kind.message {
+      beat.arrow = Beat.Arrow(message)
+      // Among logs, a follower's acceptance is drawn as the request whose entries it takes.
+      let request = beat.places.lazy.compactMap { ordered.events[$0].event.arrivingMessage }.first {
+        $0.body.comesFromLeader
+      }
+      if captions.isAboutLogs, message.body.isResponse, message.source == beat.server, let request {
+        beat.arrow = Beat.Arrow(request)
+      }
     }
     return beat
   }
@@ -77,13 +98,16 @@ struct EventBeats {
     let placed = finding.lines.compactMap { line in
       ordered.place(of: line.position, line.server, line.statement).map { (place: $0, line: line) }
     }
-    for (place, line) in placed.enumerated().sorted(by: { ($0.1.place, $0.0) < ($1.1.place, $1.0) }).map(\.1) {
+    for (place, line) in placed.enumerated().sorted(by: { ($0.1.place, $0.0) < ($1.1.place, $1.0) }).map(\.1)
+    {
       let before = ordered.changes[place].before
       // A first start shows nothing that a later beat would not.
       if case .started? = line.statement, !line.isCause, ordered.events[place].isFirst { continue }
       var statement = line.statement
       // The replay's term after an arrival is the one that the server should have.
-      if case .inTerm? = statement, let message = ordered.events[place].event.arrivingMessage { statement = .received(message) }
+      if case .inTerm? = statement, let message = ordered.events[place].event.arrivingMessage {
+        statement = .received(message)
+      }
       let caption = statement.map { captions.caption($0, of: line.server, before: before) } ?? line.sentence
       var next = Candidate(beat: beat(at: place, caption), rank: line.isContext ? 6 : 3, lines: [line])
       while let last = candidates.last, let joined = joining(last, with: next, trigger: finding.trigger) {
@@ -93,7 +117,8 @@ struct EventBeats {
       candidates.append(next)
     }
     // Of many lines, those that show a compared value count most, and then the latest.
-    for i in candidates.indices where beats.argument.sides.contains(where: { shows($0, at: candidates[i].beat.place) }) {
+    for i in candidates.indices
+    where beats.argument.sides.contains(where: { shows($0, at: candidates[i].beat.place) }) {
       candidates[i].rank = 1
     }
   }
@@ -106,14 +131,19 @@ struct EventBeats {
   /// One beat for two that follow each other and are one step: a request and its effect, an election, or several restarts.
   private func joining(_ first: Candidate, with second: Candidate, trigger: SourcePosition?) -> Candidate? {
     let (a, b) = (ordered.events[first.beat.place], ordered.events[second.beat.place])
-    let (hasCause, isCause) = (first.lines.contains(where: \.isCause), second.lines.contains(where: \.isCause))
+    let (hasCause, isCause) = (
+      first.lines.contains(where: \.isCause), second.lines.contains(where: \.isCause)
+    )
     var joined = second
     (joined.lines, joined.rank) = (first.lines + second.lines, min(first.rank, second.rank))
     joined.beat.places += first.beat.places
-    if hasCause, isCause, a.event.server != b.event.server, case .started(let state)? = second.lines[0].statement,
-      case .started(let other)? = first.lines[0].statement, captions.recovery(state) == captions.recovery(other)
+    if hasCause, isCause, a.event.server != b.event.server,
+      case .started(let state)? = second.lines[0].statement,
+      case .started(let other)? = first.lines[0].statement,
+      captions.recovery(state) == captions.recovery(other)
     {
-      joined.beat.caption = "\(sentences.names(joined.lines.map(\.server).uniqued)) restart\(captions.recovery(state))"
+      joined.beat.caption =
+        "\(sentences.names(joined.lines.map(\.server).uniqued)) restart\(captions.recovery(state))"
       return joined
     }
     if a.event.position == b.event.position {
@@ -128,7 +158,8 @@ struct EventBeats {
       return joined
     }
     if case .messageReceived(let reply) = b.event.kind, !isCause, reply.term == b.before.term.exact,
-      a.event.departingMessage?.source == reply.source, ordered.exchange(of: first.beat.place).contains(second.beat.place)
+      a.event.departingMessage?.source == reply.source,
+      ordered.exchange(of: first.beat.place).contains(second.beat.place)
     {
       joined.beat = first.beat
       return joined
@@ -141,10 +172,12 @@ struct EventBeats {
 
   private mutating func addDamage(of finding: CitedFinding, after end: Int) {
     let cited = finding.damage.compactMap { line, clash -> Beat? in
-      guard let statement = line.statement, let place = ordered.place(of: line.position, line.server, statement), place > end,
-        let harm = harm(clash)
+      guard let statement = line.statement,
+        let place = ordered.place(of: line.position, line.server, statement), place > end,
+        let harm = captions.harm(clash)
       else { return nil }
-      var beat = beat(at: place, captions.caption(statement, of: line.server, before: ordered.changes[place].before))
+      var beat = beat(
+        at: place, captions.caption(statement, of: line.server, before: ordered.changes[place].before))
       beat.detail = harm
       return beat
     }
@@ -154,23 +187,10 @@ struct EventBeats {
     candidates.append(Candidate(beat: beat, rank: 2))
   }
 
-  /// What a user of the cluster would suffer from; nil for the breach of a lesser property.
-  private func harm(_ clash: Clash) -> String? {
-    switch clash {
-    case .twoLeaders(_, _, let term): "term \(term) has two leaders"
-    case .twoVotes(let voter, _, _, let term): "\(sentences.name(voter)) has voted twice in term \(term)"
-    case .leaderLacksCommitted(let leader, _, _, let index, _, _): "\(sentences.name(leader)) leads without committed entry \(index)"
-    case .committedEntryLost: "a committed entry is lost"
-    case .differentEntriesCommitted(let index, _, _): "index \(index) has two committed entries"
-    case .entriesDiffer(let index, _): "two entries share index \(index) and a term"
-    case .stateHashesDiffer: "the state machines differ"
-    case .acknowledgedWriteLost: "an acknowledged write is lost"
-    default: nil
-    }
-  }
-
   private func overwrite(after end: Int) -> Beat? {
-    guard let (change, index) = ordered.changes.overwrite(after: end, at: beats.argument.indices) else { return nil }
+    guard let (change, index) = ordered.changes.overwrite(after: end, at: beats.argument.indices) else {
+      return nil
+    }
     let term = sentences.phrase(change.after.log[index].term, after: "of")
     var beat = beat(at: change.place, "\(sentences.name(change.server)) accepts entry \(index)\(term)")
     beat.detail = "committed entry \(index) is overwritten"
@@ -181,7 +201,9 @@ struct EventBeats {
   private func undeservedElection(after end: Int) -> Beat? {
     let vote = ordered.events[end]
     guard vote.event.kind.grantsVote, let election = vote.election,
-      let won = ordered.changes[end...].first(where: { $0.server == election.server && $0.brings(.leads(election.term)) })
+      let won = ordered.changes[end...].first(where: {
+        $0.server == election.server && $0.brings(.leads(election.term))
+      })
     else { return nil }
     return beat(at: won.place, captions.caption(won, bringing: .leads(election.term)))
   }
@@ -215,10 +237,18 @@ struct EventBeats {
       (beat.number, beat.values) = (number, ordered.values(at: beat.place))
       // Each of several restarts shows what its server recovered.
       for line in candidate.lines where line.isCause && line.server != beat.server {
-        beat.values[line.server] = ordered.place(of: line.position, line.server, line.statement).map { ordered.changes[$0].after }
+        beat.values[line.server] = ordered.place(of: line.position, line.server, line.statement).map {
+          ordered.changes[$0].after
+        }
+      }
+      for line in candidate.lines {
+        if case .started? = line.statement {
+          beat.values[line.server, default: ServerValues()].hasJustStarted = true
+        }
       }
       for line in candidate.lines where line.server == beat.server && line.position == beat.position {
-        guard let entry = line.statement?.entry, entry.term.isKnown || beats.argument.subject == .commands else { continue }
+        guard let entry = line.statement?.entry, entry.term.isKnown || beats.argument.subject == .commands
+        else { continue }
         beat.values[beat.server]?.take(.entry(entry))
       }
       return beat

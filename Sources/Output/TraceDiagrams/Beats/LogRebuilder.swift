@@ -49,8 +49,10 @@ struct LogRebuilder {
       store(request, from: ShownLog(), in: &log)
     case .requestVoteRequest(let request):
       if let end = request.lastLog.value { explain(end, of: server, in: &log) }
-    case .appendEntriesResponse(let response): answer(message, response.success, response.matchIndex, into: &log)
-    case .installSnapshotResponse(let response): answer(message, response.success, response.matchIndex, into: &log)
+    case .appendEntriesResponse(let response):
+      answer(message, response.success, response.matchIndex, into: &log)
+    case .installSnapshotResponse(let response):
+      answer(message, response.success, response.matchIndex, into: &log)
     default: break
     }
   }
@@ -62,7 +64,8 @@ struct LogRebuilder {
     let answered = requests.indices.filter { i in
       let message = requests[i].message
       return .known(message.source) == reply.destination && message.body.replyType == reply.body.type
-        && (success != .known(true) || message.term.agrees(with: reply.term) && match.agrees(with: message.lastEntry.map(\.index)))
+        && (success != .known(true)
+          || message.term.agrees(with: reply.term) && match.agrees(with: message.lastEntry.map(\.index)))
     }
     guard let place = answered.last else { return }
     pending[reply.source]?.remove(at: place)
@@ -89,7 +92,8 @@ struct LogRebuilder {
   }
 
   /// A log with another entry before the request's keeps what it has, because the trace does not show what it did.
-  private mutating func store(_ request: AppendEntriesRequest, from sender: ShownLog, in log: inout ShownLog) {
+  private mutating func store(_ request: AppendEntriesRequest, from sender: ShownLog, in log: inout ShownLog)
+  {
     if let previous = request.prevLog.value, previous.index > .zero {
       guard log[previous.index].term.agrees(with: .known(previous.term)) else { return }
       log.hold(LogEntry(index: previous.index, term: .known(previous.term)))

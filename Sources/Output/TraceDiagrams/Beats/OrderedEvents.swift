@@ -21,14 +21,18 @@ struct OrderedEvents {
     var applied: [ServerID: LogEntry] = [:]
     changes = events.enumerated().map { place, selected in
       let server = selected.event.server
-      var (before, after) = (ServerValues(selected.before, selected.logBefore), ServerValues(selected.after, selected.logAfter))
+      var (before, after) = (
+        ServerValues(selected.before, selected.logBefore), ServerValues(selected.after, selected.logAfter)
+      )
       before.applied = applied[server]
       if selected.event.kind == .start { applied[server] = nil }
       if case .applied(let entry) = selected.event.kind, indices.isEmpty || indices.contains(entry.index) {
         applied[server] = entry
       }
       after.applied = applied[server]
-      (before.commit, after.commit) = (selected.announcedBefore ?? before.commit, selected.announced ?? after.commit)
+      (before.commit, after.commit) = (
+        selected.announcedBefore ?? before.commit, selected.announced ?? after.commit
+      )
       return ValueChange(place: place, server: server, before: before, after: after)
     }
     var exchanges = events.indices.map { [$0] }
@@ -38,7 +42,8 @@ struct OrderedEvents {
     let peers = events.compactMap(\.event.kind.message).flatMap { [$0.source] + $0.destination.value.asList }
     let servers = (events.map(\.event.server) + peers).uniqued.filter { !sentences.symbols.areClients($0) }
     let notes = sentences.symbols.testNotes
-    partitions = Dictionary(uniqueKeysWithValues: servers.map { ($0, notes.partitions(of: $0, among: servers)) })
+    partitions = Dictionary(
+      uniqueKeysWithValues: servers.map { ($0, notes.partitions(of: $0, among: servers)) })
     self.servers = servers.sorted { NaturalOrder.isBefore(sentences.name($0), sentences.name($1)) }
     (self.events, self.exchanges, isOneFile) = (events, exchanges, events.areFromOneFile)
   }
@@ -46,7 +51,8 @@ struct OrderedEvents {
   /// The event of a line that shows a statement best; one line can hold several.
   func place(of position: SourcePosition, _ server: ServerID, _ statement: Statement?) -> Int? {
     let mark = StoryMark(
-      position: position, server: server, part: .proof, word: "", sentences: [], location: "", statements: statement.asList)
+      position: position, server: server, part: .proof, word: "", sentences: [], location: "",
+      statements: statement.asList)
     return events.indices.reversed().filter { events[$0].event.position == position }
       .max { mark.fit(events[$0].event) < mark.fit(events[$1].event) }
   }
@@ -77,7 +83,9 @@ struct OrderedEvents {
       if own == place, !now.event.observation.currentTerm.isKnown {
         // What a server makes of a message shows only later.
         let before = changes[own].before
-        if now.event.arrivingMessage != nil { (known.role, known.term, known.vote) = (before.role, before.term, before.vote) }
+        if now.event.arrivingMessage != nil {
+          (known.role, known.term, known.vote) = (before.role, before.term, before.vote)
+        }
         known.term = known.term ?? now.event.departingMessage?.term.value
       }
       known.isCutOff = partitions[server]?.contains { $0.contains(now.event.position) } == true

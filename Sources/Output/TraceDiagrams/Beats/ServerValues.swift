@@ -37,6 +37,8 @@ struct ServerValues: Equatable, Sendable {
   var counted: [ServerID]?
   /// Whether a tester has cut the server off from a majority.
   var isCutOff = false
+  /// Whether the beat is the start of its process.
+  var hasJustStarted = false
 
   init() {}
 
@@ -58,7 +60,8 @@ struct ServerValues: Equatable, Sendable {
         && entry.payload.or(log[entry.index].payload) == log[entry.index].payload
     case .noEntry(let index): log.end.value.map { $0 < index } ?? false
     case .commit(let index): commit == index
-    case .applied(let entry): applied?.index == entry.index && applied?.payload.agrees(with: entry.payload) == true
+    case .applied(let entry):
+      applied?.index == entry.index && applied?.payload.agrees(with: entry.payload) == true
     }
   }
 

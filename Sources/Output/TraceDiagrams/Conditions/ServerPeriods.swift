@@ -66,7 +66,9 @@ struct ServerPeriods {
       if all[i].condition.isGuess, isBrief { all[i].isSequel = true }
     }
     // The edges of a paste begin and end nothing.
-    for i in all.indices where group.situation?.paste != nil && (all[i].lastsUntilLogsEnd || all[i].from <= clock.range.lowerBound) {
+    for i in all.indices
+    where group.situation?.paste != nil && (all[i].lastsUntilLogsEnd || all[i].from <= clock.range.lowerBound)
+    {
       all[i].isPiece = true
     }
     if let last = all.last, last.from == last.to, last.state == .unknown { all.removeLast() }

@@ -78,10 +78,13 @@ struct BackgroundDOT {
     let base = ((head[0].x + head[2].x) / 2, (head[0].y + head[2].y) / 2)
     let route = (curve.dropLast() + [base]).map { point($0, separator: ",") }.joined(separator: " ")
     for (suffix, end) in [("a", curve[0]), ("b", curve[3])] {
-      nodes.append("\(name)\(suffix) [shape=point, style=invis, width=0.01, height=0.01, pos=\"\(point(end, separator: ","))\"];")
+      nodes.append(
+        "\(name)\(suffix) [shape=point, style=invis, width=0.01, height=0.01, pos=\"\(point(end, separator: ","))\"];"
+      )
     }
     nodes.append(
-      "\(name)a -> \(name)b [pos=\"e,\(point(curve[3], separator: ",")) \(route)\", color=\"\(colour)\", penwidth=1.5];")
+      "\(name)a -> \(name)b [pos=\"e,\(point(curve[3], separator: ",")) \(route)\", color=\"\(colour)\", penwidth=1.5];"
+    )
   }
 
   /// Adds a node that is wider than its text, with the text at the side of its anchor.
@@ -94,7 +97,8 @@ struct BackgroundDOT {
       case .end: (-1, "\\r")
       }
     let centre = point((at.x + side * inches * 36, at.y - style.size * 0.3), separator: ",")
-    let font = "fontname=\"\(style.isCode ? "Courier New" : "Arial")\(style.isBold ? " Bold" : "")\", fontsize=\(SVGText.number(style.size))"
+    let font =
+      "fontname=\"\(style.isCode ? "Courier New" : "Arial")\(style.isBold ? " Bold" : "")\", fontsize=\(SVGText.number(style.size))"
     nodes.append(
       "t\(nodes.count) [pos=\"\(centre)\", width=\(SVGText.number(inches)), \(font), "
         + "fontcolor=\"\(style.colour)\", label=\(DOTText.quoted(text).dropLast())\(ending)\"];")

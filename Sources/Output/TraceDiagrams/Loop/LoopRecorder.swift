@@ -64,8 +64,13 @@ package struct LoopRecorder {
     else { return nil }
     let failed = result.diagnosis.warnings.first { $0.kind == .testFailed }?.group
     let known = result.diagnosis.statistics?.groups.first { $0.group == story.warning?.group ?? failed }
-    (self.story, group, symbols, failure) = (story, (known ?? first).group, result.symbols, story.warning?.missingStep)
-    cited = story.warning?.facts.compactMap { $0 as? ProgressFailure }.filter { $0.kind == story.warning?.missingStep?.kind }.flatMap(\.lines) ?? []
+    (self.story, group, symbols, failure) = (
+      story, (known ?? first).group, result.symbols, story.warning?.missingStep
+    )
+    cited =
+      story.warning?.facts.compactMap { $0 as? ProgressFailure }.filter {
+        $0.kind == story.warning?.missingStep?.kind
+      }.flatMap(\.lines) ?? []
   }
 
   var pattern: Pattern {
@@ -74,7 +79,7 @@ package struct LoopRecorder {
     case .voteRefused, .splitVotes, .equalTimeouts: .refusedVotes
     case .votesNotRequested, .votesNotCounted, .timerNotReset: .campaigns
     case .staleLeader, .commitStalled, .commitNotSent, .commitNotShown: .sent(to: nil, nil)
-    case .entriesNotSent: .sent(to: failure.peer, .appendEntriesRequest)
+    case .entriesNotSent: .sent(to: failure.peer, nil)
     case .snapshotRepeated: .sent(to: failure.peer, .installSnapshotRequest)
     case .nextIndexStuck, .slowBackoff: .rejectedBy(failure.peer ?? failure.server)
     case .entriesRejected: .rejectedBy(failure.server)
@@ -90,40 +95,56 @@ package struct LoopRecorder {
 
   /// Adds the next event, in reading order.
   package mutating func add(_ event: TraceEvent) {
-    if story.steps.contains(where: { $0.line == event.position }) { writers[event.position] = symbols.canonical(event.server) }
-    guard let failure, event.group == group, !isOver, let first = failure.lines.min(), let last = cited.max() else { return }
+    if story.steps.contains(where: { $0.line == event.position }) {
+      writers[event.position] = symbols.canonical(event.server)
+    }
+    guard let failure, event.group == group, !isOver, let first = failure.lines.min(), let last = cited.max()
+    else { return }
     let event = event.withCanonicalServers(symbols)
-    guard let message = event.arrivingMessage ?? event.departingMessage, event.kind.name != .messageDropped else { return }
-    let (line, isSent) = (Line(message: message, position: event.position, rpc: event.rpc), event.departingMessage != nil)
+    guard let message = event.arrivingMessage ?? event.departingMessage, event.kind.name != .messageDropped
+    else { return }
+    let (line, isSent) = (
+      Line(message: message, position: event.position, rpc: event.rpc), event.departingMessage != nil
+    )
     if event.position == first { opening = line }
     if !isSent, !message.body.isResponse { latestRequests[event.server, default: [:]][message.source] = line }
     let request = message.destination.value.flatMap { latestRequests[event.server]?[$0] }.flatMap {
-      isSent && $0.message.body.replyType == message.body.type && ($0.rpc == nil || line.rpc == nil || $0.rpc == line.rpc) ? $0 : nil
+      isSent && $0.message.body.replyType == message.body.type
+        && ($0.rpc == nil || line.rpc == nil || $0.rpc == line.rpc) ? $0 : nil
     }
     let isWithin = event.position >= first && event.position <= failure.lines.max() ?? last
     let isOwn = event.server == failure.server
     switch pattern {
     case .refusedVotes:
-      if isSent, message.body.comesFromLeader { noteLeader(of: message, at: event.position, between: first, and: last) }
+      if isSent, message.body.comesFromLeader {
+        noteLeader(of: message, at: event.position, between: first, and: last)
+      }
       guard let request, message.isRefusal, message.body.type == .requestVoteResponse else { return }
       keep(Attempt(server: request.message.source, time: event.time.value, lines: [request, line]))
     case .campaigns: if isOwn { addToCampaign(line, isSent: isSent, event) }
     case .rejectedBy(let follower):
-      guard event.server == follower, let request, message.isRefusal, message.body.type == .appendEntriesResponse, isWithin else { return }
+      guard event.server == follower, let request, message.isRefusal,
+        message.body.type == .appendEntriesResponse, isWithin
+      else { return }
       keep(Attempt(server: follower, time: event.time.value, lines: [request, line]))
     case .accepted:
-      guard isOwn, isWithin, let request, message.body.type == .appendEntriesResponse, !message.isRefusal else { return }
+      guard isOwn, isWithin, let request, message.body.type == .appendEntriesResponse, !message.isRefusal
+      else { return }
       keep(Attempt(server: event.server, time: event.time.value, lines: [request, line]))
     case .sent(let peer, let type):
       guard isOwn else { return }
       if !isSent { return attach(reply: line) }
-      let isWanted = message.body.comesFromLeader && type ?? message.body.type == message.body.type && message.term.agrees(with: .known(failure.term))
+      let isWanted =
+        message.body.comesFromLeader && type ?? message.body.type == message.body.type
+        && message.term.agrees(with: .known(failure.term))
       guard isWithin, isWanted, peer == nil || message.destination.value == peer else { return }
       keep(Attempt(server: event.server, time: event.time.value, lines: [line]))
     case .unanswered:
       guard isOwn else { return }
       if isSent { return attach(reply: line) }
-      if event.position >= first, !message.body.isResponse { keep(Attempt(server: event.server, time: event.time.value, lines: [line])) }
+      if event.position >= first, !message.body.isResponse {
+        keep(Attempt(server: event.server, time: event.time.value, lines: [line]))
+      }
     case .silence: break
     }
   }
@@ -133,7 +154,9 @@ package struct LoopRecorder {
   }
 
   /// The loop of failed elections lies between the last election that was won before it, and the next one.
-  private mutating func noteLeader(of message: Message, at position: SourcePosition, between first: SourcePosition, and last: SourcePosition) {
+  private mutating func noteLeader(
+    of message: Message, at position: SourcePosition, between first: SourcePosition, and last: SourcePosition
+  ) {
     guard let term = message.term.value, latestLedTerm.map({ term > $0 }) ?? true else { return }
     latestLedTerm = term
     if position < cited.min() ?? first { (all, isPartial) = ([], false) }
@@ -144,7 +167,8 @@ package struct LoopRecorder {
     let answered = all.indices.suffix(Self.reach).first { i in
       let request = all[i].lines[0]
       return all[i].lines.count == 1 && request.message.body.replyType == reply.message.body.type
-        && request.message.destination == .known(reply.message.source) && .known(request.message.source) == reply.message.destination
+        && request.message.destination == .known(reply.message.source)
+        && .known(request.message.source) == reply.message.destination
         && (request.rpc == nil || reply.rpc == nil || request.rpc == reply.rpc)
     }
     if let answered { all[answered].lines.append(reply) }

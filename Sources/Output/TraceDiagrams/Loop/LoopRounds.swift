@@ -25,8 +25,10 @@ struct LoopRounds {
     guard let failure = loop.failure else { return nil }
     (self.loop, says) = (loop, LoopWords(failure: failure, words: words))
     rounds = Self.rounds(of: loop, failure)
-    if let opening = loop.opening, !rounds.contains(where: { $0.lines.contains { $0.position == opening.position } }),
-      opening.position < rounds.first?.position ?? opening.position || rounds.isEmpty, Self.needsOpening(failure, loop.pattern)
+    if let opening = loop.opening,
+      !rounds.contains(where: { $0.lines.contains { $0.position == opening.position } }),
+      opening.position < rounds.first?.position ?? opening.position || rounds.isEmpty,
+      Self.needsOpening(failure, loop.pattern)
     {
       rows = [.arrow(opening)]
     }
@@ -34,7 +36,9 @@ struct LoopRounds {
       if i > 0 { rows.append(.pause) }
       var labels: Set<String> = []
       let lines = round.lines.filter { labels.insert(label($0.message)).inserted }
-      let shown = loop.pattern == .campaigns && failure.kind == .votesNotCounted ? lines.prefix(1) + lines.filter(\.message.body.isResponse) : lines[...]
+      let shown =
+        loop.pattern == .campaigns && failure.kind == .votesNotCounted
+        ? lines.prefix(1) + lines.filter(\.message.body.isResponse) : lines[...]
       var own = shown.prefix(Self.arrowMaximum).map(Row.arrow)
       if let culprit = culprit(in: round, isFirst: i == 0) {
         // A leader's mistake is in its request, and not in the reply.
@@ -54,19 +58,28 @@ struct LoopRounds {
 
   /// The first two; of elections, which may also fail for good reasons, those that the report cites.
   private static func rounds(of loop: LoopRecorder, _ failure: ProgressFailure) -> [LoopRecorder.Attempt] {
-    let own = loop.attempts.filter { $0.request.source == failure.server || $0.request.destination == .known(failure.server) }
+    let own = loop.attempts.filter {
+      $0.request.source == failure.server || $0.request.destination == .known(failure.server)
+    }
     switch loop.pattern {
     case .campaigns:
       let last = failure.lines.max()
-      return own.filter { failure.kind == .timerNotReset ? $0.lines.contains { $0.position == last } : $0.request.term == .known(failure.term) }
-        .suffix(1)
+      return own.filter {
+        failure.kind == .timerNotReset
+          ? $0.lines.contains { $0.position == last } : $0.request.term == .known(failure.term)
+      }
+      .suffix(1)
     case .refusedVotes where failure.kind == .voteRefused:
       let cited = own.filter { $0.lines.contains { loop.cited.contains($0.position) } }
-      let refusals = own.filter { $0.request.source == failure.peer && $0.position < cited.first?.position ?? $0.position }
+      let refusals = own.filter {
+        $0.request.source == failure.peer && $0.position < cited.first?.position ?? $0.position
+      }
       return cited.count > 1 ? Array(cited.prefix(2)) : refusals.suffix(1) + cited
     case .refusedVotes: return Array(own.filter { $0.position >= failure.lines[0] }.prefix(2))
     default:
-      func peer(_ message: Message) -> ServerID? { message.source == failure.server ? message.destination.value : message.source }
+      func peer(_ message: Message) -> ServerID? {
+        message.source == failure.server ? message.destination.value : message.source
+      }
       let first = own.first { peer($0.request) == loop.opening.flatMap { peer($0.message) } } ?? own.first
       return Array(own.filter { peer($0.request) == first.flatMap { peer($0.request) } }.prefix(2))
     }
@@ -78,7 +91,8 @@ struct LoopRounds {
     let isCited = round.lines.contains { loop.cited.contains($0.position) }
     switch failure.kind {
     case .voteRefused: return isCited ? round.request.destination.value : nil
-    case .splitVotes, .equalTimeouts, .nextIndexStuck, .slowBackoff, .snapshotRepeated: return isFirst && rounds.count > 1 ? nil : failure.server
+    case .splitVotes, .equalTimeouts, .nextIndexStuck, .slowBackoff:
+      return isFirst && rounds.count > 1 ? nil : failure.server
     default: return failure.server
     }
   }
@@ -104,15 +118,20 @@ struct LoopRounds {
   }
 
   func draw(on page: inout Page) {
-    let title = rounds.isEmpty ? "What happens" : (rounds.count == 1 ? "One round" : "Two rounds") + ", framed above"
+    let title =
+      rounds.isEmpty ? "What happens" : (rounds.count == 1 ? "One round" : "Two rounds") + ", framed above"
     page.add(TextBlock(title, .strong, width: Page.textWidth, maximum: 1))
     let (top, peers) = (page.y + 6, peers)
     var arrows = Canvas()
     var y = top + 26
     for row in rows { y = draw(row, y: y, namesPeer: peers.count > 1, into: &arrows) }
-    let names = [(says.words.name(says.failure.server), Self.lifelines.own), (says.words.names(peers), Self.lifelines.other)]
+    let names = [
+      (says.words.name(says.failure.server), Self.lifelines.own),
+      (says.words.names(peers), Self.lifelines.other),
+    ]
     for (name, x) in names.prefix(peers.isEmpty ? 1 : 2) {
-      page.canvas.label(TextStyle.strong.clipped(name, width: 240), x: x, y: top + 8, .strong, anchor: .middle)
+      page.canvas.label(
+        TextStyle.strong.clipped(name, width: 240), x: x, y: top + 8, .strong, anchor: .middle)
       page.canvas.line(x1: x, y1: top + 20, x2: x, y2: y + 4, stroke: Palette.lightGrey, width: 3)
     }
     page.canvas.add(arrows)
@@ -126,13 +145,18 @@ struct LoopRounds {
     case .pause: return y + 10
     case .arrow(let line):
       let isOwn = line.message.source == says.failure.server
-      let text = TextStyle.paragraph.clipped(namesPeer ? label(line.message) : says.label(line.message), width: other - own - 12)
+      let text = TextStyle.paragraph.clipped(
+        namesPeer ? label(line.message) : says.label(line.message), width: other - own - 12)
       canvas.label(text, x: (own + other) / 2, y: y + 6, .paragraph, anchor: .middle)
-      canvas.arrow(from: (isOwn ? own + 2 : other - 2, y + 16), to: (isOwn ? other - 3 : own + 3, y + 21), stroke: Palette.text)
+      canvas.arrow(
+        from: (isOwn ? own + 2 : other - 2, y + 16), to: (isOwn ? other - 3 : own + 3, y + 21),
+        stroke: Palette.text)
       return y + 30
     case .mistake(let server):
       let isOwn = server == says.failure.server
-      let block = TextBlock(says.mistake, .strong.coloured(Palette.wrong), width: isOwn ? own - Page.left - 14 : Self.boxLeft - other - 24, maximum: 3)
+      let block = TextBlock(
+        says.mistake, .strong.coloured(Palette.wrong),
+        width: isOwn ? own - Page.left - 14 : Self.boxLeft - other - 24, maximum: 3)
       DiagramSymbol.drawCross(x: isOwn ? own : other, y: y + 2, colour: Palette.wrong, into: &canvas)
       block.draw(x: isOwn ? own - 14 : other + 14, top: y - 6, anchor: isOwn ? .end : .start, into: &canvas)
       return y + max(block.height - 6, 12)
@@ -158,7 +182,9 @@ struct LoopRounds {
       canvas.label(style.clipped(says.words.text(code), width: room), x: x, y: y + 28, style)
       y += 40
     }
-    canvas.frame(x: Self.boxLeft, y: top, width: Page.right - Self.boxLeft, height: y + 5 - top, stroke: Palette.wrong, thickness: 1.5)
+    canvas.frame(
+      x: Self.boxLeft, y: top, width: Page.right - Self.boxLeft, height: y + 5 - top, stroke: Palette.wrong,
+      thickness: 1.5)
     return y + 5
   }
 }

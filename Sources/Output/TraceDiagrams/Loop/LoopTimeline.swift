@@ -22,14 +22,19 @@ struct LoopTimeline {
     (self.loop, self.words, clock, rounds) = (loop, words, scene.clock, LoopRounds(loop, words))
     let lanes = scene.servers.map { Lane($0, isTest: true) }
     let first = loop.failure?.lines.min().flatMap { scene.clock.at($0, of: loop.failure?.server) }
-    let end = Self.cleanUp(in: scene).flatMap { $0 > first ?? scene.range.lowerBound ? $0 : nil } ?? scene.range.upperBound
-    let axis = TimelineAxis(Interval(scene.range.lowerBound, end), left: LaneChart.left(of: lanes), right: Page.right)
+    let end =
+      Self.cleanUp(in: scene).flatMap { $0 > first ?? scene.range.lowerBound ? $0 : nil }
+      ?? scene.range.upperBound
+    let axis = TimelineAxis(
+      Interval(scene.range.lowerBound, end), left: LaneChart.left(of: lanes), right: Page.right)
     chart = LaneChart(lanes: lanes.map { $0.plain(in: axis.window) }, axis: axis, laneHeight: 22)
     let places = LinePlaces(words.sentences.symbols)
     chart.pins = zip(1..., steps).map { number, step in
       let server = step.line.flatMap { loop.writers[$0] }
       let note = Page.Note(
-        number: number, time: "", text: step.sentence, location: step.line.map { places.location($0, isNamed: true) } ?? "", isWrong: loop.story.warning != nil)
+        number: number, time: "", text: step.sentence,
+        location: step.line.map { places.location($0, isNamed: true) } ?? "",
+        isWrong: loop.story.warning != nil)
       let at = step.line.flatMap { scene.clock.at($0, of: server) }
       return LaneChart.Pin(lane: at == nil ? "" : server.map(words.name) ?? "", at: at ?? 0, note: note)
     }
@@ -45,26 +50,35 @@ struct LoopTimeline {
   }
 
   private func position(of attempt: LoopRecorder.Attempt) -> Int64? {
-    clock.scale == .time ? clock.at(attempt.time, shownBy: nil, of: attempt.server) : clock.at(attempt.position, of: attempt.server)
+    clock.scale == .time
+      ? clock.at(attempt.time, shownBy: nil, of: attempt.server)
+      : clock.at(attempt.position, of: attempt.server)
   }
 
   /// The attempts before the test's clean-up, with their x coordinates.
   private var marks: [(attempt: LoopRecorder.Attempt, x: Double)] {
     loop.attempts.compactMap { attempt in
-      position(of: attempt).flatMap { chart.axis.window.contains($0) ? (attempt, min(chart.axis.x($0), Page.right - 5)) : nil }
+      position(of: attempt).flatMap {
+        chart.axis.window.contains($0) ? (attempt, min(chart.axis.x($0), Page.right - 5)) : nil
+      }
     }
   }
 
   func drawing(_ reported: PictureHeading) -> Drawing {
     var heading = reported
-    if loop.failure != nil, !heading.isBare { heading.sentence = loop.story.advice?.firstSentence ?? heading.sentence }
+    if loop.failure != nil, !heading.isBare {
+      heading.sentence = loop.story.advice?.firstSentence ?? heading.sentence
+    }
     var page = Page(heading)
     let marks = marks
     page.canvas.label("The whole test", x: Page.left, y: page.y + 8, .strong)
     let top = page.y + 34
     drawBracket(over: marks, y: top - 8, into: &page.canvas)
     chart.drawNames(top: top, into: &page.canvas)
-    chart.drawBars(top: top, avoiding: Dictionary(grouping: marks) { words.name($0.attempt.server) }.mapValues { $0.map(\.x) }, into: &page.canvas)
+    chart.drawBars(
+      top: top,
+      avoiding: Dictionary(grouping: marks) { words.name($0.attempt.server) }.mapValues { $0.map(\.x) },
+      into: &page.canvas)
     drawMarks(marks, top: top, into: &page.canvas)
     page.y = top + chart.height
     drawPlot(marks, on: &page)
@@ -75,57 +89,93 @@ struct LoopTimeline {
     let places = LinePlaces(words.sentences.symbols)
     let lines = rounds.map { rounds in
       let ends = [rounds.lines.first, rounds.lines.last].compactMap { $0 }.uniqued
-      return "The lower part is \(ends.enumerated().map { places.location($1, isNamed: $0 == 0) }.joined(separator: " to "))."
+      return
+        "The lower part is \(ends.enumerated().map { places.location($1, isNamed: $0 == 0) }.joined(separator: " to "))."
     }
     let tester = loop.story.failures.prefix(1).map(\.sentence).filter { $0 != heading.sentence }
-    return page.drawing(footer: tester + lines.asList + words.sentences.shortenedNames.asList, description: loop.story.steps.map(\.sentence))
+    return page.drawing(
+      footer: tester + lines.asList + words.sentences.shortenedNames.asList,
+      description: loop.story.steps.map(\.sentence))
   }
 
   /// Spans the loop, and says what repeats and how often.
-  private func drawBracket(over marks: [(attempt: LoopRecorder.Attempt, x: Double)], y: Double, into canvas: inout Canvas) {
+  private func drawBracket(
+    over marks: [(attempt: LoopRecorder.Attempt, x: Double)], y: Double, into canvas: inout Canvas
+  ) {
     guard let failure = loop.failure else { return }
     let says = LoopWords(failure: failure, words: words)
     let cited = failure.lines.compactMap { clock.at($0, of: failure.server) }.map(chart.axis.x)
     let xs = marks.isEmpty ? cited : marks.map(\.x)
-    guard let left = xs.min(), let right = xs.max(), !marks.isEmpty || loop.pattern == .silence else { return }
-    canvas.shape([(left - 1, y + 5), (left - 1, y), (right + 1, y), (right + 1, y + 5)], stroke: Palette.wrong)
+    guard let left = xs.min(), let right = xs.max(), !marks.isEmpty || loop.pattern == .silence else {
+      return
+    }
+    canvas.shape(
+      [(left - 1, y + 5), (left - 1, y), (right + 1, y), (right + 1, y + 5)], stroke: Palette.wrong)
     let terms = marks.compactMap(\.attempt.request.term.value)
     let range = terms.min() == terms.max() ? "" : ", terms \(terms.min() ?? .zero)–\(terms.max() ?? .zero)"
     let count = (loop.isPartial ? "at least " : "") + Numerals.times(marks.count)
-    let text = marks.isEmpty ? says.attempt + (failure.duration.map { " for \(DurationWords.rough($0))" } ?? "") : "× \(says.attempt): \(count)\(range)"
+    let text =
+      marks.isEmpty
+      ? says.attempt + (failure.duration.map { " for \(DurationWords.rough($0))" } ?? "")
+      : "× \(says.attempt): \(count)\(range)"
     let style = TextStyle.strong.coloured(Palette.wrong)
-    canvas.labels([(style.clipped(text, width: 720), (left + right) / 2, style)], y: y - 12, from: Page.left + 110)
+    canvas.labels(
+      [(style.clipped(text, width: 720), (left + right) / 2, style)], y: y - 12, from: Page.left + 110)
   }
 
-  private func drawMarks(_ marks: [(attempt: LoopRecorder.Attempt, x: Double)], top: Double, into canvas: inout Canvas) {
+  private func drawMarks(
+    _ marks: [(attempt: LoopRecorder.Attempt, x: Double)], top: Double, into canvas: inout Canvas
+  ) {
     var latest: [ServerID: Double] = [:]
     for (attempt, x) in marks where x - (latest[attempt.server] ?? 0) >= 7 {
       guard let y = chart.middle(of: words.name(attempt.server), top: top) else { continue }
       latest[attempt.server] = x
       canvas.rectangle(x: x - 4, y: y - 5, width: 8, height: 10, fill: Palette.paleWrong)
-      for side in [-3.0, 3] { canvas.line(x1: x - 3, y1: y - side, x2: x + 3, y2: y + side, stroke: Palette.wrong, width: 1.8) }
+      for side in [-3.0, 3] {
+        canvas.line(x1: x - 3, y1: y - side, x2: x + 3, y2: y + side, stroke: Palette.wrong, width: 1.8)
+      }
     }
-    if marks.isEmpty, let failure = loop.failure, let y = chart.middle(of: words.name(failure.server), top: top) {
+    if marks.isEmpty, let failure = loop.failure,
+      let y = chart.middle(of: words.name(failure.server), top: top)
+    {
       let xs = failure.lines.compactMap { clock.at($0, of: failure.server) }.map(chart.axis.x)
       let (left, right) = (xs.min() ?? 0, xs.max() ?? 0)
-      if !xs.isEmpty { canvas.frame(x: left, y: y - 11, width: max(right - left, 2), height: 22, stroke: Palette.wrong, thickness: 2) }
+      if !xs.isEmpty {
+        canvas.frame(
+          x: left, y: y - 11, width: max(right - left, 2), height: 22, stroke: Palette.wrong, thickness: 2)
+      }
     }
-    let framed = marks.filter { mark in rounds?.rounds.contains { $0.position == mark.attempt.position } == true }
-    let (xs, ys) = (framed.map(\.x), framed.compactMap { chart.middle(of: words.name($0.attempt.server), top: top) })
-    guard let left = xs.min(), let right = xs.max(), let upper = ys.min(), let lower = ys.max() else { return }
-    canvas.frame(x: left - 7, y: upper - 13, width: right - left + 14, height: lower - upper + 26, stroke: Palette.text, thickness: 1.5)
+    let framed = marks.filter { mark in
+      rounds?.rounds.contains { $0.position == mark.attempt.position } == true
+    }
+    let (xs, ys) = (
+      framed.map(\.x), framed.compactMap { chart.middle(of: words.name($0.attempt.server), top: top) }
+    )
+    guard let left = xs.min(), let right = xs.max(), let upper = ys.min(), let lower = ys.max() else {
+      return
+    }
+    canvas.frame(
+      x: left - 7, y: upper - 13, width: right - left + 14, height: lower - upper + 26, stroke: Palette.text,
+      thickness: 1.5)
   }
 
   /// Plots the prevLogIndex of the rejected requests, which should fall quickly.
   private func drawPlot(_ marks: [(attempt: LoopRecorder.Attempt, x: Double)], on page: inout Page) {
     guard case .rejectedBy = loop.pattern else { return }
-    let points = marks.compactMap { mark in mark.attempt.request.appendRequest?.prevLogIndex.value.map { (x: mark.x, value: Double($0.rawValue), index: $0) } }
-    guard let first = points.first, let last = points.last, points.count > 2, let highest = points.map(\.value).max(), highest > 0 else { return }
+    let points = marks.compactMap { mark in
+      mark.attempt.request.appendRequest?.prevLogIndex.value.map {
+        (x: mark.x, value: Double($0.rawValue), index: $0)
+      }
+    }
+    guard let first = points.first, let last = points.last, points.count > 2,
+      let highest = points.map(\.value).max(), highest > 0
+    else { return }
     let (top, bottom) = (page.y + 18, page.y + 18 + Self.plotHeight)
     func y(_ value: Double) -> Double { bottom - Self.plotHeight * value / highest }
     page.canvas.label("prevLog-", x: Page.left, y: (top + bottom) / 2 - 7, .remark)
     page.canvas.label("Index", x: Page.left, y: (top + bottom) / 2 + 7, .remark)
-    page.canvas.line(x1: chart.axis.left, y1: bottom, x2: chart.axis.right, y2: bottom, stroke: Palette.lightGrey)
+    page.canvas.line(
+      x1: chart.axis.left, y1: bottom, x2: chart.axis.right, y2: bottom, stroke: Palette.lightGrey)
     page.canvas.shape(points.map { ($0.x, y($0.value)) }, stroke: Palette.wrong)
     let style = TextStyle(colour: Palette.wrong, isBold: true)
     for point in last.x - first.x > 50 ? [first, last] : [last] {
@@ -137,11 +187,21 @@ struct LoopTimeline {
 
   private func drawAxis(on page: inout Page) {
     let (axis, end) = (chart.axis, loop.story.failures.isEmpty ? "the trace ends" : "the test fails")
-    var labels = [(end, Page.right, loop.story.failures.isEmpty ? TextStyle.remark : TextStyle(colour: Palette.wrong, isBold: true))]
+    var labels = [
+      (
+        end, Page.right,
+        loop.story.failures.isEmpty ? TextStyle.remark : TextStyle(colour: Palette.wrong, isBold: true)
+      )
+    ]
     if clock.scale == .time {
       for time in axis.roundTimes(from: axis.window.begin, count: 8).times {
-        page.canvas.line(x1: axis.x(time), y1: page.y - 4, x2: axis.x(time), y2: page.y + 1, stroke: Palette.grey)
-        labels.append((time == axis.window.begin ? "0 s" : DurationWords.rough(time &- axis.window.begin), axis.x(time), .remark))
+        page.canvas.line(
+          x1: axis.x(time), y1: page.y - 4, x2: axis.x(time), y2: page.y + 1, stroke: Palette.grey)
+        labels.append(
+          (
+            time == axis.window.begin ? "0 s" : DurationWords.rough(time &- axis.window.begin), axis.x(time),
+            .remark
+          ))
       }
     } else if clock.scale == .lines {
       labels.append(("line \(axis.window.begin)", axis.left, .remark))

@@ -18,11 +18,12 @@ struct LoopWords {
     case .votesNotRequested, .votesNotCounted, .timerNotReset: "starts an election"
     case .staleLeader: "sends a request of the old term \(failure.term)"
     case .commitStalled, .commitNotSent, .commitNotShown: "sends a request that does not commit entry \(due)"
-    case .entriesNotSent: "sends \(peer) a request without entry \(due)"
+    case .entriesNotSent: "sends \(peer) a request that ends at entry \(shown) or before"
     case .snapshotRepeated: "sends \(peer) a snapshot"
     case .nextIndexStuck, .slowBackoff, .entriesRejected: "rejects AppendEntries"
     case .commitIgnored: "accepts a request, and does not commit entry \(due)"
-    case .entryNotApplied: "\(failure.peer == nil ? "sends" : "accepts") a request, and does not apply entry \(due)"
+    case .entryNotApplied:
+      "\(failure.peer == nil ? "sends" : "accepts") a request, and does not apply entry \(due)"
     case .unanswered: "gets a request and does not answer"
     case .noElection: "\(n) hears from no leader, and starts no election"
     case .leaderSilent: "\(n) sends nothing to \(peer)"
@@ -41,7 +42,7 @@ struct LoopWords {
     case .staleLeader: "stays leader of term \(failure.term)"
     case .commitStalled, .commitNotShown: "does not commit entry \(due)"
     case .commitNotSent: "does not announce commit index \(due)"
-    case .entriesNotSent: "does not send entry \(due)"
+    case .entriesNotSent: "sends nothing after entry \(shown)"
     case .snapshotRepeated: "sends the same snapshot again"
     case .nextIndexStuck: "does not lower prevLogIndex"
     case .slowBackoff: "lowers prevLogIndex by only one"
@@ -58,34 +59,85 @@ struct LoopWords {
 
   /// What Raft does next, and the conditions for it that the check has found to hold.
   var progress: (step: String, conditions: [String]) {
-    func end(_ log: LogPosition) -> String { log.index == .zero ? "empty" : "term \(log.term), index \(log.index)" }
+    func end(_ log: LogPosition) -> String {
+      log.index == .zero ? "empty" : "term \(log.term), index \(log.index)"
+    }
     switch failure.kind {
     case .voteRefused:
-      let logs = "the candidate's log (\(end(failure.logs[0]))) is at least as up-to-date as its own (\(end(failure.logs[1])))"
+      let logs =
+        "the candidate's log (\(end(failure.logs[0]))) is at least as up-to-date as its own (\(end(failure.logs[1])))"
       return ("\(n) must grant the vote:", ["no message shows another vote in term \(failure.term)", logs])
     case .splitVotes, .equalTimeouts:
-      let waits = failure.waits.map { [$0.lowerBound, $0.upperBound].map(DurationWords.rough).uniqued.joined(separator: " to ") }
-      return ("Random timeouts end a split vote. Here:", ["\(n) lost \(Numerals.count(failure.count, "election")) to a split vote"] + waits.map { "it waited \($0) between them" }.asList)
-    case .votesNotRequested: return ("\(n) must ask all servers at once:", ["it is a candidate in term \(failure.term)"])
+      let waits = failure.waits.map {
+        [$0.lowerBound, $0.upperBound].map(DurationWords.rough).uniqued.joined(separator: " to ")
+      }
+      return (
+        "Random timeouts end a split vote. Here:",
+        ["\(n) lost \(Numerals.count(failure.count, "election")) to a split vote"]
+          + waits.map { "it waited \($0) between them" }.asList
+      )
+    case .votesNotRequested:
+      return ("\(n) must ask all servers at once:", ["it is a candidate in term \(failure.term)"])
     case .votesNotCounted:
-      return ("\(n) must become leader:", ["\(words.names(failure.voters)) voted for it in term \(failure.term)", "with its own vote, that is a majority"])
+      return (
+        "\(n) must become leader:",
+        [
+          "\(words.names(failure.voters)) voted for it in term \(failure.term)",
+          "with its own vote, that is a majority",
+        ]
+      )
     case .timerNotReset: return ("\(n) must stay a follower:", ["it had just answered its leader, \(peer)"])
-    case .staleLeader: return ("\(n) must step down:", ["it leads term \(failure.term)", "\(peer) has sent it a later term"])
+    case .staleLeader:
+      return ("\(n) must step down:", ["it leads term \(failure.term)", "\(peer) has sent it a later term"])
     case .commitStalled, .commitNotShown, .commitNotSent:
       return (
         "\(n) must \(failure.kind == .commitNotSent ? "announce" : "commit") entry \(due):",
-        ["\(words.names(failure.voters)) acknowledged it", "with \(n), that is a majority", "it is of the current term \(failure.term)"]
+        [
+          "\(words.names(failure.voters)) acknowledged it", "with \(n), that is a majority",
+          "it is of the current term \(failure.term)",
+        ]
       )
-    case .entriesNotSent: return ("\(n) must send entry \(due):", ["its log has that entry", "its requests to \(peer) end at entry \(shown)"])
-    case .snapshotRepeated: return ("\(n) must go on with entries:", ["\(peer) has acknowledged the snapshot up to entry \(shown)"])
-    case .nextIndexStuck: return ("\(n) must lower nextIndex:", ["\(peer) has rejected prevLogIndex \(shown)", "the term is still \(failure.term)"])
-    case .slowBackoff: return ("A leader can skip a whole term at once. Here:", ["each rejection moves it back by one entry", "\(peer) does not catch up before the end"])
-    case .entriesRejected: return ("\(n) must accept the request:", ["its log ends at entry \(shown)", "the request follows exactly that entry"])
-    case .commitIgnored: return ("\(n) must commit entry \(due):", ["it has accepted a request that commits it"])
-    case .entryNotApplied, .applyStalled: return ("\(n) must apply entry \(due):", ["the entry is committed"] + (failure.voters.isEmpty ? [] : ["\(words.names(failure.voters)) applied it"]))
-    case .unanswered: return ("\(n) must answer:", ["the request has arrived", "no line shows that \(n) stopped"])
-    case .noElection: return ("\(n) must start an election:", ["it has heard from no leader\(length)", "it has granted no vote since"])
-    case .leaderSilent: return ("\(n) must send heartbeats:", ["it leads term \(failure.term)", "its last request was answered"])
+    case .entriesNotSent:
+      return (
+        "\(n) must send the entries after \(shown):",
+        ["its log reaches entry \(due)", "\(peer) has all that it was sent"]
+      )
+    case .snapshotRepeated:
+      return ("\(n) must go on with entries:", ["\(peer) has acknowledged the snapshot up to entry \(shown)"])
+    case .nextIndexStuck:
+      return (
+        "\(n) must lower nextIndex:",
+        ["\(peer) has rejected the request", "the term is still \(failure.term)"]
+      )
+    case .slowBackoff:
+      return (
+        "A leader can skip a whole term at once. Here:",
+        ["each rejection moves it back by one entry", "\(peer) does not catch up before the end"]
+      )
+    case .entriesRejected:
+      return (
+        "\(n) must accept the request:",
+        ["its log ends at entry \(shown)", "the request follows exactly that entry"]
+      )
+    case .commitIgnored:
+      return ("\(n) must commit entry \(due):", ["it has accepted a request that commits it"])
+    case .entryNotApplied, .applyStalled:
+      return (
+        "\(n) must apply entry \(due):",
+        ["the entry is committed"]
+          + (failure.voters.isEmpty ? [] : ["\(words.names(failure.voters)) applied it"])
+      )
+    case .unanswered:
+      return ("\(n) must answer:", ["the request has arrived", "no line shows that \(n) stopped"])
+    case .noElection:
+      return (
+        "\(n) must start an election:",
+        ["it has heard from no leader\(length)", "it has granted no vote since"]
+      )
+    case .leaderSilent:
+      return (
+        "\(n) must send heartbeats:", ["it leads term \(failure.term)", "its last request was answered"]
+      )
     }
   }
 
@@ -93,19 +145,26 @@ struct LoopWords {
   func label(_ message: Message) -> String {
     let term = message.term.value.map { ", term \($0)" } ?? ""
     switch message.body {
-    case .requestVoteResponse(let response): return (response.voteGranted.word("vote granted", "refused") ?? "reply") + term
+    case .requestVoteResponse(let response):
+      return (response.voteGranted.word("vote granted", "refused") ?? "reply") + term
     case .appendEntriesResponse(let response):
       let match = response.matchIndex.value.flatMap { $0 > .zero ? ", up to entry \($0)" : nil } ?? ""
       return response.success.word("accepted" + match, "rejected" + term) ?? "reply" + term
+    case .installSnapshotResponse(let response):
+      return response.success.word("accepted", "rejected").map {
+        $0 + (response.matchIndex.value.map { ", up to entry \($0)" } ?? term)
+      } ?? "reply" + term
     case .appendEntriesRequest(let request): return "AppendEntries" + (value(of: request) ?? term)
-    case .installSnapshotRequest(let request): return "InstallSnapshot, up to entry \(request.snapshot.lastIncludedIndex)"
+    case .installSnapshotRequest(let request):
+      return "InstallSnapshot, up to entry \(request.snapshot.lastIncludedIndex)"
     default: return (message.body.isResponse ? "reply" : message.body.type.title) + term
     }
   }
 
   private func value(of request: AppendEntriesRequest) -> String? {
     switch failure.kind {
-    case .nextIndexStuck, .slowBackoff, .entriesRejected: request.prevLogIndex.value.map { ", prevLogIndex \($0)" }
+    case .nextIndexStuck, .slowBackoff, .entriesRejected:
+      request.prevLogIndex.value.map { ", prevLogIndex \($0)" }
     case .commitStalled, .commitNotSent, .commitNotShown, .commitIgnored, .entryNotApplied:
       request.leaderCommit.value.map { ", leaderCommit \($0)" }
     case .entriesNotSent: request.entries.entries.last.map { ", up to entry \($0.index)" } ?? ", no entries"

@@ -50,7 +50,8 @@ private struct SequenceDiagramMermaid {
 
   /// Mermaid draws a title above the diagram, on one line.
   private var title: String {
-    diagram.title.map { "  title \(MermaidText.escaped(ClippedText.words($0, limit: Self.titleMaximum)))\n" } ?? ""
+    diagram.title.map { "  title \(MermaidText.escaped(ClippedText.words($0, limit: Self.titleMaximum)))\n" }
+      ?? ""
   }
 
   /// Breaks sentences to the width of the diagram, because Mermaid does not.
@@ -71,7 +72,9 @@ private struct SequenceDiagramMermaid {
     return indices.map { i in
       let element = diagram.elements[i]
       guard let time = diagram.times[i] else { return block(element, moment: "") }
-      let wait = previous.flatMap { Wait.words(from: $0.nanoseconds, to: time.nanoseconds, atLeast: Self.waitMinimum) }
+      let wait = previous.flatMap {
+        Wait.words(from: $0.nanoseconds, to: time.nanoseconds, atLeast: Self.waitMinimum)
+      }
       previous = time
       var moment = diagram.clock.stamp(time)
       if case .note = element, let date = diagram.clock.date(time), date != shownDate {

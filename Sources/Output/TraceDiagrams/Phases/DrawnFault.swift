@@ -17,11 +17,16 @@ struct DrawnFault {
   var incident: Incident?
   var isOpen = false
 
+  /// Whether only a restart shows that the process had ended.
+  var isUndated: Bool { cause == Cause.killed && !isOpen && during.length <= 1 }
   var isPlanned: Bool { tone == .absent }
 
   func bar(_ words: StatisticsSentences) -> Lane.Bar {
     let reason = cause.map { IncidentSentences.reason($0, isGuess: false, words) }
-    let labels = reason.map { word == Self.vague ? [$0] : isPlanned ? [$0, word] : ["\(word): \($0)", $0, word] } ?? [word]
+    let labels =
+      reason.map { word == Self.vague ? [$0] : isPlanned ? [$0, word] : ["\(word): \($0)", $0, word] } ?? [
+        word
+      ]
     return Lane.Bar(during: during, tone: tone, labels: labels, isGuess: isGuess || isCauseGuess)
   }
 
@@ -35,8 +40,12 @@ struct DrawnFault {
   func sentence(about names: [String], _ words: StatisticsSentences) -> String {
     let reason = cause.map { IncidentSentences.reason($0, isGuess: isCauseGuess && !isGuess, words) }
     let subject = names.isEmpty ? "The cluster" : Numerals.list(names, "and")
+    if isUndated {
+      return "\(subject) \(names.count > 1 ? "start" : "starts") again, and had logged no shutdown."
+    }
     if word == Self.vague, let reason { return "\(subject): \(isGuess ? "probably " : "")\(reason)." }
-    return "\(subject) \(names.count > 1 ? "are" : "is") \(isGuess ? "probably " : "")\(word)\(reason.map { ": \($0)" } ?? "")."
+    return
+      "\(subject) \(names.count > 1 ? "are" : "is") \(isGuess ? "probably " : "")\(word)\(reason.flatMap { $0.hasPrefix(word) ? nil : ": \($0)" } ?? "")."
   }
 
   /// The word for a fault that only its cause describes.
@@ -59,7 +68,9 @@ struct DrawnFaults {
       !episodes.contains { $0.server == fault.server && $0.during.overlaps(fault.during) } || fault.isOpen
     }
     all = episodes + Self.joined(others, gap: Thresholds.reaction)
-    let past = course.open.pastIncidents.filter { !$0.isPlanned && !$0.isIrrelevantOnceOver && $0.recurrence == nil }
+    let past = course.open.pastIncidents.filter {
+      !$0.isPlanned && !$0.isIrrelevantOnceOver && $0.recurrence == nil
+    }
     for fault in Self.joined(past.suffix(Thresholds.detail).flatMap(traces), gap: Thresholds.pause)
     where !all.contains(where: { $0.server == fault.server && $0.during.overlaps(fault.during) }) {
       all.append(fault)
@@ -73,15 +84,21 @@ struct DrawnFaults {
     let (downtimes, shared) = (all.filter { $0.word == DrawnFault.down }, all.filter { $0.server == nil })
     all = all.compactMap { fault in
       guard fault.server != nil, fault.word != DrawnFault.down else { return fault }
-      guard !shared.contains(where: { $0.cause == fault.cause && $0.during.overlaps(fault.during) }) else { return nil }
+      guard !shared.contains(where: { $0.cause == fault.cause && $0.during.overlaps(fault.during) }) else {
+        return nil
+      }
       let start = Interval(fault.during.begin, fault.during.begin)
-      guard let down = downtimes.last(where: { $0.server == fault.server && $0.during.overlaps(start, slack: Thresholds.reaction) }),
+      guard
+        let down = downtimes.last(where: {
+          $0.server == fault.server && $0.during.overlaps(start, slack: Thresholds.reaction)
+        }),
         down.during.end > fault.during.begin
       else { return fault }
       var rest = fault
       rest.during.begin = down.during.end
       // Peers notice a restart some seconds late.
-      let isOwn = rest.during.begin < rest.during.end && (fault.isOpen || rest.during.length > Thresholds.staleReport)
+      let isOwn =
+        rest.during.begin < rest.during.end && (fault.isOpen || rest.during.length > Thresholds.staleReport)
       return isOwn ? rest : nil
     }
   }
@@ -104,13 +121,16 @@ struct DrawnFaults {
     return joined
   }
 
-  private func group(_ id: GroupID) -> StatisticsReport.Group { course.groups.first { $0.group == id } ?? course.group }
+  private func group(_ id: GroupID) -> StatisticsReport.Group {
+    course.groups.first { $0.group == id } ?? course.group
+  }
 
   private func drawn(_ fault: ClusterFault) -> [DrawnFault] {
     let group = group(fault.group)
     let ledger = group.ledger ?? course.ledger
     var base = DrawnFault(
-      during: Interval(fault.began, fault.ended ?? max(end, fault.began)), tone: fault.effect == .impairs ? .impaired : .out,
+      during: Interval(fault.began, fault.ended ?? max(end, fault.began)),
+      tone: fault.effect == .impairs ? .impaired : .out,
       word: DrawnFault.vague, cause: fault.cause, incident: fault.incident, isOpen: fault.ended == nil)
     var claims: [Party?: Claim] = [:]
     switch fault.evidence {
@@ -118,7 +138,9 @@ struct DrawnFaults {
       // The top row shows a missing leader or quorum.
       guard claim.kind != .noLeader, claim.kind != .noQuorum else { return [] }
       claims[fault.servers.first] = claim
-      base.incident = group.incidents.first { ($0.effects + $0.missingVoters.map(\.fault)).contains { $0.id == claim.id } }
+      base.incident = group.incidents.first {
+        ($0.effects + $0.missingVoters.map(\.fault)).contains { $0.id == claim.id }
+      }
     case .incident(let incident):
       (base.isCauseGuess, base.line) = (incident.isGuess, IncidentSentences(incident, words).line)
       base.word = incident.word
@@ -127,7 +149,8 @@ struct DrawnFaults {
         claims[server] = incident.effects.first { $0.says.subjects == [server] && $0.condition(words) != nil }
       }
     case .warning(let warning): (base.word, base.line) = (DrawnFault.vague, warning.facts[0].mainLine)
-    case .withoutLeader(let own), .downInOtherGroups(let own): for claim in own { claims[claim.subject] = claim }
+    case .withoutLeader(let own), .downInOtherGroups(let own):
+      for claim in own { claims[claim.subject] = claim }
     case .otherCluster(let claim): claims[claim.subject] = claim
     case .errors(let errors): (base.word, base.line) = ("logging errors", errors.first?.lines.first)
     case .groupsWithoutLeader, .frequentElections, .noSuccessor: return []
@@ -149,14 +172,18 @@ struct DrawnFaults {
     fault.isGuess = claim.isGuess
     if fault.cause != fault.incident?.cause { fault.isCauseGuess = explanation?.isGuess == true }
     if fault.cause == fault.incident?.cause { fault.isCauseGuess = fault.incident?.isGuess == true }
-    if fault.cause?.isRequestedStop == true || fault.cause == Cause.memberRemoved && !fault.isOpen { fault.tone = .absent }
+    if fault.cause?.isRequestedStop == true || fault.cause == Cause.memberRemoved && !fault.isOpen {
+      fault.tone = .absent
+    }
     let error = ledger.derivation(of: [claim]).first { $0.fact is Problem }?.lines.first
-    fault.line = fault.line ?? (claim.kind == .down && fault.isOpen ? claim.lines.last : claim.lines.first) ?? error
+    fault.line =
+      fault.line ?? (claim.kind == .down && fault.isOpen ? claim.lines.last : claim.lines.first) ?? error
   }
 
   /// One fault for each time that a recurring one struck.
   private func episodes(of incident: Incident) -> [DrawnFault] {
-    guard let effect = incident.recurrence, let ledger = course.groups.first(where: { $0.incidents.contains(incident) })?.ledger
+    guard let effect = incident.recurrence,
+      let ledger = course.groups.first(where: { $0.incidents.contains(incident) })?.ledger
     else { return [] }
     let pieces = ledger.premises(of: effect).compactMap { claim -> DrawnFault? in
       guard let server = claim.subject else { return nil }
@@ -164,7 +191,8 @@ struct DrawnFaults {
       guard isOut || effect.kind == .keepsLosingLeader else { return nil }
       return DrawnFault(
         server: words.name(server), during: claim.during, tone: .out,
-        word: incident.cause == nil || effect.kind == .keepsFailing ? claim.condition(words) ?? "deposed" : DrawnFault.vague, cause: incident.cause,
+        word: incident.cause == nil || effect.kind == .keepsFailing
+          ? claim.condition(words) ?? "deposed" : DrawnFault.vague, cause: incident.cause,
         isCauseGuess: incident.isGuess, line: claim.lines.first, incident: incident, isOpen: claim.isCurrent)
     }
     let episodes = pieces.sorted { $0.during.begin < $1.during.begin }.episodes(count: effect.says.count ?? 0)
@@ -174,19 +202,27 @@ struct DrawnFaults {
   /// The periods in which the lines of an incident that set no condition were logged.
   private func traces(of incident: Incident) -> [DrawnFault] {
     var base = DrawnFault(
-      during: Interval(incident.period.lowerBound, incident.period.upperBound), tone: .impaired, word: DrawnFault.vague,
-      cause: incident.cause, isCauseGuess: incident.isGuess, line: IncidentSentences(incident, words).line, incident: incident)
+      during: Interval(incident.period.lowerBound, incident.period.upperBound), tone: .impaired,
+      word: DrawnFault.vague,
+      cause: incident.cause, isCauseGuess: incident.isGuess, line: IncidentSentences(incident, words).line,
+      incident: incident)
     guard incident.cause != nil, incident.impact != .refusesWrites else { return [] }
     // An incident cites the lines of only some of its servers.
     let others = (course.group.situation?.problems ?? []).filter {
-      $0.cause == incident.cause && incident.culprits.contains($0.reporter) && $0.interval.overlaps(base.during)
+      $0.cause == incident.cause && incident.culprits.contains($0.reporter)
+        && $0.interval.overlaps(base.during)
     }
     let slow = (incident.evidence.all(Problem.self) + others).filter { $0.cause?.effect == .slows }.uniqued
     guard slow.isEmpty else {
       return slow.flatMap { problem in
         (problem.delays.isEmpty ? [problem.interval] : problem.delays).map { during in
-          (base.server, base.during, base.cause) = (words.name(problem.culprit ?? problem.reporter), during, problem.cause)
-          base.line = problem.lines.first { $0.time.map { during.overlaps(Interval($0.nanoseconds, $0.nanoseconds), slack: Thresholds.retry) } == true }
+          (base.server, base.during, base.cause) = (
+            words.name(problem.culprit ?? problem.reporter), during, problem.cause
+          )
+          base.line = problem.lines.first {
+            $0.time.map { during.overlaps(Interval($0.nanoseconds, $0.nanoseconds), slack: Thresholds.retry) }
+              == true
+          }
           base.isCauseGuess = false
           return base
         }
@@ -243,8 +279,10 @@ extension Claim {
   fileprivate func condition(_ words: StatisticsSentences) -> String? {
     switch kind {
     case .down: DrawnFault.down
-    case .unreachable: says.others.count == 1 && isCurrent ? "unreachable from \(words.names(says.others))" : "unreachable"
-    case .cutOff: says.count == nil && !says.others.isEmpty ? "cut off from \(words.names(says.others))" : "cut off"
+    case .unreachable:
+      says.others.count == 1 && isCurrent ? "unreachable from \(words.names(says.others))" : "unreachable"
+    case .cutOff:
+      says.count == nil && !says.others.isEmpty ? "cut off from \(words.names(says.others))" : "cut off"
     case .cannotJoin: "unable to join"
     case .lacksLeader: "without a leader"
     case .refusesWrites: "refusing writes"

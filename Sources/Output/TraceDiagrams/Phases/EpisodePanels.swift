@@ -18,7 +18,9 @@ struct EpisodePanels {
   /// Nil unless the fault that the report leads with has recurred, and no other is open.
   init?(_ lanes: PhaseLanes, focus: Focus) {
     (self.lanes, clock) = (lanes, ClockWords(lanes.words.sentences.symbols))
-    guard let lead = focus.incidents.first, !lanes.faults.contains(where: { $0.isOpen && $0.incident != lead }) else { return nil }
+    guard let lead = focus.incidents.first,
+      !lanes.faults.contains(where: { $0.isOpen && $0.incident != lead })
+    else { return nil }
     isHistory = lead.recurrence == nil
     if isHistory {
       guard !focus.isCurrent else { return nil }
@@ -35,17 +37,22 @@ struct EpisodePanels {
 
   private var shown: [[DrawnFault]] { episodes.suffix(Self.panelMaximum) }
 
-  private func span(of faults: [DrawnFault]) -> Interval { faults.reduce(faults[0].during) { $0.union($1.during) } }
+  private func span(of faults: [DrawnFault]) -> Interval {
+    faults.reduce(faults[0].during) { $0.union($1.during) }
+  }
 
   /// An episode with the loss of a leader that it led to, and a margin.
   private func window(of episode: [DrawnFault]) -> Interval {
     let own = span(of: episode)
-    let outages = lanes.cluster.bars.filter { $0.tone == .outage && $0.during.overlaps(own) && $0.during.length < Thresholds.longestTimeout }
+    let outages = lanes.cluster.bars.filter {
+      $0.tone == .outage && $0.during.overlaps(own) && $0.during.length < Thresholds.longestTimeout
+    }
     let window = outages.reduce(own) { $0.union($1.during) }
     let margin = max(window.length / 8, Thresholds.jitter)
     let others = episodes.map(span)
     let limits = Interval(
-      others.last { $0.end < own.begin }?.end ?? lanes.whole.begin, others.first { $0.begin > own.end }?.begin ?? lanes.whole.end)
+      others.last { $0.end < own.begin }?.end ?? lanes.whole.begin,
+      others.first { $0.begin > own.end }?.begin ?? lanes.whole.end)
     return window.widened(before: margin, after: margin, within: limits)
   }
 
@@ -61,11 +68,14 @@ struct EpisodePanels {
     var charts: [LaneChart] = []
     for (i, window) in windows.enumerated() {
       let x = left + Double(i) * width
-      let chart = LaneChart(lanes: rows, axis: TimelineAxis(window, left: x, right: x + width - Self.gap), laneHeight: 30)
+      let chart = LaneChart(
+        lanes: rows, axis: TimelineAxis(window, left: x, right: x + width - Self.gap), laneHeight: 30)
       let middle = (strip.axis.x(window.begin) + strip.axis.x(window.end)) / 2
       page.canvas.shape([(middle, stripBottom + 22), (x + width / 2, top - 26)], stroke: Palette.grey)
       DiagramSymbol.mark(number(of: i), .cause).draw(x: x + 10, y: top - 14, into: &page.canvas)
-      page.canvas.label(TextStyle().clipped(period(span(of: shown[i])), width: width - 44), x: x + 26, y: top - 14, TextStyle())
+      page.canvas.label(
+        TextStyle().clipped(period(span(of: shown[i])), width: width - 44), x: x + 26, y: top - 14,
+        TextStyle())
       chart.drawBars(top: top, into: &page.canvas)
       charts.append(chart)
     }
@@ -73,8 +83,12 @@ struct EpisodePanels {
     page.y = top + charts[0].height + 10
     let notes = shown.indices.map(note)
     page.add(notes)
-    let count = episodes.count > shown.count ? "The last \(shown.count) of \(episodes.count) episodes are drawn." : nil
-    let footer = [count, charts.contains(where: \.hasGuess) ? "A dashed outline marks a guess." : nil, lanes.words.sentences.shortenedNames]
+    let count =
+      episodes.count > shown.count ? "The last \(shown.count) of \(episodes.count) episodes are drawn." : nil
+    let footer = [
+      count, charts.contains(where: \.hasGuess) ? "A dashed outline marks a guess." : nil,
+      lanes.words.sentences.shortenedNames,
+    ]
     return page.drawing(footer: footer.compactMap { $0 }, description: notes.map(\.text))
   }
 
@@ -87,25 +101,42 @@ struct EpisodePanels {
 
   private func note(_ panel: Int) -> Page.Note {
     let (episode, words) = (shown[panel], lanes.words)
-    let (during, names) = (span(of: episode), episode.compactMap(\.server).uniqued.sorted(by: NaturalOrder.isBefore))
-    let length = during.length < Interval.second ? "" : ", for \(DurationWords.whole(during.length))" + (episode.contains(where: \.isOpen) ? " so far" : "")
-    let reason = episode[0].cause.map { IncidentSentences.reason($0, isGuess: episode[0].isCauseGuess && isHistory, words) } ?? episode[0].word
-    let election = lanes.course.ledger.all(.elected).last { window(of: episode).contains($0.during.begin) }.map { " " + lanes.sentence(election: $0) }
+    let (during, names) = (
+      span(of: episode), episode.compactMap(\.server).uniqued.sorted(by: NaturalOrder.isBefore)
+    )
+    let length =
+      during.length < Interval.second
+      ? ""
+      : ", for \(DurationWords.whole(during.length))" + (episode.contains(where: \.isOpen) ? " so far" : "")
+    let reason =
+      episode[0].cause.map {
+        IncidentSentences.reason($0, isGuess: episode[0].isCauseGuess && isHistory, words)
+      } ?? episode[0].word
+    let election = lanes.course.ledger.all(.elected).last { window(of: episode).contains($0.during.begin) }
+      .map { " " + lanes.sentence(election: $0) }
     return Page.Note(
-      number: number(of: panel), time: "", text: "\(Numerals.list(names, "and")): \(reason)\(length).\(election ?? "")",
-      location: episode.lazy.compactMap(\.line).first.map { LinePlaces(words.sentences.symbols).location($0, isNamed: true) } ?? "", isWrong: true)
+      number: number(of: panel), time: "",
+      text: "\(Numerals.list(names, "and")): \(reason)\(length).\(election ?? "")",
+      location: episode.lazy.compactMap(\.line).first.map {
+        LinePlaces(words.sentences.symbols).location($0, isNamed: true)
+      } ?? "", isWrong: true)
   }
 
   /// The count is the title, and the report's sentence about the worst episode follows.
   private func heading(replacing reported: PictureHeading) -> PictureHeading {
     let (first, begins) = (episodes[0][0], episodes.map { span(of: $0).begin })
-    let reason = first.cause.map { IncidentSentences.reason($0, isGuess: first.isCauseGuess, lanes.words) } ?? first.word
-    let isDaily = zip(begins, begins.dropFirst()).allSatisfy { abs(Interval($0, $1).length - Interval.day) < Thresholds.recurrence }
+    let reason =
+      first.cause.map { IncidentSentences.reason($0, isGuess: first.isCauseGuess, lanes.words) } ?? first.word
+    let isDaily = zip(begins, begins.dropFirst()).allSatisfy {
+      abs(Interval($0, $1).length - Interval.day) < Thresholds.recurrence
+    }
     let when =
       isDaily
       ? "at about \(clock.second(begins[begins.count - 1]).prefix(5)) on \(begins.count) days in a row"
       : "\(Numerals.times(begins.count)) in \(DurationWords.whole(span(of: episodes.flatMap { $0 }).length))"
-    var heading = PictureHeading(title: "\(reason), \(when)".asSentence.withoutFullStop, sentence: PictureHeading.stateAtEnd(of: lanes.course, lanes.words))
+    var heading = PictureHeading(
+      title: "\(reason), \(when)".asSentence.withoutFullStop,
+      sentence: PictureHeading.stateAtEnd(of: lanes.course, lanes.words))
     heading.remarks = reported.remarks
     return heading
   }

@@ -20,7 +20,9 @@ struct HistoryStrip {
     page.canvas.label("All logs", x: Page.left, y: y + 7, .paragraph.coloured(Palette.darkGrey))
     page.canvas.rectangle(x: axis.left, y: y, width: axis.right - axis.left, height: 14, fill: Palette.idle)
     let outages = lanes.cluster.bars.filter { $0.tone == .outage && $0.during.length >= Thresholds.settling }
-    let ticks = lanes.faults.map { ($0.during, $0.isPlanned ? Palette.darkGrey : Palette.orange) } + outages.map { ($0.during, Palette.wrong) }
+    let ticks =
+      lanes.faults.map { ($0.during, $0.isPlanned ? Palette.darkGrey : Palette.orange) }
+      + outages.map { ($0.during, Palette.wrong) }
     var drawn: Set<[String]> = []
     for (during, colour) in ticks {
       let left = min(axis.x(during.begin), axis.right - 3)
@@ -30,7 +32,8 @@ struct HistoryStrip {
     }
     for window in shown {
       let (left, right) = (min(axis.x(window.begin), axis.right - 3) - 2, axis.x(window.end) + 2)
-      page.canvas.frame(x: left, y: y - 3, width: max(right - left, 7), height: 20, stroke: Palette.text, thickness: 1.2)
+      page.canvas.frame(
+        x: left, y: y - 3, width: max(right - left, 7), height: 20, stroke: Palette.text, thickness: 1.2)
     }
     let own = shown.suffix(1).compactMap { window in
       caption.map { ($0, (axis.x(window.begin) + axis.x(window.end)) / 2, TextStyle(isBold: true)) }
@@ -53,9 +56,13 @@ struct HistoryStrip {
     return (unplanned.reversed() + groups.filter { $0.allSatisfy(\.isPlanned) }).map { faults in
       let main = faults.max { $0.during.length < $1.during.length } ?? faults[0]
       let names = faults.filter { $0.word == main.word }.compactMap(\.server).uniqued
-      let subject = names.count > 2 ? ["\(names.count) servers"] : names.isEmpty ? [] : [names.joined(separator: ", ")]
+      let subject =
+        names.count > 2 ? ["\(names.count) servers"] : names.isEmpty ? [] : [names.joined(separator: ", ")]
       let word = main.isPlanned ? "shut down" : main.briefly(lanes.words)
-      return (TextStyle.remark.clipped((subject + [word]).joined(separator: ": "), width: 240), axis.x(main.during.begin), .remark)
+      return (
+        TextStyle.remark.clipped((subject + [word]).joined(separator: ": "), width: 240),
+        axis.x(main.during.begin), .remark
+      )
     }
   }
 

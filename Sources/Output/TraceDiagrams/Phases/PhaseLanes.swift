@@ -14,7 +14,8 @@ struct PhaseLanes {
 
   /// Nil if the logs have no timestamps.
   init?(_ course: ClusterCourse, _ words: StatisticsSentences) {
-    guard let first = course.phases.first, case let last = course.phases[course.phases.count - 1], last.during.end != 0,
+    guard let first = course.phases.first, case let last = course.phases[course.phases.count - 1],
+      last.during.end != 0,
       course.group.timeline.lanes.isEmpty || TimelineClock(course.group, marked: []).scale == .time
     else { return nil }
     // A fault that begins with the last line still needs a bar.
@@ -23,7 +24,9 @@ struct PhaseLanes {
     cluster = Lane(phasesOf: course)
     faults = DrawnFaults(course, words).all.map { fault in
       var fault = fault
-      fault.during = Interval(min(fault.during.begin, end &- 1), fault.isOpen ? end : max(fault.during.end, fault.during.begin &+ 1))
+      fault.during = Interval(
+        min(fault.during.begin, end &- 1), fault.isOpen ? end : max(fault.during.end, fault.during.begin &+ 1)
+      )
       return fault
     }
     var lanes: [String: Lane] = [:]
@@ -32,7 +35,9 @@ struct PhaseLanes {
       if bar.during.end == last.during.end { bar.during.end = end }
       lanes[name, default: Lane(name: name)].cover(with: bar)
     }
-    for party in course.phases.flatMap(\.servers).uniqued { lanes[words.name(party)] = Lane(name: words.name(party)) }
+    for party in course.phases.flatMap(\.servers).uniqued {
+      lanes[words.name(party)] = Lane(name: words.name(party))
+    }
     for phase in course.phases {
       for party in phase.servers where phase.condition(of: party) == .works {
         cover(words.name(party), with: Lane.Bar(during: phase.during, tone: .idle))
@@ -46,13 +51,30 @@ struct PhaseLanes {
     }
     for phase in course.phases {
       guard case .server(let leader, let term, let isGuess) = phase.leader else { continue }
-      cover(words.name(leader), with: Lane.Bar(during: phase.during, tone: .leader, labels: Self.labels(ofLeaderIn: term), isGuess: isGuess))
+      cover(
+        words.name(leader),
+        with: Lane.Bar(
+          during: phase.during, tone: .leader, labels: Self.labels(ofLeaderIn: term), isGuess: isGuess))
+    }
+    for phase in course.phases {
+      for (party, reason) in phase.doubts {
+        let labels =
+          reason == .silent
+          ? ["not heard by its followers", "silent"] : ["stops at an unknown time", "unknown"]
+        cover(
+          words.name(party),
+          with: Lane.Bar(during: phase.during, tone: .absent, labels: labels, isGuess: true))
+      }
     }
     for fault in faults.filter({ $0.tone == .impaired }) + faults.filter({ $0.tone != .impaired }) {
       guard let name = fault.server else { continue }
       var bar = fault.bar(words)
-      let leads = lanes[name]?.bars(in: fault.during).allSatisfy { $0.tone == .leader } == true && fault.tone == .impaired
-      if leads, lanes[name]?.bars(in: fault.during).isEmpty == false { bar.labels.insert("leader, " + bar.labels[0], at: 0) }
+      let leads =
+        lanes[name]?.bars(in: fault.during).allSatisfy { $0.tone == .leader } == true
+        && fault.tone == .impaired
+      if leads, lanes[name]?.bars(in: fault.during).isEmpty == false {
+        bar.labels.insert("leader, " + bar.labels[0], at: 0)
+      }
       cover(name, with: bar)
     }
     servers = lanes.values.sorted { NaturalOrder.isBefore($0.name, $1.name) }
@@ -65,10 +87,16 @@ struct PhaseLanes {
   /// The roles that lines show; a campaign of under a second is part of following.
   private static func roles(of timeline: ServerTimeline) -> [Lane.Bar] {
     timeline.periods.compactMap { period in
-      func bar(_ tone: Lane.Tone, _ labels: String...) -> Lane.Bar { Lane.Bar(during: period.during, tone: tone, labels: labels) }
+      func bar(_ tone: Lane.Tone, _ labels: String...) -> Lane.Bar {
+        Lane.Bar(during: period.during, tone: tone, labels: labels)
+      }
       return switch period.condition {
-      case .leader: Lane.Bar(during: period.during, tone: .leader, labels: labels(ofLeaderIn: period.term), isGuess: period.isGuess)
-      case .candidate where period.during.length >= Interval.second: bar(.campaigning, "asks for votes", "candidate")
+      case .leader:
+        Lane.Bar(
+          during: period.during, tone: .leader, labels: labels(ofLeaderIn: period.term),
+          isGuess: period.isGuess)
+      case .candidate where period.during.length >= Interval.second:
+        bar(.campaigning, "asks for votes", "candidate")
       case .candidate: bar(.idle)
       case .follower, .leaderless: bar(.idle, "follower")
       case .learner: bar(.idle, "learner")
@@ -85,7 +113,8 @@ struct PhaseLanes {
     let phases = course.phases.filter { $0.during.overlaps(window) }
     let members = Set(phases.flatMap(\.servers).map { words.name($0) })
     return servers.filter { lane in
-      members.contains(lane.name) || lane.bars(in: window).contains { $0.tone != .absent || window.contains($0.during.begin) }
+      members.contains(lane.name)
+        || lane.bars(in: window).contains { $0.tone != .absent || window.contains($0.during.begin) }
     }
   }
 
@@ -104,7 +133,8 @@ struct PhaseLanes {
     for phase in course.phases {
       switch phase.leader {
       case .server(let leader, _, let isGuess):
-        lane.cover(with: Lane.Bar(during: phase.during, tone: .leader, labels: [words.name(leader)], isGuess: isGuess))
+        lane.cover(
+          with: Lane.Bar(during: phase.during, tone: .leader, labels: [words.name(leader)], isGuess: isGuess))
       case .nobody: lane.cover(with: Lane.Bar(during: phase.during, tone: .outage, labels: ["none"]))
       case .unnamed, .unknown: break
       }
@@ -122,8 +152,10 @@ extension Lane {
       // The moments between a leader's fault and its successor's election belong to the phase that they lead to.
       let next = course.phases.dropFirst(i + 1).first
       let isElection = phase.leader == .unknown && phase.during.length < Thresholds.settling && i > 0
-      let shown = isElection && next?.state == .degraded && next?.outCount == phase.outCount ? next ?? phase : phase
-      let during = Interval(phase.during.begin, next == nil ? max(phase.during.end, phase.during.begin &+ 1) : phase.during.end)
+      let shown =
+        isElection && next?.state == .degraded && next?.outCount == phase.outCount ? next ?? phase : phase
+      let during = Interval(
+        phase.during.begin, next == nil ? max(phase.during.end, phase.during.begin &+ 1) : phase.during.end)
       runs.cover(with: Bar(during: during, tone: shown.tone, labels: shown.labels))
     }
     for (i, run) in runs.bars.enumerated() {
@@ -133,8 +165,10 @@ extension Lane {
       let isTimed = run.during.length >= Interval.second / 10 && i > 0 && !(isLast && course.open.isPaste)
       if isTimed, let label = run.labels.first {
         let length = DurationWords.whole(run.during.length)
-        let lengths = isLast && run.tone != .healthy && run.tone != .idle ? ["\(length) so far", length] : [length]
-        bar.labels = lengths.map { "\(label)\n\($0)" } + run.labels.dropFirst().map { "\($0)\n\(length)" } + run.labels
+        let lengths =
+          isLast && run.tone != .healthy && run.tone != .idle ? ["\(length) so far", length] : [length]
+        bar.labels =
+          lengths.map { "\(label)\n\($0)" } + run.labels.dropFirst().map { "\($0)\n\(length)" } + run.labels
       }
       cover(with: bar)
     }
@@ -161,22 +195,32 @@ extension Phase {
     let count = total == 0 ? nil : "\(left) of \(total)"
     let work = count.map { "\($0) \(left == 1 ? "works" : "work")" }
     switch state {
+    case nil where !doubts.isEmpty: return ["state not shown", "not shown"]
     case nil: return leader == .unknown ? ["no leader shown"] : ["has a leader"]
     case .noFault?: return work.asList + count.asList + ["no fault"]
     case .outage? where total > 0 && left < Quorum.majority(of: total):
       return ["\(left) of \(total) left: no quorum", "no quorum"]
     case .outage?:
       let stop = faults.lazy.compactMap { fault -> Proposition.Kind? in
-        if case .claim(let claim, _) = fault.evidence, fault.effect == .stopsCluster { claim.kind } else { nil }
+        if case .claim(let claim, _) = fault.evidence, fault.effect == .stopsCluster {
+          claim.kind
+        } else {
+          nil
+        }
       }.first
       return [leader == .nobody ? "no leader" : stop == .refusesWrites ? "writes refused" : "no quorum"]
     case .fault?: return outCount > 0 && total > 0 ? ["\(outCount) of \(total) out"] : ["fault"]
     case .degraded?:
       let impaired = (voters ?? []).count { condition(of: $0) == .impaired }
       guard let count, let work, outCount + impaired > 0 else {
-        return (total == 0 && outCount > 0 ? ["\(Numerals.count(outCount, "server")) out"] : []) + ["degraded"]
+        return (total == 0 && outCount > 0 ? ["\(Numerals.count(outCount, "server")) out"] : []) + [
+          "degraded"
+        ]
       }
-      return impaired == 0 ? [work, count] : outCount == 0 ? ["\(impaired) of \(total) impaired", "degraded"] : ["\(work), \(impaired) impaired", work, count]
+      return impaired == 0
+        ? [work, count]
+        : outCount == 0
+          ? ["\(impaired) of \(total) impaired", "degraded"] : ["\(work), \(impaired) impaired", work, count]
     }
   }
 }

@@ -18,7 +18,8 @@ struct PhaseTimeline {
   /// Whether the logs have earlier or later faults, or much more time.
   var omitsHistory: Bool {
     let window = chart.axis.window
-    return lanes.faults.contains { !$0.during.overlaps(window) } || lanes.whole.length - window.length > Thresholds.pause
+    return lanes.faults.contains { !$0.during.overlaps(window) }
+      || lanes.whole.length - window.length > Thresholds.pause
   }
   var serverCount: Int { chart.lanes.count { lane in lanes.servers.contains { $0.name == lane.name } } }
   var unlabelledCount: Int { marks.unlabelledCount }
@@ -35,51 +36,71 @@ struct PhaseTimeline {
     guard chosen.overlaps(lanes.whole) else { return nil }
     let times = marks.flatMap { [$0.time] + $0.end.asList }.map(\.nanoseconds)
     let own = isWhole || !bounds.isUnbounded ? chosen : Self.window(of: lanes, focus)
-    let window = times.reduce(own) { $0.union(Interval($1, $1)) }.widened(before: 0, after: 0, within: lanes.whole)
+    let window = times.reduce(own) { $0.union(Interval($1, $1)) }.widened(
+      before: 0, after: 0, within: lanes.whole)
     let groups = Self.otherGroups(of: lanes, in: window)
     let shown = lanes.servers(in: window).filter { servers.isEmpty || servers.contains($0.name) }
     let rows = [lanes.cluster] + shown + groups.suffering.prefix(Self.groupMaximum)
     quietGroups = groups.count - min(groups.suffering.count, Self.groupMaximum)
     let pins = Self.pins(of: lanes, focus, in: window, among: rows.map(\.name))
-    let states = lanes.cluster.bars(in: window).sorted { ($0.tone == .outage ? 1 : 0, $0.during.length) > ($1.tone == .outage ? 1 : 0, $1.during.length) }
+    let states = lanes.cluster.bars(in: window).sorted {
+      ($0.tone == .outage ? 1 : 0, $0.during.length) > ($1.tone == .outage ? 1 : 0, $1.during.length)
+    }
     let changes = pins.map(\.at) + times + states.flatMap { [$0.during.begin, $0.during.end] }
     let axis = TimelineAxis(
-      window, changes: changes, last: focus.isCurrent ? lanes.cluster.bars.last?.during.begin : nil, resolution: min(Self.resolution, window.length / 100), lanes: rows, left: LaneChart.left(of: rows), right: Page.right)
+      window, changes: changes, last: focus.isCurrent ? lanes.cluster.bars.last?.during.begin : nil,
+      resolution: min(Self.resolution, window.length / 100), lanes: rows, left: LaneChart.left(of: rows),
+      right: Page.right)
     chart = LaneChart(lanes: rows, axis: axis, pins: pins)
     self.marks = UserMarkLayout(marks, on: chart.axis)
   }
 
   /// The faults that the title is about, with those that overlap them, and a little of the time around.
   private static func window(of lanes: PhaseLanes, _ focus: Focus) -> Interval {
-    var periods = lanes.faults.filter { $0.isOpen && focus.isCurrent || $0.incident.map(focus.incidents.contains) == true }.map(\.during)
+    var periods = lanes.faults.filter {
+      $0.isOpen && focus.isCurrent || $0.incident.map(focus.incidents.contains) == true
+    }.map(\.during)
     if focus.isCurrent { periods += (lanes.cluster.bars.last?.during).asList }
     if periods.isEmpty, let past = focus.past {
-      periods = (past.incident.map { Interval($0.period.lowerBound, $0.period.upperBound) } ?? past.line?.time.map { Interval($0.nanoseconds, $0.nanoseconds) }).asList
+      periods =
+        (past.incident.map { Interval($0.period.lowerBound, $0.period.upperBound) }
+        ?? past.line?.time.map { Interval($0.nanoseconds, $0.nanoseconds) }).asList
     }
     // The time before the first leader is no outage.
-    let start = lanes.cluster.bars.first.flatMap { $0.tone == .idle && lanes.cluster.bars.count > 1 && $0.during.length < Thresholds.longestTimeout ? $0.during.end : nil }
+    let start = lanes.cluster.bars.first.flatMap {
+      $0.tone == .idle && lanes.cluster.bars.count > 1 && $0.during.length < Thresholds.longestTimeout
+        ? $0.during.end : nil
+    }
     guard var window = periods.first.map({ periods.reduce($0) { $0.union($1) } }) else {
       return Interval(start ?? lanes.whole.begin, lanes.whole.end)
     }
     let troubles = lanes.faults.map(\.during) + lanes.cluster.bars.filter { $0.tone == .outage }.map(\.during)
     for trouble in troubles.sorted(by: { $0.end > $1.end }) + troubles.sorted(by: { $0.begin < $1.begin })
-    where trouble.overlaps(window, slack: Thresholds.settling) && trouble.length <= max(window.length, Thresholds.recurrence) {
+    where trouble.overlaps(window, slack: Thresholds.settling)
+      && trouble.length <= max(window.length, Thresholds.recurrence)
+    {
       window = window.union(trouble)
     }
     // The lead-in ends before an earlier fault would show.
     let margin = max(window.length / 5, Thresholds.settling)
     let earlier = troubles.map(\.end).filter { $0 < window.begin }.max()
-    let begin = [lanes.whole.begin, start.flatMap { $0 < window.begin ? $0 : nil }, earlier].compactMap { $0 }.max() ?? lanes.whole.begin
+    let begin =
+      [lanes.whole.begin, start.flatMap { $0 < window.begin ? $0 : nil }, earlier].compactMap { $0 }.max()
+      ?? lanes.whole.begin
     let isNearEnd = Interval(window.end, lanes.whole.end).length < Thresholds.pause
-    return window.widened(before: margin, after: isNearEnd ? Thresholds.pause : margin, within: Interval(begin, lanes.whole.end))
+    return window.widened(
+      before: margin, after: isNearEnd ? Thresholds.pause : margin, within: Interval(begin, lanes.whole.end))
   }
 
   /// A lane for each further group that had no leader for a while in a period, and the number of all further groups.
-  private static func otherGroups(of lanes: PhaseLanes, in window: Interval) -> (suffering: [Lane], count: Int) {
+  private static func otherGroups(of lanes: PhaseLanes, in window: Interval) -> (
+    suffering: [Lane], count: Int
+  ) {
     let groups = lanes.course.groups.filter { $0.situation == nil && !$0.history.isReplaced }
     let suffering = groups.lazy.filter { group in
       group.timelines.cluster.leaders.overlapping(window).contains { period in
-        period.condition == .nobody && (period.during.length >= Thresholds.settling || period.during.end >= lanes.whole.end)
+        period.condition == .nobody
+          && (period.during.length >= Thresholds.settling || period.during.end >= lanes.whole.end)
           && group.history.leaderships.first?.start.time?.nanoseconds ?? .min <= period.during.begin
       }
     }
@@ -91,7 +112,9 @@ struct PhaseTimeline {
           case .nobody: (.outage, "no leader")
           case .server(let leader): (.idle, "led by \(lanes.words.name(leader))")
           }
-        lane.cover(with: Lane.Bar(during: period.during, tone: tone, labels: [label], isGuess: period.isGuess && tone == .outage))
+        lane.cover(
+          with: Lane.Bar(
+            during: period.during, tone: tone, labels: [label], isGuess: period.isGuess && tone == .outage))
       }
       return lane
     }
@@ -99,32 +122,63 @@ struct PhaseTimeline {
   }
 
   /// The beats: the beginnings of the faults, the elections that followed, and then the recoveries.
-  private static func pins(of lanes: PhaseLanes, _ focus: Focus, in window: Interval, among names: [String]) -> [LaneChart.Pin] {
+  private static func pins(of lanes: PhaseLanes, _ focus: Focus, in window: Interval, among names: [String])
+    -> [LaneChart.Pin]
+  {
     let (words, places) = (lanes.words, LinePlaces(lanes.words.sentences.symbols))
-    var ranked: [(rank: Int, lanes: [String], at: Int64, text: String, line: SourcePosition?, isWrong: Bool)] = []
-    var rest = lanes.faults.filter { window.contains($0.during.begin) && names.contains($0.server ?? lanes.cluster.name) }
+    var ranked:
+      [(rank: Int, lanes: [String], at: Int64, text: String, line: SourcePosition?, isWrong: Bool)] = []
+    var rest = lanes.faults.filter {
+      window.contains($0.during.begin) && names.contains($0.server ?? lanes.cluster.name)
+    }
     while let first = rest.first {
       func isAlike(_ other: DrawnFault) -> Bool { (other.word, other.cause) == (first.word, first.cause) }
-      let together = rest.filter { isAlike($0) && Interval(first.during.begin, $0.during.begin).length < Thresholds.reaction }
-      let servers = together.compactMap(\.server).uniqued.sorted(by: NaturalOrder.isBefore)
-      rest.removeAll { isAlike($0) && together.map(\.server).contains($0.server) && !($0.isOpen && !together.contains { $0.isOpen }) }
-      let isMain = !focus.isCurrent || together.contains { $0.isOpen || $0.incident.map(focus.incidents.contains) == true }
-      let text = first.sentence(about: servers, words) + (isMain ? quotation(for: first, words) : "")
-      ranked.append((isMain ? 0 : 2, servers.isEmpty ? [lanes.cluster.name] : servers, first.during.begin, text, first.line, isMain && !first.isPlanned))
-      let successor = lanes.faults.contains { $0.server == first.server && $0.during.begin > first.during.begin && $0.during.overlaps(first.during, slack: Thresholds.reaction) }
-      guard !first.isOpen, !first.isPlanned, !successor, window.contains(first.during.end), first.word == DrawnFault.down, let server = first.server else { continue }
-      let start = lanes.course.ledger.all(.started).first {
-        $0.subject.map(words.name) == server && Interval($0.during.begin, first.during.end).length < Thresholds.reaction
+      let together = rest.filter {
+        isAlike($0) && Interval(first.during.begin, $0.during.begin).length < Thresholds.reaction
       }
-      if let start { ranked.append((3, [server], first.during.end, "\(server) starts again.", start.lines.first, false)) }
+      let servers = together.compactMap(\.server).uniqued.sorted(by: NaturalOrder.isBefore)
+      rest.removeAll {
+        isAlike($0) && together.map(\.server).contains($0.server)
+          && !($0.isOpen && !together.contains { $0.isOpen })
+      }
+      let isMain =
+        !focus.isCurrent
+        || together.contains { $0.isOpen || $0.incident.map(focus.incidents.contains) == true }
+      let text = first.sentence(about: servers, words) + (isMain ? quotation(for: first, words) : "")
+      ranked.append(
+        (
+          isMain ? 0 : 2, servers.isEmpty ? [lanes.cluster.name] : servers, first.during.begin, text,
+          first.line, isMain && !first.isPlanned
+        ))
+      let successor = lanes.faults.contains {
+        $0.server == first.server && $0.during.begin > first.during.begin
+          && $0.during.overlaps(first.during, slack: Thresholds.reaction)
+      }
+      guard !first.isOpen, !first.isPlanned, !successor, window.contains(first.during.end),
+        first.word == DrawnFault.down, let server = first.server
+      else { continue }
+      let start = lanes.course.ledger.all(.started).first {
+        $0.subject.map(words.name) == server
+          && Interval($0.during.begin, first.during.end).length < Thresholds.reaction
+      }
+      if let start {
+        ranked.append((3, [server], first.during.end, "\(server) starts again.", start.lines.first, false))
+      }
     }
-    for claim in lanes.course.ledger.all(.elected).reversed() where window.begin < claim.during.begin && claim.during.begin <= window.end {
+    for claim in lanes.course.ledger.all(.elected).reversed()
+    where window.begin < claim.during.begin && claim.during.begin <= window.end {
       guard let server = claim.subject.map(words.name), names.contains(server) else { continue }
       let text = lanes.sentence(election: claim)
-      ranked.append((ranked.contains { $0.rank == 1 } ? 4 : 1, [server], claim.during.begin, text, claim.lines.first, false))
+      ranked.append(
+        (
+          ranked.contains { $0.rank == 1 } ? 4 : 1, [server], claim.during.begin, text, claim.lines.first,
+          false
+        ))
     }
     for (rank, fact, text, parties) in otherEvents(of: lanes, focus) {
-      guard let line = fact.mainLine, let time = line.time?.nanoseconds, window.contains(time) else { continue }
+      guard let line = fact.mainLine, let time = line.time?.nanoseconds, window.contains(time) else {
+        continue
+      }
       let own = parties.map { words.name($0) }.filter(names.contains)
       ranked.append((rank, own.count == 1 ? own : [lanes.cluster.name], time, text, line, rank == 0))
     }
@@ -132,31 +186,49 @@ struct PhaseTimeline {
     let clock = ClockWords(words.sentences.symbols)
     return zip(1..., chosen).flatMap { number, beat in
       let note = Page.Note(
-        number: number, time: clock.second(beat.at), text: beat.text, location: beat.line.map { places.location($0, isNamed: true) } ?? "", isWrong: beat.isWrong)
+        number: number, time: clock.second(beat.at), text: beat.text,
+        location: beat.line.map { places.location($0, isNamed: true) } ?? "", isWrong: beat.isWrong)
       return beat.lanes.map { LaneChart.Pin(lane: $0, at: beat.at, note: note) }
     }
   }
 
   /// What the report tells of and no bar shows: an incident without a lasting effect, a warning, or an operator's change.
-  private static func otherEvents(of lanes: PhaseLanes, _ focus: Focus) -> [(rank: Int, fact: any Fact, text: String, parties: [Party])] {
+  private static func otherEvents(of lanes: PhaseLanes, _ focus: Focus) -> [(
+    rank: Int, fact: any Fact, text: String, parties: [Party]
+  )] {
     let (words, course) = (lanes.words, lanes.course)
     let incidents = focus.incidents.filter { incident in
-      incident.impact != .noLeader && !lanes.faults.contains { $0.incident == incident || $0.isOpen && $0.cause == incident.cause }
+      incident.impact != .noLeader
+        && !lanes.faults.contains { $0.incident == incident || $0.isOpen && $0.cause == incident.cause }
     }
-    let warnings = course.warningsToExplain + course.open.pastWarnings.filter { $0.facts[0].mainLine == focus.past?.line }
+    let warnings =
+      course.warningsToExplain + course.open.pastWarnings.filter { $0.facts[0].mainLine == focus.past?.line }
     var events: [(Int, any Fact, String, [Party])] = incidents.map { incident in
-      (0, incident, (incident.explanation(words) ?? IncidentSentences(incident, words).summary).firstSentence, incident.culprits + incident.victims.filter { _ in incident.culprits.isEmpty })
+      (
+        0, incident,
+        (incident.explanation(words) ?? IncidentSentences(incident, words).summary).firstSentence,
+        incident.culprits + incident.victims.filter { _ in incident.culprits.isEmpty }
+      )
     }
-    events += warnings.map { ($0.kind.category == .guaranteesSuspended ? 0 : 2, $0.facts[0], words.sentence($0.facts[0]).firstSentence, $0.facts[0].subject.map(Party.server).asList) }
-    return events + (course.group.situation?.plannedChanges ?? []).map { (3, $0, words.sentence($0), $0.servers) }
+    events += warnings.map {
+      (
+        $0.kind.category == .guaranteesSuspended ? 0 : 2, $0.facts[0],
+        words.sentence($0.facts[0]).firstSentence, $0.facts[0].subject.map(Party.server).asList
+      )
+    }
+    return events
+      + (course.group.situation?.plannedChanges ?? []).map { (3, $0, words.sentence($0), $0.servers) }
   }
 
   /// The message of the cited line, after a blank; empty unless it is an error that names the cause.
   private static func quotation(for fault: DrawnFault, _ words: StatisticsSentences) -> String {
     let problem = fault.incident?.evidence.all(Problem.self).first {
-      $0.lines[0] == fault.line && !$0.hasEarlierText && $0.cause == fault.cause && $0.cause?.effect.isAboutLink == false
+      $0.lines[0] == fault.line && !$0.hasEarlierText && $0.cause == fault.cause
+        && $0.cause?.effect.isAboutLink == false
     }
-    return problem.map { " \(words.name($0.reporter).asSentenceStart) logs “\(ClippedText.words(words.quotation($0.text), limit: quotationMaximum))”" } ?? ""
+    return problem.map {
+      " \(words.name($0.reporter).asSentenceStart) logs “\(ClippedText.words(words.quotation($0.text), limit: quotationMaximum))”"
+    } ?? ""
   }
 
   func drawing(_ heading: PictureHeading) -> Drawing {
@@ -167,11 +239,15 @@ struct PhaseTimeline {
     page.add(notes)
     if omitsHistory {
       page.addRule()
-      HistoryStrip(lanes, left: chart.axis.left).draw(shown: [chart.axis.window], caption: "shown above", on: &page)
+      HistoryStrip(lanes, left: chart.axis.left).draw(
+        shown: [chart.axis.window], caption: "shown above", on: &page)
     }
     let footer = [
-      chart.axis.isToScale ? nil : "The phases are not to scale.", chart.hasGuess ? "A dashed outline marks a guess." : nil,
-      quietGroups > 0 ? "\(Numerals.count(quietGroups, "other group")) not drawn." : nil, lanes.words.sentences.shortenedNames,
+      chart.pins.contains(where: \.note.isWrong) ? "A fault may begin before its first line." : nil,
+      chart.axis.isToScale ? nil : "The phases are not to scale.",
+      chart.hasGuess ? "A dashed outline marks a guess." : nil,
+      quietGroups > 0 ? "\(Numerals.count(quietGroups, "other group")) not drawn." : nil,
+      lanes.words.sentences.shortenedNames,
     ]
     return page.drawing(footer: footer.compactMap { $0 }, description: notes.map(\.text))
   }

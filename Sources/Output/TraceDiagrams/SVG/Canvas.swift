@@ -48,7 +48,8 @@ struct Canvas {
     x: Double, y: Double, width: Double, height: Double, stroke: String, thickness: Double = 1,
     dashes: String? = nil
   ) {
-    shapes.append(.frame((x, y), width: width, height: height, stroke: stroke, thickness: thickness, dashes: dashes))
+    shapes.append(
+      .frame((x, y), width: width, height: height, stroke: stroke, thickness: thickness, dashes: dashes))
   }
 
   /// - Parameter bend: the x coordinate towards which the arrow curves; nil for a straight one.
@@ -61,7 +62,8 @@ struct Canvas {
   /// The three corners of the head of an arrow's curve; the tip is in the middle.
   static func head(of curve: [Point]) -> [Point] {
     let (from, tip) = (curve[2], curve[3])
-    let length = max(((tip.x - from.x) * (tip.x - from.x) + (tip.y - from.y) * (tip.y - from.y)).squareRoot(), 1)
+    let length = max(
+      ((tip.x - from.x) * (tip.x - from.x) + (tip.y - from.y) * (tip.y - from.y)).squareRoot(), 1)
     let (dx, dy) = ((tip.x - from.x) / length, (tip.y - from.y) / length)
     let base: Point = (tip.x - 9 * dx, tip.y - 9 * dy)
     return [(base.x - 4 * dy, base.y + 4 * dx), tip, (base.x + 4 * dy, base.y - 4 * dx)]

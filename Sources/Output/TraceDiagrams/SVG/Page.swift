@@ -42,7 +42,8 @@ struct Page {
       let place = TextStyle.remark.clipped(note.location, width: 260)
       let room = Self.right - indent - TextStyle.remark.width(of: place) - 16
       let block = TextBlock(note.text, .paragraph, width: room, maximum: 3)
-      DiagramSymbol.mark(note.number, note.isWrong ? .cause : .proof).draw(x: Self.left + 10, y: y + 9, into: &canvas)
+      DiagramSymbol.mark(note.number, note.isWrong ? .cause : .proof).draw(
+        x: Self.left + 10, y: y + 9, into: &canvas)
       canvas.label(note.time, x: Self.left + 28, y: y + 8.5, .paragraph.coloured(Palette.darkGrey))
       block.draw(x: indent, top: y, into: &canvas)
       canvas.label(place, x: Self.right, y: y + 8.5, .remark, anchor: .end)

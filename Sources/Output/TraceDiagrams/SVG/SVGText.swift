@@ -44,7 +44,9 @@ struct SVGText {
         fill == nil ? "polyline" : "polygon",
         [("points", list), ("fill", fill ?? "none"), ("stroke", stroke)])
     case .frame(let corner, let width, let height, let stroke, let thickness, let dashes):
-      let geometry = numbers(["x": corner.x, "y": corner.y, "width": width, "height": height, "stroke-width": thickness])
+      let geometry = numbers([
+        "x": corner.x, "y": corner.y, "width": width, "height": height, "stroke-width": thickness,
+      ])
       return element("rect", geometry + [("fill", "none"), ("stroke", stroke), ("stroke-dasharray", dashes)])
     case .arrow(let curve, let stroke):
       let points = curve.map { "\(number($0.x)),\(number($0.y))" }
@@ -57,7 +59,9 @@ struct SVGText {
       if style.isBold { attributes.append(("font-weight", "bold")) }
       if style.isCode { attributes.append(("font-family", "Menlo, Consolas, monospace")) }
       if content.count > 2, style.isMeasured(content) {
-        attributes += [("textLength", number(style.width(of: content))), ("lengthAdjust", "spacingAndGlyphs")]
+        attributes += [
+          ("textLength", number(style.width(of: content))), ("lengthAdjust", "spacingAndGlyphs"),
+        ]
       }
       if anchor != .start { attributes.append(("text-anchor", anchor.rawValue)) }
       if hasHalo {

@@ -93,7 +93,9 @@ struct EventRanking {
   /// - Parameter begin: excludes the unmarked events before this time, in nanoseconds, unless none is left.
   func landmarks(since begin: Int64) -> [Int] {
     let leading = exchanges.filter { $0.relevance < .noise }.map { places, relevance in
-      let place = places.first { events[$0].mark != nil || events[$0].becomes(.leader) || events[$0].stepsDown }
+      let place = places.first {
+        events[$0].mark != nil || events[$0].becomes(.leader) || events[$0].stepsDown
+      }
       return (event: events[place ?? places[0]], relevance: relevance)
     }
     let turns = leading.filter { $0.relevance <= .turn && !$0.event.becomes(.candidate) }.map(\.event)
@@ -102,7 +104,8 @@ struct EventRanking {
     let latest = events.filter { $0.becomes(.leader) }.max { $0.displayKey < $1.displayKey }
     let chosen = marked.prefix(3).map { events[$0] } + (recent.isEmpty ? latest.asList : recent)
     let isEnough = begin > .min ? !chosen.isEmpty : chosen.count >= Self.storyMinimum
-    return (chosen + (isEnough ? [] : leading.map(\.event) + events.suffix(Self.storyMinimum))).map(\.ordinal).uniqued
+    return (chosen + (isEnough ? [] : leading.map(\.event) + events.suffix(Self.storyMinimum))).map(\.ordinal)
+      .uniqued
   }
 
   /// The events that a diagram needs to show roles correctly, although it does not label them.

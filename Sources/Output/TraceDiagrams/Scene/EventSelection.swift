@@ -91,7 +91,10 @@ extension EventSelection {
       omission.ofOtherGroups > 0 ? "Group \(sentences.name($0.event.group))." : nil
     }
     let extent = [
-      group, begin != .max ? "The earlier part of the logs and routine events are not drawn." : beats == nil ? omission.note : nil,
+      group,
+      begin != .max
+        ? "The earlier part of the logs and routine events are not drawn."
+        : beats == nil ? omission.note : nil,
     ]
     .compactMap { $0 }.joined(separator: " ")
     return remarks + sentences.shortenedNames.asList + (extent.isEmpty ? [] : [extent])

@@ -61,7 +61,8 @@ package enum Palette {
   /// A colour with three fifths of white, for what takes no part.
   static func faded(_ colour: String) -> String {
     let value = Int(colour.dropFirst(), radix: 16) ?? 0
-    return "#" + [16, 8, 0].map { String(153 + (value >> $0 & 255) * 2 / 5, radix: 16, uppercase: true) }.joined()
+    return "#"
+      + [16, 8, 0].map { String(153 + (value >> $0 & 255) * 2 / 5, radix: 16, uppercase: true) }.joined()
   }
 
   static func colour(of term: Term) -> String { termColours[Int(term.rawValue % UInt64(termColours.count))] }

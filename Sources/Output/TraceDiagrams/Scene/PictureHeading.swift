@@ -13,11 +13,14 @@ struct PictureHeading: Sendable {
 
   var isBare: Bool { title.isEmpty }
 
-  init(title: String, sentence: String? = nil) { (self.title, self.sentence, name) = (title, sentence, title) }
+  init(title: String, sentence: String? = nil) {
+    (self.title, self.sentence, name) = (title, sentence, title)
+  }
 
   /// - Parameter focus: what the diagram of a cluster is about.
   init(_ report: Headline, _ verdict: Verdict, focus: Focus?, _ words: StatisticsSentences) {
-    let outcome = verdict == .inconclusive ? "Inconclusive: \(report.clause)" : report.clause.asSentence.withoutFullStop
+    let outcome =
+      verdict == .inconclusive ? "Inconclusive: \(report.clause)" : report.clause.asSentence.withoutFullStop
     if let cluster = report.cluster, let focus {
       self.init(cluster, focus, words)
     } else if let story = report.story {
@@ -26,14 +29,18 @@ struct PictureHeading: Sendable {
       if let deviation = story.blamed, story.failures.isEmpty {
         let says = words.sentences.explanation(of: deviation)
         self.init(title: says.headline, sentence: says.cause?.firstSentence)
-        if verdict == .conforms { remarks = ["This departs from the paper, but the check found no safety violation."] }
+        if verdict == .conforms {
+          remarks = ["This departs from the paper, but the check found no safety violation."]
+        }
       }
     } else {
       self.init(title: report.finding?.withoutFullStop ?? (report.name == nil ? outcome : report.clause))
     }
     // A server's name keeps its spelling.
     let names = words.sentences.symbols.servers.map { words.name($0) }
-    title = names.contains(where: title.hasPrefix) ? title.asSentenceStart : title.prefix(1).uppercased() + title.dropFirst()
+    title =
+      names.contains(where: title.hasPrefix)
+      ? title.asSentenceStart : title.prefix(1).uppercased() + title.dropFirst()
     if let property = report.name { name = "Violates \(property): \(report.clause)" }
     if verdict == .inconclusive, title != outcome { remarks += [outcome + "."] }
   }
@@ -43,7 +50,9 @@ struct PictureHeading: Sendable {
     let state = cluster.state.map { "\($0.word): " } ?? ""
     if let past = focus.past, !focus.isCurrent {
       let age = past.age.hasSuffix(" ago") ? "That was \(past.age.dropLast(4)) before the logs end. " : ""
-      self.init(title: past.sentence.withoutFullStop, sentence: Self.stateAtEnd(of: cluster.course, words).map { age + $0 })
+      self.init(
+        title: past.sentence.withoutFullStop,
+        sentence: Self.stateAtEnd(of: cluster.course, words).map { age + $0 })
       return
     }
     let sentence = cluster.remarks.isEmpty ? nil : cluster.remarks.prefix(2).joined(separator: " ")
@@ -67,7 +76,9 @@ struct PictureHeading: Sendable {
 
   /// The heading of a model checker's behavior.
   init(_ account: BehaviorAccount, _ verdict: Verdict) {
-    let outcome = verdict == .inconclusive ? "Inconclusive: \(account.headline)" : account.headline.asSentence.withoutFullStop
+    let outcome =
+      verdict == .inconclusive
+      ? "Inconclusive: \(account.headline)" : account.headline.asSentence.withoutFullStop
     self.init(title: account.title ?? (verdict == .violates ? account.headline.asSentenceStart : outcome))
     sentence = account.title == nil ? account.words.statedFailure : account.assessment
     remarks = account.caveats

@@ -78,6 +78,7 @@ public struct SequenceDiagram: Sendable {
     let repeats =
       builder.skipped > 0 ? ["Repeated notes and messages of a server to itself are not drawn."] : []
     let doubts = selection.marks?.heading.remarks ?? []
-    remarks = doubts + selection.remarks(Sentences(forDiagrams: symbols)) + (selection.beats == nil ? repeats : [])
+    remarks =
+      doubts + selection.remarks(Sentences(forDiagrams: symbols)) + (selection.beats == nil ? repeats : [])
   }
 }

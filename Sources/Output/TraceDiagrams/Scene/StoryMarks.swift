@@ -267,7 +267,8 @@ package struct StoryMarks: Sendable {
     for line in finding.lines {
       add(
         StoryMark(
-          position: line.position, server: line.server, part: .warning, word: "warning", sentences: [line.sentence],
+          position: line.position, server: line.server, part: .warning, word: "warning",
+          sentences: [line.sentence],
           location: places.location(line.position, isNamed: true), statements: line.statement.asList))
     }
   }

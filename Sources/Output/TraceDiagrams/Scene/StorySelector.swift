@@ -57,7 +57,8 @@ package struct StorySelector {
     var capacity = 0
     if case .upTo(let maximum) = extent { capacity = maximum }
     let endsWithMarks = extent == .story && marks.finding != nil && result.files.count == 1 && !isFromLogs
-    pool = EventPool(marks: marks, tracker: StateTracker(result), capacity: capacity, endsWithMarks: endsWithMarks)
+    pool = EventPool(
+      marks: marks, tracker: StateTracker(result), capacity: capacity, endsWithMarks: endsWithMarks)
   }
 
   /// The number of events in memory.
@@ -88,7 +89,8 @@ package struct StorySelector {
     case .upTo(let maximum): return selection(ranking, ranking.places(upTo: maximum))
     case .story:
       if let beats = selectionOfBeats(ranking) { return beats }
-      let maximum = picture == .stateGraph ? picture.defaultMaximum : max(Self.operationMaximum, marks.all.count)
+      let maximum =
+        picture == .stateGraph ? picture.defaultMaximum : max(Self.operationMaximum, marks.all.count)
       return story(ranking, upTo: maximum)
     }
   }
@@ -104,14 +106,22 @@ package struct StorySelector {
   /// Nil for a history of clients, and for the state graph of a cluster without a violation.
   private func selectionOfBeats(_ ranking: EventRanking) -> EventSelection? {
     let sentences = Sentences(forDiagrams: symbols)
-    let argued = marks.finding.flatMap { $0.group == group ? EventBeats($0, in: ranking.pool, sentences) : nil }
+    let argued = marks.finding.flatMap {
+      $0.group == group ? EventBeats($0, in: ranking.pool, sentences) : nil
+    }
     let hasClients = ranking.events.contains { symbols.areClients($0.event.server) }
-    guard argued != nil || !hasClients && (picture == .sequenceDiagram || marks.focus == nil) else { return nil }
+    guard argued != nil || !hasClients && (picture == .sequenceDiagram || marks.focus == nil) else {
+      return nil
+    }
     let begin = group == marks.group ?? group ? marks.focus?.begin : nil
-    let chosen = argued ?? EventBeats(of: ranking.landmarks(since: begin ?? .min), in: ranking.pool, sentences)
-    let (events, anchors) = (chosen.ordered.events, chosen.beats.all.map { chosen.ordered.events[$0.place].ordinal })
+    let chosen =
+      argued ?? EventBeats(of: ranking.landmarks(since: begin ?? .min), in: ranking.pool, sentences)
+    let (events, anchors) = (
+      chosen.ordered.events, chosen.beats.all.map { chosen.ordered.events[$0.place].ordinal }
+    )
     let ordinals = Set(chosen.beats.all.flatMap(\.places).map { events[$0].ordinal })
-    var selection = selection(ranking, ranking.events.indices.filter { ordinals.contains(ranking.events[$0].ordinal) })
+    var selection = selection(
+      ranking, ranking.events.indices.filter { ordinals.contains(ranking.events[$0].ordinal) })
     selection.beats = chosen.beats
     selection.beats?.sources = sources(of: chosen.beats)
     if argued != nil { selection.markOnlyBeats(at: anchors, LinePlaces(symbols)) }
@@ -129,7 +139,8 @@ package struct StorySelector {
     }
     let list = lines.enumerated().map { places.location($1, isNamed: $0 == 0) }
     let isRebuilt = pool.rebuilder.hasRebuilt && [.logs, .commands].contains(beats.argument.subject)
-    return ["\(steps) \(Numerals.list(list, "and"))."] + (isRebuilt ? ["Logs are drawn as far as messages show them."] : [])
+    return ["\(steps) \(Numerals.list(list, "and"))."]
+      + (isRebuilt ? ["Logs are drawn as far as messages show them."] : [])
   }
 
   private func story(_ ranking: EventRanking, upTo maximum: Int) -> EventSelection {

@@ -28,13 +28,17 @@ struct ArgumentBox {
     let valueWidth = min(widest + 1, hasReasoning ? 210 : room - labelWidth)
     for side in argument.sides {
       rows.append(
-        (TextBlock(side.label, labelStyle, width: labelWidth - 13, maximum: 2), TextBlock(side.text, valueStyle, width: valueWidth, maximum: 3)))
+        (
+          TextBlock(side.label, labelStyle, width: labelWidth - 13, maximum: 2),
+          TextBlock(side.text, valueStyle, width: valueWidth, maximum: 3)
+        ))
     }
     indent = rows.isEmpty ? 0 : labelWidth + valueWidth + 36
     reasoning = TextBlock(width: room - indent)
     if hasReasoning {
       reasoning.add(argument.conclusion ?? "", .strong.coloured(Palette.wrong), maximum: 5)
-      reasoning.add(argument.rule.map { "\(argument.property ?? "Rule"): \($0)" } ?? "", .paragraph, maximum: 5)
+      reasoning.add(
+        argument.rule.map { "\(argument.property ?? "Rule"): \($0)" } ?? "", .paragraph, maximum: 5)
     }
     if rows.isEmpty, reasoning.lines.isEmpty { return nil }
   }
@@ -55,7 +59,8 @@ struct ArgumentBox {
       page.canvas.label(text, x: x + labelWidth, y: y + 11, Self.code)
       y += Self.rowHeight
     }
-    page.canvas.frame(x: Page.left, y: top, width: Page.textWidth, height: y + 7 - top, stroke: Palette.wrong, thickness: 1.5)
+    page.canvas.frame(
+      x: Page.left, y: top, width: Page.textWidth, height: y + 7 - top, stroke: Palette.wrong, thickness: 1.5)
     page.y = y + 19
   }
 }

@@ -24,7 +24,9 @@ package struct Storyboard {
 
   /// Nil unless the selection is one of beats.
   package init?(_ selection: EventSelection, symbols: TraceSymbols) {
-    guard let beats = selection.beats, !beats.all.isEmpty, var heading = selection.marks?.heading else { return nil }
+    guard let beats = selection.beats, !beats.all.isEmpty, var heading = selection.marks?.heading else {
+      return nil
+    }
     let sentences = Sentences(forDiagrams: symbols)
     let names = beats.servers.map { TextStyle.strong.width(of: sentences.name($0)) }
     let paths = beats.variables.map { TextStyle().width(of: $0.path) }
@@ -32,12 +34,15 @@ package struct Storyboard {
     columnWidth = min(((Page.right - left) / Double(beats.all.count)).rounded(.down), Self.columnWidthMaximum)
     cells = StoryboardCells(beats, room: columnWidth - Self.columnPadding + 6, sentences)
     // The box has the cause, unless it compares values in its place.
-    let isInBox = beats.argument.sides.isEmpty && beats.argument.conclusion != nil && beats.argument.property == nil && selection.behavior == nil
+    let isInBox =
+      beats.argument.sides.isEmpty && beats.argument.conclusion != nil && beats.argument.property == nil
+      && selection.behavior == nil
     heading.sentence = beats.damage ?? (isInBox ? nil : heading.sentence)
     (self.beats, self.heading, self.sentences) = (beats, heading, sentences)
     remarks = selection.remarks(sentences)
     let omission = selection.omission
-    summary = "showing \(Numerals.count(beats.all.count, "step")) of \(Numerals.count(omission.total, omission.unit))"
+    summary =
+      "showing \(Numerals.count(beats.all.count, "step")) of \(Numerals.count(omission.total, omission.unit))"
   }
 
   package var drawing: Drawing {
@@ -49,7 +54,8 @@ package struct Storyboard {
     y = drawVariables(top: drawServers(top: y, into: &table), into: &table) + 2
     let wrong = beats.all.firstIndex { $0.part == .wrongStep }
     if let wrong {
-      page.canvas.rectangle(x: x(of: wrong), y: top, width: columnWidth - 2, height: y - top, fill: Palette.paleWrong)
+      page.canvas.rectangle(
+        x: x(of: wrong), y: top, width: columnWidth - 2, height: y - top, fill: Palette.paleWrong)
     }
     page.canvas.add(table)
     page.y = y + 14
@@ -74,7 +80,8 @@ package struct Storyboard {
       let (indent, isWrong) = (2 * symbol.radius + 12, beat.part == .wrongStep)
       let (colour, room) = (isWrong ? Palette.wrong : Palette.text, columnWidth - indent - 8)
       var block = TextBlock(beat.caption, .strong.coloured(colour), width: room, maximum: 5)
-      block.add(beat.detail ?? "", beat.part == .origin ? .remark : .remark.coloured(Palette.wrong), maximum: 3)
+      block.add(
+        beat.detail ?? "", beat.part == .origin ? .remark : .remark.coloured(Palette.wrong), maximum: 3)
       symbol.draw(x: x(of: column) + 7 + symbol.radius, y: top + 9, into: &canvas)
       block.draw(x: x(of: column) + indent, top: top, into: &canvas)
       bottom = max(bottom, top + block.height)
@@ -86,7 +93,8 @@ package struct Storyboard {
   private var offsets: [Double] {
     let (indices, width) = (cells.indices, cells.entryWidth)
     return indices.indices.reduce(into: []) { offsets, i in
-      offsets.append(i == 0 ? 0 : offsets[i - 1] + width + (indices[i].previous == indices[i - 1] ? 0 : Self.skipWidth))
+      offsets.append(
+        i == 0 ? 0 : offsets[i - 1] + width + (indices[i].previous == indices[i - 1] ? 0 : Self.skipWidth))
     }
   }
 
@@ -96,7 +104,8 @@ package struct Storyboard {
     for column in beats.all.indices {
       for (index, offset) in zip(cells.indices, offsets) {
         let style = beats.argument.indices.contains(index) ? TextStyle(isBold: true) : .remark
-        canvas.label("\(index)", x: x(of: column) + 8 + offset + width / 2, y: top + 7, style, anchor: .middle)
+        canvas.label(
+          "\(index)", x: x(of: column) + 8 + offset + width / 2, y: top + 7, style, anchor: .middle)
       }
     }
     return top + 16
@@ -108,40 +117,66 @@ package struct Storyboard {
     var ends = [[ServerID: Canvas.Point]](repeating: [:], count: beats.all.count)
     var reach = beats.all.indices.map { x(of: $0) }
     for (server, row) in cells.rows {
-      y += row.contains { !$0.tag.isEmpty } ? Self.tagHeight : 6
+      y += row.contains { !$0.tags.isEmpty && !$0.isBlank } ? Self.tagHeight : 6
       let name = TextStyle.strong.clipped(sentences.name(server), width: left - Page.left - 2)
       canvas.label(name, x: Page.left, y: y + Self.boxHeight / 2, .strong)
       for (column, cell) in row.enumerated() {
         let right = draw(cell, x: x(of: column) + 8, y: y, into: &canvas)
         ends[column][server] = (right + 4, y + Self.boxHeight / 2)
-        reach[column] = max(reach[column], right, x(of: column) + TextStyle(isBold: true).width(of: cell.tag))
+        reach[column] = max(
+          reach[column], right, x(of: column) + 8 + TextStyle(isBold: true).width(of: tag(of: cell)))
       }
       y += Self.boxHeight + 10
     }
     for (column, beat) in beats.all.enumerated() {
-      guard let (from, to) = beat.arrow, from != to, let start = ends[column][from], let end = ends[column][to] else { continue }
-      let bend = min(reach[column] + 46, x(of: column + 1) + 10)
-      canvas.arrow(from: start, to: end, bend: bend, stroke: beat.part == .wrongStep ? Palette.wrong : Palette.text)
+      guard let arrow = beat.arrow, arrow.from != arrow.to, let start = ends[column][arrow.from],
+        let end = ends[column][arrow.to]
+      else { continue }
+      let (bend, colour) = (
+        min(reach[column] + 46, x(of: column + 1) + 10),
+        beat.part == .wrongStep ? Palette.wrong : Palette.text
+      )
+      canvas.arrow(from: start, to: end, bend: bend, stroke: colour)
+      let (apex, style) = ((start.x + end.x + 6 * bend) / 8, TextStyle(colour: colour))
+      if case let left = max(apex, reach[column]) + 5,
+        left + style.width(of: arrow.label) < x(of: column + 1) - 2
+      {
+        canvas.label(arrow.label, x: left, y: (start.y + end.y) / 2, style)
+      }
     }
     return y
   }
 
+  private func tag(of cell: StoryboardCells.Cell) -> String {
+    let (style, room) = (TextStyle(isBold: true), columnWidth - 14)
+    let choices = cell.tags.indices.map { cell.tags[$0...].joined(separator: ", ") }
+    return choices.first { style.width(of: $0) <= room } ?? style.clipped(choices.last ?? "", width: room)
+  }
+
   /// - Returns: the x coordinate at which the cell's boxes end.
-  private func draw(_ cell: StoryboardCells.Cell, x left: Double, y: Double, into canvas: inout Canvas) -> Double {
+  private func draw(_ cell: StoryboardCells.Cell, x left: Double, y: Double, into canvas: inout Canvas)
+    -> Double
+  {
     func ink(_ colour: String) -> String { cell.isFaded ? Palette.faded(colour) : colour }
     let colour = cell.isTagFramed ? Palette.wrong : cell.leads ? Palette.leader : Palette.darkGrey
     let tagStyle = TextStyle(colour: colour, isBold: cell.leads || cell.isTagFramed)
-    let tag = tagStyle.lines(of: cell.tag, width: columnWidth - 14, maximum: 1).first ?? ""
-    canvas.label(tag, x: left + (cell.isTagFramed ? 3 : 0), y: y - 10, tagStyle)
+    // Without boxes, words above the row could be taken for those of the row before.
+    let (tag, middle) = (tag(of: cell), cell.isBlank ? y + Self.boxHeight / 2 : y - 10)
+    canvas.label(tag, x: left + (cell.isTagFramed ? 3 : 0), y: middle, tagStyle)
     if cell.isTagFramed {
-      canvas.frame(x: left, y: y - 18, width: tagStyle.width(of: tag) + 6, height: 16, stroke: Palette.wrong, thickness: 1.5)
+      canvas.frame(
+        x: left, y: middle - 8, width: tagStyle.width(of: tag) + 6, height: 16, stroke: Palette.wrong,
+        thickness: 1.5)
     }
+    if cell.isBlank { return left + (tag.isEmpty ? 0 : tagStyle.width(of: tag) + 4) }
     var (right, frames) = (left, Canvas())
     let (offsets, entryWidth) = (offsets, cells.entryWidth)
     for case (let i, let box?) in cell.boxes.enumerated() {
       let isValue = box.kind == .value
-      let text = isValue ? TextStyle.paragraph.clipped(box.text, width: left + columnWidth - 32 - right) : box.text
-      let (x, width) = isValue ? (right, TextStyle.paragraph.width(of: text) + 10) : (left + offsets[i], entryWidth)
+      let text =
+        isValue ? TextStyle.paragraph.clipped(box.text, width: left + columnWidth - 32 - right) : box.text
+      let (x, width) =
+        isValue ? (right, TextStyle.paragraph.width(of: text) + 10) : (left + offsets[i], entryWidth)
       let isDark = isValue && cell.leads && !cell.isFaded && !box.isFramed
       let fill =
         switch box.kind {
@@ -149,12 +184,19 @@ package struct Storyboard {
         case .entry(nil), .gap: Palette.white
         case .value: box.isFramed ? Palette.white : isDark ? Palette.leader : Palette.idle
         }
-      canvas.rectangle(x: x, y: y, width: width, height: Self.boxHeight, fill: ink(fill), stroke: box.kind == .gap ? nil : ink(Palette.grey))
+      canvas.rectangle(
+        x: x, y: y, width: width, height: Self.boxHeight, fill: ink(fill),
+        stroke: box.kind == .gap ? nil : ink(Palette.grey))
       let textColour = isDark ? Palette.white : cell.isFaded ? Palette.grey : Palette.text
-      canvas.label(text, x: x + width / 2, y: y + Self.boxHeight / 2, .paragraph.coloured(textColour), anchor: .middle)
-      if box.isCommitted { canvas.rectangle(x: x, y: y + Self.boxHeight + 2, width: width, height: 4, fill: ink(Palette.text)) }
+      canvas.label(
+        text, x: x + width / 2, y: y + Self.boxHeight / 2, .paragraph.coloured(textColour), anchor: .middle)
+      if box.isCommitted {
+        canvas.rectangle(x: x, y: y + Self.boxHeight + 2, width: width, height: 4, fill: ink(Palette.text))
+      }
       if box.isFramed {
-        frames.frame(x: x, y: y, width: width, height: Self.boxHeight, stroke: Palette.wrong, thickness: 2.5, dashes: box.kind == .gap ? "4 3" : nil)
+        frames.frame(
+          x: x, y: y, width: width, height: Self.boxHeight, stroke: Palette.wrong, thickness: 2.5,
+          dashes: box.kind == .gap ? "4 3" : nil)
       }
       right = x + width
     }
@@ -174,7 +216,10 @@ package struct Storyboard {
     for (path, row) in beats.variables {
       let name = TextBlock(path, TextStyle(), width: left - Page.left - 2, maximum: 3)
       let blocks = row.map { cell in
-        cell.map { TextBlock($0.text, $0.isNew ? TextStyle(isBold: true) : .remark, width: columnWidth - 26, maximum: 4) }
+        cell.map {
+          TextBlock(
+            $0.text, $0.isNew ? TextStyle(isBold: true) : .remark, width: columnWidth - 26, maximum: 4)
+        }
       }
       name.draw(x: Page.left, top: y + 5, into: &canvas)
       for case (let column, let block?) in blocks.enumerated() {
@@ -194,9 +239,12 @@ package struct Storyboard {
   private func drawLegend(on page: inout Page) {
     let boxes = cells.rows.flatMap(\.cells).flatMap(\.boxes).compactMap { $0 }
     var legend = Legend(width: Page.textWidth)
-    if let sample = boxes.last(where: { $0.kind != .value && !$0.text.isEmpty }), case .entry(let term) = sample.kind {
+    if let sample = boxes.last(where: { $0.kind != .value && !$0.text.isEmpty }),
+      case .entry(let term) = sample.kind
+    {
       let isCommand = beats.argument.subject == .commands
-      legend.add(isCommand ? "log entry with its command" : "log entry with its term") { _, right, y, canvas in
+      legend.add(isCommand ? "log entry with its command" : "log entry with its term") {
+        _, right, y, canvas in
         LogStrip.drawBox(x: right - 18, y: y, width: 18, term, isCommitted: false, into: &canvas)
       }
     }

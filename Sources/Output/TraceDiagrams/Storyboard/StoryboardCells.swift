@@ -21,8 +21,8 @@ struct StoryboardCells {
   }
 
   struct Cell {
-    /// The role and the like, above the boxes.
-    var tag = ""
+    /// The role and the like, above the boxes; the first is left out if they do not all fit.
+    var tags: [String] = []
     var isTagFramed = false
     /// For a log, one for each of `indices`; nil where it has no entry.
     var boxes: [Box?] = []
@@ -32,6 +32,8 @@ struct StoryboardCells {
     var leads = false
     /// Whether the server takes no part, because it is down or cut off.
     var isFaded = false
+
+    var isBlank: Bool { !isEmpty && boxes.allSatisfy { $0 == nil } }
   }
 
   /// The log indices that are drawn, in order; empty unless the rows are logs.
@@ -58,7 +60,7 @@ struct StoryboardCells {
     let showsBystanders = subject != .applied
     rows.removeAll { server, cells in
       let hasValues = cells.contains { $0.boxes.contains { $0 != nil } }
-      let hasWords = cells.contains { !$0.tag.isEmpty || $0.isEmpty }
+      let hasWords = cells.contains { !$0.tags.isEmpty || $0.isEmpty }
       return !involved.contains(server) && !hasValues && !(showsBystanders && hasWords)
     }
   }
@@ -66,17 +68,22 @@ struct StoryboardCells {
   /// The width of one log entry.
   var entryWidth: Double {
     let texts = rows.flatMap(\.cells).flatMap(\.boxes).compactMap { $0?.text }
-    return max(Self.width(of: indices.last ?? .zero), (texts.map { TextStyle.paragraph.width(of: $0) }.max() ?? 0) + 8)
+    return max(
+      Self.width(of: indices.last ?? .zero), (texts.map { TextStyle.paragraph.width(of: $0) }.max() ?? 0) + 8)
   }
 
-  private static func width(of index: LogIndex) -> Double { max(26, TextStyle.strong.width(of: "\(index)") + 4) }
+  private static func width(of index: LogIndex) -> Double {
+    max(26, TextStyle.strong.width(of: "\(index)") + 4)
+  }
 
   /// The compared indices, and as many of their neighbours as fit.
   private mutating func chooseIndices(top: LogIndex, room: Double) {
     var compared = beats.argument.indices
     if compared.isEmpty, top > .zero {
       let last = beats.all.first { $0.part == .wrongStep } ?? beats.all.last
-      compared = [last?.values[last?.server ?? beats.servers[0]]?.log.lastKnownIndex ?? top].map { $0 == .zero ? top : $0 }
+      compared = [last?.values[last?.server ?? beats.servers[0]]?.log.lastKnownIndex ?? top].map {
+        $0 == .zero ? top : $0
+      }
     }
     guard let highest = compared.max() else { return }
     let last = max(top, highest)
@@ -85,7 +92,9 @@ struct StoryboardCells {
     var chosen = Set(compared)
     for distance in 1...UInt64(count) {
       let neighbours = compared.sorted().flatMap { [$0.rawValue &- distance, $0.rawValue &+ distance] }
-      for number in neighbours where (1...last.rawValue).contains(number) && chosen.count < count { chosen.insert(LogIndex(number)) }
+      for number in neighbours where (1...last.rawValue).contains(number) && chosen.count < count {
+        chosen.insert(LogIndex(number))
+      }
     }
     indices = chosen.sorted()
   }
@@ -93,7 +102,7 @@ struct StoryboardCells {
   private func cell(of server: ServerID, at beat: Beat) -> Cell {
     let values = beat.values[server] ?? ServerValues()
     var cell = Cell(leads: values.leads, isFaded: values.isCutOff || values.role == .down)
-    cell.tag = tag(values, of: server, at: beat).joined(separator: ", ")
+    cell.tags = tags(values, of: server, at: beat)
     let term = values.term.map { Box(text: "term \($0)") }
     switch subject {
     case .terms: cell.boxes = [term]
@@ -101,10 +110,14 @@ struct StoryboardCells {
       let vote = values.vote.value.map { $0.map { "vote: " + name($0) } ?? "no vote" }
       cell.boxes = [term, vote.map { Box(text: $0) }]
     case .applied:
-      let command = values.applied?.payload.value.map { ": " + ClippedText.end(sentences.phrase($0), limit: 10) }
+      let command = values.applied?.payload.value.map {
+        ": " + ClippedText.end(sentences.phrase($0), limit: 10)
+      }
       cell.boxes = [values.applied.map { Box(text: "applied \($0.index)\(command ?? "")") }]
     case .members:
-      cell.boxes = [values.members.map { Box(text: sentences.symbols[$0].voters.map { name($0) }.joined(separator: " ")) }]
+      cell.boxes = [
+        values.members.map { Box(text: sentences.symbols[$0].voters.map { name($0) }.joined(separator: " ")) }
+      ]
     case .logs, .commands:
       cell.boxes = indices.map { entry(at: $0, values) }
       cell.isEmpty = values.log.end == .known(.zero)
@@ -124,16 +137,21 @@ struct StoryboardCells {
   }
 
   /// The words above a server's boxes; a follower needs none.
-  private func tag(_ values: ServerValues, of server: ServerID, at beat: Beat) -> [String] {
-    var parts = values.role == .role(.follower) ? [] : values.role.word.asList
-    let showsTerm = subject != .terms && subject != .votes && (values.leads || values.role == .role(.candidate))
+  private func tags(_ values: ServerValues, of server: ServerID, at beat: Beat) -> [String] {
+    var parts =
+      values.hasJustStarted ? ["new process"] : values.role == .role(.follower) ? [] : values.role.word.asList
+    let showsTerm =
+      subject != .terms && subject != .votes && (values.leads || values.role == .role(.candidate))
     if showsTerm, let term = values.term { parts.append("term \(term)") }
-    if subject == .votes, let counted = values.counted, counted.contains(where: { $0 != server }) {
-      parts.append("counts " + counted.map { name($0) }.sorted(by: NaturalOrder.isBefore).joined(separator: " "))
+    if subject == .votes, values.leads || server == beat.server, let counted = values.counted,
+      counted.contains(where: { $0 != server })
+    {
+      let names = counted.map { name($0) }.sorted(by: NaturalOrder.isBefore).joined(separator: ", ")
+      parts.append(names.count > 10 ? "has \(Numerals.count(counted.count, "vote"))" : "votes of \(names)")
     }
     if values.isCutOff, values.role != .down { parts.append("cut off") }
-    if beat.part == .wrongStep, server != beat.server, let supporters = beats.argument.supporters {
-      parts.append(supporters.contains(server) ? "counts" : "does not count")
+    if beat.part == .wrongStep, server != beat.server, beats.argument.supporters?.contains(server) == true {
+      parts.append("counted by \(name(beat.server))")
     }
     return parts
   }
@@ -145,11 +163,16 @@ struct StoryboardCells {
     let own = beats.all.indices.filter { beats.all[$0].server == side.server }
     let order =
       side.isNow || side.server == nil
-      ? Array(wrong..<beats.all.count) + (0..<wrong).reversed() : own + (0..<wrong).reversed() + (wrong..<beats.all.count)
+      ? Array(wrong..<beats.all.count) + (0..<wrong).reversed()
+      : own + (0..<wrong).reversed() + (wrong..<beats.all.count)
     for column in order {
       let values = beats.all[column].values
-      let showing = rows.indices.filter { rows[$0].server == side.server ?? rows[$0].server && values[rows[$0].server]?.shows(value) == true }
-      guard let row = showing.first(where: { values[rows[$0].server]?.leads == true }) ?? showing.first else { continue }
+      let showing = rows.indices.filter {
+        rows[$0].server == side.server ?? rows[$0].server && values[rows[$0].server]?.shows(value) == true
+      }
+      guard let row = showing.first(where: { values[rows[$0].server]?.leads == true }) ?? showing.first else {
+        continue
+      }
       return frame(value, row: row, column: column)
     }
   }
@@ -166,7 +189,7 @@ struct StoryboardCells {
     case (.vote, .votes): cell.boxes[1]?.isFramed = true
     case (.commit(let index), _):
       cell.isTagFramed = true
-      cell.tag = (cell.leads ? "leader, " : "") + "commit index \(index)"
+      cell.tags = (cell.leads ? ["leader"] : []) + ["commit index \(index)"]
     case (.entry, _), (.noEntry, _):
       guard let place else { return }
       cell.boxes[place] = cell.boxes[place] ?? Box(kind: .gap)

@@ -74,7 +74,8 @@ struct IncidentBars {
     let period = clock.period(of: incident, in: group.history)
     let length = period.upperBound &- period.lowerBound
     let since =
-      incident.isOngoing && length > 0 && group.situation?.paste == nil ? " (\(DurationWords.whole(length)), until the logs end)" : ""
+      incident.isOngoing && length > 0 && group.situation?.paste == nil
+      ? " (\(DurationWords.whole(length)), until the logs end)" : ""
     let (headline, reason) = (incident.headline(words), IncidentSentences(incident, words).reason)
     return TimelineScene.Bar(
       style: .problem(isGuess: incident.isGuess || incident.isEffectGuess), from: period.lowerBound,

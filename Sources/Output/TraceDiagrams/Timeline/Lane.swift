@@ -40,7 +40,8 @@ package struct Lane {
     if let equal = head, equal.tone == bar.tone, equal.labels == bar.labels, equal.isGuess == bar.isGuess {
       (head, middle.during) = (nil, Interval(min(equal.during.begin, bar.during.begin), bar.during.end))
     }
-    bars.replaceSubrange(places, with: [head, middle, tail].compactMap { $0 }.filter { $0.during.begin < $0.during.end })
+    bars.replaceSubrange(
+      places, with: [head, middle, tail].compactMap { $0 }.filter { $0.during.begin < $0.during.end })
   }
 
   /// The lane with only its leaderships and absences, on a plain ground.
@@ -66,8 +67,13 @@ extension Lane {
       guard let tone = Tone(bar.style, isTest: isTest) else { continue }
       let word = bar.style.state.map { $0 == .up ? "running" : $0.word } ?? "no leader"
       let terms = bar.term.map { ["\(word), term \($0)", "term \($0)"] } ?? []
-      let labels = tone == .leader && !terms.isEmpty ? terms : isTest && word == "cut off" ? ["cut off by the test", word] : [word]
-      cover(with: Bar(during: Interval(bar.from, bar.to), tone: tone, labels: labels, isGuess: bar.style.isGuess && tone != .idle))
+      let labels =
+        tone == .leader && !terms.isEmpty
+        ? terms : isTest && word == "cut off" ? ["cut off by the test", word] : [word]
+      cover(
+        with: Bar(
+          during: Interval(bar.from, bar.to), tone: tone, labels: labels,
+          isGuess: bar.style.isGuess && tone != .idle))
     }
   }
 }

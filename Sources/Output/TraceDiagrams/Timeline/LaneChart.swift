@@ -46,12 +46,19 @@ struct LaneChart {
     for (i, lane) in lanes.enumerated() {
       let y = top + Double(i) * (laneHeight + Self.gap)
       let (bars, pins) = (visibleBars(of: lane), placedPins(on: lane))
-      canvas.line(x1: axis.left, y1: y + laneHeight / 2, x2: axis.right, y2: y + laneHeight / 2, stroke: Palette.paleGrey)
+      canvas.line(
+        x1: axis.left, y1: y + laneHeight / 2, x2: axis.right, y2: y + laneHeight / 2,
+        stroke: Palette.paleGrey)
       // A narrow bar is widened, and so is drawn on top of its neighbours.
-      for bar in bars.filter(isWide) + bars.filter({ !isWide($0) }) { draw(bar, of: lane, y: y, into: &canvas) }
-      for bar in bars { label(bar, y: y, avoiding: pins.map(\.x) + (avoided[lane.name] ?? []), into: &canvas) }
+      for bar in bars.filter(isWide) + bars.filter({ !isWide($0) }) {
+        draw(bar, of: lane, y: y, into: &canvas)
+      }
+      for bar in bars {
+        label(bar, y: y, avoiding: pins.map(\.x) + (avoided[lane.name] ?? []), into: &canvas)
+      }
       for (pin, x) in pins {
-        DiagramSymbol.mark(pin.note.number, pin.note.isWrong ? .cause : .proof).draw(x: x, y: y + laneHeight / 2, into: &canvas)
+        DiagramSymbol.mark(pin.note.number, pin.note.isWrong ? .cause : .proof).draw(
+          x: x, y: y + laneHeight / 2, into: &canvas)
       }
     }
   }
@@ -68,7 +75,9 @@ struct LaneChart {
   }
 
   private func placedPins(on lane: Lane) -> [(pin: Pin, x: Double)] {
-    let own = pins.filter { $0.lane == lane.name }.sorted { ($0.at, $0.note.number) < ($1.at, $1.note.number) }
+    let own = pins.filter { $0.lane == lane.name }.sorted {
+      ($0.at, $0.note.number) < ($1.at, $1.note.number)
+    }
     var free = axis.left + 6
     return own.enumerated().map { i, pin in
       let x = min(max(axis.x(pin.at), free), axis.right - Self.pinPitch * Double(own.count - 1 - i))
@@ -87,7 +96,8 @@ struct LaneChart {
     canvas.line(x1: left, y1: y, x2: left, y2: y + laneHeight, stroke: Palette.white)
     guard let border = bar.tone.border ?? (bar.isGuess ? Palette.grey : nil) else { return }
     canvas.frame(
-      x: left + 0.5, y: y + 0.5, width: width - 1, height: laneHeight - 1, stroke: border, dashes: bar.isGuess ? "4 3" : nil)
+      x: left + 0.5, y: y + 0.5, width: width - 1, height: laneHeight - 1, stroke: border,
+      dashes: bar.isGuess ? "4 3" : nil)
   }
 
   /// Writes the first label that fits into the widest part of a bar that no number takes.
@@ -102,7 +112,8 @@ struct LaneChart {
     for text in bar.labels where isWhole || !text.contains("\n") {
       let parts = text.split(separator: "\n").map(String.init)
       let lines = parts.flatMap { style.lines(of: $0, width: to - from, maximum: 9) }
-      let breaksWord = lines.joined(separator: " ").count != parts.map(VisibleText.escaped).joined(separator: " ").count
+      let breaksWord =
+        lines.joined(separator: " ").count != parts.map(VisibleText.escaped).joined(separator: " ").count
       guard Double(lines.count) * 14 < laneHeight, !breaksWord else { continue }
       for (i, line) in lines.enumerated() {
         let middle = y + laneHeight / 2 + 14 * (Double(i) - Double(lines.count - 1) / 2)
@@ -115,7 +126,9 @@ struct LaneChart {
 
 extension Canvas {
   /// Writes texts along a line, each as close to its place as the page allows; one that would touch an earlier one is left out.
-  mutating func labels(_ texts: [(text: String, x: Double, style: TextStyle)], y: Double, from minimum: Double = Page.left) {
+  mutating func labels(
+    _ texts: [(text: String, x: Double, style: TextStyle)], y: Double, from minimum: Double = Page.left
+  ) {
     var taken: [ClosedRange<Double>] = []
     for (text, x, style) in texts {
       let width = style.width(of: text)
@@ -131,12 +144,18 @@ extension Page {
   /// Adds lanes below the user's marks and the words for the anchors of their axis.
   ///
   /// - Parameter describe: the words for a position on the axis, in one or two lines.
-  mutating func add(_ chart: LaneChart, marks: UserMarkLayout, describe: (Int64) -> (above: String?, text: String)) {
+  mutating func add(
+    _ chart: LaneChart, marks: UserMarkLayout, describe: (Int64) -> (above: String?, text: String)
+  ) {
     let anchors = chart.axis.anchors
     let words = anchors.map { describe($0.at) }
     // The words of the changes go before those of the ends.
     let order = Array(anchors.indices.dropFirst().dropLast()) + [anchors.count - 1, 0]
-    let dates = order.compactMap { i in words[i].above.flatMap { i > 0 && words[i - 1].above == $0 ? nil : ($0, anchors[i].x, TextStyle.remark) } }
+    let dates = order.compactMap { i in
+      words[i].above.flatMap {
+        i > 0 && words[i - 1].above == $0 ? nil : ($0, anchors[i].x, TextStyle.remark)
+      }
+    }
     let marksTop = y
     y += marks.height
     if !dates.isEmpty {
@@ -148,7 +167,9 @@ extension Page {
     y += 20
     let bottom = y + chart.height - 2
     marks.shade(top: y - 4, bottom: bottom, into: &canvas)
-    for anchor in anchors { canvas.line(x1: anchor.x, y1: y - 6, x2: anchor.x, y2: bottom, stroke: Palette.paleGrey) }
+    for anchor in anchors {
+      canvas.line(x1: anchor.x, y1: y - 6, x2: anchor.x, y2: bottom, stroke: Palette.paleGrey)
+    }
     marks.draw(top: marksTop, lanesTop: y - 4, bottom: bottom, into: &canvas)
     canvas.add(times)
     chart.drawNames(top: y, into: &canvas)
@@ -161,7 +182,9 @@ extension ClockWords {
   /// The date and the time of day of an anchor, with milliseconds if another anchor lies in the same second.
   func describe(_ time: Int64, on axis: TimelineAxis) -> (above: String?, text: String) {
     let moment = WallTime(nanoseconds: time)
-    let isCrowded = axis.anchors.contains { $0.at != time && $0.at / Interval.second == time / Interval.second }
+    let isCrowded = axis.anchors.contains {
+      $0.at != time && $0.at / Interval.second == time / Interval.second
+    }
     return (date(moment), isCrowded ? stamp(moment) : second(time))
   }
 

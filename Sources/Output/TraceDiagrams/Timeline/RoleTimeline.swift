@@ -24,66 +24,102 @@ struct RoleTimeline {
   var unlabelledCount: Int { sections.map(\.marks.unlabelledCount).max() ?? 0 }
 
   /// The groups that the filter admits and that have lanes, those with incidents first.
-  init(_ report: StatisticsReport, _ words: StatisticsSentences, filter: EventFilter, marks: StoryMarks?, userMarks: [UserMark], isTest: Bool) {
+  init(
+    _ report: StatisticsReport, _ words: StatisticsSentences, filter: EventFilter, marks: StoryMarks?,
+    userMarks: [UserMark], isTest: Bool
+  ) {
     (cited, self.words) = (Array(marks?.numbered.prefix(Self.markMaximum) ?? []), words)
     let symbols = words.sentences.symbols
     let admitted = report.groups.filter { filter.group ?? $0.group == $0.group }
-    let ordered = admitted.sorted { ($0.group == marks?.group || $0.situation != nil ? 0 : 1) < ($1.group == marks?.group || $1.situation != nil ? 0 : 1) }
+    let ordered = admitted.sorted {
+      ($0.group == marks?.group || $0.situation != nil ? 0 : 1)
+        < ($1.group == marks?.group || $1.situation != nil ? 0 : 1)
+    }
     omittedGroups = max(ordered.count - Self.groupMaximum, 0)
     for group in ordered.prefix(Self.groupMaximum) {
       let isCited = marks?.group.map { symbols.source(of: $0) == symbols.source(of: group.group) } == true
-      let own = cited.filter { mark in isCited && Self.home(of: mark, among: ordered, marks?.group, symbols) == group.group }.map { mark in
+      let own = cited.filter { mark in
+        isCited && Self.home(of: mark, among: ordered, marks?.group, symbols) == group.group
+      }.map { mark in
         var placed = mark
-        placed.server = mark.server ?? group.history.servers.first { $0.files.contains(mark.position.file) }?.id
+        placed.server =
+          mark.server ?? group.history.servers.first { $0.files.contains(mark.position.file) }?.id
         return placed
       }
-      let scene = TimelineScene(group, words: words, marked: own.map(\.position), userMarks: userMarks, period: report.period)
+      let scene = TimelineScene(
+        group, words: words, marked: own.map(\.position), userMarks: userMarks, period: report.period)
       let isUnnamed = symbols.isUnnamed(group.group) && (report.groups.count == 1 || group.isOneOfSeveral)
-      let title = symbols.lifetimes.number(of: group.group) != nil ? words.heading(of: group) : isUnnamed ? nil : "Group \(words.sentences.name(group.group))"
+      let title =
+        symbols.lifetimes.number(of: group.group) != nil
+        ? words.heading(of: group) : isUnnamed ? nil : "Group \(words.sentences.name(group.group))"
       add(scene, title: title, servers: filter.servers, marks: own, userMarks: userMarks, isTest: isTest)
     }
   }
 
   init(_ behavior: DrawnBehavior, _ words: StatisticsSentences, marks: StoryMarks, servers: [ServerID]) {
     (cited, self.words) = (marks.numbered, words)
-    add(TimelineScene(behavior, words: words), title: nil, servers: servers, marks: cited, userMarks: [], isTest: true)
+    add(
+      TimelineScene(behavior, words: words), title: nil, servers: servers, marks: cited, userMarks: [],
+      isTest: true)
   }
 
   /// The group of the story, or the last of its lifetimes that has lines up to this one in the same log.
-  private static func home(of mark: StoryMark, among groups: [StatisticsReport.Group], _ story: GroupID?, _ symbols: TraceSymbols) -> GroupID? {
+  private static func home(
+    of mark: StoryMark, among groups: [StatisticsReport.Group], _ story: GroupID?, _ symbols: TraceSymbols
+  ) -> GroupID? {
     guard let story, symbols.lifetimes.number(of: story) != nil,
-      symbols.lifetimes.beginning(of: story)?.beginnings.contains(where: { $0.position == mark.position }) != true
+      symbols.lifetimes.beginning(of: story)?.beginnings.contains(where: { $0.position == mark.position })
+        != true
     else { return story }
     return groups.filter { lifetime in
       symbols.source(of: lifetime.group) == symbols.source(of: story)
-        && lifetime.timeline.lanes.flatMap(\.stamps).contains { $0.position.file == mark.position.file && $0.position <= mark.position }
-    }.map(\.group).max { symbols.lifetimes.number(of: $0) ?? 0 < symbols.lifetimes.number(of: $1) ?? 0 } ?? story
+        && lifetime.timeline.lanes.flatMap(\.stamps).contains {
+          $0.position.file == mark.position.file && $0.position <= mark.position
+        }
+    }.map(\.group).max { symbols.lifetimes.number(of: $0) ?? 0 < symbols.lifetimes.number(of: $1) ?? 0 }
+      ?? story
   }
 
-  private mutating func add(_ scene: TimelineScene, title: String?, servers: [ServerID], marks: [StoryMark], userMarks: [UserMark], isTest: Bool) {
+  private mutating func add(
+    _ scene: TimelineScene, title: String?, servers: [ServerID], marks: [StoryMark], userMarks: [UserMark],
+    isTest: Bool
+  ) {
     let symbols = words.sentences.symbols
-    let rows = scene.servers.filter { servers.isEmpty || $0.server.map { servers.contains(symbols.canonical($0)) } == true }
+    let rows = scene.servers.filter {
+      servers.isEmpty || $0.server.map { servers.contains(symbols.canonical($0)) } == true
+    }
     guard !rows.isEmpty else { return }
     let outages = Lane(scene.outages, isTest: isTest)
     let lanes = (outages.bars.isEmpty || isTest ? [] : [outages]) + rows.map { Lane($0, isTest: isTest) }
     let window = Interval(scene.range.lowerBound, scene.range.upperBound)
     let pins = marks.compactMap { mark -> LaneChart.Pin? in
-      guard let server = mark.server.map(symbols.canonical), let at = scene.clock.at(mark.position, of: server), window.contains(at) else { return nil }
+      guard let server = mark.server.map(symbols.canonical),
+        let at = scene.clock.at(mark.position, of: server), window.contains(at)
+      else { return nil }
       return LaneChart.Pin(lane: words.name(server), at: at, note: note(mark))
     }
     let userMarks = scene.scale == .time ? userMarks : []
-    let turns = lanes.flatMap(\.bars).filter { $0.tone != .idle && $0.tone != .campaigning }.sorted { $0.during.begin > $1.during.begin }
-    let changes = pins.map(\.at) + userMarks.map(\.time.nanoseconds) + turns.map(\.during.begin) + turns.map(\.during.end)
+    let turns = lanes.flatMap(\.bars).filter { $0.tone != .idle && $0.tone != .campaigning }.sorted {
+      $0.during.begin > $1.during.begin
+    }
+    let changes =
+      pins.map(\.at) + userMarks.map(\.time.nanoseconds) + turns.map(\.during.begin) + turns.map(\.during.end)
     let resolution = scene.scale == .time ? min(window.length / 100, Interval.second / 1000) : 0
-    let axis = TimelineAxis(window, changes: changes, resolution: resolution, lanes: lanes, left: LaneChart.left(of: lanes), right: Page.right)
+    let axis = TimelineAxis(
+      window, changes: changes, resolution: resolution, lanes: lanes, left: LaneChart.left(of: lanes),
+      right: Page.right)
     sections.append(
-      Section(title: title, scale: scene.scale, chart: LaneChart(lanes: lanes, axis: axis, pins: pins, laneHeight: 30), marks: UserMarkLayout(userMarks, on: axis)))
+      Section(
+        title: title, scale: scene.scale,
+        chart: LaneChart(lanes: lanes, axis: axis, pins: pins, laneHeight: 30),
+        marks: UserMarkLayout(userMarks, on: axis)))
     strays += scene.clock.strays
   }
 
   private func note(_ mark: StoryMark) -> Page.Note {
     Page.Note(
-      number: mark.number ?? 0, time: mark.position.time.map(ClockWords(words.sentences.symbols).stamp) ?? "", text: mark.sentence,
+      number: mark.number ?? 0, time: mark.position.time.map(ClockWords(words.sentences.symbols).stamp) ?? "",
+      text: mark.sentence,
       location: (mark.role.asList + [mark.location]).joined(separator: " · "), isWrong: mark.part == .cause)
   }
 
@@ -91,12 +127,20 @@ struct RoleTimeline {
     var page = Page(heading)
     let (clock, places) = (ClockWords(words.sentences.symbols), LinePlaces(words.sentences.symbols))
     for section in sections {
-      if let title = section.title { page.add(TextBlock(title, TextStyle(size: 14, isBold: true), width: Page.textWidth, maximum: 2)) }
+      if let title = section.title {
+        page.add(TextBlock(title, TextStyle(size: 14, isBold: true), width: Page.textWidth, maximum: 2))
+      }
       page.add(section.chart, marks: section.marks) { at in
         switch section.scale {
         case .time: clock.describe(at, on: section.chart.axis)
-        case .lines, .states: (nil, at == section.chart.axis.window.end ? "end" : "\(section.scale == .lines ? "line" : "state") \(at)")
-        case .terms(let terms): (nil, terms.dropFirst(Int(at / TimelineScene.termWidth)).first.map { "term \($0)" } ?? "end")
+        case .lines, .states:
+          (
+            nil,
+            at == section.chart.axis.window.end
+              ? "end" : "\(section.scale == .lines ? "line" : "state") \(at)"
+          )
+        case .terms(let terms):
+          (nil, terms.dropFirst(Int(at / TimelineScene.termWidth)).first.map { "term \($0)" } ?? "end")
         }
       }
     }
@@ -105,10 +149,14 @@ struct RoleTimeline {
     let footer = [
       sections.allSatisfy(\.chart.axis.isToScale) ? nil : "The axis is not to scale.",
       sections.contains { $0.scale == .time } ? "Times are by each server's own clock." : nil,
-      words.sentences.symbols.hasGuesses ? "The roles are guessed." : sections.contains(where: \.chart.hasGuess) ? "A dashed outline marks a guess." : nil,
+      words.sentences.symbols.hasGuesses
+        ? "The roles are guessed."
+        : sections.contains(where: \.chart.hasGuess) ? "A dashed outline marks a guess." : nil,
       strays.isEmpty ? nil : "Timestamps that contradict their neighbors are ignored: \(named).",
-      omittedGroups > 0 ? "\(Numerals.count(omittedGroups, "other group")) not drawn." : nil, words.sentences.shortenedNames,
+      omittedGroups > 0 ? "\(Numerals.count(omittedGroups, "other group")) not drawn." : nil,
+      words.sentences.shortenedNames,
     ]
-    return page.drawing(footer: footer.compactMap { $0 }, description: ["The role and term of each server over time."])
+    return page.drawing(
+      footer: footer.compactMap { $0 }, description: ["The role and term of each server over time."])
   }
 }

@@ -25,18 +25,29 @@ struct TimelineAxis {
   ///   - last: a change that gets an anchor even if it comes with the last line.
   ///   - resolution: a change that is this close to an anchor gets none.
   ///   - lanes: their faults and leaderships get room for their labels.
-  init(_ window: Interval, changes: [Int64], last: Int64? = nil, resolution: Int64, lanes: [Lane], left: Double, right: Double) {
+  init(
+    _ window: Interval, changes: [Int64], last: Int64? = nil, resolution: Int64, lanes: [Lane], left: Double,
+    right: Double
+  ) {
     var times = [window.begin, window.end] + last.asList.filter { window.begin < $0 && $0 < window.end }
-    for change in changes where times.count <= Self.columnMaximum && change > window.begin && change < window.end {
+    for change in changes
+    where times.count <= Self.columnMaximum && change > window.begin && change < window.end {
       if times.allSatisfy({ Interval($0, change).length > resolution }) { times.append(change) }
     }
     times.sort()
     let columns = zip(times, times.dropFirst()).map { Interval($0, $1) }
     var widths = columns.map { _ in Self.columnWidthMinimum }
-    let demands = lanes.flatMap { $0.bars(in: window) }.filter { $0.tone != .idle && $0.tone != .campaigning }.map { bar in
-      (columns: columns.indices.filter { 2 * columns[$0].sharedLength(with: bar.during) > columns[$0].length }, width: bar.neededWidth)
-    }
-    for (own, width) in demands.filter({ !$0.columns.isEmpty }).sorted(by: { $0.columns.count < $1.columns.count }) {
+    let demands = lanes.flatMap { $0.bars(in: window) }.filter { $0.tone != .idle && $0.tone != .campaigning }
+      .map { bar in
+        (
+          columns: columns.indices.filter {
+            2 * columns[$0].sharedLength(with: bar.during) > columns[$0].length
+          }, width: bar.neededWidth
+        )
+      }
+    for (own, width) in demands.filter({ !$0.columns.isEmpty }).sorted(by: {
+      $0.columns.count < $1.columns.count
+    }) {
       let lack = width - own.reduce(0) { $0 + widths[$1] }
       for i in own where lack > 0 { widths[i] += lack / Double(own.count) }
     }
@@ -62,11 +73,18 @@ struct TimelineAxis {
   /// At most `count` round times in the window, counted from an origin, and the step between them.
   func roundTimes(from origin: Int64, count: Int) -> (step: Int64, times: [Int64]) {
     let seconds: [Int64] = [1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 10_800, 21_600, 43_200, 86_400]
-    let steps = [1, 10, 50, 100, 200, 500].map { $0 * Interval.second / 1000 } + seconds.map { $0 * Interval.second }
+    let steps =
+      [1, 10, 50, 100, 200, 500].map { $0 * Interval.second / 1000 } + seconds.map { $0 * Interval.second }
     let least = window.length / Int64(count)
     let step = steps.first { $0 >= least } ?? (least / Interval.day + 1) * Interval.day
-    let (first, last) = ((Int128(window.begin) - Int128(origin)) / Int128(step), (Int128(window.end) - Int128(origin)) / Int128(step))
-    return (step, (first...last).map { Int64(clamping: Int128(origin) + $0 * Int128(step)) }.filter { $0 >= window.begin })
+    let (first, last) = (
+      (Int128(window.begin) - Int128(origin)) / Int128(step),
+      (Int128(window.end) - Int128(origin)) / Int128(step)
+    )
+    return (
+      step,
+      (first...last).map { Int64(clamping: Int128(origin) + $0 * Int128(step)) }.filter { $0 >= window.begin }
+    )
   }
 }
 
@@ -80,7 +98,8 @@ extension Interval {
   /// The interval with margins, as far as another one reaches.
   func widened(before: Int64, after: Int64, within limit: Interval) -> Interval {
     Interval(
-      Int64(max(Int128(begin) - Int128(before), Int128(limit.begin))), Int64(min(Int128(end) + Int128(after), Int128(limit.end))))
+      Int64(max(Int128(begin) - Int128(before), Int128(limit.begin))),
+      Int64(min(Int128(end) + Int128(after), Int128(limit.end))))
   }
 }
 

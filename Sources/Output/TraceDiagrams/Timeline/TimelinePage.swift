@@ -15,7 +15,8 @@ package struct TimelinePage {
   ///   - isWhole: whether long logs are drawn from their beginning.
   ///   - loop: what a second reading of a stuck test has found.
   package init?(
-    _ result: CheckResult, filter: EventFilter, notes: PictureNotes = PictureNotes(), isWhole: Bool = false, loop: LoopRecorder? = nil
+    _ result: CheckResult, filter: EventFilter, notes: PictureNotes = PictureNotes(), isWhole: Bool = false,
+    loop: LoopRecorder? = nil
   ) {
     let words = StatisticsSentences(forDiagrams: result.symbols)
     if let behavior = DrawnBehavior(result, group: filter.group) {
@@ -27,8 +28,10 @@ package struct TimelinePage {
     guard let report = result.diagnosis.statistics else { return nil }
     let marks = StoryMarks(result, includesWarnings: true, title: notes.title)
     if let loop, let page = LoopTimeline(loop, report, words) {
-      self.init(page.drawing(marks.heading), "showing the test of \(Numerals.count(page.serverCount, "server"))")
-    } else if let focus = marks.focus, let course = result.course, filter.group ?? course.group.group == course.group.group,
+      self.init(
+        page.drawing(marks.heading), "showing the test of \(Numerals.count(page.serverCount, "server"))")
+    } else if let focus = marks.focus, let course = result.course,
+      filter.group ?? course.group.group == course.group.group,
       let lanes = PhaseLanes(course, words)
     {
       self.init(lanes, focus, marks.heading, notes, servers: filter.servers, isWhole: isWhole)
@@ -36,10 +39,14 @@ package struct TimelinePage {
       var filter = filter
       // Of several tests, only the one that failed is drawn.
       let hasFailed = result.diagnosis.warnings.contains { $0.kind == .testFailed && $0.group == marks.group }
-      if hasFailed, marks.group != TraceSymbols.defaultGroup, report.groups.contains(where: { $0.group == marks.group }) {
+      if hasFailed, marks.group != TraceSymbols.defaultGroup,
+        report.groups.contains(where: { $0.group == marks.group })
+      {
         filter.group = filter.group ?? marks.group
       }
-      let roles = RoleTimeline(report, words, filter: filter, marks: marks, userMarks: notes.marks, isTest: result.diagnosedClusters.isEmpty)
+      let roles = RoleTimeline(
+        report, words, filter: filter, marks: marks, userMarks: notes.marks,
+        isTest: result.diagnosedClusters.isEmpty)
       guard roles.groupCount > 0 else { return nil }
       self.init(roles, marks.heading)
     }
@@ -48,33 +55,50 @@ package struct TimelinePage {
   /// The whole history, for `stats`.
   init(_ report: StatisticsReport, context: ReportContext) {
     let words = StatisticsSentences(forDiagrams: context.symbols)
-    if context.symbols.hasServerLogs, let account = ClusterAccount(report, context: context), let lanes = PhaseLanes(account.course, words),
+    if context.symbols.hasServerLogs, let account = ClusterAccount(report, context: context),
+      let lanes = PhaseLanes(account.course, words),
       case let focus = Focus(account),
-      let page = TimelinePage(lanes, focus, PictureHeading(account, focus, words), PictureNotes(), servers: [], isWhole: true)
+      let page = TimelinePage(
+        lanes, focus, PictureHeading(account, focus, words), PictureNotes(), servers: [], isWhole: true)
     {
       self = page
     } else {
-      let roles = RoleTimeline(report, words, filter: EventFilter(), marks: nil, userMarks: [], isTest: context.symbols.runKind == .test)
+      let roles = RoleTimeline(
+        report, words, filter: EventFilter(), marks: nil, userMarks: [],
+        isTest: context.symbols.runKind == .test)
       self.init(roles, PictureHeading(title: "Roles and terms"))
     }
   }
 
-  private init?(_ lanes: PhaseLanes, _ focus: Focus, _ heading: PictureHeading, _ notes: PictureNotes, servers: [ServerID], isWhole: Bool) {
+  private init?(
+    _ lanes: PhaseLanes, _ focus: Focus, _ heading: PictureHeading, _ notes: PictureNotes,
+    servers: [ServerID], isWhole: Bool
+  ) {
     let isDefault = !isWhole && lanes.course.bounds.isUnbounded && servers.isEmpty && notes.marks.isEmpty
     if isDefault, let panels = EpisodePanels(lanes, focus: focus) {
       let servers = Numerals.count(panels.serverCount, "server")
-      self.init(panels.drawing(heading, title: notes.title), "showing the episodes of a recurring fault on \(servers)", omitsHistory: true)
+      self.init(
+        panels.drawing(heading, title: notes.title),
+        "showing the episodes of a recurring fault on \(servers)", omitsHistory: true)
       return
     }
     let names = servers.map { lanes.words.name($0) }
-    guard let phases = PhaseTimeline(lanes, focus: focus, isWhole: isWhole, servers: names, marks: notes.marks) else { return nil }
+    guard
+      let phases = PhaseTimeline(lanes, focus: focus, isWhole: isWhole, servers: names, marks: notes.marks)
+    else { return nil }
     let summary = "showing the phases of \(Numerals.count(phases.serverCount, "server"))"
-    self.init(phases.drawing(heading), summary + Self.remark(unlabelled: phases.unlabelledCount), omitsHistory: phases.omitsHistory)
+    self.init(
+      phases.drawing(heading), summary + Self.remark(unlabelled: phases.unlabelledCount),
+      omitsHistory: phases.omitsHistory)
   }
 
   private init(_ roles: RoleTimeline, _ heading: PictureHeading) {
-    let subject = roles.groupCount == 1 ? "of " + Numerals.count(roles.serverCount, "server") : "in " + Numerals.count(roles.groupCount, "group")
-    self.init(roles.drawing(heading), "showing the roles \(subject)" + Self.remark(unlabelled: roles.unlabelledCount))
+    let subject =
+      roles.groupCount == 1
+      ? "of " + Numerals.count(roles.serverCount, "server")
+      : "in " + Numerals.count(roles.groupCount, "group")
+    self.init(
+      roles.drawing(heading), "showing the roles \(subject)" + Self.remark(unlabelled: roles.unlabelledCount))
   }
 
   private init(_ drawing: Drawing, _ summary: String, omitsHistory: Bool = false) {

@@ -38,7 +38,9 @@ extension BehaviorSentences {
   }
 
   /// Each difference as its path and its change: `commitPoint[n1].term` and `0 → 2`.
-  package func changes(_ differences: [StateDifference], valueMaximum: Int) -> [(path: String, change: String)] {
+  package func changes(_ differences: [StateDifference], valueMaximum: Int) -> [(
+    path: String, change: String
+  )] {
     DifferenceWords(valueMaximum: valueMaximum, lengthMaximum: valueMaximum).rows(differences)
   }
 
@@ -84,7 +86,8 @@ extension BehaviorSentences {
   private func values(_ differences: [StateDifference], of state: BehaviorState, isAside: Bool = false)
     -> String
   {
-    words(for: state, isAside: isAside).text(ranked(detail == .whole ? differences : rates.telling(differences)))
+    words(for: state, isAside: isAside).text(
+      ranked(detail == .whole ? differences : rates.telling(differences)))
   }
 
   /// The differences, those of the variables that change least often first, and counters last.

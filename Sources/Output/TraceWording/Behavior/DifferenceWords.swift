@@ -26,7 +26,9 @@ struct DifferenceWords {
 
   /// The differences for a table: each path, and how its value changes.
   func rows(_ differences: [StateDifference]) -> [(path: String, change: String)] {
-    Self.groups(differences).map { (Self.path(of: $0), String(changes(of: $0).drop { $0 == ":" || $0 == " " })) }
+    Self.groups(differences).map {
+      (Self.path(of: $0), String(changes(of: $0).drop { $0 == ":" || $0 == " " }))
+    }
   }
 
   /// Joins the changes of one collection, and equal changes at neighboring indices.

@@ -41,7 +41,8 @@ struct StepEffect {
     guard let (server, deeds) = all.first(where: { $0.server == actor }) ?? all.first else {
       return withoutServer
     }
-    let effects = deeds.count > 1 ? deeds.filter { !["receive", "accept", "answer"].contains($0.verb) } : deeds
+    let effects =
+      deeds.count > 1 ? deeds.filter { !["receive", "accept", "answer"].contains($0.verb) } : deeds
     let words = (effects.isEmpty ? deeds : effects).prefix(2).map {
       $0.verb + "s" + ($0.rest.isEmpty ? "" : " \($0.rest)")
     }

@@ -45,7 +45,7 @@ extension ClusterAccount {
         stated.incidents.contains(incident) || i >= own.count && stated.causes.contains(incident.cause)
       let label = i >= own.count ? "Error:" : i == 0 ? "\(says.label):" : "Also:"
       let remarks =
-        paste != nil && i == 0 && isSaid ? says.remarksOnState.flatMap { $0.isEmpty ? nil : $0 } : nil
+        paste != nil && all.count == 1 && isSaid ? says.remarksOnState.flatMap { $0.isEmpty ? nil : $0 } : nil
       var finding = Finding(
         source: .incident(says),
         heading: (remarks ?? says.cause).map { (remarks == nil ? label : "Details:", $0) },

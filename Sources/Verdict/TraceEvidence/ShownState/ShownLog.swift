@@ -103,7 +103,9 @@ package struct ShownLog: Hashable, Sendable {
     guard term(at: index).isKnown, term(at: index) == other.term(at: index) else { return }
     for run in other.runs where run.indices.lowerBound <= index {
       let part = Run(indices: run.indices.lowerBound...min(run.indices.upperBound, index), term: run.term)
-      guard !runs.contains(where: { $0.term != part.term && $0.indices.overlaps(part.indices) }) else { continue }
+      guard !runs.contains(where: { $0.term != part.term && $0.indices.overlaps(part.indices) }) else {
+        continue
+      }
       insert(part)
     }
   }

@@ -24,8 +24,11 @@ struct TimelineJSON {
         json.value(style.word)
       }
       json.objects("rows", rows) { json, row in write(row, to: &json, texts: &texts) }
-      json.rows("phases", run.phases.filter { $0.during.end > first && $0.during.begin < last }) { json, bar in
-        for time in [max(bar.during.begin, first), min(bar.during.end, last)] { json.value(run.clock.time(time)) }
+      json.rows("phases", run.phases.filter { $0.during.end > first && $0.during.begin < last }) {
+        json, bar in
+        for time in [max(bar.during.begin, first), min(bar.during.end, last)] {
+          json.value(run.clock.time(time))
+        }
         json.value(bar.tone.rawValue)
         for label in bar.labels { json.value(texts.number(label.replacing("\n", with: ", "))) }
       }
