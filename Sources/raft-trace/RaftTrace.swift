@@ -17,9 +17,9 @@ struct RaftTrace: ParsableCommand {
         raft-trace render -o trace.svg logs/
         raft-trace minimize -o small.ndjson trace.ndjson
         raft-trace explain ElectionSafety
-        raft-trace explore --serve    (the whiteboard: play Raft in a browser)
+        raft-trace explore --serve
 
-      Without a command, raft-trace checks the files. Without files, a command reads what is piped in.
+      The last one opens the whiteboard, on which you play Raft in a browser. Without a command, raft-trace checks the files. Without files, a command reads what is piped in.
 
       Exit status:
         0    success; no violation was found

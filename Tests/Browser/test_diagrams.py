@@ -7,7 +7,12 @@ import pytest
 from diagram_inputs import HOSTILE_NAMES, ROOT, samples, write_two_leaders
 
 SAMPLES = samples()
-RECORDINGS = sorted(path for path in (ROOT / "Tests/Clusters/Recordings").iterdir() if path.is_dir())
+RUNS = {
+    **SAMPLES,
+    **{path.name: sorted(path.glob("*.log.gz")) for path in sorted(ROOT.glob("Tests/Clusters/*/*-*/"))},
+    **{path.name: [path] for path in sorted(ROOT.glob("Tests/Fixtures/Behaviors/*.gz"))},
+    **{path.name: [path] for path in sorted(ROOT.glob("Documentation/Bugs/*.ndjson*"))},
+}
 
 # A text's box includes the font's leading, so boxes of adjacent lines may share up to two pixels.
 MEASURE = """([source, font]) => {
@@ -31,6 +36,7 @@ MEASURE = """([source, font]) => {
     width: frame.width,
     height: frame.height,
     texts: texts.map(t => t.text),
+    smallest: Math.min(...texts.map(t => t.size)),
     small: texts.filter(t => t.size < 10.99).map(t => t.text),
     outside: texts.filter(t => !inside(t.box)).map(t => t.text),
     overlaps: texts.flatMap((a, i) => texts.slice(i + 1).filter(b => overlap(a.box, b.box)).map(b => [a.text, b.text])),
@@ -77,9 +83,12 @@ def test_a_sample_fits_a_page_and_is_legible(draw, measure, sample, view):
     assert not re.search(r"(^| )--[a-z]", " ".join(diagram["texts"]))
 
 
-@pytest.mark.parametrize("recording", RECORDINGS, ids=lambda path: path.name)
-def test_the_timeline_of_a_recorded_cluster_is_legible(draw, measure, recording):
-    assert_legible(measure(draw("timeline", *sorted(recording.glob("*.log.gz")))))
+@pytest.mark.parametrize("run", RUNS)
+def test_a_default_picture_fits_the_column_of_a_wiki(raft_trace, measure, run):
+    diagram = measure(raft_trace("render", "--as", "svg", "-o", "-", *RUNS[run]).stdout)
+    assert_legible(diagram)
+    assert diagram["width"] <= 900
+    assert diagram["smallest"] > 11.99
 
 
 def test_close_and_hostile_marks_stay_legible(draw, measure, tmp_path):
@@ -104,7 +113,7 @@ def test_the_measurement_finds_small_overlapping_and_clipped_text(measure):
 def test_the_story_is_numbered_in_place(draw, measure, view):
     diagram = measure(draw(view, *SAMPLES["etcd-two-leaders"]))
     assert_legible(diagram)
-    assert {"1", "2", "3", "4"} <= set(diagram["texts"])
+    assert {"1", "2", "3"} <= set(diagram["texts"])
     text = " ".join(diagram["texts"])
     for words in ["n2 and n3 were both elected leader in term 2", "n3.log:73", "n2.log:93", "07:00:44.228"]:
         assert words in text

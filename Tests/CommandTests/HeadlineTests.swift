@@ -39,9 +39,12 @@ struct HeadlineTests {
     let titles = try [
       top("check"), top("check --output markdown"), output("check --each --details"),
       output("check --output junit"), title("view --no-open -o -"),
-      title("render -o - --view timeline --output-format svg"),
     ]
-    for title in titles { #expect(letters(title).contains(letters((state ?? "") + sentence)), "\(title)") }
+    // A picture of a fault that is over has that fault as its title.
+    let picture = state == "NO FAULT" ? [] : [try title("render -o - --view timeline --output-format svg")]
+    for title in titles + picture {
+      #expect(letters(title).contains(letters((state ?? "") + sentence)), "\(title)")
+    }
   }
 
   @Test func availabilityIsAboutTheCluster() throws {

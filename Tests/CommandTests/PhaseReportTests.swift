@@ -19,6 +19,9 @@ struct PhaseReportTests {
       "etcd-replacement-started-as-new", "DEGRADED n4", "--initial-cluster-state existing", "bc6dafc834b9d957"
     ),
     ("vault-two-sealed", "OUTAGE", "vault operator unseal", "n1 down for"),
+    ("consul-indented-json", "NO FAULT n2 leads", "no quorum for at least 7 s", "3 times"),
+    ("vault-leader-paused", "DEGRADED n4 is unreachable", "n3 leads term 5", "NO FAULT"),
+    ("nats-certificate-replaced", "n1 leads", "n2 was unreachable", "DEGRADED"),
     ("mongodb-majority-down", "OUTAGE", "n2 and n3 are down", "DEGRADED"),
     ("seaweedfs-two-masters-gone", "OUTAGE", "n2 and n3 are down", "NO FAULT"),
   ])

@@ -31,12 +31,12 @@ struct PictureOptionsTests {
     let sandbox = try Sandbox()
     let command = "raft-trace render --view \(view) --output-format svg -o - \(Self.logs)"
     let plain = try sandbox.run(command).output
-    #expect(plain.contains("were both elected") && plain.contains("Rule:") && !plain.contains(/\s--[a-z]/))
+    #expect(plain.contains("were both elected") && !plain.contains(/\s--[a-z]/))
     let titled = try sandbox.run("\(command) --title 'Incident <7>'").output
     #expect(titled.contains(">Incident &lt;7&gt;<") && !titled.contains("Violates ElectionSafety:"))
     let bare = try sandbox.run("\(command) --title ''")
     #expect(bare.status == 0 && bare.output.contains(">n3<"))
-    for words in ["were both elected", "Rule:", "Not all"] {
+    for words in ["were both elected", "Raft §", "Not all"] {
       #expect(!bare.output.contains(words), "\(words)")
     }
   }
@@ -94,9 +94,10 @@ struct PictureOptionsTests {
     let command = "raft-trace render --view \(view) --output-format svg -o - elm.log fir.log"
     let outcome = try sandbox.run(command)
     #expect(
-      outcome.output.contains("down for 61 s") && outcome.errors.contains("--all draws everything"),
+      outcome.output.contains(view == "timeline" ? ">61 s so far<" : "down for 61 s")
+        && outcome.errors.contains("--all draws everything"),
       "\(outcome.errors)")
-    let omission = view == "timeline" ? ">all logs<" : "The earlier part of the logs"
+    let omission = view == "timeline" ? ">All logs<" : "The earlier part of the logs"
     #expect(outcome.output.contains(omission) && !outcome.output.contains(/09:00:(03|10)/))
     let whole = try sandbox.run("\(command) --all").output
     #expect(whole.contains("09:00:") && !whole.contains(omission))

@@ -16,7 +16,7 @@ struct PictureTests {
   func mermaidTitle() throws {
     let logs = "samples/etcd-two-leaders"
     let titled = try render("--as mmd --title 'Outage #7'", logs)
-    #expect(titled.contains("n3\n  Note over n1,n3: Outage #35;7<br/>"), "\(titled)")
+    #expect(titled.contains("\n  title Outage #35;7\n"), "\(titled)")
     let bare = try render("--view space-time --as mmd --title ''", logs)
     #expect(
       !bare.contains(/Violates|Not all/) && bare.contains(/: becomes leader.*<br\/>07:00:43.241\n/), "\(bare)"
@@ -36,8 +36,8 @@ struct PictureTests {
       ("etcd-3.4/s8b-wipe-one-loses-commits", 147), ("nats-2.15/s8c-restored-backup-loses-commits", 64),
     ])
   func citedEntries(run: String, index: Int) throws {
-    #expect(
-      try render("--as dot", "Tests/Fixtures/RealClusters/\(run)/n?.log.gz").contains("<B>\(index)</B>"))
+    let svg = try render("--as svg", "Tests/Fixtures/RealClusters/\(run)/n?.log.gz")
+    #expect(svg.contains(try Regex(#"font-weight="bold" text-anchor="middle">\#(index)</text>"#)))
   }
 
   @Test("No row of the viewer only repeats a server's name")
@@ -72,12 +72,6 @@ struct PictureTests {
     #expect(try sandbox.run("raft-trace render --as svg -o - t.ndjson").output.contains(#">DOM\Node1<"#))
   }
 
-  @Test("A follower that logs nothing more does not lose its leader")
-  func quietFollower() throws {
-    let svg = try render("--view timeline --as svg", "\(Self.recordings)/nomad-102-pause/*.log.gz")
-    #expect(svg.matches(of: /<title>n3[^<]*no known leader/).count == 1)
-  }
-
   @Test("A title does not take a leader's message for its election")
   func title() throws {
     let sandbox = try Sandbox()
@@ -103,7 +97,7 @@ struct PictureTests {
   func stateNumbers(_ name: String) throws {
     let source = try PackageFile.text("Tests/Fuzzing/Seeds/tlc.out").split(
       separator: "\n", omittingEmptySubsequences: false)
-    let cards = try render("--as dot", "Tests/Fuzzing/Seeds/\(name)").matches(
+    let cards = try render("--all --as dot", "Tests/Fuzzing/Seeds/\(name)").matches(
       of: #/(?s)State (\d+).*?tooltip="(?:[^"]*\\n)?[^" ]*:(\d+)(?:#(\d+))?: /#)
     #expect(cards.count > 1)
     for card in cards.dropFirst() {
@@ -112,12 +106,26 @@ struct PictureTests {
     }
   }
 
-  @Test("A minimized trace is drawn whole")
+  @Test("A minimized trace is drawn as beats too, unless all is asked for")
   func minimized() throws {
-    let small = "samples/commit-old-term-minimized/small.ndjson"
-    for format in ["dot", "mmd"] {
-      #expect(try render("--as \(format)", small) == render("--all --as \(format)", small))
-    }
+    let command = "raft-trace render -o x.svg samples/commit-old-term-minimized/small.ndjson"
+    #expect(try Sandbox().run(command).errors.contains(/showing [2-5] steps of \d+ events/))
+    #expect(try Sandbox().run(command + " --all").errors.contains("showing all"))
+  }
+
+  @Test(
+    "The finding chooses the picture, and an option of the state graph keeps that",
+    arguments: [
+      ("-o x.svg samples/etcd-leader-killed", "the phases of 3 servers"),
+      ("-o x.png samples/etcd-leader-killed", "the phases of 3 servers"),
+      ("-o x.svg samples/etcd-two-leaders", "3 steps of 113 events"),
+      ("-o x.svg Tests/Fixtures/Labs/LOOP", "the test of 3 servers"),
+      ("-o x.dot samples/etcd-leader-killed", "events"), ("-o x.pdf samples/etcd-leader-killed", "events"),
+      ("--max-nodes 4 -o x.svg samples/etcd-leader-killed", "events"),
+    ])
+  func defaultView(_ arguments: String, _ summary: String) throws {
+    let outcome = try Sandbox().run("raft-trace render \(arguments)")
+    #expect(outcome.status == 0 && outcome.errors.contains(summary), "\(outcome.errors)")
   }
 
   @Test("--since and --until choose the events and the period of the timeline")

@@ -16,7 +16,8 @@ struct RenderTests {
     for name in ["one", "two"] {
       let outcome = try sandbox.run("raft-trace render \(Self.sample) -o \(name).\(ending)")
       #expect(outcome.status == 0, "\(outcome.errors)")
-      #expect(outcome.errors.hasPrefix("\(name).\(ending): showing 17 of 19 events; omitted: "))
+      let shown = ending == "mmd" ? "14 of 19 events; omitted: " : "3 steps of 19 events; "
+      #expect(outcome.errors.hasPrefix("\(name).\(ending): showing \(shown)"))
     }
     let bytes = try sandbox.bytes(of: "one.\(ending)")
     #expect(bytes.starts(with: start.unicodeScalars.map { UInt8($0.value) }))

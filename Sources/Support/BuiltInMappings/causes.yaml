@@ -1010,7 +1010,7 @@
 
 - name: SealedOnRequest
   effect: stops
-  summary: sealed
+  summary: sealed or shut down
   says: "{subject} was sealed by an operator or for a shutdown. A sealed server may still run, but takes no part in Raft."
   confirm: Ask {subject} for the status of its seal.
   repair: Unseal {subject} with the cluster's keys. If its process has ended, start it first.

@@ -27,7 +27,7 @@ struct ConditionAgreementTests {
         DrawnMoment.all(inStateGraph: try diagram("--all --as dot")),
         "state graph, \(group)")
       compare(mermaid: try diagram("--all --as mmd"), timeline)
-      compare(svg: try diagram("--view timeline --as svg"), timeline)
+      compare(svg: try diagram("--all --view timeline --as svg"), timeline)
       compare(perfetto: perfetto, group: group, timeline)
       compare(claims: claims.filter { $0["group"]?.text == group }, timeline)
     }
@@ -53,12 +53,21 @@ struct ConditionAgreementTests {
     }
   }
 
-  /// The SVG merges the bars that are narrower than a pixel.
+  /// The SVG names a fault by its cause, and merges the bars that are narrower than a pixel.
   private func compare(svg: String, _ timeline: DrawnTimeline) {
     let length = (timeline.bars.map(\.to).max() ?? 0) - (timeline.bars.map(\.from).min() ?? 0)
-    for bar in timeline.bars where bar.standing != .other && bar.to - bar.from > length / 100 {
-      let title = "<title>\(bar.server): \(bar.words)"
-      #expect(svg.contains(title + "<") || svg.contains(title + ";"), "the SVG timeline lacks \(bar)")
+    let titles = svg.matches(of: /<title>([^<]*): ([^<]*)<\/title>/.repetitionBehavior(.reluctant))
+    for bar in timeline.bars where bar.to - bar.from > length / 100 {
+      let own = titles.filter { $0.1 == bar.server }.map(\.2)
+      if bar.standing == .leader {
+        #expect(own.contains { $0.hasPrefix("leader") }, "the SVG timeline lacks \(bar)")
+      } else if bar.standing == .down {
+        #expect(own.contains { $0.contains(/down|removed|not a member/) }, "the SVG timeline lacks \(bar)")
+      }
+    }
+    for server in Set(titles.filter { $0.2.hasPrefix("down") }.map { String($0.1) }) {
+      #expect(
+        timeline.bars.contains { $0.server == server && $0.words.contains("down") }, "\(server) was not down")
     }
   }
 

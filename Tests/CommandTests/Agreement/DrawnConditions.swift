@@ -103,7 +103,7 @@ struct DrawnMoment {
   /// The bands at the height of each timestamp, by their colors.
   static func all(inSpaceTimeDiagram svg: String) -> [DrawnMoment] {
     let colors: [Substring: Standing] = [
-      "#009E73": .leader, "#A9E0D0": .probablyLeader, "#555555": .down, "#E6E6E6": .probablyDown,
+      "#27496D": .leader, "#A9B6C5": .probablyLeader, "#555555": .down, "#E6E6E6": .probablyDown,
       "#E3B5CF": .cutOff, "#F3DEEA": .probablyCutOff,
     ]
     var lanes: [Double: String] = [:]

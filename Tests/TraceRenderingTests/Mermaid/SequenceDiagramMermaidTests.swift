@@ -42,7 +42,7 @@ struct SequenceDiagramMermaidTests {
         == ["etcd-0", "client_1", "_3", "a_b", "End_1", "a_x", "etcd_0", "_8", "_9"])
   }
 
-  @Test("Notes have their times and new dates, and a wait is a note of its own")
+  @Test("Notes have their times and new dates, and a long wait is a note of its own")
   func times() {
     var trace = SampleTrace()
     let midnight: Int64 = 1_933_459_200
@@ -53,7 +53,7 @@ struct SequenceDiagramMermaidTests {
     let notes = text.matches(of: /Note over ([\w,]+: )(?:.*<br\/>)?(.*)/).map { "\($0.1)\($0.2)" }
     #expect(
       notes.prefix(5) == [
-        "a: 2031-04-08 23:59:58 UTC", "a,b: 1 s later", "a: 23:59:59", "a,b: 2 min later",
+        "a: 2031-04-08 23:59:58 UTC", "a: 23:59:59", "a,b: 2 min later",
         "b: 2031-04-09 00:01:59 UTC",
       ], "\(text)")
   }

@@ -124,7 +124,9 @@ struct DiagramTruthTests {
 
   @Test("A request begins at the candidate's vote for itself, also in its second campaign")
   func secondCampaign() throws {
-    let requests = try CheckedRun.sample("nats-double-vote").diagram().scene.arrows.filter { !$0.isResponse }
+    let requests = try CheckedRun.sample("nats-double-vote").diagram(.all).scene.arrows.filter {
+      !$0.isResponse
+    }
     #expect(requests.count >= 2 && requests.allSatisfy { $0.course == .delivered })
   }
 

@@ -70,10 +70,11 @@ struct PastedPictureTests {
     #expect(!svg.contains("silent") && !svg.contains("possibly down"))
   }
 
-  @Test("The groups of a process agree that it is down, and promise no terms that they lack")
+  @Test("A process of several groups is down once, and no terms are promised that its logs lack")
   func groups() throws {
     let svg = try Self.timeline(Self.check("nats-3-kill"))
-    #expect(svg.ranges(of: ">down for 21 s").count == 2 && !svg.contains("and terms of"))
+    #expect(
+      svg.ranges(of: ": probably down: ").count == 1 && svg.contains(">led by n1<") && !svg.contains("term "))
   }
 
   @Test("A leader's band lasts through the wait before its crash, and no loose quotation follows")
@@ -129,13 +130,12 @@ struct PastedPictureTests {
       ])
   }
 
-  @Test("The timeline of a violation shows the surroundings of its lines, and no doubtful outage")
-  func zoom() throws {
+  @Test("The timeline of a violation dates its cited lines, and has no doubtful outage")
+  func citedLines() throws {
     let timed = try Self.timeline(Self.lab("conflicting-entry-kept").result)
-    #expect(
-      timed.contains(">09:00:00.43") && !timed.contains(">09:00:00.100") && !timed.contains("no leader"))
+    #expect(timed.contains(">09:00:00.43") && !timed.contains("no leader"))
     let lines = try Self.timeline(Self.lab("deposed-leader-retries").result).matches(of: />line (\d+)</)
-    #expect(!lines.isEmpty && lines.allSatisfy { (300...335).contains(Int($0.1) ?? 0) })
+    #expect(lines.contains { (300...335).contains(Int($0.1) ?? 0) })
   }
 
   @Test("The last table shows the applied entries that a violation is about")

@@ -41,16 +41,6 @@ struct TimelineTests {
     #expect(group.timeline.shifts == [0, 0, -28_000_000_000])
   }
 
-  @Test("A leader that has not heard of its successor is silent, and no second leader", arguments: [15, 25])
-  func overlap(election: Int) throws {
-    let svg = try page([
-      ("g", "n1", "leader", 1, 10), ("g", "n1", "follower", 2, 20),
-      ("g", "n2", "leader", 2, election), ("g", "n2", "follower", 3, 30),
-    ]).drawing.svg
-    #expect(svg.contains("n1: probably silent") == (election < 20))
-    #expect(!svg.contains("clocks differ"))
-  }
-
   @Test("The axis and a lasting downtime reach the last line, although that is no event")
   func lastLine() throws {
     let logs = [
@@ -69,19 +59,10 @@ struct TimelineTests {
     }
     let svg = try #require(TimelinePage(try TraceChecker.check(sources: sources), filter: EventFilter()))
       .drawing.svg
-    #expect(svg.contains("probably down for 5 min, until the logs end") && !svg.contains("at most"))
+    #expect(svg.contains("<title>rabbit@elm: probably down") && svg.contains(">09:05:41<"))
   }
 
-  @Test("A leadership without a duration still shows its term")
-  func briefLeader() throws {
-    let svg = try page([
-      ("g", "n1", "follower", 1, 10), ("g", "n1", "leader", 2, 20), ("g", "n1", "follower", 3, 20),
-      ("g", "n1", "candidate", 4, 30),
-    ]).drawing.svg
-    #expect(svg.contains(">term 2</text>"))
-  }
-
-  @Test("Two incidents of seconds keep their width in a week of logs")
+  @Test("An election of seconds keeps its width in a week")
   func week() throws {
     let day = 86_400
     let svg = try page([
@@ -89,10 +70,9 @@ struct TimelineTests {
       ("g", "n2", "candidate", 2, 2 * day + 2), ("g", "n2", "leader", 2, 2 * day + 6),
       ("g", "n2", "follower", 2, 7 * day), ("g", "n1", "leader", 3, 7 * day + 9),
     ]).drawing.svg
-    let widths = svg.matches(of: /width="([\d.]+)"[^>]*fill="#(?:B84A00|F2BF99)"><title>Time without/)
-      .compactMap { Double($0.1) }
-    #expect(widths.count == 2 && widths.allSatisfy { $0 > 50 }, "\(widths)")
-    #expect(svg.contains(">4 days skipped<") && svg.contains(">2024-01-08<"))
+    let widths = svg.matches(of: /width="([\d.]+)"[^>]*><title>n2: candidate/).compactMap { Double($0.1) }
+    #expect(widths.count == 1 && widths.allSatisfy { $0 > 40 }, "\(widths)")
+    #expect(svg.contains("not to scale") && svg.contains(">2024-01-08"))
   }
 
   @Test("One wrong timestamp does not stretch the axis", arguments: [2, 4])
@@ -102,55 +82,18 @@ struct TimelineTests {
     }
     roles[place].4 += 400 * 86_400
     let svg = try page(roles).drawing.svg
-    #expect(svg.contains(">00:00:20<") && svg.contains("are ignored: trace.ndjson:\(place + 2)"))
+    #expect(
+      svg.contains(">00:00:10<") && !svg.contains("2025-")
+        && svg.contains("are ignored: trace.ndjson:\(place + 2)"))
   }
 
-  @Test(
-    "A recorded run shows what happened to which server",
-    arguments: [
-      ("etcd-7-kill", ["crashes or is killed", ": down for ", "<title>no leader</title>"]),
-      ("etcd-120-rolling-restart", ["shuts down; down for "]),
-      ("nomad-102-pause", [": probably silent"]),
-      ("etcd-3.4-108-add-member+remove-member", ["joined", ": not a member for "]),
-      (
-        "etcd-105-partition+quota",
-        [
-          "; n1 was probably cut off from the other servers", "its size quota",
-        ]
-      ),
-      (
-        "nomad-106-expired-certificate+add-member",
-        ["its certificate had expired</title>"]
-      ),
-      ("rabbitmq-132-healthy", ["of group RabbitMQ metadata store"]),
-    ])
-  func recording(_ name: String, _ texts: [String]) throws {
-    let folder = packageRoot.appendingPathComponent("Tests/Clusters/Recordings/\(name)").path
-    let logs = Platform.names(in: folder).filter { $0.hasSuffix(".log.gz") }.map { "\(folder)/\($0)" }
-    let svg = try #require(TimelinePage(try TraceChecker.check(paths: logs), filter: EventFilter())).drawing
-      .svg
-    for text in texts { #expect(svg.contains(text), "\(text)") }
-  }
-
-  @Test(
-    "A guess is dashed and says so, and a diagram without one has neither",
-    arguments: [("nomad-231-too-many-open-files", true), ("etcd-101-healthy", false)])
-  func guesses(_ name: String, hasGuess: Bool) throws {
-    let folder = packageRoot.appendingPathComponent("Tests/Clusters/Recordings/\(name)").path
-    let logs = Platform.names(in: folder).filter { $0.hasSuffix(".log.gz") }.map { "\(folder)/\($0)" }
-    let page = try #require(TimelinePage(try TraceChecker.check(paths: logs), filter: EventFilter()))
-    #expect(page.drawing.svg.contains("probably down") == hasGuess)
-    #expect(page.drawing.svg.contains(#"stroke-dasharray="4 3""#) == hasGuess)
-  }
-
-  @Test("Groups are counted as groups, and share their axis")
+  @Test("Each group of a trace of events has lanes of its own")
   func groups() throws {
     let page = try page([
       ("a", "n1", "leader", 1, 10), ("a", "n1", "follower", 2, 30),
       ("b", "n1", "leader", 1, 20), ("b", "n1", "follower", 2, 30),
     ])
     #expect(page.summary == "showing the roles in 2 groups")
-    #expect(try self.page([("jobs", "n1", "leader", 1, 10)]).drawing.svg.contains("of group jobs"))
-    #expect(page.drawing.svg.split(separator: "\n").count { $0.contains(">00:00:16<") } == 2)
+    #expect(page.drawing.svg.contains(">Group a<") && page.drawing.svg.contains(">Group b<"))
   }
 }

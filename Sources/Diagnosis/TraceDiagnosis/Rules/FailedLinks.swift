@@ -204,7 +204,7 @@ private struct FailedLinks {
     var extent = isDown ? min(reports.extent, .open) : reports.extent
     // An error that names only an address cannot be ended by its server's restart before the suspect is known.
     let later = Interval(reports.period.end, seen.end)
-    if extent == .open, !isDown, !ledger.all(.started, about: says.subjects[0], during: later).isEmpty {
+    if !isDown, !ledger.all(.started, about: says.subjects[0], during: later).isEmpty {
       extent = .ended
     }
     // The last lines may report probes that failed before the recovery.

@@ -35,13 +35,11 @@ package struct ClusterFault: Sendable {
   /// Empty for a fault of the whole cluster.
   package let servers: [Party]
   /// On the common clock; 0 without timestamps.
-  package let began: Int64
+  package var began: Int64
   /// Nil if it is open when the logs end.
   package var ended: Int64?
 
   package var incident: Incident? { if case .incident(let incident) = evidence { incident } else { nil } }
-
-  var isDowntime: Bool { if case .claim(let claim, _) = evidence { claim.kind == .down } else { false } }
 
   package var cause: Cause? {
     switch evidence {

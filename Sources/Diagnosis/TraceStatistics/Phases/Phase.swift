@@ -53,7 +53,7 @@ package struct Phase: Sendable {
   package var leader = Leader.unknown
   /// The faults that are open, the most serious first.
   package var faults: [ClusterFault] = []
-  /// The servers that may be out, although no line shows it yet, with the reason: `possiblyDown` or `silent`.
+  /// The servers that may be out, although no fault says so, with the condition that raises the doubt.
   package var doubts: [Party: ServerTimeline.Condition] = [:]
   /// Whether all servers were shut down on request.
   package var isShutDown = false

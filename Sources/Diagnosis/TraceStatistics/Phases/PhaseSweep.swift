@@ -2,11 +2,13 @@ import TraceCore
 
 /// Cuts one lifetime of a cluster into phases, wherever a fault, a leadership or the membership begins or ends.
 struct PhaseSweep {
+  private typealias Doubt = (server: Party, reason: ServerTimeline.Condition, during: Interval)
+
   private let group: StatisticsReport.Group
   private let blindness: Phase.Blindness?
   /// By their beginnings.
   let faults: [ClusterFault]
-  private let doubts: [(server: Party, reason: ServerTimeline.Condition, during: Interval)]
+  private let doubts: [Doubt]
   /// The times at which the leader changed, in order.
   private var leaders: [(time: Int64, leader: Phase.Leader)] = []
 
@@ -15,8 +17,9 @@ struct PhaseSweep {
   ///   - blindness: why no fault would have shown at any time.
   init(_ group: StatisticsReport.Group, _ ledger: Ledger, open: [ClusterFault], blindness: Phase.Blindness?) {
     (self.group, self.blindness) = (group, blindness)
-    faults = Self.bridged(Self.endedFaults(in: group, ledger) + open.flatMap { $0.parts(ledger) })
-    doubts = Self.doubts(in: ledger)
+    let ended = Self.endedFaults(in: group, ledger).map { Self.covering($0, ledger) }
+    faults = (ended + open.flatMap { $0.parts(ledger) }).sorted { $0.began < $1.began }
+    doubts = Self.doubts(in: ledger, between: faults)
     let ends = ledger.all(.leadershipEnded).filter { $0.fact is ClusterHistory.LeadershipEnd }
     let endings = Dictionary(ends.map { ($0.says.count, $0.during.begin) }) { first, _ in first }
     let elections = ledger.all(.elected)
@@ -29,7 +32,7 @@ struct PhaseSweep {
       // A process may start long before its first line about Raft shows that it no longer leads.
       let office = Interval(elected.during.begin, endings[place] ?? elected.during.begin)
       let crash = ledger.all(.down, about: elected.says.subjects[0], during: office).first {
-        $0.during.begin > office.begin
+        $0.during.begin > office.begin && $0.during.length == 0
       }
       guard let end = crash?.during.begin ?? endings[place] else { continue }
       let outage = group.history.leaderships.dropFirst(place + 1).first?.outageBefore
@@ -56,40 +59,56 @@ struct PhaseSweep {
     }
   }
 
-  /// The periods before a restart in which nothing shows that a server still ran, and those of a leader's silence.
-  ///
-  /// A silent leader's successor misses it within seconds, if it is still out.
-  private static func doubts(in ledger: Ledger) -> [(Party, ServerTimeline.Condition, Interval)] {
+  /// The periods in which a server's timeline does not show it working, and those between two of its faults.
+  private static func doubts(in ledger: Ledger, between faults: [ClusterFault]) -> [Doubt] {
     let elections = ledger.all(.elected).map(\.during.begin)
-    return ledger.timelines.servers.flatMap { timeline in
-      timeline.periods.compactMap { period in
+    var doubts = ledger.timelines.servers.flatMap { timeline in
+      timeline.periods.compactMap { period -> Doubt? in
         var during = period.during
+        // A silent leader's successor misses it within seconds, if it is still out.
         if period.condition == .silent, let next = elections.first(where: { $0 >= during.begin }) {
           during.end = min(during.end, next &+ Thresholds.staleReport)
         }
-        let isDoubt =
-          [.possiblyDown, .silent].contains(period.condition) && during.length >= Thresholds.reaction
-        return isDoubt ? (timeline.party, period.condition, during) : nil
+        let least: [ServerTimeline.Condition: Int64] = [
+          .possiblyDown: 1, .paused: Thresholds.stall, .silent: Thresholds.reaction,
+          .candidate: Thresholds.settling,
+        ]
+        return during.length >= least[period.condition] ?? .max
+          ? (timeline.party, period.condition, during) : nil
       }
     }
-  }
-
-  /// The faults by their beginnings. One lasts until its server's next, unless there was time to show a recovery.
-  private static func bridged(_ faults: [ClusterFault]) -> [ClusterFault] {
-    var (ordered, latest) = (faults.sorted { $0.began < $1.began }, [[Party]: Int]())
-    for (i, fault) in ordered.enumerated() where !fault.servers.isEmpty {
-      guard let before = latest.updateValue(i, forKey: fault.servers), let end = ordered[before].ended,
-        !ordered[before].isDowntime, end < fault.began,
-        Interval(end, fault.began).length < Thresholds.reaction
-      else { continue }
-      ordered[before].ended = fault.began
+    var ends: [Party: Int64] = [:]
+    for fault in faults {
+      for server in fault.servers {
+        if let end = ends[server], end < fault.began, Interval(end, fault.began).length < Thresholds.reaction
+        {
+          doubts.append((server, .unknown, Interval(end, fault.began)))
+        }
+        ends[server] = max(ends[server] ?? .min, fault.ended ?? .max)
+      }
     }
-    return ordered
+    return doubts
   }
 
-  /// The latest time at which a fault began or ended, or the membership changed.
+  /// A fault that is over lasts as long as a standstill of its server, which peers notice only in part.
+  private static func covering(_ fault: ClusterFault, _ ledger: Ledger) -> ClusterFault {
+    guard fault.cause == Cause.paused, fault.servers.count == 1, let end = fault.ended else { return fault }
+    let periods = ledger.timelines[fault.servers[0]]?.periods.overlapping(Interval(fault.began, end)) ?? []
+    let whole = periods.filter { $0.condition == .paused }.reduce(Interval(fault.began, end)) {
+      $0.union($1.during)
+    }
+    var fault = fault
+    (fault.began, fault.ended) = (whole.begin, whole.end)
+    return fault
+  }
+
+  /// The latest time at which a fault began or ended, a server restarted, or the membership changed.
   var lastChange: Int64? {
-    (faults.map { $0.ended ?? $0.began } + group.history.membershipChanges.map(\.lines.latest)).max()
+    let restarts = doubts.filter { $0.reason == .possiblyDown && $0.during.end < group.timelines.end }.map(
+      \.during.end)
+    return
+      (faults.map { $0.ended ?? $0.began } + restarts + group.history.membershipChanges.map(\.lines.latest))
+      .max()
   }
 
   /// The phases from the group's first line up to a time.

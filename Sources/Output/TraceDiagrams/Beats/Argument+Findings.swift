@@ -49,7 +49,7 @@ extension Argument {
         value: voteTerm.map { .vote(step.server, in: $0) })
       self = own.compare(
         .votes, given, own.now("\(own.n)'s election", "term \(term)", .term(term)),
-        "\(own.n) must not count \(name).")
+        "\(own.n) must not count that vote.")
     case .electedWithoutQuorum(let term, let supporters, let voters):
       self = own.election(of: term, by: supporters, needing: Quorum.majority(of: voters))
     case .committedWithoutQuorum(let entry, let holders, let voters):
@@ -64,7 +64,7 @@ extension Argument {
     case .refuted(let refutation): self.init(refutation, sentences)
     case .violated(let violation): self.init(violation, sentences)
     }
-    if sides.isEmpty { conclusion = words.cause(step) }
+    if sides.isEmpty { conclusion = words.cause(step).firstSentence }
     rule = words.rule(step)
   }
 }

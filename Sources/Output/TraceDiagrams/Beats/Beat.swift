@@ -118,9 +118,13 @@ extension [ValueChange] {
   /// The first change after a place that replaces an entry which a server had committed.
   func overwrite(after start: Int, at indices: [LogIndex]) -> (change: ValueChange, index: LogIndex)? {
     var committed: [LogIndex: Observed<Term>] = [:]
+    // A server may remove the entry in one step, and append the other in the next.
+    var held: [ServerID: [LogIndex: Observed<Term>]] = [:]
     for change in self {
       for index in indices {
-        let (had, has) = (change.before.log[index].term, change.after.log[index].term)
+        let had = change.before.log[index].term.or(held[change.server]?[index] ?? .unknown)
+        let has = change.after.log[index].term
+        held[change.server, default: [:]][index] = has.or(had)
         if change.place > start, had.isKnown, committed[index] == had, !has.agrees(with: had) {
           return (change, index)
         }

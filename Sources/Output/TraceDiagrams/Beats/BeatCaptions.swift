@@ -53,7 +53,8 @@ struct BeatCaptions {
       "\(sentences.name(leader)) leads, but lacks committed entry \(index)"
     case .committedEntryLost: "a committed entry is lost"
     case .differentEntriesCommitted(let index, _, _): "index \(index) has two committed entries"
-    case .entriesDiffer(let index, _): "two entries share index \(index) and a term"
+    case .entriesDiffer(let index, _) where argument.comparesCommands:
+      "two entries share index \(index) and a term"
     case .stateHashesDiffer: "the state machines differ"
     case .acknowledgedWriteLost: "an acknowledged write is lost"
     default: nil

@@ -74,8 +74,12 @@ struct BehaviorBeats {
       }
     }
     beats.damage = damage.map { place, violation in
-      let harm = violation.wordedClash.flatMap(
-        BeatCaptions(argument: beats.argument, sentences: sentences).harm)
+      let lost = changes.overwrite(after: place - 1, at: violation.witnesses.compactMap(\.statement.logIndex))
+        .flatMap { $0.change.place == place ? $0.index : nil }
+      let harm =
+        lost.map { "committed entry \($0) is overwritten" }
+        ?? violation.wordedClash.flatMap(
+          BeatCaptions(argument: beats.argument, sentences: sentences).harm)
       return
         "In state \(steps[place].state.number), \(harm ?? sentences.explanation(of: violation).headline) (\(violation.kind.name))."
     }

@@ -247,6 +247,11 @@ struct EventBeats {
         }
       }
       for line in candidate.lines where line.server == beat.server && line.position == beat.position {
+        // The message of a vote or a leadership may carry a term other than the one that the check has established.
+        if case .voted(let candidate, let term)? = line.statement {
+          beat.values[beat.server]?.take(.vote(candidate, in: term))
+        }
+        if case .leads(let term)? = line.statement { beat.values[beat.server]?.take(.leads(term)) }
         guard let entry = line.statement?.entry, entry.term.isKnown || beats.argument.subject == .commands
         else { continue }
         beat.values[beat.server]?.take(.entry(entry))

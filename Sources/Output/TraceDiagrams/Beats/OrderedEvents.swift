@@ -14,6 +14,7 @@ struct OrderedEvents {
   private let exchanges: [[Int]]
   private let partitions: [ServerID: [TestNotes.Partition]]
   private let isOneFile: Bool
+  private let areInterleaved: Bool
 
   /// - Parameter indices: if there are any, only the entries at these indices count as applied.
   init(_ pool: [SelectedEvent], appliedAt indices: [LogIndex], _ sentences: Sentences) {
@@ -45,6 +46,7 @@ struct OrderedEvents {
     partitions = Dictionary(
       uniqueKeysWithValues: servers.map { ($0, notes.partitions(of: $0, among: servers)) })
     self.servers = servers.sorted { NaturalOrder.isBefore(sentences.name($0), sentences.name($1)) }
+    areInterleaved = DisplayOrder.areInterleaved(pool)
     (self.events, self.exchanges, isOneFile) = (events, exchanges, events.areFromOneFile)
   }
 
@@ -74,7 +76,12 @@ struct OrderedEvents {
     var values: [ServerID: ServerValues] = [:]
     let now = events[place]
     for server in servers {
-      guard let own = events[...place].lastIndex(where: { $0.event.server == server }) else { continue }
+      // The order of display may let a server run ahead of the lines of its file.
+      let latest =
+        areInterleaved
+        ? events.lastIndex { $0.event.server == server && $0.ordinal <= now.ordinal }
+        : events[...place].lastIndex { $0.event.server == server }
+      guard let own = latest else { continue }
       let isOutdated = own != place && isOneFile && events[own].hasUnseenSteps(before: now)
       var known = isOutdated ? ServerValues() : changes[own].after
       if own != place, !isOneFile, events[own].hasUnseenSteps(before: now) {

@@ -70,7 +70,9 @@ struct ServerValues: Equatable, Sendable {
     guard !shows(value) else { return }
     switch value {
     case .term(let shown): term = shown
-    case .vote(let candidate, let shown): (vote, term) = (.known(candidate), shown ?? term)
+    case .vote(let candidate, let shown):
+      if shown ?? term != term { role = .unknown }
+      (vote, term) = (.known(candidate), shown ?? term)
     case .leads(let shown): (role, term) = (.role(.leader), shown)
     case .entry(let entry):
       log.hold(entry)

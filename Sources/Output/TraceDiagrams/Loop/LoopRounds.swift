@@ -81,7 +81,12 @@ struct LoopRounds {
         message.source == failure.server ? message.destination.value : message.source
       }
       let first = own.first { peer($0.request) == loop.opening.flatMap { peer($0.message) } } ?? own.first
-      return Array(own.filter { peer($0.request) == first.flatMap { peer($0.request) } }.prefix(2))
+      guard let round = own.first(where: { peer($0.request) == first.flatMap { peer($0.request) } }) else {
+        return []
+      }
+      // Requests may overtake replies, but the rounds are drawn one after the other.
+      let end = round.lines.map(\.position).max() ?? round.position
+      return [round] + own.first { peer($0.request) == peer(round.request) && $0.position > end }.asList
     }
   }
 

@@ -71,8 +71,11 @@ struct LoopTimeline {
     }
     var page = Page(heading)
     let marks = marks
-    page.canvas.label("The whole test", x: Page.left, y: page.y + 8, .strong)
-    let top = page.y + 34
+    let name =
+      words.sentences.symbols.isUnnamed(loop.group)
+      ? "The whole test" : "Group \(words.sentences.name(loop.group))"
+    page.canvas.label(TextStyle.strong.clipped(name, width: 400), x: Page.left, y: page.y + 2, .strong)
+    let top = page.y + 42
     drawBracket(over: marks, y: top - 8, into: &page.canvas)
     chart.drawNames(top: top, into: &page.canvas)
     chart.drawBars(
@@ -92,9 +95,11 @@ struct LoopTimeline {
       return
         "The lower part is \(ends.enumerated().map { places.location($1, isNamed: $0 == 0) }.joined(separator: " to "))."
     }
+    let hasBox = chart.lanes.contains { $0.bars(in: chart.axis.window).contains { $0.tone == .absent } }
+    let key = hasBox ? ["A dark bar is a leader, and a white one a server that is down or cut off."] : []
     let tester = loop.story.failures.prefix(1).map(\.sentence).filter { $0 != heading.sentence }
     return page.drawing(
-      footer: tester + lines.asList + words.sentences.shortenedNames.asList,
+      footer: tester + key + lines.asList + words.sentences.shortenedNames.asList,
       description: loop.story.steps.map(\.sentence))
   }
 

@@ -175,6 +175,11 @@ struct DrawnFaults {
     if fault.cause?.isRequestedStop == true || fault.cause == Cause.memberRemoved && !fault.isOpen {
       fault.tone = .absent
     }
+    if fault.cause?.isRequestedStop == true {
+      fault.line =
+        ledger.derivation(of: explanation.asList).first { $0.says.cause == fault.cause && !$0.lines.isEmpty }?
+        .lines.last ?? fault.line
+    }
     let error = ledger.derivation(of: [claim]).first { $0.fact is Problem }?.lines.first
     fault.line =
       fault.line ?? (claim.kind == .down && fault.isOpen ? claim.lines.last : claim.lines.first) ?? error
@@ -207,6 +212,9 @@ struct DrawnFaults {
       cause: incident.cause, isCauseGuess: incident.isGuess, line: IncidentSentences(incident, words).line,
       incident: incident)
     guard incident.cause != nil, incident.impact != .refusesWrites else { return [] }
+    if incident.cause == Cause.killed, incident.period.lowerBound == incident.period.upperBound {
+      base.line = incident.effects.first?.lines.last
+    }
     // An incident cites the lines of only some of its servers.
     let others = (course.group.situation?.problems ?? []).filter {
       $0.cause == incident.cause && incident.culprits.contains($0.reporter)

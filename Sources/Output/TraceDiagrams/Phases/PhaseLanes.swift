@@ -57,7 +57,7 @@ struct PhaseLanes {
           during: phase.during, tone: .leader, labels: Self.labels(ofLeaderIn: term), isGuess: isGuess))
     }
     for phase in course.phases {
-      for (party, reason) in phase.doubts {
+      for (party, reason) in phase.doubts where reason == .silent || reason == .possiblyDown {
         let labels =
           reason == .silent
           ? ["not heard by its followers", "silent"] : ["stops at an unknown time", "unknown"]
@@ -125,6 +125,20 @@ struct PhaseLanes {
     return claim.lines.contains { files.contains($0.file) }
       ? "\(name.asSentenceStart) is elected\(words.sentences.phrase(term, after: "in"))."
       : "\(name.asSentenceStart) is seen as leader\(words.sentences.phrase(term, after: "of"))."
+  }
+
+  /// Why the leader before an election lost its office, after a blank; empty if a bar shows that, or no line does.
+  func reason(forElection claim: Claim) -> String {
+    let history = course.group.history
+    guard let index = history.leaderships.lastIndex(where: { claim.lines.contains($0.start) }),
+      let end = history.leaderships[index].predecessor.flatMap({ history.leaderships[$0].end }),
+      end.reason != .unknown,
+      case let before = Interval(claim.during.begin &- Thresholds.retry, claim.during.begin),
+      !faults.contains(where: {
+        $0.server == words.name(end.server) && $0.during.overlaps(before, slack: Thresholds.staleReport)
+      })
+    else { return "" }
+    return " Before, \(history.cause(of: index, words))."
   }
 
   /// The leaders by their names, and the times without one.
@@ -212,6 +226,9 @@ extension Phase {
     case .fault?: return outCount > 0 && total > 0 ? ["\(outCount) of \(total) out"] : ["fault"]
     case .degraded?:
       let impaired = (voters ?? []).count { condition(of: $0) == .impaired }
+      if outCount > 0, total > 0, doubts.keys.contains(where: { condition(of: $0) == .unknown }) {
+        return ["\(outCount) of \(total) out"]
+      }
       guard let count, let work, outCount + impaired > 0 else {
         return (total == 0 && outCount > 0 ? ["\(Numerals.count(outCount, "server")) out"] : []) + [
           "degraded"

@@ -168,7 +168,7 @@ struct PhaseTimeline {
     for claim in lanes.course.ledger.all(.elected).reversed()
     where window.begin < claim.during.begin && claim.during.begin <= window.end {
       guard let server = claim.subject.map(words.name), names.contains(server) else { continue }
-      let text = lanes.sentence(election: claim)
+      let text = lanes.sentence(election: claim) + lanes.reason(forElection: claim)
       ranked.append(
         (
           ranked.contains { $0.rank == 1 } ? 4 : 1, [server], claim.during.begin, text, claim.lines.first,

@@ -14,7 +14,9 @@ struct Focus: Sendable {
 
   init(_ cluster: ClusterAccount) {
     let group = cluster.group
-    let unplanned = cluster.earlier.filter { !$0.isPlanned }
+    let unplanned = cluster.earlier.filter {
+      !$0.isPlanned && $0.incident?.isRepair(among: group.incidents) != true
+    }
     func time(_ past: ClusterAccount.Past) -> Int64 { past.line?.time?.nanoseconds ?? 0 }
     let latest = unplanned.map(time).max() ?? 0
     let recent = unplanned.filter { time($0) >= latest &- Thresholds.recurrence }.min { $0.place < $1.place }
@@ -44,5 +46,17 @@ struct Focus: Sendable {
         && period.from >= first &- Thresholds.longestTimeout
     }
     begin = doubts.map(\.from).reduce(first, min) &- Thresholds.settling
+  }
+}
+
+extension Incident {
+  /// Whether it is the restart with which another fault of its server ended.
+  fileprivate func isRepair(among all: [Incident]) -> Bool {
+    cause?.isEndOfProcess == true && !isOngoing
+      && all.contains {
+        $0.impact != .down && !$0.isOngoing && $0.victims == victims
+          && $0.period.lowerBound < period.lowerBound
+          && Interval($0.period.upperBound, period.lowerBound).length <= Thresholds.reaction
+      }
   }
 }

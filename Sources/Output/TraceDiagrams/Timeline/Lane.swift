@@ -1,7 +1,7 @@
 package import RaftTraceChecker
 import TraceFormat
 
-/// One row of a timeline: bars in order and without overlaps. A time about which nothing is known has no bar.
+/// One row of a timeline: bars in order and without overlaps, and none where nothing is known.
 package struct Lane {
   /// Healthy is pale, a leader is dark, degraded is amber, and only what is wrong is red.
   package enum Tone: String {
@@ -65,7 +65,9 @@ extension Lane {
     self.init(name: row.name)
     for bar in row.bars {
       guard let tone = Tone(bar.style, isTest: isTest) else { continue }
-      let word = bar.style.state.map { $0 == .up ? "running" : $0.word } ?? "no leader"
+      let word =
+        bar.style.state.map { $0 == .up ? "running" : $0 == .silent ? "unheard leader" : $0.word }
+        ?? "no leader"
       let terms = bar.term.map { ["\(word), term \($0)", "term \($0)"] } ?? []
       let labels =
         tone == .leader && !terms.isEmpty
@@ -83,6 +85,8 @@ extension Lane.Tone {
   init?(_ style: TimelineStyle, isTest: Bool) {
     switch style.state {
     case nil where style == .outage(isGuess: false): self = .outage
+    // A leader that its followers no longer hear has yet to learn that.
+    case .silent where isTest: self = .leader
     case nil, .unknown, .possiblyDown, .silent: return nil
     case .up, .follower, .learner, .leaderless: self = .idle
     case .candidate: self = .campaigning

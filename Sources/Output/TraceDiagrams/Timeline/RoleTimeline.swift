@@ -58,6 +58,7 @@ struct RoleTimeline {
 
   init(_ behavior: DrawnBehavior, _ words: StatisticsSentences, marks: StoryMarks, servers: [ServerID]) {
     (cited, self.words) = (marks.numbered, words)
+    guard !marks.hasNoServers else { return }
     add(
       TimelineScene(behavior, words: words), title: nil, servers: servers, marks: cited, userMarks: [],
       isTest: true)

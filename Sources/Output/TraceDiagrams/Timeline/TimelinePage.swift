@@ -30,7 +30,7 @@ package struct TimelinePage {
     if let loop, let page = LoopTimeline(loop, report, words) {
       self.init(
         page.drawing(marks.heading), "showing the test of \(Numerals.count(page.serverCount, "server"))")
-    } else if let focus = marks.focus, let course = result.course,
+    } else if result.symbols.hasServerLogs, let focus = marks.focus, let course = result.course,
       filter.group ?? course.group.group == course.group.group,
       let lanes = PhaseLanes(course, words)
     {

@@ -198,7 +198,7 @@ struct StepEffect {
       deeds.append(
         (entries.last?.index == to ? deed("commit", entries) : nil)
           ?? Deed(to < from ? "lower" : "raise", "the commit index from \(from) to \(to)"))
-    } else {
+    } else if !was.commitIndex.isKnown || !now.commitIndex.isKnown {
       for event in after.events where event.server == new.id {
         if case .committed = event.kind, let deed = deed(event.kind, of: new.id) { deeds.append(deed) }
       }

@@ -36,6 +36,8 @@ struct BrokenRule {
       "\(n) restarted without an entry that it had to persist"
     case (.voteIsKept, _, .server(nil)?, _), (.voteIsKept, _, _, .votedForNobody):
       refutation.shownTerm.map { sentences.forgottenVote(of: refutation.server, in: $0) }
+    case (.voteIsKept, _, .server?, .sent(let message)) where message.body.comesFromLeader:
+      "\(n) acted as leader of a term in which it had voted for another server"
     case (.voteIsKept, _, .server?, _), (.voteIsKept, _, _, .voted), (.grantNeedsVote, _, _, _):
       refutation.shownTerm.map { sentences.secondVote(of: refutation.server, in: $0) }
     case (.higherTermIsAdopted, _, .role?, _): "\(n) did not step down when it saw a higher term"
