@@ -145,6 +145,12 @@ def test_a_row_does_not_repeat_the_loggers_header(page, viewer, recording):
     assert [text for text in texts if re.match(r".{0,24}\d\d:\d\d:\d\d|\[(INF|DBG|WRN|ERR|info)\]|\|?\d+\|", text)] == []
 
 
+def test_a_json_lines_message_is_whole_after_its_caller(page, viewer, tmp_path):
+    line = '{"level":"warn","ts":"2026-11-23T10:00:00.1Z","caller":"rafthttp/stream.go:421","msg":"lost a stream"}'
+    show(page, viewer(*extended(tmp_path, n1=[line])))
+    assert rows(page)[-1]["text"] == "lost a stream"
+
+
 def test_a_row_keeps_what_no_column_says(page, viewer, tmp_path):
     shown = {
         "[7] 2026/11/23 10:00:00.000001 [FTL] no space": "[FTL] no space",

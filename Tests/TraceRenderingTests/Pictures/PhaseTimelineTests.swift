@@ -31,6 +31,8 @@ struct PhaseTimelineTests {
         "Fixtures/Phases/etcd-certificate-replaced", ["|n2 was unreachable", "certificate expired"],
         "|n2 crashed"
       ),
+      ("Fixtures/Systems/tikv-two-regions", ["|server 43|", "1 other group not drawn"], "|server 52|"),
+      ("../samples/etcd-leader-killed", ["|shut down"], "no quorum"),
       (
         "Fixtures/Labs/vote-refused-to-later-last-term",
         ["refused: 30 times, terms 3–32|", "|n1 must grant the vote:|"], "crash"
@@ -76,6 +78,15 @@ struct PhaseTimelineTests {
       try CheckedRun(paths: [$0]).timelineTexts
     }
     #expect(texts?.contains("|leader, term 1|cut off|") == true, "\(texts ?? "")")
+  }
+
+  @Test("A phase of centuries, after a wrong year, is drawn")
+  func centuries() {
+    var lane = Lane(name: "n1")
+    lane.cover(with: Lane.Bar(during: Interval(.min / 2, .max / 2), tone: .out, labels: ["down"]))
+    let axis = TimelineAxis(
+      Interval(.min / 2, .max / 2), changes: [], resolution: 1, lanes: [lane], left: 0, right: 100)
+    #expect(abs(axis.x(0) - 50) < 1)
   }
 
   @Test("A disk that is slow each morning is drawn as episodes")

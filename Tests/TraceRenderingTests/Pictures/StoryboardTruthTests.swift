@@ -109,6 +109,15 @@ struct StoryboardTruthTests {
     }
   }
 
+  @Test("A proof of first starts has its clashing entries framed")
+  func firstStarts() throws {
+    let lines = [("a", 2), ("b", 3)].map {
+      #"{"event":"start","server":"\#($0)","after":{"currentTerm":\#($1),"lastLogIndex":5,"lastLogTerm":\#($1),"commitIndex":5}}"#
+    }
+    let board = try #require(try CheckedRun.native(lines).storyboard)
+    #expect(Drawn.all(in: board).flatMap(\.entries).filter(\.box.isFramed).map(\.box.text) == ["2", "3"])
+  }
+
   @Test("Most of the traces have a storyboard, so that the comparison is not empty")
   func coverage() throws {
     let board = try #require(try CheckedRun(at: "Tests/Fixtures/Labs/stale-vote").storyboard)

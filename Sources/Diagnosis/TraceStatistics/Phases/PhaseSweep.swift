@@ -55,7 +55,8 @@ struct PhaseSweep {
       let removal = claim.subject.flatMap { ledger.current(.removed, about: $0).first }
       var fault = ClusterFault(claim, ledger, in: group.group)
       fault.ended = min(claim.during.end, claim.kind == .noQuorum ? .max : removal?.during.begin ?? .max)
-      return (!claim.isCurrent || removal != nil) && fault.ended ?? 0 > fault.began ? fault : nil
+      let isLastAct = claim.kind == .down && group.history.finalState.hasShutDown
+      return (!claim.isCurrent || removal != nil || isLastAct) && fault.ended ?? 0 > fault.began ? fault : nil
     }
   }
 

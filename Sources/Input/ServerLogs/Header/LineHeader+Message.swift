@@ -41,7 +41,9 @@ extension LineHeader {
     let tag = line[start..<end]
     // A tag such as `[region 102]` says what the line is about.
     let isSubject = tag.count > 2 && line[start + 1].isLetter && tag.contains { " =".utf8.contains($0) }
-    if closing != nil { return isSubject || tag.contains(UInt8(ascii: "\"")) ? nil : end }
+    // In a JSON line, the next blank lies within the message.
+    guard !tag.contains(UInt8(ascii: "\"")) else { return nil }
+    if closing != nil { return isSubject ? nil : end }
     if tag.first?.isCapital == true, tag.last?.isDigit == true, tag.contains(UInt8(ascii: ":")),
       line[end...].starts(with: " - ".utf8)
     {

@@ -321,6 +321,10 @@ extension Statement {
     switch self {
     case .appended(let entry), .applied(let entry), .entryFollows(let entry, _): entry
     case .committed(let index, let term): LogEntry(index: index, term: term)
+    case .started(let state):
+      state.lastLog.position.flatMap {
+        $0.index > .zero ? LogEntry(index: $0.index, term: .known($0.term)) : nil
+      }
     case .logEnd(let end): end.index.value.map { LogEntry(index: $0, term: end.term) }
     default: nil
     }

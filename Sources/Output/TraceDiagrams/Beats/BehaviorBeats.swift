@@ -90,7 +90,8 @@ struct BehaviorBeats {
   private mutating func explainLastStep(_ ranked: [Int]) {
     let last = steps.count - 1
     let changes = changes
-    let changed = words.tellingDifferences(of: steps[last].state)
+    let (all, telling) = (steps[last].state.differences, words.tellingDifferences(of: steps[last].state))
+    let changed = telling + all.filter { !isRaft && all.count <= Self.changeMaximum && !telling.contains($0) }
     let own = changes.filter { $0.place == last }
     let isAboutLogs = (own.isEmpty ? changes.filter { ranked.prefix(4).contains($0.place) } : own).contains {
       $0.before.log != $0.after.log || $0.before.commit != $0.after.commit
@@ -115,11 +116,11 @@ struct BehaviorBeats {
     }
     beats.argument.conclusion = words.continuation
     let paths = changed.prefix(2).map(\.path)
-    let telling = (ranked + changes.map(\.place).reversed()).filter { place in
+    let visible = (ranked + changes.map(\.place).reversed()).filter { place in
       !isRaft || changes.contains { $0.place == place && isVisible($0) }
         || steps[place].state.differences.contains { $0.part == nil && paths.contains($0.path) }
     }
-    choose([last] + telling)
+    choose([last] + visible)
     if words.behavior.failure != nil, words.behavior.ending == .finite {
       beats.all[beats.all.count - 1].part = .wrongStep
     }

@@ -98,11 +98,14 @@ struct EventBeats {
     let placed = finding.lines.compactMap { line in
       ordered.place(of: line.position, line.server, line.statement).map { (place: $0, line: line) }
     }
+    let hasOnlyStarts = placed.allSatisfy { ordered.events[$0.place].event.kind == .start }
     for (place, line) in placed.enumerated().sorted(by: { ($0.1.place, $0.0) < ($1.1.place, $1.0) }).map(\.1)
     {
       let before = ordered.changes[place].before
       // A first start shows nothing that a later beat would not.
-      if case .started? = line.statement, !line.isCause, ordered.events[place].isFirst { continue }
+      if case .started? = line.statement, !line.isCause, ordered.events[place].isFirst, !hasOnlyStarts {
+        continue
+      }
       var statement = line.statement
       // The replay's term after an arrival is the one that the server should have.
       if case .inTerm? = statement, let message = ordered.events[place].event.arrivingMessage {

@@ -32,7 +32,8 @@ struct PhaseLanes {
     var lanes: [String: Lane] = [:]
     func cover(_ name: String, with bar: Lane.Bar) {
       var bar = bar
-      if bar.during.end == last.during.end { bar.during.end = end }
+      let endsWithLogs = bar.tone != .leader || last.leader != .unknown && last.leader != .nobody
+      if bar.during.end == last.during.end, endsWithLogs { bar.during.end = end }
       lanes[name, default: Lane(name: name)].cover(with: bar)
     }
     for party in course.phases.flatMap(\.servers).uniqued {
@@ -43,7 +44,7 @@ struct PhaseLanes {
         cover(words.name(party), with: Lane.Bar(during: phase.during, tone: .idle))
       }
     }
-    let lifetimes = course.groups.filter { $0.situation != nil }
+    let lifetimes = course.groups.filter { course.isDrawn($0, words.sentences.symbols) }
     for group in lifetimes.filter(\.history.isReplaced) + lifetimes.filter({ !$0.history.isReplaced }) {
       for timeline in group.timelines.servers {
         for bar in Self.roles(of: timeline) { cover(words.name(timeline.party), with: bar) }
@@ -75,7 +76,14 @@ struct PhaseLanes {
       if leads, lanes[name]?.bars(in: fault.during).isEmpty == false {
         bar.labels.insert("leader, " + bar.labels[0], at: 0)
       }
+      // A server with a lossy link may be elected while its peers complain about it.
+      let offices = lanes[name]?.bars(in: fault.during).filter {
+        $0.tone == .leader && $0.during.begin > fault.during.begin
+      }
       cover(name, with: bar)
+      for office in offices ?? [] where fault.tone == .out && fault.word != DrawnFault.down {
+        cover(name, with: office)
+      }
     }
     servers = lanes.values.sorted { NaturalOrder.isBefore($0.name, $1.name) }
   }
@@ -170,7 +178,15 @@ extension Lane {
         isElection && next?.state == .degraded && next?.outCount == phase.outCount ? next ?? phase : phase
       let during = Interval(
         phase.during.begin, next == nil ? max(phase.during.end, phase.during.begin &+ 1) : phase.during.end)
-      runs.cover(with: Bar(during: during, tone: shown.tone, labels: shown.labels))
+      // The last servers of a cluster that is shut down lose their quorum, which is no outage.
+      let isClosing =
+        course.phases[course.phases.count - 1].isShutDown && !phase.faults.isEmpty
+        && Interval(phase.during.begin, course.open.end).length < Thresholds.shutdown
+        && phase.faults.allSatisfy { $0.effect == .stopsCluster || $0.cause?.isRequestedStop == true }
+      runs.cover(
+        with: Bar(
+          during: during, tone: isClosing ? .absent : shown.tone,
+          labels: isClosing ? ["shutting down"] : shown.labels))
     }
     for (i, run) in runs.bars.enumerated() {
       var bar = run
@@ -209,8 +225,8 @@ extension Phase {
     let count = total == 0 ? nil : "\(left) of \(total)"
     let work = count.map { "\($0) \(left == 1 ? "works" : "work")" }
     switch state {
-    case nil where !doubts.isEmpty: return ["state not shown", "not shown"]
-    case nil: return leader == .unknown ? ["no leader shown"] : ["has a leader"]
+    case nil:
+      return leader == .unknown || !doubts.isEmpty ? ["state not shown", "not shown"] : ["has a leader"]
     case .noFault?: return work.asList + count.asList + ["no fault"]
     case .outage? where total > 0 && left < Quorum.majority(of: total):
       return ["\(left) of \(total) left: no quorum", "no quorum"]
@@ -239,5 +255,13 @@ extension Phase {
         : outCount == 0
           ? ["\(impaired) of \(total) impaired", "degraded"] : ["\(work), \(impaired) impaired", work, count]
     }
+  }
+}
+
+extension ClusterCourse {
+  /// Whether a group is the one of the phases, or another lifetime or side of its cluster.
+  func isDrawn(_ other: StatisticsReport.Group, _ symbols: TraceSymbols) -> Bool {
+    other.group == group.group
+      || other.situation != nil && symbols.source(of: other.group) == symbols.source(of: group.group)
   }
 }

@@ -96,7 +96,9 @@ struct PhaseTimeline {
   private static func otherGroups(of lanes: PhaseLanes, in window: Interval) -> (
     suffering: [Lane], count: Int
   ) {
-    let groups = lanes.course.groups.filter { $0.situation == nil && !$0.history.isReplaced }
+    let groups = lanes.course.groups.filter {
+      !lanes.course.isDrawn($0, lanes.words.sentences.symbols) && !$0.history.isReplaced
+    }
     let suffering = groups.lazy.filter { group in
       group.timelines.cluster.leaders.overlapping(window).contains { period in
         period.condition == .nobody
@@ -188,7 +190,13 @@ struct PhaseTimeline {
       let note = Page.Note(
         number: number, time: clock.second(beat.at), text: beat.text,
         location: beat.line.map { places.location($0, isNamed: true) } ?? "", isWrong: beat.isWrong)
-      return beat.lanes.map { LaneChart.Pin(lane: $0, at: beat.at, note: note) }
+      return beat.lanes.map { lane in
+        // Servers that fail together share a number, but not a time.
+        let own = lanes.faults.first {
+          beat.lanes.count > 1 && $0.server == lane && $0.during.begin >= beat.at
+        }
+        return LaneChart.Pin(lane: lane, at: own?.during.begin ?? beat.at, note: note)
+      }
     }
   }
 

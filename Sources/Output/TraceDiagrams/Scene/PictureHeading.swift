@@ -37,7 +37,9 @@ struct PictureHeading: Sendable {
       self.init(title: report.finding?.withoutFullStop ?? (report.name == nil ? outcome : report.clause))
     }
     // A server's name keeps its spelling.
-    let names = words.sentences.symbols.servers.map { words.name($0) }
+    let names = words.sentences.symbols.servers.flatMap {
+      [words.name($0), Sentences(symbols: words.sentences.symbols).name($0)]
+    }
     title =
       names.contains(where: title.hasPrefix)
       ? title.asSentenceStart : title.prefix(1).uppercased() + title.dropFirst()
@@ -64,6 +66,12 @@ struct PictureHeading: Sendable {
     guard course.chosenPhase == nil else { return nil }
     let opening = course.phase.state == .noFault ? "No fault is open at the end: " : "At the end: "
     return opening + PhaseSentences(course.phase, words).text
+  }
+
+  func remarking(_ remark: String) -> PictureHeading {
+    var heading = self
+    heading.remarks.append(remark)
+    return heading
   }
 
   /// The heading with the user's title, if there is one.

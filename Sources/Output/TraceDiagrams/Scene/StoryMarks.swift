@@ -118,6 +118,8 @@ package struct StoryMarks: Sendable {
       let cited = mark(at: beat.position)
       let (part, word): (StoryMark.Part, String) =
         switch beat.part {
+        case .origin where beats.all.contains(where: { $0.part == .wrongStep && $0.place < beat.place }):
+          (.proof, "the result")
         case .origin: (.proof, cited?.part == .cause ? cited?.word ?? "" : "origin")
         case .wrongStep: (.cause, beat.detail ?? "")
         case .damage: (.consequence, "the damage")

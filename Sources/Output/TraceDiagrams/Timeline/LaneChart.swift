@@ -163,7 +163,10 @@ extension Page {
       y += 15
     }
     var times = Canvas()
-    times.labels(order.map { (words[$0].text, anchors[$0].x, TextStyle()) }, y: y + 6)
+    let distinct = order.filter {
+      $0 == 0 || words[$0].text != words[$0 - 1].text || words[$0].above != words[$0 - 1].above
+    }
+    times.labels(distinct.map { (words[$0].text, anchors[$0].x, TextStyle()) }, y: y + 6)
     y += 20
     let bottom = y + chart.height - 2
     marks.shade(top: y - 4, bottom: bottom, into: &canvas)

@@ -16,6 +16,7 @@ struct RoleTimeline {
   private var sections: [Section] = []
   private var strays: [SourcePosition] = []
   private var omittedGroups = 0
+  private var hasShifts = false
   private let cited: [StoryMark]
   private let words: StatisticsSentences
 
@@ -115,6 +116,7 @@ struct RoleTimeline {
         chart: LaneChart(lanes: lanes, axis: axis, pins: pins, laneHeight: 30),
         marks: UserMarkLayout(userMarks, on: axis)))
     strays += scene.clock.strays
+    hasShifts = hasShifts || scene.clock.isShifted
   }
 
   private func note(_ mark: StoryMark) -> Page.Note {
@@ -149,7 +151,8 @@ struct RoleTimeline {
     let named = strays.uniqued.prefix(3).map { places.location($0, isNamed: true) }.joined(separator: ", ")
     let footer = [
       sections.allSatisfy(\.chart.axis.isToScale) ? nil : "The axis is not to scale.",
-      sections.contains { $0.scale == .time } ? "Times are by each server's own clock." : nil,
+      sections.contains { $0.scale == .time }
+        ? "Times are by each server's own clock\(hasShifts ? ", some shifted by an estimate" : "")." : nil,
       words.sentences.symbols.hasGuesses
         ? "The roles are guessed."
         : sections.contains(where: \.chart.hasGuess) ? "A dashed outline marks a guess." : nil,

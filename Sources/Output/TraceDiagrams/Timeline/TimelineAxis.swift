@@ -41,7 +41,7 @@ struct TimelineAxis {
       .map { bar in
         (
           columns: columns.indices.filter {
-            2 * columns[$0].sharedLength(with: bar.during) > columns[$0].length
+            columns[$0].sharedLength(with: bar.during) > columns[$0].length / 2
           }, width: bar.neededWidth
         )
       }

@@ -59,7 +59,8 @@ package struct TimelinePage {
       let lanes = PhaseLanes(account.course, words),
       case let focus = Focus(account),
       let page = TimelinePage(
-        lanes, focus, PictureHeading(account, focus, words), PictureNotes(), servers: [], isWhole: true)
+        lanes, focus, PictureHeading(account, focus, words).remarking("Safety is not checked here."),
+        PictureNotes(), servers: [], isWhole: true)
     {
       self = page
     } else {
