@@ -10,6 +10,7 @@ PYTOOL = .build-browser/bin
 IMAGES = Documentation/images
 SAMPLE = samples/etcd-two-leaders
 LOGS   = $(SAMPLE)/n1.log $(SAMPLE)/n2.log $(SAMPLE)/n3.log
+MODEL  = samples/tlc-stale-log/MC.out
 INCIDENT = Tests/Clusters/Recordings/etcd-105-partition+quota/*.log.gz
 
 FUZZ_SECONDS ?= 600
@@ -29,11 +30,11 @@ TARGET  = $(call home,$(DESTDIR))$(call home,$(PREFIX))
 demo: dependencies
 	$(BUILD) --product raft-trace
 	$(TRACE) check $(LOGS) || test $$? -eq 1
-	$(TRACE) render $(LOGS) -o raft-trace-demo.svg
+	$(TRACE) render $(MODEL) -o raft-trace-demo.svg
 	$(TRACE) render $(LOGS) --view space-time -o raft-trace-demo-sequence.svg
-	$(TRACE) render $(LOGS) --view timeline -o raft-trace-demo-timeline.svg
+	$(TRACE) render samples/etcd-leader-killed/*.log -o raft-trace-demo-timeline.svg
 	$(TRACE) render $(LOGS) -o raft-trace-demo.html
-	@echo "Open raft-trace-demo.html in a browser to step through the run."
+	@echo "Open raft-trace-demo.svg for a storyboard, and raft-trace-demo.html to step through a run."
 
 test: test-swift test-browser test-recordings
 
@@ -110,7 +111,9 @@ images: release tools
 	$(RELEASE) render $(LOGS) --view space-time -o $(IMAGES)/space-time.svg
 	$(RELEASE) render $(LOGS) -o .build/viewer.html
 	$(PYTOOL)/python Tests/Browser/screenshot.py .build/viewer.html $(IMAGES)/viewer.png
-	$(RELEASE) render $(INCIDENT) --view timeline -o $(IMAGES)/timeline.svg
+	$(RELEASE) render $(MODEL) -o $(IMAGES)/storyboard.svg
+	$(RELEASE) render Tests/Fixtures/Phases/etcd-outage-over/*.log.gz -o $(IMAGES)/timeline.svg
+	$(RELEASE) render Tests/Fixtures/Labs/vote-refused-to-later-last-term/trace.ndjson.gz -o $(IMAGES)/loop.svg
 	$(RELEASE) render $(INCIDENT) -o .build/overview.html
 	$(PYTOOL)/python Tests/Browser/screenshot.py .build/overview.html $(IMAGES)/overview.png
 	$(RELEASE) render samples/vote-forgotten/trace.ndjson -o $(IMAGES)/vote-forgotten.svg
