@@ -22,7 +22,7 @@ struct StorySelectionTests {
   @Test("A violation is drawn with its candidacies and votes, and without bookkeeping")
   func violation() throws {
     let selection = try CheckedRun.sample("etcd-two-leaders").selection()
-    #expect(selection.events.count { $0.mark != nil } == 3)
+    #expect(selection.events.count { $0.mark != nil } == 4)
     #expect(selection.events.count { $0.becomes(.candidate) } == 2)
     #expect(selection.events.count { $0.event.kind.message?.body.type == .requestVoteResponse } == 2)
     #expect(!selection.events.contains { [.configurations, .observations].contains($0.event.kind.category) })

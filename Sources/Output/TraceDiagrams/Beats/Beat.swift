@@ -33,6 +33,8 @@ struct Beat: Sendable {
   var arrow: Arrow?
   /// The places of the events that a diagram of messages draws for it.
   var places: [Int] = []
+  /// The earlier steps of other servers that are part of it, as when several restart.
+  var companions: [(place: Int, position: SourcePosition, server: ServerID)] = []
   /// Counted from 1, or the number of a model checker's state.
   var number = 0
   var values: [ServerID: ServerValues] = [:]

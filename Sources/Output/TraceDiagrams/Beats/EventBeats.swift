@@ -145,6 +145,8 @@ struct EventBeats {
       case .started(let other)? = first.lines[0].statement,
       captions.recovery(state) == captions.recovery(other)
     {
+      joined.beat.companions =
+        first.beat.companions + [(first.beat.place, first.beat.position, first.beat.server)]
       joined.beat.caption =
         "\(sentences.names(joined.lines.map(\.server).uniqued)) restart\(captions.recovery(state))"
       return joined

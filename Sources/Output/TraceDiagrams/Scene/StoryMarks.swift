@@ -114,7 +114,7 @@ package struct StoryMarks: Sendable {
   /// Marks the beats in place of the report's lines; a cited line keeps the report's sentence.
   mutating func markOnly(_ beats: Beats, _ lines: LinePlaces) {
     if !isBare { heading.sentence = beats.damage ?? heading.sentence }
-    let marks = beats.all.map { beat in
+    let marks = beats.all.flatMap { beat in
       let cited = mark(at: beat.position)
       let (part, word): (StoryMark.Part, String) =
         switch beat.part {
@@ -124,10 +124,13 @@ package struct StoryMarks: Sendable {
         case .wrongStep: (.cause, beat.detail ?? "")
         case .damage: (.consequence, "the damage")
         }
-      return StoryMark(
-        position: beat.position, server: beat.server, part: part, number: beat.number, word: word,
-        sentences: cited?.sentences ?? [beat.caption], location: lines.location(beat.position, isNamed: true),
-        statements: cited?.statements ?? [])
+      return (beat.companions + [(beat.place, beat.position, beat.server)]).map { _, position, server in
+        StoryMark(
+          position: position, server: server, part: part, number: beat.number, word: word,
+          sentences: mark(at: position)?.sentences ?? [beat.caption],
+          location: lines.location(position, isNamed: true),
+          statements: mark(at: position)?.statements ?? [])
+      }
     }
     (all, places) = ([], [:])
     for mark in marks { add(mark) }

@@ -117,7 +117,10 @@ package struct StorySelector {
     let chosen =
       argued ?? EventBeats(of: ranking.landmarks(since: begin ?? .min), in: ranking.pool, sentences)
     let (events, anchors) = (
-      chosen.ordered.events, chosen.beats.all.map { chosen.ordered.events[$0.place].ordinal }
+      chosen.ordered.events,
+      chosen.beats.all.flatMap { $0.companions.map(\.place) + [$0.place] }.map {
+        chosen.ordered.events[$0].ordinal
+      }
     )
     let ordinals = Set(chosen.beats.all.flatMap(\.places).map { events[$0].ordinal })
     var selection = selection(
@@ -130,7 +133,9 @@ package struct StorySelector {
   }
 
   private func sources(of beats: Beats) -> [String] {
-    let (places, lines) = (LinePlaces(symbols), beats.all.map(\.position))
+    let (places, lines) = (
+      LinePlaces(symbols), beats.all.flatMap { $0.companions.map(\.position) + [$0.position] }
+    )
     let steps = lines.count == 1 ? "The step is" : "The steps are"
     guard let first = lines.first else { return [] }
     guard lines.allSatisfy({ symbols.located($0).file == symbols.located(first).file }) else {

@@ -236,8 +236,8 @@ package struct ViewerTrace {
     json.objects("marks", placed.marks) { json, one in
       json.member("step", one.step)
       json.member("number", one.mark.number ?? 0)
-      json.member("part", isBehavior ? one.mark.part.rawValue : one.mark.word)
-      if isBehavior { json.member("word", one.mark.word) }
+      json.member("part", (one.mark.part == .consequence ? .proof : one.mark.part).rawValue)
+      json.member("word", one.mark.word)
       json.member("text", one.mark.sentence)
     }
     json.member("story", placed.story)

@@ -62,7 +62,7 @@
  * @typedef {object} MarkData
  * @property {number} step
  * @property {number} number Its number in the diagrams; 0 for context.
- * @property {'proof'|'cause'|'suspect'|'context'|'warning'|'difference'} part
+ * @property {'proof'|'cause'|'context'|'warning'|'difference'} part
  * @property {string} [word] What the row's tag says in place of the part.
  * @property {string} text The report's sentence.
  */
