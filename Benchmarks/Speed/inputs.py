@@ -2,6 +2,7 @@
 
 import gzip
 import json
+import lzma
 import re
 import shutil
 import subprocess
@@ -97,6 +98,15 @@ def long_logs(system: System, megabytes: int, folder: Path) -> list[Path]:
             file.write(head)
             file.writelines(text for _, text in zip(range(rounds), repetitions(system, load), strict=False))
         partial.rename(path)
+    return paths
+
+
+def loaded_cluster(folder: Path) -> list[Path]:
+    """Unpacks the logs of three servers under load, in which no line is repeated."""
+    paths = [folder / "etcd-load" / f"n{server}.log" for server in (1, 2, 3)]
+    paths[0].parent.mkdir(parents=True, exist_ok=True)
+    for path in paths:
+        path.write_bytes(lzma.decompress((LOGS / "etcd-load" / f"{path.name}.xz").read_bytes()))
     return paths
 
 

@@ -23,6 +23,7 @@ from inputs import (
     compressed,
     election_storm,
     fleet,
+    loaded_cluster,
     long_logs,
     native_trace,
     simulation,
@@ -71,10 +72,12 @@ def peers(setup: Setup) -> Iterator[Row]:
     requests, debug, errors = (
         long_logs(system, LOG_MEGABYTES, setup.folder) for system in (ETCD_REQUESTS, NATS_DEBUG, TLS_ERRORS)
     )
+    loaded = loaded_cluster(setup.folder)
     sample = sorted((ROOT / "samples/etcd-two-leaders").glob("n?.log"))
     search = ["rg", "-ci", "term|vote|leader|commit"]
     cases: list[tuple[str, str, list[Path], int, str, list[str]]] = [
         ("check", f"native trace, {size(native)}", native, 0, "orjson", [sys.executable, "-c", PARSE]),
+        ("check", f"etcd under load, no line repeated, {size(loaded)}", loaded, 0, "rg", search),
         ("check", f"etcd debug logs, {size(etcd)}", etcd, 0, "rg", search),
         ("stats", f"etcd debug logs, {size(etcd)}", etcd, 0, "rg", search),
         ("check", f"etcd without applied entries, {size(requests)}", requests, 0, "rg", search),
@@ -117,6 +120,7 @@ def cores(setup: Setup) -> Iterator[Row]:
     cases = {
         "native trace": setup.native(),
         "native trace, gzip": compressed(setup.native()),
+        "etcd under load": loaded_cluster(setup.folder),
         "etcd debug logs": setup.etcd(),
         "etcd debug logs, gzip": compressed(setup.etcd()),
         "NATS debug logs": setup.nats(),

@@ -58,7 +58,7 @@ def test_server_logs():
 
 @pytest.mark.parametrize("command", [["check"], ["view", "--no-open", "-o", "page.html"]], ids=lambda words: words[0])
 def test_long_server_logs(command):
-    """Each file is long enough to have its order examined and its blocks scanned on threads of its own."""
+    """Each file is long enough to have its order examined on a thread of its own."""
     logs = []
     for file in sorted((SAMPLES / "etcd-leader-killed").glob("n?.log")):
         lines = file.read_text().splitlines()

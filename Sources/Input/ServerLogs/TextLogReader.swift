@@ -97,8 +97,6 @@ public struct TextLogReader: TraceReader {
   var evidence = WriterEvidence()
   /// Nil until the file has turned out to be long.
   private var scan: BlockScan?
-  /// Has the results of the same scan for most lines.
-  private var ahead: ScanAhead<BlockScan>?
   /// Whether the lines are read only to survey them, so that their errors are not kept.
   var isTrial = false
   /// The servers that were given the membership which the mapping declares.
@@ -153,7 +151,7 @@ public struct TextLogReader: TraceReader {
   package func continued() -> TextLogReader? {
     guard let seam = seams?.seam, let next = seams?.next else { return nil }
     var reader = self
-    (reader.lines, reader.tally, reader.ahead) = (next, ReadingTally(), nil)
+    (reader.lines, reader.tally) = (next, ReadingTally())
     reader.writers.beginFile()
     reader.seams?.advance()
     reader.lineOffset += max(tally.lines, latestLine)
@@ -200,7 +198,6 @@ public struct TextLogReader: TraceReader {
     do throws(ReadingError) {
       if looksAhead { lookAhead() }
       if scan == nil, matcher.filtersLongFile { beginScan() }
-      if ahead == nil { ahead = lines.scanAhead(with: scan) }
       if needsOnlyHits { skipIrrelevantLines() }
       guard let line = try lines.next() else {
         if lines.isGrowing { return false }
@@ -233,7 +230,7 @@ public struct TextLogReader: TraceReader {
         let position = SourcePosition(file: file, line: UInt32(clamping: lineOffset + line.number))
         let role = writers.enter(bytes, lines.origin, at: position)
         if role == .component { writers.errorLog.skip(through: bytes, number: lineOffset + line.number) }
-        let hit = ahead?.finding(ofLine: line.number) ?? scan?.examine(bytes)
+        let hit = scan?.examine(bytes)
         let (number, wasPasted) = (lineOffset + line.number, owners.pasted.isActive)
         let keepsErrors = !isTrial && role == .program
         var error =
@@ -323,8 +320,7 @@ public struct TextLogReader: TraceReader {
   private mutating func skipIrrelevantLines() {
     let lines = lines
     lines.skipLines { block, number in
-      let known = ahead?.irrelevantLines(from: number + 1, unreadCount: block.count)
-      guard let run = known ?? scan?.irrelevantLines(in: block), run.lineCount > 0 else { return (0, 0) }
+      guard let run = scan?.irrelevantLines(in: block), run.lineCount > 0 else { return (0, 0) }
       tally.lines += run.lineCount
       tally.linesWithoutEvents += run.lineCount
       (latestLine, lastReading) = (number + run.lineCount, .otherShape)

@@ -77,7 +77,7 @@ import Testing
       return line + String(repeating: newline, count: 1 + blankCount)
         + String(repeating: #"{"level":"debug",\#(time),"msg":"request stats"}"# + newline, count: 60)
     }.joined()
-    // Only what follows the first blocks is scanned on another thread.
+    // Only a long file is scanned.
     #expect(text.utf8.count > 2 * LineReader.probeLength)
     // The scan needs a buffer in which no line can be too long.
     let results = try [1 << 20, 4000].map { lengthMaximum in

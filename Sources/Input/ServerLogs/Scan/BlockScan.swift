@@ -2,7 +2,7 @@
 ///
 /// Such a line states a level below warning, and has no keyword of the mapping or of a cause. One search covers many lines and
 /// the keywords of both.
-struct BlockScan: BlockScanner {
+struct BlockScan {
   /// What the mapping and the error log both need to know about a line that is not skipped.
   struct Hit: Equatable {
     let header: LineHeader?
@@ -76,5 +76,20 @@ struct BlockScan: BlockScanner {
   /// A heading or a comment may name a server, and a tester's remark is counted.
   private static func isSpecial(_ line: Span<UInt8>) -> Bool {
     line.byte(0).isOne(of: "=#") || ReadingTally.mayBeRemark(line)
+  }
+}
+
+/// Whole lines at the start of a block.
+struct LineRun: Equatable {
+  var lineCount = 0
+  /// The range of the last line, without its newline.
+  var last = 0..<0
+
+  init() {}
+
+  var length: Int { lineCount == 0 ? 0 : last.upperBound + 1 }
+
+  mutating func addLine(endingAt newline: Int) {
+    (lineCount, last) = (lineCount + 1, length..<newline)
   }
 }

@@ -43,8 +43,6 @@ public final class LineReader {
 
   let lineLengthMaximum: Int
   private let source: ByteSource
-  /// If set, the source is read through it.
-  private var scanned: (any ScannedStream)?
   /// If set, this reader takes its lines from a stage that unwraps or reorders them, not from the source.
   private var stage: (any EntryReader)?
   /// With a stage, the number and the origin of each unread line in the buffer.
@@ -96,7 +94,6 @@ public final class LineReader {
   /// Continues at another reader's position; that reader must not be used again.
   private init(continuing other: LineReader) {
     (source, stage, marks, unwrapping) = (other.source, other.stage, other.marks, other.unwrapping)
-    scanned = other.scanned
     (lineLengthMaximum, readLength) = (other.lineLengthMaximum, other.readLength)
     (buffer, unread, number) = (other.buffer, other.unread, other.number)
     (sourceHasEnded, failure, mayUnwrap) = (other.sourceHasEnded, other.failure, false)
@@ -151,17 +148,6 @@ public final class LineReader {
     }
   }
 
-  /// Lets another thread scan the rest of the source; nil if there is none, or if a stage delivers the lines.
-  package func scanAhead<Scanner>(with scanner: @autoclosure () -> Scanner?) -> ScanAhead<Scanner>? {
-    guard stage == nil, scanned == nil, !sourceHasEnded, let scanner = scanner() else { return nil }
-    let ahead = ScanAhead(source, scanner, lineCount: number + buffer[unread].count { $0 == 0x0a })
-    scanned = ahead
-    return ahead
-  }
-
-  /// The digest of the next line, if a scan has computed it.
-  var digestOfNextLine: LineDigest? { stage == nil ? scanned?.digest(ofLine: number + 1) : nil }
-
   /// Skips whole lines at the start of the buffered bytes, unless a stage delivers the lines.
   ///
   /// - Parameter choose: gets the bytes and the number of the latest line, and says how many lines and bytes to skip.
@@ -215,7 +201,7 @@ public final class LineReader {
     let text = prefix(length)
     let copy = LineReader(continuing: self)
     (copy.buffer, copy.unread) = (text, text.indices)
-    (copy.sourceHasEnded, copy.failure, copy.scanned) = (true, nil, nil)
+    (copy.sourceHasEnded, copy.failure) = (true, nil)
     copy.copies = copies.map { CopyFilter(clock: $0.clock) }
     copy.copies?.ofOtherFiles = copies?.ofOtherFiles ?? []
     return copy
@@ -363,7 +349,7 @@ public final class LineReader {
       let end = unread.upperBound
       let room = end..<min(buffer.count, end + Self.readLengthMaximum)
       let count = try buffer.withUnsafeMutableBufferPointer { (buffer) throws(ReadingError) in
-        try (scanned ?? source as any ByteStream).read(
+        try source.read(
           into: UnsafeMutableRawBufferPointer(UnsafeMutableBufferPointer(rebasing: buffer[room])))
       }
       unread = unread.lowerBound..<end + count

@@ -61,11 +61,6 @@ package struct LineClock {
     stamp(of: text, origin).flatMap { time(of: $0) }
   }
 
-  /// The time of the next line, which no collector has wrapped.
-  mutating func time(of digest: LineDigest) -> Int64? {
-    digest.stamp.flatMap { Kind($0) == kind ? time(of: $0) : nil }
-  }
-
   private mutating func time(of stamp: Timestamp) -> Int64? {
     var time = stamp.nanoseconds
     if let latest, !stamp.hasYear || stamp.isAmbiguous || latest.stamp.isAmbiguous {
@@ -85,18 +80,6 @@ package struct LineClock {
     var stamp = Timestamp(nanoseconds: time, end: 0, spelling: .iso)
     stamp.hasYear = !year2000.contains(time)
     return stamp
-  }
-}
-
-/// What the order stage needs of a line that no collector has wrapped; it depends only on the text.
-struct LineDigest {
-  let stamp: Timestamp?
-  let fingerprint: UInt64
-
-  init(of text: Span<UInt8>) {
-    (stamp, fingerprint) = (
-      Timestamp.first(in: text), LineClock.ofCollector.fingerprint(of: text, LineOrigin())
-    )
   }
 }
 

@@ -88,13 +88,13 @@ final class CopyFilter {
   }
 
   /// Moves on to the next line of the file.
-  private func enter(_ text: Span<UInt8>, _ origin: LineOrigin, _ digest: LineDigest?) -> Line {
+  private func enter(_ text: Span<UInt8>, _ origin: LineOrigin) -> Line {
     if origin.source != source {
       source = origin.source
       log = logs[source?.place]
       if log == nil, logs.count < Self.logMaximum { beginLog() }
     }
-    let line = Line(text, origin, &clock, digest)
+    let line = Line(text, origin, &clock)
     // A heading such as `==> n2.log <==` begins the log of another server.
     if line.isBanner, log != nil, text.matches(" <==", at: text.count - 4) { beginLog() }
     return line
@@ -104,11 +104,10 @@ final class CopyFilter {
   func findsCopy(atStartOf lines: LineReader) -> Bool {
     var line: Line?
     var cursor = LineReader.Cursor()
-    let digest = lines.digestOfNextLine
     let hasLine = lines.peek(at: &cursor) { text, origin in
-      line = enter(text, origin, digest)
+      line = enter(text, origin)
       guard !ofOtherFiles.isEmpty, line?.time != nil else { return }
-      followsOtherFile = ofOtherFiles.contains(digest?.fingerprint ?? clock.fingerprint(of: text, origin))
+      followsOtherFile = ofOtherFiles.contains(clock.fingerprint(of: text, origin))
     }
     if hasLine, followsOtherFile { return true }
     if !ofOtherFiles.isEmpty, hasLine, line?.time == nil, precedesOtherFile(lines, from: cursor) {
@@ -145,11 +144,11 @@ final class CopyFilter {
 
 extension CopyFilter.Line {
   fileprivate init(
-    _ text: Span<UInt8>, _ origin: LineOrigin, _ clock: inout LineClock, _ digest: LineDigest? = nil
+    _ text: Span<UInt8>, _ origin: LineOrigin, _ clock: inout LineClock
   ) {
-    let time = if let digest { clock.time(of: digest) } else { clock.time(of: text, origin) }
+    let time = clock.time(of: text, origin)
     self.init(
-      fingerprint: digest?.fingerprint ?? Self.fingerprint(of: text, origin, clock), time: time,
+      fingerprint: Self.fingerprint(of: text, origin, clock), time: time,
       length: text.count,
       isBanner: time == nil && text.matches("==> "))
   }
