@@ -5,7 +5,7 @@ package struct GroupDiagnosis {
   package private(set) var ledger: Ledger
   /// The history with the state at the end, and with its guesses marked.
   package let history: ClusterHistory
-  private var seen: Observations
+  private let seen: Observations
   private let files: [FileErrors]?
 
   /// - Parameters:

@@ -36,10 +36,10 @@ public struct StatisticsReport: Sendable {
     package var discontinuities: [any Fact] = []
 
     /// The errors and incidents; nil for a trace without server logs, and for any group but a cluster's main one.
-    package var situation: Situation?
+    @Indirect package var situation: Situation?
 
     /// The claims of the diagnosis; nil for a group other than the main one in a trace with very many groups.
-    package var ledger: Ledger?
+    @Indirect package var ledger: Ledger?
 
     /// The most serious first.
     package var incidents: [Incident] { situation?.incidents ?? [] }
@@ -64,7 +64,7 @@ public struct StatisticsReport: Sendable {
   /// The time window that was applied; it is unbounded if none was given or the trace has no timestamps.
   public var period = Period()
   /// A placeholder group that holds the errors if the logs have errors but no event.
-  package var groupWithoutEvents: Group?
+  @Indirect package var groupWithoutEvents: Group?
 
   /// Whether a line of the input's formats can show a leader, and the loss of a peer; if not, their absence says nothing.
   package var mayShowLeader = true

@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-import TraceFormat
+package import TraceFormat
 
 /// The opening words of a report, which are also the title of every other output.
 package struct Headline {
@@ -12,9 +12,9 @@ package struct Headline {
   /// The sentence below the first line; nil if that line says all.
   package private(set) var finding: String?
   /// Nil unless the report is about the state of a cluster.
-  package private(set) var cluster: ClusterAccount?
+  @Indirect package private(set) var cluster: ClusterAccount?
   package private(set) var story: RunStory?
-  package let behavior: BehaviorAccount?
+  @Indirect package private(set) var behavior: BehaviorAccount?
   package let assessment: Assessment
   private var tone = TextTone.undecided
 
@@ -23,7 +23,8 @@ package struct Headline {
   package init(_ report: CheckReport, context: ReportContext) {
     let diagnosis = context.diagnosis(of: report)
     word = report.verdict.rawValue.uppercased()
-    behavior = BehaviorAccount(report, context: context)
+    let behavior = BehaviorAccount(report, context: context)
+    self.behavior = behavior
     let hasHistory = behavior == nil && Self.hasOneHistory(report)
     let account =
       hasHistory && context.symbols.runKind != .test ? ClusterAccount(report, context: context) : nil

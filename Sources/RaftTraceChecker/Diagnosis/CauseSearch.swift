@@ -13,7 +13,7 @@ struct CauseSearch {
   ]
 
   private let proof: [Witness]
-  private let report: CheckReport
+  @Indirect private var report: CheckReport
   /// The starts, votes and elections of the proof's group.
   private let events: [Witness]
   /// The restarts, losses of state and operator actions of that group.

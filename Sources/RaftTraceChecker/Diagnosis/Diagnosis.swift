@@ -5,18 +5,20 @@ public import TraceFormat
 /// It is derived from the same pass as the verdict and never changes it.
 public struct Diagnosis: Sendable {
   /// The leaders, elections and restarts of each group; nil if only the properties were checked.
-  public let statistics: StatisticsReport?
+  public var statistics: StatisticsReport? { storedStatistics }
+  @Indirect private var storedStatistics: StatisticsReport?
   /// The warnings of all groups, most serious first.
   public private(set) var warnings: [ClusterWarning]
   /// Nil if nothing is violated.
-  public let story: ViolationStory?
+  public var story: ViolationStory? { storedStory }
+  @Indirect private var storedStory: ViolationStory?
   /// Nil unless the input is a model checker's behavior.
-  package var behaviorStory: BehaviorStory?
+  @Indirect package var behaviorStory: BehaviorStory?
 
   /// False if the absence of a leader says nothing, because no line could have shown one.
   private var mayShowLeader = true
 
-  private var decidedCourse: ClusterCourse?
+  @Indirect private var decidedCourse: ClusterCourse?
 
   /// The phases of the cluster; nil for a test or a model, and if the logs may have no common history.
   package func course(_ report: CheckReport, _ symbols: TraceSymbols) -> ClusterCourse? {
@@ -103,8 +105,8 @@ public struct Diagnosis: Sendable {
   public init(
     _ report: CheckReport, statistics: StatisticsReport? = nil, assumedStarts: [SourcePosition] = []
   ) {
-    self.statistics = statistics
-    story = ViolationStory(report, statistics)
+    storedStatistics = statistics
+    storedStory = ViolationStory(report, statistics)
     var warnings = statistics.map { $0.groups + $0.groupWithoutEvents.asList }?.flatMap(\.warnings) ?? []
     // A loss that is proven is no longer a suspicion.
     warnings.removeAll { warning in

@@ -70,7 +70,7 @@ public struct Minimization {
   /// The number of steps without which the violation remains but no longer arises as it does in the original trace.
   package var conditionStepCount = 0
   /// The result as a model's states; nil for other inputs.
-  package var counterexample: Counterexample?
+  @Indirect package var counterexample: Counterexample?
   /// The states that an excerpt keeps for its check, although the failure does not depend on their steps.
   package var contextStates: Set<Int> = []
 

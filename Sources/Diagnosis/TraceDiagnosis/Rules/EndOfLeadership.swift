@@ -34,7 +34,7 @@ extension Rule {
 
 extension Observations {
   /// Marks the ends of leaderships and the outages that are guesses, and the shutdowns that may be seals.
-  mutating func markGuesses() {
+  func markGuesses() {
     for i in history.leaderships.indices {
       let leadership = history.leaderships[i]
       let isGuess = leadership.end.flatMap(doubt) != nil

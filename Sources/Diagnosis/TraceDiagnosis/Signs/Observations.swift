@@ -1,7 +1,9 @@
 import TraceCore
 
 /// What the rules may read besides the ledger: the recorded history of a group, its errors, and what its logs cover.
-struct Observations {
+///
+/// It is a class, because every rule holds it, and copying its fields took longer than most rules.
+final class Observations {
   let evidence: GroupEvidence
   var history: ClusterHistory
   /// The last leadership, unless a line shows its end.
@@ -36,7 +38,9 @@ struct Observations {
     for record in group.servers where !groups.isEmpty || !record.troubles.isEmpty {
       departures[record.server] = Departures(record)
     }
-    errors.dismiss(Noise(seen: self))
+    var sorted = errors
+    sorted.dismiss(Noise(seen: self))
+    errors = sorted
     for exit in files.flatMap(\.exits).sorted(by: { $0.latestTime < $1.latestTime }) where !isReplaced {
       let named = exit.server.map(group.symbols.canonical)
       let writers =

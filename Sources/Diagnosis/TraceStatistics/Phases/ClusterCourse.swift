@@ -5,8 +5,8 @@ package import TraceCore
 /// This is the only place that decides a state. Reports, JSON, `--fail-on`, `--follow` and the viewer read it.
 package struct ClusterCourse: Sendable {
   /// The cluster with the most serious open incident.
-  package let group: StatisticsReport.Group
-  package let ledger: Ledger
+  @Indirect package private(set) var group: StatisticsReport.Group
+  @Indirect package private(set) var ledger: Ledger
   /// The main groups of the clusters that no later lifetime has replaced.
   package let clusters: [StatisticsReport.Group]
   package let groups: [StatisticsReport.Group]

@@ -5,8 +5,8 @@ import TraceFormat
 struct BehaviorSelector {
   /// The places of the steps that pass the filter, the most important first.
   private let ranked: [Int]
-  private let behavior: DrawnBehavior
-  private let marks: StoryMarks
+  @Indirect private var behavior: DrawnBehavior
+  @Indirect private var marks: StoryMarks
   /// The messages of each step, with the place of the step at their other end.
   private let messages: [[(event: TraceEvent, partner: Int?)]]
 

@@ -11,7 +11,7 @@ package struct DrawnBehavior: Sendable {
   /// In natural order.
   package let servers: [ServerID]
   /// Nil if the report is about another behavior of the input.
-  package let story: BehaviorStory?
+  @Indirect package private(set) var story: BehaviorStory?
   package let source: CheckedBehavior
   /// The name that follows "Violates"; nil if Raft's rules hold.
   private(set) var violatedRule: String?

@@ -56,7 +56,7 @@ struct DrawnFault {
 /// Lists the faults of a cluster's phases, and the past incidents that changed no phase.
 struct DrawnFaults {
   private(set) var all: [DrawnFault] = []
-  private let course: ClusterCourse
+  @Indirect private var course: ClusterCourse
   private let words: StatisticsSentences
   private let end: Int64
 

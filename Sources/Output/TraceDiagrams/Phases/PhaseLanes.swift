@@ -3,7 +3,7 @@ import TraceFormat
 
 /// The phases of a cluster as lanes: how many voters work, who leads, and each machine's role or fault.
 struct PhaseLanes {
-  let course: ClusterCourse
+  @Indirect private(set) var course: ClusterCourse
   /// All that the logs cover.
   let whole: Interval
   let cluster: Lane

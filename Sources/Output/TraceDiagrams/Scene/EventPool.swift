@@ -15,7 +15,7 @@ struct EventPool {
   /// The number of events after the last marked line in which its damage is sought.
   private static let aftermathSize = 1_000
 
-  private let marks: StoryMarks
+  @Indirect private var marks: StoryMarks
   private let tracker: StateTracker
   private let terms: Set<Term>
   private let indices: [LogIndex]

@@ -23,7 +23,7 @@ struct EventRanking {
   /// All events of the pool, in the order of reading.
   let pool: [SelectedEvent]
   /// The story's marks, with warnings numbered in the order of display.
-  let marks: StoryMarks
+  @Indirect private(set) var marks: StoryMarks
   /// The events that change a server's role or end its log, whether the filter admits them or not.
   private let turns: [SelectedEvent]
   /// The places of the marked events, the numbered ones first.

@@ -7,7 +7,7 @@ public struct EventSelection: Sendable {
   public internal(set) var omission: Omission
   let context: WitnessContext
   /// The report's story; nil if the events were chosen without the result of a check.
-  var marks: StoryMarks?
+  @Indirect var marks: StoryMarks?
   /// The changes of role and the ends of logs that are not among `events`, in the order of reading.
   var background: [SelectedEvent] = []
   /// Whether all events were asked for.
@@ -22,7 +22,7 @@ public struct EventSelection: Sendable {
   /// Whether the trace has server logs.
   var isFromLogs = false
   /// The model checker's behavior that is drawn, and the places of its chosen steps, the most important first.
-  var behavior: DrawnBehavior?
+  @Indirect var behavior: DrawnBehavior?
   var places: [Int] = []
   /// Nil unless the events are those of beats.
   var beats: Beats?

@@ -21,7 +21,7 @@ struct SequenceDiagramBuilder {
   /// The timestamp of each element; for a message, that of the end at which it is drawn.
   private(set) var times: [WallTime?] = []
 
-  private let selection: EventSelection
+  @Indirect private var selection: EventSelection
   private let events: [SelectedEvent]
   private let pairing: MessagePairing
   private let order: [Int]

@@ -78,7 +78,7 @@ public struct StateGraph: Sendable {
   public let columns: [StateColumn]
   public let omission: Omission
 
-  let marks: StoryMarks?
+  @Indirect private(set) var marks: StoryMarks?
   /// Whether the nodes are states that a model checker printed.
   let isBehavior: Bool
   /// The log indices that the proof is about.

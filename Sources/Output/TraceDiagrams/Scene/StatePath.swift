@@ -29,7 +29,7 @@ struct StatePath {
   private(set) var steps: [Step] = []
   let violations: [ViolationSummary]
 
-  private let selection: EventSelection
+  @Indirect private var selection: EventSelection
   let labels: EventLabels
 
   init(_ selection: EventSelection, symbols: TraceSymbols) {

@@ -21,12 +21,12 @@ package struct StorySelector {
   private let extent: Extent
   private let filter: EventFilter
   private let symbols: TraceSymbols
-  private let marks: StoryMarks
+  @Indirect private var marks: StoryMarks
   private let context: WitnessContext
   private let isComplete: Bool
   private let isFromLogs: Bool
   private let conditions: ConditionPlacement
-  private let behavior: DrawnBehavior?
+  @Indirect private var behavior: DrawnBehavior?
   private var group: GroupID?
   private var pool: EventPool
   private var tally = EventTally()
@@ -44,7 +44,8 @@ package struct StorySelector {
     self.filter = filter
     symbols = result.symbols
     let reported = DrawnBehavior(result, group: filter.group)
-    marks = StoryMarks(result, behavior: reported, title: title)
+    let marks = StoryMarks(result, behavior: reported, title: title)
+    self.marks = marks
     context = WitnessContext(ReportedViolation.all(in: result.report))
     isComplete = result.report.conformance?.completeEvents == result.report.events
     group = filter.group ?? marks.group ?? result.diagnosis.statistics?.groups.mostEventful(1).first?.group

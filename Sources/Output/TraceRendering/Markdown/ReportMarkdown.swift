@@ -3,8 +3,8 @@ import TraceFormat
 
 /// The report as Markdown for an issue: the first screen, a sequence diagram, and the rest in a collapsed section.
 public struct ReportMarkdown {
-  private let report: CheckReport
-  private let context: ReportContext
+  @Indirect private var report: CheckReport
+  @Indirect private var context: ReportContext
   private let diagram: SequenceDiagram?
   private let sentences: Sentences
 

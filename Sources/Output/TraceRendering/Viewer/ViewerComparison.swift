@@ -4,8 +4,8 @@ package import TraceFormat
 /// Where two traces differ, as steps of the viewer.
 package struct ViewerComparison {
   private let report: ComparisonReport
-  private let context: ComparisonContext
-  private let words: ComparisonWords
+  @Indirect private var context: ComparisonContext
+  @Indirect private var words: ComparisonWords
 
   /// The page lists at most this many differences.
   private static let differenceMaximum = 200

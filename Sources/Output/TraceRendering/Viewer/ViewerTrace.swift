@@ -8,10 +8,10 @@ package struct ViewerTrace {
   let title: String
   let notes: PictureNotes
   let runs: [ViewerRun]
-  let headline: Headline
-  private let report: CheckReport
-  private let context: ReportContext
-  private let recording: ViewerRecording
+  @Indirect private(set) var headline: Headline
+  @Indirect private var report: CheckReport
+  @Indirect private var context: ReportContext
+  @Indirect private var recording: ViewerRecording
   private let findings: [PlacedFinding]
   private let firstScreen: ViewerReport
   private(set) var lines: SourceLines

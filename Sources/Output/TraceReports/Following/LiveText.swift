@@ -3,8 +3,8 @@ import TraceFormat
 
 /// The text output of `check --follow`.
 package struct LiveText {
-  private let report: CheckReport
-  private let context: ReportContext
+  @Indirect private var report: CheckReport
+  @Indirect private var context: ReportContext
   private let options: TextOptions
   private let sentences: Sentences
   /// False for a test, and for logs that may have no common history.

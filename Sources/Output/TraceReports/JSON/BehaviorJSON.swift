@@ -3,7 +3,7 @@ import TraceFormat
 
 /// Writes the members of `behavior` in a JSON report.
 struct BehaviorJSON {
-  let account: BehaviorAccount
+  @Indirect private(set) var account: BehaviorAccount
   let symbols: TraceSymbols
 
   func write(to writer: inout JSONWriter) {

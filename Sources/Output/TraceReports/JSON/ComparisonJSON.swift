@@ -9,8 +9,8 @@ public struct ComparisonJSON {
   public static let schema = "raft-trace/comparison/1"
 
   private let report: ComparisonReport
-  private let context: ComparisonContext
-  private let words: ComparisonWords
+  @Indirect private var context: ComparisonContext
+  @Indirect private var words: ComparisonWords
   private let names: Sides<UniqueNames>
 
   public init(_ report: ComparisonReport, context: ComparisonContext) {

@@ -8,7 +8,7 @@ public struct MinimizationJSON {
   /// The contract's name and version, the first member of every document.
   public static let schema = "raft-trace/minimization/1"
 
-  private let summary: MinimizationSummary
+  @Indirect private var summary: MinimizationSummary
   private var minimization: Minimization { summary.minimization }
 
   public init(_ summary: MinimizationSummary) { self.summary = summary }

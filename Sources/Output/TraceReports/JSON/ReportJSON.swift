@@ -9,8 +9,8 @@ public struct ReportJSON {
   /// The contract's name and version, the first member of every document.
   public static let schema = "raft-trace/report/1"
 
-  let report: CheckReport
-  let context: ReportContext
+  @Indirect private(set) var report: CheckReport
+  @Indirect private(set) var context: ReportContext
   let names: UniqueNames
   let sentences: Sentences
   private let isIndented: Bool

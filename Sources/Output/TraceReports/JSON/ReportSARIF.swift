@@ -7,8 +7,8 @@ import TraceFormat
 /// too, and so is an inconclusive verdict, because a run without results is shown as a pass. A property that was not
 /// observable has no line, so it is a notification of the run.
 public struct ReportSARIF {
-  private let report: CheckReport
-  private let context: ReportContext
+  @Indirect private var report: CheckReport
+  @Indirect private var context: ReportContext
   private let version: String
   private let warnings: [ClusterWarning]
   private let incidents: [Incident]

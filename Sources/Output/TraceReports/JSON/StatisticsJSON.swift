@@ -9,7 +9,7 @@ public struct StatisticsJSON {
   public static let schema = "raft-trace/stats/1"
 
   private let report: StatisticsReport
-  private let context: ReportContext
+  @Indirect private var context: ReportContext
   private let words: StatisticsSentences
   private let names: Sentences
 

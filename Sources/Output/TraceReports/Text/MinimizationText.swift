@@ -3,7 +3,7 @@ import TraceFormat
 
 /// The text report of a minimization: what is left and what it shows, and then how it was found.
 public struct MinimizationText {
-  private let summary: MinimizationSummary
+  @Indirect private var summary: MinimizationSummary
   private let file: String?
   private let options: TextOptions
   private var minimization: Minimization { summary.minimization }

@@ -23,8 +23,8 @@ public struct ReportJUnit {
     var errors: Int
   }
 
-  private let report: CheckReport
-  private let context: ReportContext
+  @Indirect private var report: CheckReport
+  @Indirect private var context: ReportContext
   private let sentences: Sentences
 
   public init(_ report: CheckReport, context: ReportContext) {

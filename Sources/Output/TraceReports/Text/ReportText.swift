@@ -1,9 +1,10 @@
 public import RaftTraceChecker
+import TraceFormat
 
 /// The text report: the verdict with its proof, what was read, each property's status, and what to run next.
 public struct ReportText {
-  let report: CheckReport
-  let context: ReportContext
+  @Indirect private(set) var report: CheckReport
+  @Indirect private(set) var context: ReportContext
   let options: TextOptions
   let sentences: Sentences
 

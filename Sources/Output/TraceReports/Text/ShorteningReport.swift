@@ -4,9 +4,9 @@ import TraceFormat
 /// The report of `minimize --spec`: the short behavior with all its steps, and how it was found.
 package struct ShorteningReport {
   private let shortening: TLCShortening
-  private let report: CheckReport
-  private let context: ReportContext
-  private let account: BehaviorAccount
+  @Indirect private var report: CheckReport
+  @Indirect private var context: ReportContext
+  @Indirect private var account: BehaviorAccount
   private let before: TraceSize
   private let after: TraceSize
   private let ending: MinimizationSummary.Ending
@@ -16,7 +16,8 @@ package struct ShorteningReport {
     _ shortening: TLCShortening, _ result: CheckResult, before: TraceSize, after: TraceSize,
     ending: MinimizationSummary.Ending
   ) {
-    (report, context) = (result.report, ReportContext(result))
+    let (report, context) = (result.report, ReportContext(result))
+    (self.report, self.context) = (report, context)
     guard let account = BehaviorAccount(report, context: context) else { return nil }
     (self.shortening, self.account, self.before, self.after, self.ending) = (
       shortening, account, before, after, ending

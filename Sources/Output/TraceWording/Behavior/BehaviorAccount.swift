@@ -5,9 +5,9 @@ package import TraceFormat
 package struct BehaviorAccount {
   package let group: GroupID
   package let words: BehaviorSentences
-  package let story: BehaviorStory
-  private let report: CheckReport
-  private let context: ReportContext
+  @Indirect package private(set) var story: BehaviorStory
+  @Indirect private var report: CheckReport
+  @Indirect private var context: ReportContext
   /// The finding whose name follows VIOLATES.
   package let violation: ReportedViolation?
   /// The states whose steps wrote values around the last step, the most relevant first; none if Raft explains the failure.
@@ -25,11 +25,12 @@ package struct BehaviorAccount {
     let group = violation?.group ?? (behaviors.first { !$0.value.missingParts.isEmpty } ?? first).key
     guard let behavior = context.symbols.behaviors[group] else { return nil }
     (self.group, self.report, self.context) = (group, report, context)
-    story = (behaviors.count == 1 ? diagnosis.behaviorStory : nil) ?? BehaviorStory(behavior, report: report)
+    let story =
+      (behaviors.count == 1 ? diagnosis.behaviorStory : nil) ?? BehaviorStory(behavior, report: report)
     let needsValues = !(report.verdict == .violates && story.namesCause)
     var words = BehaviorSentences(behavior, sentences: Sentences(symbols: context.symbols))
     if needsValues { words.detail = .values }
-    self.words = words
+    (self.story, self.words) = (story, words)
     related = needsValues ? ValueSlice(behavior, count: Self.relatedMaximum).ranked : []
   }
 

@@ -30,7 +30,7 @@ package struct ClusterAccount {
   }
 
   /// The phases, which decide everything that the account words.
-  package let course: ClusterCourse
+  @Indirect package private(set) var course: ClusterCourse
   /// Nil unless the whole input is one; a short trace of events has no lines to explain.
   package let paste: Paste?
   /// The state as one sentence, which is the title of every output.

@@ -17,7 +17,7 @@ struct PastEvents {
     func shownTime(_ times: TimeWords) -> Int64 { times.isBrief ? line?.time?.nanoseconds ?? time : time }
   }
 
-  private let course: ClusterCourse
+  @Indirect private var course: ClusterCourse
   private let words: StatisticsSentences
   private let times: TimeWords
   private var events: [Event] = []

@@ -15,7 +15,7 @@ struct ServerRows {
     var incident: Incident?
   }
 
-  let course: ClusterCourse
+  @Indirect private(set) var course: ClusterCourse
   let words: StatisticsSentences
   let times: TimeWords
 

@@ -22,7 +22,7 @@ struct StateParagraph {
   private(set) var claims: [Claim] = []
   private(set) var stated = Stated()
 
-  private let course: ClusterCourse
+  @Indirect private var course: ClusterCourse
   private let phase: Phase
   private let ledger: Ledger
   private let words: StatisticsSentences

@@ -6,8 +6,8 @@ package struct InputAccount {
   package static let guessNotice =
     "No mapping describes this log, so its servers, roles and terms were guessed and may be wrong. A verdict needs a mapping."
 
-  let report: CheckReport
-  let context: ReportContext
+  @Indirect private(set) var report: CheckReport
+  @Indirect private(set) var context: ReportContext
   let diagnosis: Diagnosis
   private let places: LinePlaces
   private let nameWidth: Int

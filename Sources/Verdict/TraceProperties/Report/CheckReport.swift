@@ -35,7 +35,7 @@ public struct CheckReport: Sendable {
   /// What the replay against Raft's steps found; nil where it was not asked for.
   public var conformance: ConformanceResult?
   /// Why the verdict cannot be `conforms`, whatever the properties say.
-  package internal(set) var reservation: Reservation?
+  @Indirect package internal(set) var reservation: Reservation?
   /// The places in server logs at which the order of the lines is in doubt.
   package internal(set) var orderDoubts: [OrderDoubts.Place] = []
   /// The collector's labels of the clusters that were checked separately, if there are several.

@@ -1,7 +1,7 @@
 package import TraceCore
 
 /// Everything that the leaderships, the availability and the final state of a group are derived from.
-package struct GroupEvidence {
+package final class GroupEvidence {
   package let group: GroupRecord
   package let clock: CommonClock
   let peers: PeerReports

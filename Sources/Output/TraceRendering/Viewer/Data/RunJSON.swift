@@ -9,7 +9,7 @@ struct RunJSON {
   /// The order of `FATES` in data.js.
   private enum Fate: Int { case delivered, lost, pending, unknown, implied }
 
-  private let run: ViewerRun
+  @Indirect private var run: ViewerRun
   private let words: StepSentences
   private let symbols: TraceSymbols
   private let servers: [ServerID]

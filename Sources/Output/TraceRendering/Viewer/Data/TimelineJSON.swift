@@ -6,7 +6,7 @@ struct TimelineJSON {
   /// With more bars than this, the page draws the roles from the events that it holds.
   private static let barMaximum = 30_000
 
-  let run: ViewerRun
+  @Indirect private(set) var run: ViewerRun
 
   func write(to json: inout JSONWriter, texts: inout NumberedValues<String>) {
     let rows = run.scenes.flatMap(\.rows)

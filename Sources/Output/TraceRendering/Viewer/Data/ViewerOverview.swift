@@ -22,7 +22,7 @@ struct ViewerOverview {
   private var omittedIncidents = 0
   /// The kinds of warnings that add nothing, because the incidents explain every warning of the kind.
   private var explainedWarnings: [String] = []
-  private let account: ClusterAccount?
+  @Indirect private var account: ClusterAccount?
   private let words: StatisticsSentences
 
   /// - Parameter clusters: the statistics of the group; there are several if the logs are of several clusters.

@@ -57,7 +57,7 @@ package struct ViewerRecording {
   package static let defaultLimitForLogs = 20_000
   private static let blockCount = 200
 
-  let result: CheckResult
+  @Indirect private(set) var result: CheckResult
   let findings: [ViewerFinding]
   let limit: Int
   let filter: EventFilter

@@ -22,7 +22,7 @@ struct ViewerRun {
 
   let group: GroupID
   /// The model checker's behavior, if each step is one of its states.
-  let behavior: DrawnBehavior?
+  @Indirect private(set) var behavior: DrawnBehavior?
   /// The messages of a behavior, with the steps at their ends; a step is nil if the page lacks it.
   private(set) var deliveries: [(event: TraceEvent, sent: Int?, ended: Int?, isPending: Bool)] = []
   private(set) var steps: [Record] = []
@@ -46,7 +46,7 @@ struct ViewerRun {
   /// Each step's time in nanoseconds, or that of its server's previous step if the timestamp is a stray one.
   private(set) var times: [Int64?] = []
   private(set) var clock = ViewerClock(first: nil)
-  let overview: ViewerOverview
+  @Indirect private(set) var overview: ViewerOverview
   let conditions: ConditionPlacement
   private var stepsOfLines: [SourcePosition: [Int]] = [:]
 

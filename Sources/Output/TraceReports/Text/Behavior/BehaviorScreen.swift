@@ -3,8 +3,8 @@ import TraceFormat
 
 /// The text report for the author of a specification: which action is wrong, and where it is defined.
 struct BehaviorScreen {
-  let whole: ReportText
-  let account: BehaviorAccount
+  @Indirect private(set) var whole: ReportText
+  @Indirect private(set) var account: BehaviorAccount
 
   /// The fewest steps to which the table shrinks to fit the screen, if it has a wrong step and no values.
   private static let stepMinimum = 4

@@ -4,7 +4,7 @@ import TraceFormat
 /// The text report of a comparison: where two traces first differ, how, and how they continue.
 public struct ComparisonText {
   let report: ComparisonReport
-  let words: ComparisonWords
+  @Indirect private(set) var words: ComparisonWords
   let options: TextOptions
 
   /// The most servers that are listed individually, unless details are requested.

@@ -3,7 +3,7 @@ package import TraceFormat
 
 /// Describes the content of two traces, each with its own names.
 package struct ComparisonWords {
-  let context: ComparisonContext
+  @Indirect private(set) var context: ComparisonContext
   private let sentences: Sides<Sentences>
 
   package init(_ context: ComparisonContext) {

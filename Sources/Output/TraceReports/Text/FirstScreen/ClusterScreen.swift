@@ -3,8 +3,8 @@ import TraceFormat
 
 /// The text report for an operator: whether the cluster works now, why not, what to do, and what happened earlier.
 struct ClusterScreen {
-  private let frame: ScreenFrame
-  private let account: ClusterAccount
+  @Indirect private var frame: ScreenFrame
+  @Indirect private var account: ClusterAccount
   private let findings: [ClusterAccount.Finding]
   /// The findings that are incidents.
   private let faults: [IncidentSentences]

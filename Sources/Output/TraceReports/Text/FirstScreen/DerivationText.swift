@@ -4,7 +4,7 @@ import TraceFormat
 /// What `check --why` adds: how the headline and its cause follow from the lines, and with `--details` all the rest.
 struct DerivationText {
   private let options: TextOptions
-  private let headline: Headline
+  @Indirect private var headline: Headline
   private let diagnosis: Diagnosis
   private let words: StatisticsSentences
   private let rows: EventRows

@@ -4,10 +4,10 @@ import TraceFormat
 /// The parts that all first screens share: the verdict at the top, and what was read and what to run next at the bottom.
 struct ScreenFrame {
   /// The full report, of which a screen is a summary.
-  let whole: ReportText
+  @Indirect private(set) var whole: ReportText
   let diagnosis: Diagnosis
-  let headline: Headline
-  let input: InputAccount
+  @Indirect private(set) var headline: Headline
+  @Indirect private(set) var input: InputAccount
   let words: StatisticsSentences
   let rows: EventRows
 

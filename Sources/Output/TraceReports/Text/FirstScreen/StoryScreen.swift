@@ -3,7 +3,7 @@ import TraceFormat
 
 /// The first screen of a violation or a test: the tester's failure, the story in one list, its cause and its rule.
 struct StoryScreen {
-  private let frame: ScreenFrame
+  @Indirect private var frame: ScreenFrame
 
   init(_ frame: ScreenFrame) { self.frame = frame }
 

@@ -5,7 +5,7 @@ import TraceFormat
 public struct StatisticsMarkdown {
   private let report: StatisticsReport
   private let words: StatisticsSentences
-  private let account: ClusterAccount?
+  @Indirect private var account: ClusterAccount?
 
   public init(_ report: StatisticsReport, context: ReportContext) {
     self.report = report

@@ -7,11 +7,11 @@ public struct StatisticsText {
   private static let column = 18
 
   private let report: StatisticsReport
-  private let context: ReportContext
+  @Indirect private var context: ReportContext
   private let options: TextOptions
   private let words: StatisticsSentences
   private let rows: EventRows
-  private let account: ClusterAccount?
+  @Indirect private var account: ClusterAccount?
 
   public init(_ report: StatisticsReport, context: ReportContext, options: TextOptions = TextOptions()) {
     self.report = report
