@@ -2,7 +2,7 @@
 
 SWIFT ?= swift
 BUILD  = $(SWIFT) build --explicit-target-dependency-import-check error $(SWIFT_FLAGS)
-TRACE  = .build/debug/raft-trace
+TRACE  = .build-demo/release/raft-trace
 # The variable turns on the flags for the compiler and the linker in Package.swift.
 TUNED  = RAFT_TRACE_TUNED=1
 OPTIMIZED = --configuration release -debug-info-format none
@@ -27,8 +27,9 @@ TARGET  = $(call home,$(DESTDIR))$(call home,$(PREFIX))
 
 .PHONY: demo test quick test-swift test-browser test-recordings test-clusters test-live-etcd test-spark spark-tools test-go go-tools test-tlc benchmark fuzz fuzz-briefly sanitize images tools release install uninstall package test-package client lint build without-graphviz protobuf dependencies clean
 
+# Compiling whole modules without optimization is the fastest build.
 demo: dependencies
-	$(BUILD) --product raft-trace
+	$(BUILD) $(OPTIMIZED) -Xswiftc -Onone --disable-index-store --scratch-path .build-demo --product raft-trace
 	$(TRACE) check $(LOGS) || test $$? -eq 1
 	$(TRACE) render $(MODEL) -o raft-trace-demo.svg
 	$(TRACE) render $(LOGS) --view space-time -o raft-trace-demo-sequence.svg
@@ -185,4 +186,4 @@ protobuf:
 	cd Sources/Input/SpecTraces/FizzBee && protoc --swift_out . fizzbee.proto
 
 clean:
-	rm -rf .build .build-quick .build-fuzz .build-sanitize .build-without-graphviz .build-client .build-browser .build-spark .build-benchmark .build-clusters .build-package .build-actionlint .build-tlc dist raft-trace-demo*
+	rm -rf .build .build-demo .build-quick .build-fuzz .build-sanitize .build-without-graphviz .build-client .build-browser .build-spark .build-benchmark .build-clusters .build-package .build-actionlint .build-tlc dist raft-trace-demo*

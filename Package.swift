@@ -33,7 +33,7 @@ func tunedLinking(_ flags: [String]) -> [LinkerSetting] {
 /// With `-enable-testing`, the tests link the same compiled code as the program.
 let optimized = tuned(
   "-enable-testing", "-enforce-exclusivity=unchecked", "-Xfrontend",
-  "-disable-concrete-type-metadata-mangled-name-accessors")
+  "-disable-concrete-type-metadata-mangled-name-accessors", "-Xfrontend", "-function-sections")
 
 /// For targets whose code does not run once for each line, event or state.
 let compact = tuned("-Osize")
@@ -59,7 +59,8 @@ let standalone = tunedLinking(
     "-static-stdlib", "-lCoreFoundation", "-l_FoundationICU", "-l_FoundationCShims",
     "-l_FoundationCollections",
   ]
-    + ["-lswiftSynchronization", "-Xlinker", "--no-export-dynamic", "-Xlinker", "--defsym=icudt76_dat=0"])
+    + ["-lswiftSynchronization", "-Xlinker", "--no-export-dynamic", "-Xlinker", "--defsym=icudt76_dat=0"]
+    + ["-Xlinker", "--icf=safe"])
 
 /// SwiftPM rebuilds a target only when a direct dependency changes, so targets name those whose code they inline.
 let reading: [Target.Dependency] = ["TraceCore", "TraceIO", "TraceReading"]
