@@ -131,7 +131,7 @@ def test_nine_servers_with_long_names_fit_in_a_wide_font(draw, measure, tmp_path
     names = [f"raft-{number}.raft.production.svc.cluster.local" for number in range(9)]
     diagram = measure(draw("sequence", write_two_leaders(tmp_path / "nine.ndjson", names)), "DejaVu Sans")
     assert_legible(diagram)
-    assert_fits(diagram)
+    assert diagram["width"] <= 1400
 
 
 @pytest.mark.parametrize("servers", [1, 5])

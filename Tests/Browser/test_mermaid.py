@@ -16,6 +16,7 @@ PARSE = r"""async source => {
   const name = id => decode(db.getActors().get(id).description);
   const statements = db.getMessages().filter(statement => statement.from && statement.to);
   return {
+    title: decode(db.getDiagramTitle()),
     participants: [...db.getActors().keys()].map(name),
     messages: statements.filter(s => s.type !== db.LINETYPE.NOTE).map(s => [name(s.from), name(s.to), decode(s.message)]),
     notes: statements.filter(s => s.type === db.LINETYPE.NOTE).map(s => decode(s.message.replaceAll('<br/>', ' '))),
@@ -26,7 +27,8 @@ PARSE = r"""async source => {
 DRAWN_TEXTS = """async source => {
   document.body.innerHTML = (await mermaid.render('drawn', source)).svg;
   const texts = selector => [...document.querySelectorAll(selector)].map(text => text.textContent);
-  return {participants: texts('text.actor'), notes: texts('text.noteText'), messages: texts('text.messageText')};
+  const title = texts('svg > text:not([class])')[0];
+  return {title, participants: texts('text.actor'), notes: texts('text.noteText'), messages: texts('text.messageText')};
 }"""
 
 KEYWORD_TEXT = """accDescr accTitle activate actor alt and as autonumber box break create critical deactivate destroy
@@ -82,8 +84,8 @@ def test_two_leaders_are_drawn_with_their_votes_and_restarts(draw, parse):
         ["n2", "n3", "RequestVote, term 2"],
         ["n3", "n2", "vote granted"],
     ]
-    assert diagram["notes"][0].startswith("Violates ElectionSafety: n2 and n3 were both elected leader in term 2")
-    restart = r"restarts in term 0 with an empty log \(2\) cause, n2.log:93 \d\d:\d\d:\d\d\.\d{3}"
+    assert diagram["title"] == "n2 and n3 were both elected leader in term 2"
+    restart = r"restarts in term 0 with an empty log \(2\) the cause, n2.log:93 \d\d:\d\d:\d\d\.\d{3}"
     assert any(re.fullmatch(restart, note) for note in diagram["notes"])
 
 
@@ -107,4 +109,4 @@ def test_any_name_is_drawn_as_it_is(draw, mermaid, parse, tmp_path, names):
 def test_any_title_is_drawn_as_it_is(draw, mermaid, tmp_path):
     trace = write_two_leaders(tmp_path / "t.ndjson", ["a", "b", "c"])
     for title in SYNTAX:
-        assert mermaid.evaluate(DRAWN_TEXTS, draw(f"--title={title}", trace))["notes"][0] == title
+        assert mermaid.evaluate(DRAWN_TEXTS, draw(f"--title={title}", trace))["title"] == title

@@ -56,7 +56,7 @@ def test_opens_on_the_finding_without_a_request(page, viewer):
     page.goto(url)
     expect(page.locator("h1")).to_have_text("VIOLATES ElectionSafety n2 and n3 were both elected leader in term 2")
     expect(page.locator(".report")).to_contain_text("Cause: n2 and n3 restarted with empty state")
-    assert page.locator(".number text").all_text_contents() == ["1", "2", "3", "4"]
+    assert page.locator(".number text").all_text_contents() == ["1", "2", "2", "3"]
     assert page.locator(".row .tag").all_inner_texts() == ["origin", "the cause", "the cause", "the result"]
     for tag in page.locator(".row .tag").all():
         expect(tag).to_be_in_viewport()
@@ -269,7 +269,7 @@ def test_keeps_windows_beyond_the_limit(page, viewer, tmp_path):
     events = [*commits[:1000], elected("n1", 1), *commits[1000:2000], elected("n2", 1), *commits[2000:]]
     page.goto(viewer("--max", "200", write_trace(tmp_path / "long.ndjson", events)))
     expect(page.locator(".notice")).to_contain_text("This page holds 200 of 3,002 events: windows around the findings")
-    assert page.locator(".row .tag").all_inner_texts() == ["proof", "proof"]
+    assert page.locator(".row .tag").all_inner_texts() == ["origin", "the violation"]
     expect(page.locator(".cut").first).to_contain_text("events omitted")
     expect(page.locator("table.servers tr", has_text="n3").locator("td").last).to_have_text("2000")
     press(page, "a", "End")

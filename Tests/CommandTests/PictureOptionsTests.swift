@@ -94,7 +94,7 @@ struct PictureOptionsTests {
     let command = "raft-trace render --view \(view) --output-format svg -o - elm.log fir.log"
     let outcome = try sandbox.run(command)
     #expect(
-      outcome.output.contains(view == "timeline" ? ">61 s so far<" : "down for 61 s")
+      outcome.output.contains("probably down")
         && outcome.errors.contains("--all draws everything"),
       "\(outcome.errors)")
     let omission = view == "timeline" ? ">All logs<" : "The earlier part of the logs"

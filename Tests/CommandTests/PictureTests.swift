@@ -37,7 +37,7 @@ struct PictureTests {
     ])
   func citedEntries(run: String, index: Int) throws {
     let svg = try render("--as svg", "Tests/Fixtures/RealClusters/\(run)/n?.log.gz")
-    #expect(svg.contains(try Regex(#"font-weight="bold" text-anchor="middle">\#(index)</text>"#)))
+    #expect(svg.contains(try Regex(#"font-weight="bold"[^>]*>\#(index)</text>"#)))
   }
 
   @Test("No row of the viewer only repeats a server's name")
@@ -119,7 +119,7 @@ struct PictureTests {
       ("-o x.svg samples/etcd-leader-killed", "the phases of 3 servers"),
       ("-o x.png samples/etcd-leader-killed", "the phases of 3 servers"),
       ("-o x.svg samples/etcd-two-leaders", "3 steps of 113 events"),
-      ("-o x.svg Tests/Fixtures/Labs/LOOP", "the test of 3 servers"),
+      ("-o x.svg Tests/Fixtures/Labs/commit-stalled/trace.ndjson", "the test of 3 servers"),
       ("-o x.dot samples/etcd-leader-killed", "events"), ("-o x.pdf samples/etcd-leader-killed", "events"),
       ("--max-nodes 4 -o x.svg samples/etcd-leader-killed", "events"),
     ])

@@ -24,12 +24,12 @@ struct RenderTests {
     #expect(try sandbox.bytes(of: "two.\(ending)") == bytes)
   }
 
-  @Test("The diagram names the violated properties and the lines of the proof", arguments: ["svg", "mmd"])
+  @Test("The diagram states the wrong step, and cites its lines", arguments: ["svg", "mmd"])
   func violation(_ ending: String) throws {
     let sandbox = try Sandbox()
     _ = try sandbox.run("raft-trace render \(Self.sample) -o picture.\(ending)")
     let text = try sandbox.text(of: "picture.\(ending)")
-    for word in ["ElectionSafety", "OneVotePerTerm", "VoteDurable", "votes for n2"] {
+    for word in ["forgot its vote", "the wrong step", "trace.ndjson:8"] {
       #expect(text.contains(word), "\(word)")
     }
   }

@@ -49,8 +49,11 @@ package struct LogLineScanner {
   ///
   /// A fatal level is part of the message, because it says more than "error".
   package static func startOfMessage(in line: [UInt8]) -> Int {
+    // Without a level, nothing shows that brackets are the logger's.
+    guard let header = LineHeader(line.span) else {
+      return LineHeader.startOfMessage(in: line, after: 0, skipsTags: false)
+    }
     let afterTime = LineHeader.startOfMessage(in: line, after: 0)
-    guard let header = LineHeader(line.span) else { return afterTime }
     let word = line.span.skippingBack(from: header.end) { $0.isLetter }
     // A level that follows plain words is part of the message.
     let before = line[min(afterTime, word)..<word].split(separator: UInt8(ascii: " "))
@@ -58,6 +61,7 @@ package struct LogLineScanner {
       return afterTime
     }
     guard header.level != .fatal else { return word > 0 && line[word - 1].is("[") ? word - 1 : word }
-    return LineHeader.startOfMessage(in: line, after: header.end)
+    let hasTime = Timestamp.first(in: line.span.extracting(first: word), limit: 64) != nil
+    return LineHeader.startOfMessage(in: line, after: header.end, skipsTimes: !hasTime)
   }
 }

@@ -1,7 +1,9 @@
 /// The end of a header.
 extension LineHeader {
   /// Skips the timestamp, the source file and the marks that loggers put between the level and the message.
-  static func startOfMessage(in line: [UInt8], after levelEnd: Int) -> Int {
+  static func startOfMessage(
+    in line: [UInt8], after levelEnd: Int, skipsTimes: Bool = true, skipsTags: Bool = true
+  ) -> Int {
     var position = levelEnd
     if levelEnd == 0 {
       position = LinePrefix.contents(of: line.span)?.lowerBound ?? 0
@@ -19,9 +21,9 @@ extension LineHeader {
     while true {
       while position < line.count, " \t]>|):-".utf8.contains(line[position]) { position += 1 }
       guard position < line.count else { return levelEnd }
-      if let time = Timestamp.read(line.span, at: position), time.hasSeconds {
+      if skipsTimes, let time = Timestamp.read(line.span, at: position), time.hasSeconds {
         position = time.end
-      } else if let end = endOfTag(in: line, at: position) {
+      } else if skipsTags, let end = endOfTag(in: line, at: position) {
         position = end
       } else {
         return position

@@ -274,8 +274,15 @@ extension Comparisons {
       argument.leader = own.server
       return argument
     case .differentEntriesCommitted(let index, _, _), .entriesDiffer(let index, _):
-      let held = lines.compactMap { line in line.statement.entry.map { (server: line.server, entry: $0) } }
-        .filter { $0.entry.index == index }
+      let all = lines.compactMap { line in line.statement.entry.map { (server: line.server, entry: $0) } }
+      let held = all.filter { $0.entry.index == index }
+      if held.count == 1, let term = held[0].entry.term.value,
+        let later = all.first(where: { $0.entry.index > index && $0.entry.term.value ?? term < term })
+      {
+        var argument = by(later.server).entries(held[0], later, areApplied: false)
+        argument.conclusion = "Terms never fall within a log, so their entries at index \(index) differ."
+        return argument
+      }
       guard let a = held.first, let b = held.last,
         !a.entry.term.agrees(with: b.entry.term) || !a.entry.payload.agrees(with: b.entry.payload)
       else { return nil }

@@ -250,7 +250,9 @@ struct PhaseTimeline {
       HistoryStrip(lanes, left: chart.axis.left).draw(
         shown: [chart.axis.window], caption: "shown above", on: &page)
     }
+    let (group, sentences) = (lanes.course.group.group, lanes.words.sentences)
     let footer = [
+      sentences.symbols.isUnnamed(group) ? nil : "The group is \(sentences.name(group)).",
       chart.pins.contains(where: \.note.isWrong) ? "A fault may begin before its first line." : nil,
       chart.axis.isToScale ? nil : "The phases are not to scale.",
       chart.hasGuess ? "A dashed outline marks a guess." : nil,
