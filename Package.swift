@@ -33,10 +33,14 @@ func tunedLinking(_ flags: [String]) -> [LinkerSetting] {
 /// With `-enable-testing`, the tests link the same compiled code as the program.
 let optimized = tuned(
   "-enable-testing", "-enforce-exclusivity=unchecked", "-Xfrontend",
-  "-disable-concrete-type-metadata-mangled-name-accessors", "-Xfrontend", "-function-sections")
+  "-disable-concrete-type-metadata-mangled-name-accessors", "-Xfrontend", "-function-sections", "-Xfrontend",
+  "-disable-llvm-verify")
 
 /// For targets whose code does not run once for each line, event or state.
 let compact = tuned("-Osize")
+
+/// For targets whose code runs once for each report or picture; it compiles in a third of the time.
+let runsOnce = compact + tuned("-Xfrontend", "-disable-sil-perf-optzns")
 
 /// The tests link the optimized libraries, but optimizing the tests themselves would take longer than running them.
 let unoptimized = tuned("-Onone")
@@ -51,16 +55,12 @@ let unoptimized = tuned("-Onone")
   let allowsCopies: [LinkerSetting] = []
 #endif
 
-/// Links the Swift runtime into the program, without ICU's locale data.
+/// Links the Swift runtime into the program.
 ///
 /// `swift build --static-swift-stdlib` would compile libraries that the tests cannot link.
 let standalone = tunedLinking(
-  [
-    "-static-stdlib", "-lCoreFoundation", "-l_FoundationICU", "-l_FoundationCShims",
-    "-l_FoundationCollections",
-  ]
-    + ["-lswiftSynchronization", "-Xlinker", "--no-export-dynamic", "-Xlinker", "--defsym=icudt76_dat=0"]
-    + ["-Xlinker", "--icf=safe"])
+  ["-static-stdlib", "-l_FoundationCShims", "-l_FoundationCollections", "-lswiftSynchronization"]
+    + ["-Xlinker", "--no-export-dynamic", "-Xlinker", "--icf=safe"])
 
 /// SwiftPM rebuilds a target only when a direct dependency changes, so targets name those whose code they inline.
 let reading: [Target.Dependency] = ["TraceCore", "TraceIO", "TraceReading"]
@@ -117,7 +117,6 @@ let package = Package(
   dependencies: [
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.0"),
     .package(url: "https://github.com/apple/swift-protobuf", from: "1.39.0"),
-    .package(url: "https://github.com/jpsim/Yams", from: "6.2.0"),
     .package(url: "https://github.com/swhitty/FlyingFox", from: "0.27.0"),
   ],
   // A target depends only on those before it. Documentation/Architecture.md describes the stages.
@@ -125,6 +124,7 @@ let package = Package(
     .systemLibrary(name: "CAllocator", path: "Sources/Support/CAllocator"),
     .systemLibrary(name: "CArchive", path: "Sources/Support/CArchive", providers: [.apt(["libarchive-dev"])]),
     .systemLibrary(name: "CGraphviz", providers: [.apt(["libgraphviz-dev"])]),
+    .systemLibrary(name: "CYAML", path: "Sources/Support/CYAML", providers: [.apt(["libyaml-dev"])]),
     .systemLibrary(name: "CZlib", path: "Sources/Support/CZlib", providers: [.apt(["zlib1g-dev"])]),
     .systemLibrary(name: "CZstd", path: "Sources/Support/CZstd", providers: [.apt(["libzstd-dev"])]),
     .target(
@@ -139,7 +139,7 @@ let package = Package(
     library("Input/TraceIO", ["TraceCore", "CAllocator", "CArchive", "CZlib", "CZstd"], settings: inlinable),
     library("Model/RaftModel", ["TraceCore"]),
     library("Verdict/TraceEvidence", ["TraceCore"], settings: inlinable),
-    library("Support/MappingSyntax", ["TraceCore", "TraceIO", .product(name: "Yams", package: "Yams")]),
+    library("Support/MappingSyntax", ["TraceCore", "TraceIO", "CYAML"]),
     library("Input/TraceReading", ["TraceCore", "TraceIO"], settings: inlinable),
 
     library("Input/LoggedErrors", ["TraceCore", "TraceIO", "MappingSyntax", "BuiltInMappings"]),
@@ -155,12 +155,12 @@ let package = Package(
     library("Tools/TraceComparison", ["TraceCore", "TraceEvidence"], settings: compact),
 
     library(
-      "Diagnosis/TraceDiagnosis", ["TraceCore", "TraceEvidence", "LoggedErrors", "TraceHistory"],
+      "Diagnosis/TraceDiagnosis", ["TraceCore", "TraceIO", "TraceEvidence", "LoggedErrors", "TraceHistory"],
       settings: compact),
 
     library(
       "Diagnosis/TraceStatistics",
-      ["TraceCore", "TraceEvidence", "LoggedErrors", "TraceHistory", "TraceDiagnosis"]),
+      ["TraceCore", "TraceEvidence", "LoggedErrors", "TraceHistory", "TraceDiagnosis"], settings: compact),
     library("TraceFormat", inlined + ["MappingSyntax", "ServerLogs", "SpecTraces", "SystemTraces"]),
 
     library(
@@ -173,16 +173,16 @@ let package = Package(
       ]),
     library("RaftTraceChecker", analyses),
 
-    library("Output/TraceWording", checker, settings: compact),
-    library("Output/TraceReports", checker + ["TraceWording"], settings: compact),
-    library("Output/TraceDiagrams", checker + ["TraceWording"], settings: compact),
+    library("Output/TraceWording", checker, settings: runsOnce),
+    library("Output/TraceReports", checker + ["TraceWording"], settings: runsOnce),
+    library("Output/TraceDiagrams", checker + ["TraceWording"], settings: runsOnce),
     library("Output/TraceRendering", rendering + ["ViewerAssets"], settings: compact),
     library(
       "Tools/ExplorerServer",
       rendering + [
         "TraceRendering", "WhiteboardAssets",
         .product(name: "FlyingSocks", package: "FlyingFox"),
-      ], settings: compact),
+      ], settings: runsOnce),
     library("Output/GraphvizLayout", [.target(name: "CGraphviz", condition: graphviz)]),
     .executableTarget(
       name: "raft-trace",
@@ -191,7 +191,7 @@ let package = Package(
         .target(name: "GraphvizLayout", condition: graphviz),
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ],
-      swiftSettings: strict + optimized + compact, linkerSettings: standalone),
+      swiftSettings: strict + optimized + runsOnce, linkerSettings: standalone),
 
     .target(
       name: "RaftTraceTestSupport",

@@ -1,25 +1,23 @@
-import Yams
-
 /// A node of a mapping's YAML, with the file and line that errors cite.
 package struct MappingNode {
-  let node: Node
-  let file: String
+  package typealias Pair = (key: MappingNode, value: MappingNode)
 
-  package var line: Int? { node.mark?.line }
+  enum Value {
+    case text(String)
+    case list([MappingNode])
+    case map([Pair])
+  }
+
+  let value: Value
+  let file: String
+  package let line: Int?
 
   /// The root of a file.
   package static func root(of text: String, file: String) throws(MappingError) -> MappingNode {
-    do {
-      // All scalars are used as text. The default resolver would run regular expressions on each to guess its type.
-      guard let node = try Parser(yaml: text, resolver: .basic).singleRoot() else {
-        throw MappingError(file: file, line: 1, found: "nothing", expected: "a mapping")
-      }
-      return MappingNode(node: node, file: file)
-    } catch let error as MappingError {
-      throw error
-    } catch {
-      throw MappingError(error, file: file)
+    guard let root = try YAMLParser.root(of: text, file: file) else {
+      throw MappingError(file: file, line: 1, found: "nothing", expected: "a mapping")
     }
+    return root
   }
 
   package func error(found: String, expected: String) -> MappingError {
@@ -36,8 +34,8 @@ package struct MappingNode {
   }
 
   package func text() throws(MappingError) -> String {
-    guard case .scalar(let scalar) = node else { throw error(found: kind, expected: "a string") }
-    return scalar.string
+    guard case .text(let text) = value else { throw error(found: kind, expected: "a string") }
+    return text
   }
 
   /// The text without trailing spaces, which are also trimmed from log lines.
@@ -67,21 +65,21 @@ package struct MappingNode {
   }
 
   /// Whether it has keys and values.
-  package var isMap: Bool { if case .mapping = node { true } else { false } }
+  package var isMap: Bool { if case .map = value { true } else { false } }
 
   /// The elements of a list; a single text is a list of one.
   package func list() throws(MappingError) -> [MappingNode] {
-    switch node {
-    case .sequence(let nodes): return nodes.map { MappingNode(node: $0, file: file) }
-    case .scalar: return [self]
-    case .mapping, .alias: throw error(found: kind, expected: "a list")
+    switch value {
+    case .list(let nodes): return nodes
+    case .text: return [self]
+    case .map: throw error(found: kind, expected: "a list")
     }
   }
 
   /// The keys and values of a table, in order, each key once.
-  package func pairs() throws(MappingError) -> [(key: MappingNode, value: MappingNode)] {
-    guard case .mapping(let pairs) = node else { throw error(found: kind, expected: "keys and values") }
-    return pairs.map { (MappingNode(node: $0.key, file: file), MappingNode(node: $0.value, file: file)) }
+  package func pairs() throws(MappingError) -> [Pair] {
+    guard case .map(let pairs) = value else { throw error(found: kind, expected: "keys and values") }
+    return pairs
   }
 
   /// The values of a table whose keys are known.
@@ -100,29 +98,10 @@ package struct MappingNode {
   }
 
   private var kind: String {
-    switch node {
-    case .scalar: "a string"
-    case .mapping: "keys and values"
-    case .sequence: "a list"
-    case .alias: "an alias"
-    }
-  }
-}
-
-extension MappingError {
-  fileprivate init(_ error: any Error, file: String) {
-    switch error as? YamlError {
-    case .duplicatedKeysInMapping(let duplicates, let context):
-      self.init(
-        file: file, line: context.mark.line, found: "the key \"\(duplicates.first ?? "")\" twice",
-        expected: "each key once")
-    case .scanner(_, let problem, let mark, _), .parser(_, let problem, let mark, _),
-      .composer(_, let problem, let mark, _):
-      self.init(file: file, line: mark.line, found: "a syntax error (\(problem))", expected: "valid YAML")
-    case .reader(let problem, _, _, _):
-      self.init(file: file, line: nil, found: "a syntax error (\(problem))", expected: "valid YAML")
-    case .no, .memory, .writer, .emitter, .representer, .dataCouldNotBeDecoded, nil:
-      self.init(file: file, line: nil, found: "\(error)", expected: "YAML")
+    switch value {
+    case .text: "a string"
+    case .map: "keys and values"
+    case .list: "a list"
     }
   }
 }
