@@ -20,6 +20,7 @@ struct GroupAnalysis {
 
   var report: StatisticsReport.Group {
     var analysis = HistoryAnalysis(group, hosts)
+    if let report = reportIfQuiet(analysis) { return report }
     let diagnosis = GroupDiagnosis(
       &analysis, errors: errors, allFiles: allFiles, isDrawn: options.includesTimeline)
     let history = diagnosis.history
@@ -44,6 +45,20 @@ struct GroupAnalysis {
       WarningEvidence(group, diagnosis, answers, incidents: report.incidents, divergences: divergences)
       .warnings
     report.warnings += progressWarnings(diagnosis.ledger)
+    return report
+  }
+
+  /// The report without a ledger, if nothing happened in one of very many groups, and the caller needs no details of it.
+  private func reportIfQuiet(_ analysis: HistoryAnalysis) -> StatisticsReport.Group? {
+    let isOneOfMany = !keepsLedger && errors == nil && !group.symbols.isUnnamed(group.group)
+    guard !options.describesQuietGroups, isOneOfMany, divergences.isEmpty, analysis.isQuiet,
+      LostEntries(group: group, missing: missingEntries).answer.facts.isEmpty
+    else { return nil }
+    var report = StatisticsReport.Group(
+      group: group.group, servers: group.servers.map(\.server), answers: [Clock(group: group).answer],
+      history: analysis.history, timeline: .empty)
+    report.shownLeaderships = analysis.history.leaderships(in: group.period)
+    report.keyEvents = keyEvents
     return report
   }
 

@@ -238,6 +238,8 @@ public struct StatisticsOptions: Sendable {
   public var window = TimeWindow()
   /// False leaves each group's timeline empty, which saves memory if no diagram is drawn.
   package var includesTimeline = true
+  /// False leaves out the final state and the answers of a group that is quiet and one of very many, which no first screen shows.
+  package var describesQuietGroups = true
 
   public init() {}
 }

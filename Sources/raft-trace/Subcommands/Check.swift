@@ -114,6 +114,7 @@ struct Check: Subcommand {
   private var statistics: StatisticsOptions {
     var options = window.statistics
     options.includesTimeline = output == .markdown
+    options.describesQuietGroups = output != .text || details || why || mode.follow
     return options
   }
 

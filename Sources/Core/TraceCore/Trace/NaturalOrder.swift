@@ -1,27 +1,22 @@
 /// Sorts names as people do: `n2` before `n10`.
 public enum NaturalOrder {
   public static func isBefore(_ a: String, _ b: String) -> Bool {
-    let (left, right) = (chunks(a), chunks(b))
-    for (x, y) in zip(left, right) where x != y {
+    var (left, right) = (a.utf8[...], b.utf8[...])
+    while !left.isEmpty, !right.isEmpty {
+      let (x, y) = (takeChunk(from: &left), takeChunk(from: &right))
+      guard x != y else { continue }
       if let i = UInt64(x), let j = UInt64(y), i != j { return i < j }
       return x < y
     }
-    return left.count < right.count
+    return !right.isEmpty
   }
 
-  /// The runs of digits and of other characters.
-  private static func chunks(_ text: String) -> [String] {
-    var result: [String] = []
-    var wasDigit: Bool?
-    for scalar in text.unicodeScalars {
-      let isDigit = ("0"..."9").contains(scalar)
-      if isDigit == wasDigit {
-        result[result.count - 1].unicodeScalars.append(scalar)
-      } else {
-        result.append(String(scalar))
-      }
-      wasDigit = isDigit
-    }
-    return result
+  /// Removes the first run of digits, or of other characters.
+  private static func takeChunk(from text: inout Substring.UTF8View) -> String {
+    func isDigit(_ byte: UInt8) -> Bool { byte &- UInt8(ascii: "0") <= 9 }
+    let isNumber = isDigit(text[text.startIndex])
+    let chunk = text.prefix { isDigit($0) == isNumber }
+    text = text[chunk.endIndex...]
+    return String(decoding: chunk, as: UTF8.self)
   }
 }

@@ -232,23 +232,22 @@ package struct GroupRecord {
 
   /// Joins each server's tracks into one record, ordered by first term if all have one, then by timestamp, then by file name.
   private static func join(_ tracks: [ServerTrack], _ symbols: TraceSymbols) -> [ServerRecord] {
-    let byServer = Dictionary(grouping: tracks) { symbols.canonical($0.server) }
+    // A track is large, so only its index is grouped and sorted.
+    let byServer = Dictionary(grouping: tracks.indices) { symbols.canonical(tracks[$0].server) }
     return sorted(Set(byServer.keys), symbols).map { server in
-      let tracks = byServer[server] ?? []
-      let showsTerms = tracks.allSatisfy { $0.firstTerm != nil }
-      let own = tracks.sorted { a, b in
-        let (first, second) = showsTerms ? (a.firstTerm ?? .zero, b.firstTerm ?? .zero) : (.zero, .zero)
-        if first != second { return first < second }
-        if let x = a.first?.time.value, let y = b.first?.time.value, x != y { return x < y }
-        return NaturalOrder.isBefore(symbols[a.file], symbols[b.file])
+      let places = byServer[server] ?? []
+      let showsTerms = places.allSatisfy { tracks[$0].firstTerm != nil }
+      let own = places.sorted { a, b in
+        let (first, second) = (tracks[a].firstTerm ?? .zero, tracks[b].firstTerm ?? .zero)
+        if showsTerms, first != second { return first < second }
+        if let x = tracks[a].first?.time.value, let y = tracks[b].first?.time.value, x != y { return x < y }
+        return NaturalOrder.isBefore(symbols[tracks[a].file], symbols[tracks[b].file])
       }
       // If the server also has a log, its disk contents do not count as a separate incarnation.
-      let isLogged = own.contains { !$0.isFromDisk }
+      let isLogged = own.contains { !tracks[$0].isFromDisk }
       var record = ServerRecord(server)
-      for track in own where !(isLogged && track.isFromDisk) {
-        record.append(track, symbols)
-      }
-      for track in own where isLogged && track.isFromDisk { record.appendTotals(of: track) }
+      for i in own where !(isLogged && tracks[i].isFromDisk) { record.append(tracks[i], symbols) }
+      for i in own where isLogged && tracks[i].isFromDisk { record.appendTotals(of: tracks[i]) }
       return record
     }
   }

@@ -123,13 +123,7 @@ package struct ServerRecord {
     last = track.last ?? last
     heardLeaders += track.heardLeaders.map { (canonical($0.key.server), $0.key.term, $0.value) }
       .sorted { $0.stamp.position < $1.stamp.position }
-    for table in [\Contacts.sent, \.received, \.answered] {
-      for (id, lines) in track.contacts[keyPath: table].sorted(by: { $0.key < $1.key })
-      where canonical(id) != server {
-        contacts[keyPath: table][canonical(id), default: Repetition(lines.first)].count += lines.count
-        contacts[keyPath: table][canonical(id)]?.last = lines.last
-      }
-    }
+    contacts.add(track.contacts, of: server, canonical)
     for id in track.named.keys.sorted() where named[canonical(id)] == nil {
       named[canonical(id)] = track.named[id]
     }

@@ -1,0 +1,61 @@
+import RaftTraceChecker
+import RaftTraceTestSupport
+import Testing
+import TraceFormat
+
+@Suite("Statistics: groups that need no ledger")
+struct QuietGroupTests {
+  /// Makes a group of each of the first prefixes of a run, and compares the reports with and without the shortcut.
+  ///
+  /// - Returns: the number of groups that took the shortcut.
+  private func compare(_ events: [TraceEvent], _ dialect: SourceDialect, _ symbols: TraceSymbols) -> Int {
+    let groups = (1...100).map { symbols.group("g\($0)") }
+    func report(describesQuietGroups: Bool) -> [StatisticsReport.Group] {
+      var options = StatisticsOptions()
+      options.describesQuietGroups = describesQuietGroups
+      var collector = StatisticsCollector(symbols: symbols, options: options)
+      for (number, group) in groups.enumerated() {
+        let prefix = events.prefix(number + 1).map { event in
+          var event = event
+          event.group = group
+          return event
+        }
+        collector.consider(prefix, dialect: dialect)
+      }
+      return collector.finish().groups
+    }
+    let (full, short) = (report(describesQuietGroups: true), report(describesQuietGroups: false))
+    #expect(short.map(\.group) == full.map(\.group))
+    for (a, b) in zip(short, full) {
+      #expect(a.warnings.map(\.kind) == b.warnings.map(\.kind), "\(symbols[a.group])")
+      #expect(a.history.leaderships == b.history.leaderships, "\(symbols[a.group])")
+      #expect(a.keyEvents == b.keyEvents && a.discontinuities.count == b.discontinuities.count)
+    }
+    return short.count { $0.answers.count < StatisticsQuestion.allCases.count }
+  }
+
+  @Test("No beginning of a simulated run loses a warning or a leader")
+  func simulated() throws {
+    var quietCount = 0
+    for seed: UInt64 in 1...6 {
+      let trace = SimulatedCluster.run(seed: seed)
+      quietCount += compare(trace.lines.map(\.event), SourceDialect(), trace.symbols)
+      let run = try SimulatedRun(Features.all[Int(seed)], seed: seed)
+      quietCount += compare(run.events, run.dialect, run.symbols)
+    }
+    #expect(quietCount > 0)
+  }
+
+  @Test(
+    "No beginning of a real cluster's logs loses a warning or a leader",
+    arguments: ["etcd-two-leaders", "etcd-leader-killed"])
+  func recorded(sample: String) throws {
+    let folder = "samples/\(sample)"
+    let names = PackageFile.names(in: folder) { $0.hasSuffix(".log") }
+    let trace = try TestTrace(paths: names.map { "\(PackageFile.root)/\(folder)/\($0)" })
+    let (events, dialect) = (trace.lines.map(\.event), trace.lines[0].dialect)
+    // A report of a problem makes a group eventful at once, so the elections are also tried without them.
+    let elections = events.filter { if case .troubleReported = $0.kind { false } else { true } }
+    #expect(compare(events, dialect, trace.symbols) + compare(elections, dialect, trace.symbols) > 0)
+  }
+}
