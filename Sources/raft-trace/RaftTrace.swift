@@ -58,8 +58,7 @@ struct RaftTrace: ParsableCommand {
       if options.contains("-h"), !options.contains("--help") {
         return try Console.write(HelpPage(of: command).short)
       }
-      var parsed = try parseAsRoot(
-        command.map { try OptionSpellings(command: $0, words: words).translated() } ?? words)
+      var parsed = try parse(words, for: command)
       try parsed.run()
     } catch let error as ValidationError {
       exit(withError: UsageError.report(error.message, of: command))
@@ -75,6 +74,18 @@ struct RaftTrace: ParsableCommand {
       let message = UsageError.message(forUnknownOptionIn: error, of: command)
       exit(withError: message.map { UsageError.report($0, of: command) } ?? error)
     }
+  }
+
+  /// The root's parser prepares the help of all commands, so it is used only for help and for errors.
+  private static func parse(_ words: [String], for command: (any Subcommand.Type)?) throws
+    -> any ParsableCommand
+  {
+    guard let command else { return try parseAsRoot(words) }
+    let words = try OptionSpellings(command: command, words: words).translated()
+    if let parsed = try? command.parseAsRoot(Array(words.dropFirst())), type(of: parsed) == command {
+      return parsed
+    }
+    return try parseAsRoot(words)
   }
 }
 

@@ -235,14 +235,14 @@ package final class Cause: Sendable {
   package static func fill(_ template: String, subject: String, reporter: String, address: String?) -> String
   {
     let values = [subject, reporter, address.map { " at \($0)" } ?? ""]
-    var (result, rest) = ("", template[...])
-    while let brace = rest.firstIndex(of: "{") {
-      result += rest[..<brace]
-      let number = placeholders.firstIndex { rest[brace...].hasPrefix($0) }
+    var (result, rest) = ("", template.utf8[...])
+    while let brace = rest.firstIndex(of: UInt8(ascii: "{")) {
+      result += Substring(rest[..<brace])
+      let number = placeholders.firstIndex { rest[brace...].starts(with: $0.utf8) }
       result += number.map { values[$0] } ?? "{"
-      rest = rest[brace...].dropFirst(number.map { placeholders[$0].count } ?? 1)
+      rest = rest[brace...].dropFirst(number.map { placeholders[$0].utf8.count } ?? 1)
     }
-    return result + rest
+    return result + Substring(rest)
   }
 }
 

@@ -25,6 +25,7 @@ extension MappingNode {
   /// A text about a cause, which may have only the known placeholders.
   func sentence() throws(MappingError) -> String {
     let text = try textOfLine()
+    guard text.utf8.contains(UInt8(ascii: "{")) else { return text }
     guard !Cause.fill(text, subject: "", reporter: "", address: nil).contains("{") else {
       throw error(
         found: "an unknown placeholder in \"\(text)\"", expected: Cause.placeholders.joined(separator: ", "))

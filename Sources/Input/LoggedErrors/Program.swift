@@ -79,6 +79,7 @@ package final class Program: Sendable {
   ///
   /// Nil if unrelated programs have equally many.
   package static func likeliest(of counts: [Program: Int]) -> Program? {
+    if counts.count == 1 { return counts.keys.first }
     let shown = all.filter { counts[$0] != nil }
     let outermost = shown.filter { inner in !shown.contains { $0.parts.contains(inner.name) } }
     let totals = outermost.map { outer in
@@ -92,5 +93,5 @@ package final class Program: Sendable {
 extension Program: Hashable {
   package static func == (a: Program, b: Program) -> Bool { a === b }
 
-  package func hash(into hasher: inout Hasher) { hasher.combine(name) }
+  package func hash(into hasher: inout Hasher) { hasher.combine(ObjectIdentifier(self)) }
 }

@@ -17,6 +17,8 @@ enum CommandChoice {
   /// Throws for an unknown command.
   static func completing(_ words: [String]) throws -> [String] {
     guard let first = words.first else { return [StandardInput.isRedirected ? Check.name : "-h"] }
+    // The names of the later commands are in their help texts, which take long to build.
+    if RaftTrace.commands.contains(where: { $0.name == first }) { return words }
     if first == "help" {
       guard words.count > 1, !words[1].hasPrefix("-"), !(commands + [first]).contains(words[1]) else {
         return words

@@ -56,10 +56,11 @@ import Testing
       #expect(run.length == expected.reduce(0) { $0 + $1.count + 1 })
       #expect(run.last.count == expected.last?.count ?? 0)
       let line = lines[first]
+      let isError = LineHeader(line.span)?.level ?? .routine > .routine
       let plain = BlockScan.Hit(
         header: LineHeader(line.span), hasMappingWord: Self.has(filter.words, in: line),
-        hasCauseWord: Self.has(CauseFilter.builtIn.routineKeywords, in: line),
-        stamp: LineHeader(line.span)?.level ?? .routine > .routine ? LineHeader.Stamp(line.span) : nil)
+        hasCauseWord: isError ? nil : Self.has(CauseFilter.builtIn.routineKeywords, in: line),
+        stamp: isError ? LineHeader.Stamp(line.span) : nil)
       #expect(scan.examine(line.span) == plain, "line \(first)")
       offset += line.count + 1
     }

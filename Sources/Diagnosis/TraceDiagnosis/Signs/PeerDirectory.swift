@@ -1,4 +1,5 @@
 import TraceCore
+import TraceIO
 
 /// Finds the servers that the words of an error name, and compares their addresses.
 struct PeerDirectory {
@@ -131,7 +132,8 @@ struct PeerDirectory {
 
   private static func isAboutCluster(_ error: ErrorGroup) -> Bool {
     // The operating system's "reset by peer" is about any connection.
-    clusterWords.contains(where: error.text.lowercased().replacing("by peer", with: "").contains)
+    let text = Array(error.text.lowercased().utf8).replacing("by peer".utf8, with: [])
+    return clusterWords.contains { text.span.contains(phrase: Array($0.utf8)) }
   }
 
   /// Whether an attempt to connect failed at a port that no peer uses, even if a server runs on that host.

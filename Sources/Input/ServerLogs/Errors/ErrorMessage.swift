@@ -57,14 +57,16 @@ struct ErrorMessage {
     var (errors, others): ([[UInt8]], [[UInt8]]) = ([], [])
     // The fields that the message speaks of, such as `peer-cluster-id` in "cluster ID mismatch", are the ones to quote.
     var mentioned: [[UInt8]] = []
-    let topic = String(decoding: line.value(of: messageKey) ?? [], as: UTF8.self).lowercased()
+    let topic = Array(String(decoding: line.value(of: messageKey) ?? [], as: UTF8.self).lowercased().utf8)
     for (key, value) in line.pairs where key != messageKey && !value.isEmpty && value[0] != UInt8(ascii: "{")
     {
       let path = key.lowercased().split(separator: ".").map { String($0.drop { $0 == "@" }) }
       guard let name = path.last, !headerKeys.contains(name), !KeyedLine.timeKeys.contains(key)
       else { continue }
       let (field, words) = (Array(name.utf8) + [UInt8(ascii: "=")] + value, name.split(separator: "-"))
-      if words.count > 2, topic.contains(words.suffix(2).joined(separator: " ")) { mentioned.append(field) }
+      if words.count > 2, topic.span.contains(phrase: Array(words.suffix(2).joined(separator: " ").utf8)) {
+        mentioned.append(field)
+      }
       if name.hasPrefix("local") { continue }
       if errorKeys.contains(name) || path.count > 1 && errorKeys.contains(path[path.count - 2]) {
         errors.append(value)

@@ -35,12 +35,12 @@ struct ProgramSigns {
   @discardableResult
   mutating func read(_ line: Span<UInt8>) -> Bool {
     guard candidates.count > 1 else { return false }
-    var shown: Set<Program> = []
+    var shown: [Program] = []
     Self.search.search(line.extracting(first: ErrorMessage.lengthMaximum)) { number in
-      shown.insert(Self.signs[number].0)
+      let program = Self.signs[number].0
+      if candidates.contains(program), !shown.contains(program) { shown.append(program) }
       return false
     }
-    shown.formIntersection(candidates)
     guard !shown.isEmpty else { return false }
     for program in shown { counts[program, default: 0] += 1 }
     program = Program.likeliest(of: counts)

@@ -7,8 +7,8 @@ struct BlockScan {
   struct Hit: Equatable {
     let header: LineHeader?
     let hasMappingWord: Bool
-    /// Whether it has a word of a cause that counts below level warning.
-    let hasCauseWord: Bool
+    /// Whether it has a word of a cause that counts below level warning; nil for a warning or an error, which needs none.
+    let hasCauseWord: Bool?
     /// Set for a warning or an error, whose time the error log needs.
     var stamp: LineHeader.Stamp?
   }
@@ -51,11 +51,14 @@ struct BlockScan {
 
   /// Examines a line that is not part of a run.
   mutating func examine(_ line: Span<UInt8>) -> Hit {
-    let sets = search.sets(in: line)
     let header = headers.header(atStartOf: line) ?? parseHeader(of: line)
-    return Hit(
-      header: header, hasMappingWord: sets & 1 != 0, hasCauseWord: sets & 2 != 0,
-      stamp: header?.level ?? .routine > .routine ? LineHeader.Stamp(line) : nil)
+    if let header, header.level > .routine {
+      return Hit(
+        header: header, hasMappingWord: search.sets(in: line, among: 1) != 0, hasCauseWord: nil,
+        stamp: LineHeader.Stamp(line))
+    }
+    let sets = search.sets(in: line, among: 1 | 2)
+    return Hit(header: header, hasMappingWord: sets & 1 != 0, hasCauseWord: sets & 2 != 0)
   }
 
   private mutating func isRoutine(_ range: Range<Int>, in block: Span<UInt8>) -> Bool {

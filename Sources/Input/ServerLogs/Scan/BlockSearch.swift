@@ -38,17 +38,17 @@ struct BlockSearch: Sendable {
     return first
   }
 
-  /// One bit for each set that has a keyword in the text; the first set has the lowest bit.
-  func sets(in text: Span<UInt8>) -> UInt8 {
-    var found: UInt8 = 0
+  /// The bits of the `wanted` sets that have a keyword in the text; the first set has the lowest bit.
+  func sets(in text: Span<UInt8>, among wanted: UInt8) -> UInt8 {
+    var missing = wanted
     long.search(text) { number in
-      found |= setsOfLong[number]
-      return false
+      missing &= ~setsOfLong[number]
+      return missing == 0
     }
-    for (word, set) in short where found & set == 0 && Self.offset(of: word.span, in: text) != nil {
-      found |= set
+    for (word, set) in short where missing & set != 0 && Self.offset(of: word.span, in: text) != nil {
+      missing &= ~set
     }
-    return found
+    return wanted & ~missing
   }
 
   /// Compares the word only where three of its bytes match; with two, most blocks of a log would have a candidate.

@@ -127,7 +127,11 @@ struct KeywordSearch: Sendable {
   private func has(_ entry: Entry, in text: Span<UInt8>, at position: Int) -> Bool {
     let (number, start) = (Int(entry.keyword), position - Int(entry.lead))
     let keyword = (number == 0 ? 0 : ends[number - 1])..<ends[number]
-    return start >= 0 && Platform.bytes(text.extracting(start...), beginWith: bytes.span.extracting(keyword))
+    // Most candidates differ in their first or last byte, which is cheaper to see than a call of memcmp.
+    guard start >= 0, start + keyword.count <= text.count, text[start] == bytes[keyword.lowerBound],
+      text[start + keyword.count - 1] == bytes[keyword.upperBound - 1]
+    else { return false }
+    return Platform.bytes(text.extracting(start...), beginWith: bytes.span.extracting(keyword))
   }
 
   @inline(__always)

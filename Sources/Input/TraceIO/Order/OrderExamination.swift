@@ -36,7 +36,7 @@ final class OrderExamination: @unchecked Sendable {
   }
 
   private func examine() -> Result {
-    var (timed, length) = (TimedLines(clock: clock), 0)
+    var (timed, length) = (TimedLines(clock: clock, capacity: Self.lineMaximum), 0)
     lines.take()?.forEachLine { text, origin in
       timed.append(text, origin)
       length += text.count + 1

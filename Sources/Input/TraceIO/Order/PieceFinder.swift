@@ -24,12 +24,18 @@ struct PieceFinder {
   /// - Parameter indices: the lines of one log.
   init(_ indices: [Int], _ all: [TimedLines.Line]) {
     (self.indices, self.all) = (indices, all)
-    let stamped = indices.indices.compactMap { position in
-      all[indices[position]].time.map { (position: position, time: $0) }
+    var (steps, latest) = (TimeSteps(), Int64?.none)
+    for index in indices {
+      steps.add(from: latest, to: all[index].time)
+      latest = all[index].time ?? latest
     }
-    guard stamped.indices.dropFirst().contains(where: { stamped[$0].time < stamped[$0 - 1].time }) else {
-      return
+    guard steps.falls > 0 else { return }
+    var stamped: [(position: Int, time: Int64)] = []
+    stamped.reserveCapacity(indices.count)
+    for (position, index) in indices.enumerated() {
+      if let time = all[index].time { stamped.append((position, time)) }
     }
+    anchors.reserveCapacity(stamped.count)
     let copies = Self.copyStarts(stamped.map(\.time), stamped.map { all[indices[$0.position]].fingerprint })
     for (k, line) in stamped.enumerated() {
       if let before = anchors.last?.time, k + 1 < stamped.count, !copies.contains(k), !copies.contains(k + 1),

@@ -1,14 +1,15 @@
 /// What the order stage needs to know about the lines of an input, without their text.
 struct TimedLines {
   struct Line {
-    /// Nil for a line without a stamp, which stays with the line before it.
-    var time: Int64?
+    // The order of the stored properties avoids padding.
     /// Equal for copies of a line.
     var fingerprint: UInt64
     /// The number of the line's log, one per pod, host or file; only lines of the same log are compared.
     var log: Int32
     /// The number of the line's Loki stream; each stream is sorted separately.
     var stream: Int32
+    /// Nil for a line without a stamp, which stays with the line before it.
+    var time: Int64?
     /// Whether it is a banner such as `==> Vault server started`, which stays with the line after it.
     var isBanner: Bool
   }
@@ -28,11 +29,14 @@ struct TimedLines {
   private var collectorTimes: [Int64?] = []
   private var latest: (source: LineSource?, log: Int32)?
 
-  init(clock: LineClock) { self.clock = clock }
+  /// - Parameter capacity: the most lines; reserved memory costs nothing until it is used.
+  init(clock: LineClock, capacity: Int = 0) {
+    self.clock = clock
+    lines.reserveCapacity(capacity)
+  }
 
   init(_ entries: [CollectedEntry], clock: LineClock) {
-    self.clock = clock
-    lines.reserveCapacity(entries.count)
+    self.init(clock: clock, capacity: entries.count)
     for entry in entries {
       let text = entry.text
       append(text.span, entry.origin, stream: entry.stream)
@@ -45,7 +49,7 @@ struct TimedLines {
     let (time, log) = (clock.time(of: text, origin), log(of: origin.source))
     lines.append(
       Line(
-        time: time, fingerprint: clock.fingerprint(of: text, origin), log: log, stream: stream,
+        fingerprint: clock.fingerprint(of: text, origin), log: log, stream: stream, time: time,
         isBanner: time == nil && text.matches("==> ")))
     guard let collected = origin.time else { return }
     collectorSteps.add(from: collectorTimes[Int(log)], to: collected)
@@ -100,11 +104,14 @@ extension LineClock {
     let time = isFromProgram ? 0 : UInt64(bitPattern: origin.time ?? 0)
     return text.withUnsafeBytes { bytes in
       var (hash, offset) = (time ^ UInt64(bytes.count), 0)
-      while offset + 8 <= bytes.count {
-        hash = (hash ^ bytes.loadUnaligned(fromByteOffset: offset, as: UInt64.self)) &* 0x9e37_79b9_7f4a_7c15
-        hash ^= hash >> 32
-        offset += 8
+      func word(at offset: Int) -> UInt64 { bytes.loadUnaligned(fromByteOffset: offset, as: UInt64.self) }
+      // One multiplication mixes two words. The first constant is no valid UTF-8, so text cannot cancel it.
+      while offset &+ 16 <= bytes.count {
+        let product = (word(at: offset) ^ 0x9e37_79b9_7f4a_7cf5).multipliedFullWidth(
+          by: word(at: offset &+ 8) ^ hash ^ 0xd6e8_feb8_6659_fd93)
+        (hash, offset) = (product.high ^ product.low, offset &+ 16)
       }
+      if offset &+ 8 <= bytes.count { (hash, offset) = ((hash ^ word(at: offset)).mixed, offset &+ 8) }
       var rest: UInt64 = 0
       for i in offset..<bytes.count { rest = rest << 8 | UInt64(bytes[i]) }
       return (hash.mixed ^ rest).mixed

@@ -34,9 +34,15 @@ struct TimestampScanner {
 
   mutating func timestamp() -> Timestamp? {
     if let (day, clock, spelling) = attempt({ $0.fixedWidth() }) {
-      return finish(day, clock, spelling)
+      guard spelling == .iso, clock.isValid, hasPlainEnd else { return finish(day, clock, spelling) }
+      return timestamp(day, clock, skip("Z") ? (0, true) : nil, spelling)
     }
     return attempt { $0.unixTime() } ?? attempt { $0.dateAndTime() } ?? attempt { $0.timeOfDay() }
+  }
+
+  /// Whether a clock is followed by at most a `Z`, as in `.5Z"` and `.5 [`, so that no zone or `PM` must be looked for.
+  private var hasPlainEnd: Bool {
+    (peek.is("Z") || peek.is(" ")) && byte(at: position + 1).isOne(of: "\"[ \t")
   }
 
   /// A timestamp of fixed width, with `Z`, `+hh`, `+hhmm` or `+hh:mm` if that follows without a space.
@@ -414,12 +420,15 @@ struct TimestampScanner {
 
   /// Consumes all digits and returns the first few as a number, padded with zeros.
   private mutating func scaledDigits(to length: Int) -> Int {
-    let (start, count) = (position, digitCount)
-    position += count
+    let start = position
+    var number = 0
     // At most 18 digits are read, so nothing overflows.
-    return (0..<length).reduce(0) {
-      $0 &* 10 &+ ($1 < count ? Int(text[start &+ $1] &- UInt8(ascii: "0")) : 0)
+    while isDigit(at: position) {
+      if position &- start < length { number = number &* 10 &+ Int(peek &- UInt8(ascii: "0")) }
+      position &+= 1
     }
+    for _ in min(position - start, length)..<length { number &*= 10 }
+    return number
   }
 
   /// What may appear between a date and a clock.

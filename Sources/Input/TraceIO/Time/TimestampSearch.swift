@@ -5,8 +5,8 @@ enum TimestampSearch {
     while position < min(limit, line.count) {
       let (start, byte) = (position, line[position])
       if byte.isDigit {
-        if let time = fromDigit(line, at: start) { return time }
         position = line.skipping(from: start, while: \.isDigit)
+        if mayBeginTime(digitCount: position - start), let time = fromDigit(line, at: start) { return time }
       } else if byte.isLetter {
         position = line.skipping(from: start, while: \.isLetter)
         // The name of a month or a weekday is capitalized and has three to nine letters.
@@ -21,6 +21,14 @@ enum TimestampSearch {
       }
     }
     return nil
+  }
+
+  /// Whether a date, a clock or a Unix time has this many leading digits; most process IDs have not.
+  private static func mayBeginTime(digitCount: Int) -> Bool {
+    switch digitCount {
+    case 1, 2, 4, 6, 8, 10, 13, 14, 16, 19: true
+    default: false
+    }
   }
 
   private static func fromDigit(_ line: Span<UInt8>, at start: Int) -> Timestamp? {
