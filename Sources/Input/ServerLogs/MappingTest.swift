@@ -51,6 +51,7 @@ public struct MappingTest {
   public private(set) var summary = Summary()
 
   private var reader: TextLogReader
+  private var filledEvents: [FilledEvent] { reader.interpreter.builder.filledEvents ?? [] }
   private let lines: LineReader
   private let symbols: TraceSymbols
   private let mapping: LogMapping
@@ -64,7 +65,9 @@ public struct MappingTest {
 
   /// The mapping line numbers of the rules that no line has matched so far.
   public var linesOfUnusedRules: [Int] {
-    mapping.rules.indices.filter { !reader.matchedRules.contains($0) }.compactMap { mapping.rules[$0].line }
+    mapping.rules.indices.filter { reader.interpreter.record?.matchedRules.contains($0) != true }.compactMap {
+      mapping.rules[$0].line
+    }
   }
 
   /// Reads the next line, or returns nil at the end; throws the same errors as normal reading.
@@ -75,20 +78,22 @@ public struct MappingTest {
     Redaction.resume(in: symbols)
     defer { symbols.showOriginals() }
     let line = Line(
-      number: reader.latestLine, reading: reading, text: Redaction.quotation(reader.textOfLatestLine))
-    summary.add(line.reading, events: reader.lastEvents.map(\.name), text: line.text)
+      number: reader.interpreter.count.latestLine, reading: reading,
+      text: Redaction.quotation(reader.interpreter.record?.text ?? ""))
+    summary.add(line.reading, events: filledEvents.map(\.name), text: line.text)
     return line
   }
 
   private var reading: Reading {
-    switch reader.lastReading {
+    switch reader.interpreter.reading {
     case .otherShape: return .otherShape
-    case .noRule: return reader.keyThatDiffers.map { .leftForKey($0.key, rule: $0.rule) } ?? .left
+    case .noRule:
+      return reader.interpreter.record?.keyThatDiffers.map { .leftForKey($0.key, rule: $0.rule) } ?? .left
     case .cut: return .cut
     case .noServer: return .withoutServer
     case .waiting: return .waiting
     case .rule(let line):
-      let events = reader.lastEvents.map { $0.description(symbols) }
+      let events = filledEvents.map { $0.description(symbols) }
       return events.isEmpty ? .known(rule: line) : .events(events, rule: line)
     }
   }

@@ -2,105 +2,37 @@
 ///
 /// Lines that have none of the mapping's shapes or match no rule yield no events. A line that begins like a JSON object but is
 /// invalid is a bad line. A last line without a newline is skipped if a value in it may be truncated.
+///
+/// This type moves through the files and their lines, and skips those that cannot matter. `LineInterpreter` reads the others.
 public struct TextLogReader: TraceReader {
+  var lines: LineReader
+  var interpreter: LineInterpreter
+  /// Nil unless the file is one of several that may hold the same log.
+  package var seams: FileSeams?
+  /// Whether `lookAhead()` has yet to survey the first lines.
+  var looksAhead = true
+  /// Whether the lines are read only to survey them, so that their errors are not kept.
+  var isTrial = false
+  /// Whether the first lines show that the text was copied from a web page.
+  private var isFromWebPage = false
+  /// Nil unless the file is a search result.
+  private var ties: TieOrder?
+  private var scan = LineScan()
+  private let mapping: LogMapping
+  private let symbols: TraceSymbols
+  /// The aliases of the whole input.
+  private let allNames: ServerAliases
+
   /// The mapping's dialect, with partial coverage once a line about Raft was skipped or the line order is in doubt.
   public var dialect: SourceDialect {
-    var dialect = matcher.mapping.dialect
-    if tally.linesWithoutServer + tally.linesOnlyInCopy > 0 || skippedLinesOfOlderFile
-      || !order.doubts.isEmpty
-    {
+    var dialect = mapping.dialect
+    if interpreter.count.hasSkippedLines || !interpreter.builder.order.doubts.isEmpty {
       dialect.coverage = .partial
     }
     return dialect
   }
-  public internal(set) var tally = ReadingTally()
 
-  /// What became of a line; the cases correspond to those of `MappingTest.Reading`.
-  enum LineReading: Hashable {
-    case otherShape, noRule, noServer, cut, waiting
-    /// The rule's line in the mapping.
-    case rule(line: Int?)
-
-    var followsRule: Bool { self != .otherShape && self != .noRule && self != .cut }
-  }
-
-  struct WriterEvidence {
-    var hasFormat = false
-    /// Whether the line matches a rule, or a format with a time; other formats fit the lines of many programs.
-    var isRecognized = false
-    var showsRaft = false
-    var beginsProcess = false
-    var namesServer = false
-  }
-
-  var lastReading = LineReading.otherShape
-  /// The events of the latest line with their fields; this and the next three are set only if `recordsEvents`.
-  var lastEvents: [FilledEvent] = []
-  /// The message of the latest line, or the whole line if it has none.
-  var textOfLatestLine = ""
-  /// The key that prevented a match, if the latest line's message matched a rule.
-  var keyThatDiffers: (key: String, rule: Int?)?
-  /// The numbers of the rules that have matched.
-  var matchedRules: Set<Int> = []
-  /// For each line that matched a rule, the rule's line in the mapping; recorded only if this is not nil.
-  var rulesByLine: [Int: Int]?
-  /// The number of the latest line; it decreases in a file that is read in reverse.
-  private(set) var latestLine = 0
-  let recordsEvents: Bool
-
-  var lines: LineReader
-  /// Nil unless the file is one of several that may hold the same log.
-  package var seams: FileSeams?
-  /// How many lines the older files of the log have.
-  var lineOffset = 0
-  var skippedLinesOfOlderFile = false
-  /// Whether `lookAhead()` has yet to survey the first lines.
-  var looksAhead = true
-  /// Whether the first lines show that the text was copied from a web page.
-  private var isFromWebPage = false
-  private var ends = LineEnds()
-  /// A line whose last number may be truncated, held until the next line decides.
-  private var doubtful: (bytes: [UInt8], line: LineReader.Line, origin: LineOrigin, endsInCount: Bool)?
-  /// The part of the file that the latest line belongs to.
-  var file: FileID
-  let symbols: TraceSymbols
-  /// The aliases of the whole input.
-  private let allNames: ServerAliases
-  var matcher: LineMatcher
-  /// Built when the first unreadable line has to be searched for election phrases.
-  var electionPhrases: ElectionPhrases?
-  /// The values captured from the latest line.
-  var facts = LineFacts()
-  var frames = FrameReading()
-  /// The time that a log collector put before the latest line.
-  var collectorTime: UInt64?
-  /// Whether the collector's times are used, because the first timed line had no other.
-  ///
-  /// A file uses only one of the two clocks, because they may differ by a time zone or by years.
-  var hasCollectorTimes: Bool?
-  var years = MixedYears()
-  var owners: LineOwnership
-  var order: OrderWatch
-  /// Nil unless the file is a search result.
-  var ties: TieOrder?
-  /// The variables that the latest line must not take from other lines, because one with the same timestamp sets them.
-  var unsettledVariables: [Int] = []
-  var carried: CarriedValues
-  var held = HeldEvents()
-  var blocks = MembershipBlocks()
-  /// Whether the latest line shows a process that failed as it started.
-  var isFailedStart = false
-  /// The time of the latest line that had one.
-  var latestOwnTime: UInt64?
-  var writers: FileWriters
-  /// What the latest line shows about its writer.
-  var evidence = WriterEvidence()
-  /// Nil until the file has turned out to be long.
-  private var scan: BlockScan?
-  /// Whether the lines are read only to survey them, so that their errors are not kept.
-  var isTrial = false
-  /// The servers that were given the membership which the mapping declares.
-  var withMembers: Set<LineOwner> = []
+  public var tally: ReadingTally { interpreter.count.tally }
 
   /// Reads the lines of a file; `names` is shared by the readers of one input.
   public init(
@@ -113,16 +45,10 @@ public struct TextLogReader: TraceReader {
     _ lines: LineReader, mapping: LogMapping, symbols: TraceSymbols, names: ServerAliases?,
     recordsEvents: Bool
   ) {
-    self.lines = lines
-    self.symbols = symbols
-    self.recordsEvents = recordsEvents
+    (self.lines, self.mapping, self.symbols) = (lines, mapping, symbols)
     allNames = names ?? ServerAliases(symbols: symbols)
-    file = symbols.file(lines.name)
-    order = OrderWatch(of: file, isFromKnownSystem: mapping.isFromKnownSystem)
-    owners = LineOwnership(ofFile: lines.name, mapping: mapping, names: allNames)
-    matcher = LineMatcher(mapping)
-    writers = FileWriters(mapping.errors, symbols)
-    carried = CarriedValues(variableCount: mapping.variables.count)
+    interpreter = LineInterpreter(of: lines, mapping, symbols, allNames)
+    if recordsEvents { (interpreter.record, interpreter.builder.filledEvents) = (LineRecord(), []) }
   }
 
   /// Starts the part of `prepare` that other threads can do.
@@ -136,12 +62,13 @@ public struct TextLogReader: TraceReader {
   /// - Returns: what the order stage saw of the lines, at the first call.
   @discardableResult
   package func prepare() -> ExaminedLines? {
-    let mapping = matcher.mapping
     beginPreparing()
     // The author of a mapping wants to see its lines where they are in the file.
-    let examined = lines.restoreOrder { !recordsEvents && OwnerSurvey.showsOneServerPerSource($0, mapping) }
+    let examined = lines.restoreOrder {
+      interpreter.record == nil && OwnerSurvey.showsOneServerPerSource($0, mapping)
+    }
     guard let examined else { return nil }
-    for scope in OwnerSurvey.scopes(of: lines, mapping, scopeOfFile: owners.scopeOfFile) {
+    for scope in OwnerSurvey.scopes(of: lines, mapping, scopeOfFile: interpreter.builder.owners.scopeOfFile) {
       allNames.expect(scope: scope)
     }
     return examined
@@ -151,137 +78,25 @@ public struct TextLogReader: TraceReader {
   package func continued() -> TextLogReader? {
     guard let seam = seams?.seam, let next = seams?.next else { return nil }
     var reader = self
-    (reader.lines, reader.tally) = (next, ReadingTally())
-    reader.writers.beginFile()
+    (reader.lines, reader.interpreter.fileName) = (next, next.name)
+    reader.interpreter.writers.beginFile()
+    reader.interpreter.count.continueLog(in: next, isPartial: dialect.coverage == .partial)
     reader.seams?.advance()
-    reader.lineOffset += max(tally.lines, latestLine)
-    reader.latestLine = 0
-    reader.skippedLinesOfOlderFile = dialect.coverage == .partial
+    let offset = UInt32(clamping: reader.interpreter.count.offset)
     symbols.note(
-      TraceSymbols.Sequel(file: symbols.file(next.name), offset: UInt32(clamping: reader.lineOffset)),
-      of: file)
+      TraceSymbols.Sequel(file: symbols.file(next.name), offset: offset), of: interpreter.builder.file)
     reader.beginFile(after: seam)
     return reader
   }
 
   private mutating func beginFile(after seam: FileSeams.Seam? = nil) {
     // The author of a mapping wants to see its lines where they are in the file.
-    ties = recordsEvents ? nil : TieOrder(of: lines, matcher.mapping)
+    ties = interpreter.record == nil ? TieOrder(of: lines, mapping) : nil
     if lines.unwrapping.renumbers { symbols.note(lines.unwrapping, of: symbols.file(lines.name)) }
-    if lines.unwrapping.isReversed { symbols.noteTurned(file) }
-    tally.repeatedLines += lines.unwrapping.copyCount
-    order.begin(lines.unwrapping, offset: lineOffset, after: seam)
-    owners.isExport = lines.isUnwrapped
-  }
-
-  public mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
-    let start = events.count
-    var result = Result<Bool, ReadingError>.success(true)
-    while events.count < start + 256, case .success(true) = result {
-      result = Result { () throws(ReadingError) in try readLine(into: &events) }
-    }
-    tally.orderDoubts = order.doubts
-    if ties?.hasTies == true { symbols.doubtOrder(of: .ties, in: file) }
-    try refuseHiddenOwners(in: &events, from: start)
-    return try result.get()
-  }
-
-  public mutating func release(into events: inout [TraceEvent]) {
-    owners.finish()
-    takeReleases(into: &events)
-    held.releaseAll(to: &events)
-  }
-
-  /// Reads one line; false at the end of the input.
-  mutating func readLine(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
-    let lines = lines
-    do throws(ReadingError) {
-      if looksAhead { lookAhead() }
-      if scan == nil, matcher.filtersLongFile { beginScan() }
-      if needsOnlyHits { skipIrrelevantLines() }
-      guard let line = try lines.next() else {
-        if lines.isGrowing { return false }
-        let next = seams?.seam == nil ? nil : seams?.next
-        if let next { try settleDoubt(before: next.prefix(1024).span, into: &events) }
-        if let (bytes, line, origin, endsInCount) = doubtful.take() {
-          // A smaller count than before is no sign of truncation in a last line that has its newline.
-          if endsInCount {
-            try read(bytes.span, line, origin, isCertain: true, into: &events)
-          } else {
-            skipTruncated(bytes.span, line)
-          }
-        }
-        if next == nil { release(into: &events) }
-        return false
-      }
-      tally.lines += 1
-      latestLine = ties == nil || lines.unwrapping.isReversed ? line.number : max(line.number, latestLine)
-      if let ties {
-        unsettledVariables = ties.takeUnsettledVariables(ofLine: line.number)
-        if ties.isShuffled { order.noteShuffledInstants() }
-      }
-      let before = tally.events
-      try lines.withBytes(of: line) { (bytes) throws(ReadingError) in
-        if let novelty = seams?.consider(bytes, lines.origin), novelty != .new {
-          return skipOverlap(bytes, line, novelty)
-        }
-        tally.noteRemark(bytes, line: line.number)
-        try settleDoubt(before: bytes, into: &events)
-        let position = SourcePosition(file: file, line: UInt32(clamping: lineOffset + line.number))
-        let role = writers.enter(bytes, lines.origin, at: position)
-        if role == .component { writers.errorLog.skip(through: bytes, number: lineOffset + line.number) }
-        let hit = scan?.examine(bytes)
-        let (number, wasPasted) = (lineOffset + line.number, owners.pasted.isActive)
-        let keepsErrors = !isTrial && role == .program
-        var error =
-          keepsErrors && !wasPasted
-          ? writers.errorLog.candidate(bytes, number: number, hit: hit, tag: lines.origin.source?.program)
-          : nil
-        (isFailedStart, evidence) = (false, WriterEvidence())
-        defer {
-          if !evidence.isRecognized || evidence.namesServer { owners.pasted.endPassage(at: number) }
-          if owners.pasted.contains(number) {
-            error = nil
-          } else if keepsErrors {
-            if wasPasted { error = writers.errorLog.candidate(bytes, number: number, hit: hit) }
-            if evidence.isRecognized {
-              writers.errorLog.recognize(
-                line: number, showsRaft: evidence.showsRaft, beginsProcess: evidence.beginsProcess)
-            }
-          }
-          if role == .program {
-            writers.leave(
-              bytes, hasFormat: evidence.hasFormat, showsRaft: evidence.showsRaft,
-              server: owners.sourceOwner.server)
-          }
-          if let error = isFailedStart && !isTrial ? writers.errorLog.failedStart(error) : error {
-            keep(error, bytes, line, hit?.stamp)
-          }
-        }
-        if let joined = frames.folds?.replacement(at: tally.lines - 1) {
-          let text = isFromWebPage ? PageText.line(joined.span) : joined
-          try read(text.span, line, lines.origin, isCertain: true, into: &events)
-        } else if line.isTerminated, role != .frame, !writers.needsSample, !wasPasted,
-          error == nil || !owners.namesServersBySource && !writers.errorLog.isInDoubt, canSkip(bytes, hit)
-        {
-          lastReading = .otherShape
-        } else if isFromWebPage {
-          try read(PageText.line(bytes).span, line, lines.origin, into: &events)
-        } else {
-          try read(bytes, line, lines.origin, into: &events)
-        }
-      }
-      if tally.events == before { tally.linesWithoutEvents += 1 }
-      return true
-    } catch {
-      if case .lineTooLong = error.kind { tally.lines += 1 }
-      if error.linesBehindAreReadable {
-        tally.badLines += 1
-      } else {
-        release(into: &events)
-      }
-      throw error
-    }
+    if lines.unwrapping.isReversed { symbols.noteTurned(interpreter.builder.file) }
+    interpreter.count.tally.repeatedLines += lines.unwrapping.copyCount
+    interpreter.builder.order.begin(lines.unwrapping, offset: interpreter.count.offset, after: seam)
+    interpreter.builder.owners.isExport = lines.isUnwrapped
   }
 
   private mutating func lookAhead() {
@@ -290,195 +105,176 @@ public struct TextLogReader: TraceReader {
     beginFile()
     let prefix = lines.prefix(LineReader.probeLength)
     isFromWebPage = PageText.occurs(in: prefix)
-    writers.expectsSeveral = WrapperDetector.isClusterDump(prefix)
+    interpreter.writers.expectsSeveral = WrapperDetector.isClusterDump(prefix)
     symbols.calendar.learnDateOrder(from: prefix)
-    frames = FrameReading(matcher.mapping, prefix: prefix)
-    let survey = OwnerSurvey(of: lines, matcher.mapping, frames)
-    owners.expect(survey)
-    if survey.hasSeveralSources { symbols.filesOfSeveralSources.insert(file) }
+    interpreter.frames = FrameReading(mapping, prefix: prefix)
+    let survey = OwnerSurvey(of: lines, mapping, interpreter.frames)
+    interpreter.builder.owners.expect(survey)
+    if survey.hasSeveralSources { symbols.filesOfSeveralSources.insert(interpreter.builder.file) }
   }
 
-  /// Whether no stage has to see every line.
-  ///
-  /// A call that is not inlined copies the whole reader, once for each line.
-  @inline(__always)
-  private var needsOnlyHits: Bool {
-    writers.ignoresRoutineLines && matcher.filtersLongFile && !recordsEvents && !isFromWebPage && ties == nil
-      && doubtful == nil && !tally.tests.isActive && frames.library == nil && frames.folds == nil
-      && seams?.needsLines != true
+  public mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
+    let start = events.count
+    var result = Result<Bool, ReadingError>.success(true)
+    while events.count < start + 256, case .success(true) = result {
+      result = Result { () throws(ReadingError) in try readLine(into: &events) }
+    }
+    interpreter.count.tally.orderDoubts = interpreter.builder.order.doubts
+    if ties?.hasTies == true { symbols.doubtOrder(of: .ties, in: interpreter.builder.file) }
+    try refuseHiddenOwners(in: &events, from: start)
+    return try result.get()
   }
 
-  private mutating func beginScan() {
-    guard !isTrial, let filter = matcher.mapping.filter else { return }
+  public mutating func release(into events: inout [TraceEvent]) { interpreter.release(into: &events) }
+
+  /// Withdraws the latest events and throws if they appear to mix groups or servers that the frames do not name.
+  private mutating func refuseHiddenOwners(in events: inout [TraceEvent], from start: Int)
+    throws(ReadingError)
+  {
+    guard let found = interpreter.frames.contradiction(in: events[start...], symbols) else { return }
+    release(into: &events)
+    interpreter.count.tally.events = max(0, tally.events - (events.count - start))
+    events.removeSubrange(start...)
+    throw ReadingError(
+      file: symbols.path(of: interpreter.builder.file), found: found,
+      expected:
+        "one Raft group and one server per file. The lines may be from several, and this logger's format "
+        + "does not say which. Split the file, or add a field such as group=ID or node_id=ID to each line")
+  }
+
+  /// Reads one line; false at the end of the input.
+  mutating func readLine(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
     let lines = lines
-    lines.skipLines { block, _ in
-      scan = BlockScan(filter, writers.errorLog.filter, tunedTo: block)
-      return (0, 0)
+    do throws(ReadingError) {
+      if looksAhead { lookAhead() }
+      skipIrrelevantLines()
+      guard let line = try lines.next() else {
+        if !lines.isGrowing { try endFile(into: &events) }
+        return false
+      }
+      enter(line)
+      let before = interpreter.count.tally.events
+      try lines.withBytes(of: line) { (bytes) throws(ReadingError) in try read(bytes, line, into: &events) }
+      if interpreter.count.tally.events == before { interpreter.count.tally.linesWithoutEvents += 1 }
+      return true
+    } catch {
+      if case .lineTooLong = error.kind { interpreter.count.tally.lines += 1 }
+      if error.linesBehindAreReadable {
+        interpreter.count.tally.badLines += 1
+      } else {
+        release(into: &events)
+      }
+      throw error
     }
   }
 
   private mutating func skipIrrelevantLines() {
-    let lines = lines
-    lines.skipLines { block, number in
-      guard let run = scan?.irrelevantLines(in: block), run.lineCount > 0 else { return (0, 0) }
-      tally.lines += run.lineCount
-      tally.linesWithoutEvents += run.lineCount
-      (latestLine, lastReading) = (number + run.lineCount, .otherShape)
-      writers.errorLog.skip(through: block.extracting(run.last), number: lineOffset + latestLine)
-      return (run.lineCount, run.length)
+    guard interpreter.matcher.filtersLongFile, !isTrial else { return }
+    if !scan.hasBegun, let filter = mapping.filter {
+      scan.begin(in: lines, filter, interpreter.writers.errorLog.filter)
     }
+    guard interpreter.needsOnlyHits, !isFromWebPage, ties == nil, seams?.needsLines != true else { return }
+    scan.skipIrrelevantLines(of: lines, &interpreter.count, &interpreter.writers)
+    interpreter.reading = .otherShape
   }
 
-  /// Whether the mapping's filter shows that a line cannot matter; headings and comments may name a server.
-  private mutating func canSkip(_ line: Span<UInt8>, _ hit: BlockScan.Hit?) -> Bool {
-    guard !recordsEvents, !isFromWebPage, line.count > 0, line[0] != UInt8(ascii: "="),
-      line[0] != UInt8(ascii: "#")
-    else { return false }
-    return matcher.skips(line, hasWord: hit?.hasMappingWord)
-      && frames.library?.keywords.occurs(in: line) != true
+  private mutating func endFile(into events: inout [TraceEvent]) throws(ReadingError) {
+    let next = seams?.seam == nil ? nil : seams?.next
+    if let next { try interpreter.settleDoubt(before: next.prefix(1024).span, into: &events) }
+    try interpreter.settleLastDoubt(into: &events)
+    if next == nil { release(into: &events) }
   }
 
-  /// Reads the held `doubtful` line if the next line is from the same log; otherwise skips it as truncated.
-  private mutating func settleDoubt(
-    before next: Span<UInt8>, into events: inout [TraceEvent]
+  /// Counts a line, and notes what its equal timestamps leave open.
+  private mutating func enter(_ line: LineReader.Line) {
+    interpreter.count.tally.lines += 1
+    guard let ties else { return interpreter.count.latestLine = line.number }
+    interpreter.count.latestLine =
+      lines.unwrapping.isReversed ? line.number : max(line.number, interpreter.count.latestLine)
+    interpreter.builder.unsettledVariables = ties.takeUnsettledVariables(ofLine: line.number)
+    if ties.isShuffled { interpreter.builder.order.noteShuffledInstants() }
+  }
+
+  /// Finds the writer of a line, and passes the line to the mapping and to that writer's error log.
+  private mutating func read(
+    _ bytes: Span<UInt8>, _ line: LineReader.Line, into events: inout [TraceEvent]
   ) throws(ReadingError) {
-    guard let (bytes, line, origin, _) = doubtful else { return }
-    doubtful = nil
-    if LineEnds.areFromSameLog(bytes.span, next) {
-      try read(bytes.span, line, origin, isCertain: true, into: &events)
+    let (origin, number) = (lines.origin, interpreter.count.offset + line.number)
+    if let novelty = seams?.consider(bytes, origin), novelty != .new {
+      return interpreter.count.skipOverlap(bytes, line, novelty, &interpreter.matcher)
+    }
+    interpreter.count.tally.noteRemark(bytes, line: line.number)
+    try interpreter.settleDoubt(before: bytes, into: &events)
+    let survey = begin(bytes, number, origin)
+    defer { end(bytes, number, origin, survey) }
+    if let joined = interpreter.frames.folds?.replacement(at: interpreter.count.tally.lines - 1) {
+      let text = isFromWebPage ? PageText.line(joined.span) : joined
+      try interpreter.read(text.span, line, origin, isCertain: true, into: &events)
+    } else if isFromWebPage {
+      try interpreter.read(PageText.line(bytes).span, line, origin, into: &events)
+    } else if line.isTerminated, !survey.needsMatch, interpreter.canSkip(bytes, survey.hit) {
+      interpreter.reading = .otherShape
     } else {
-      skipTruncated(bytes.span, line)
+      try interpreter.read(bytes, line, origin, into: &events)
     }
   }
 
-  /// Matches a line and creates its events; `isCertain` skips the test for a truncated last number.
-  private mutating func read(
-    _ line: Span<UInt8>, _ place: LineReader.Line, _ origin: LineOrigin, isCertain: Bool = false,
-    into events: inout [TraceEvent]
-  ) throws(ReadingError) {
-    let hasCarriageReturn = line.count > 0 && line[line.count - 1] == UInt8(ascii: "\r")
-    let (whole, line) = (line.extracting(droppingLast: hasCarriageReturn ? 1 : 0), place)
-    lastReading = .otherShape
-    if recordsEvents { lastEvents = [] }
-    let outcome: LineMatcher.Outcome
-    let contents: Range<Int>
-    do throws(JSONError) {
-      (outcome, contents) = try matcher.matchBeforeBlanks(whole)
-    } catch {
-      if let tear = TornLine.secondHeader(of: whole, inLast: whole.count) {
-        return try read(whole, tornAt: tear, line, origin, into: &events)
+  /// What is known about a line before it is matched.
+  private struct Survey {
+    let role: FileWriters.Role
+    let hit: BlockScan.Hit?
+    /// Whether the line before it was pasted from another log, so that only the match shows whose it is.
+    let followsPaste: Bool
+    var error: ErrorLog.Candidate?
+    /// Whether the match is needed to know its writer or its server, even if no rule can apply.
+    var needsMatch = false
+  }
+
+  @inline(__always)
+  private mutating func begin(_ bytes: Span<UInt8>, _ number: Int, _ origin: LineOrigin) -> Survey {
+    let position = SourcePosition(file: interpreter.builder.file, line: UInt32(clamping: number))
+    let role = interpreter.writers.enter(bytes, origin, at: position)
+    if role == .component { interpreter.writers.errorLog.skip(through: bytes, number: number) }
+    var survey = Survey(
+      role: role, hit: scan.examine(bytes), followsPaste: interpreter.builder.owners.pasted.isActive)
+    if !isTrial, role == .program, !survey.followsPaste {
+      survey.error = interpreter.writers.errorLog.candidate(
+        bytes, number: number, hit: survey.hit, tag: origin.source?.program)
+    }
+    let hasErrorOfUnknownOwner =
+      survey.error != nil
+      && (interpreter.builder.owners.namesServersBySource || interpreter.writers.errorLog.isInDoubt)
+    survey.needsMatch =
+      role == .frame || interpreter.writers.needsSample || survey.followsPaste || hasErrorOfUnknownOwner
+    interpreter.evidence = WriterEvidence()
+    return survey
+  }
+
+  @inline(__always)
+  private mutating func end(_ bytes: Span<UInt8>, _ number: Int, _ origin: LineOrigin, _ survey: Survey) {
+    let evidence = interpreter.evidence
+    var error = survey.error
+    if !evidence.isRecognized || evidence.namesServer {
+      interpreter.builder.owners.pasted.endPassage(at: number)
+    }
+    if interpreter.builder.owners.pasted.contains(number) {
+      error = nil
+    } else if !isTrial, survey.role == .program {
+      if survey.followsPaste {
+        error = interpreter.writers.errorLog.candidate(bytes, number: number, hit: survey.hit)
       }
-      guard !line.isTerminated, error.isOfMissingBytes else {
-        noteUnread(whole, line, .unparsed)
-        // An indented line continues a dump, such as an Erlang term.
-        let afterBrace = whole.byte(whole.skipping(from: 0) { $0.is(" ") } + 1)
-        if whole.byte(0).is(" "), afterBrace.isLetter || afterBrace.is("{") { return }
-        if writers.hasSeveral, writers.isForeign { return }
-        throw error.reading(file: lines.name, line: line.number)
-      }
-      return leaveCut(whole, line, .otherShape)
+      interpreter.noteRecognition(ofLine: number)
     }
-    if let tear = matcher.tear(outcome, whole.extracting(contents)) {
-      return try read(whole, tornAt: contents.lowerBound + tear, line, origin, into: &events)
+    if survey.role == .program {
+      interpreter.writers.leave(
+        bytes, hasFormat: evidence.hasFormat, showsRaft: evidence.showsRaft,
+        server: interpreter.builder.owners.sourceOwner.server)
     }
-    evidence.hasFormat = matcher.isDistinctive(outcome)
-    if let shape = outcome.shape {
-      evidence.isRecognized = outcome.isRule || matcher.mapping.shapes[shape].hasTime
-    }
-    if let framed = matchFrame(whole, outcome, contents) {
-      (evidence.hasFormat, evidence.isRecognized) = (true, true)
-      let start = LinePrefix.contents(of: whole)?.lowerBound ?? 0
-      let collector = LineEnvelope.source(of: whole, before: start).flatMap {
-        $0.kind == .collector ? $0 : nil
-      }
-      enter(
-        collector ?? origin.source ?? sourceOfFrame ?? owners.heading, origin, framed.text.span,
-        framed.outcome)
-      collectorTime = origin.time.map { UInt64(bitPattern: $0) }
-      return try read(
-        framed.text.span, of: whole, line, origin, framed.outcome, isCertain: isCertain,
-        isWhole: framed.isEnclosed,
-        into: &events)
-    }
-    if writers.hasSeveral, matcher.isOnlyAboutEnd(outcome), writers.isForeign {
-      return evidence.hasFormat = false
-    }
-    let bytes = whole.extracting(contents)
-    if hasCollectorTimes != false {
-      collectorTime =
-        origin.time.map { UInt64(bitPattern: $0) }
-        ?? (contents.lowerBound == 0 ? nil : LineEnvelope.time(of: whole))
-    }
-    if !owners.enterHeading(whole), outcome != .otherShape {
-      let outer = matcher.outerSource(of: whole, before: contents.lowerBound, outcome, origin)
-      enter(outer ?? owners.heading ?? sourceOfFrame, origin, bytes, outcome)
-    }
-    if outcome == .otherShape || !outcome.isRule && contents.lowerBound > 0, line.isTerminated {
-      noteUnread(whole, line, .unknownFormat)
-    }
-    try read(bytes, of: whole, line, origin, outcome, isCertain: isCertain, isWhole: false, into: &events)
+    if evidence.isFailedStart, !isTrial { error = interpreter.writers.errorLog.failedStart(error) }
+    if let error { interpreter.keep(error, bytes, number, origin, survey.hit?.stamp) }
   }
+}
 
-  /// Skips a line that is cut off, and reads the one that it runs into.
-  private mutating func read(
-    _ both: Span<UInt8>, tornAt tear: Int, _ line: LineReader.Line, _ origin: LineOrigin,
-    into events: inout [TraceEvent]
-  ) throws(ReadingError) {
-    var start = tear
-    // The recursion ends at once, however many lines run into each other.
-    while let next = TornLine.secondHeader(of: both.extracting(start...), inLast: both.count - start) {
-      start += next
-    }
-    skipTruncated(both.extracting(first: start), line)
-    try read(both.extracting(start...), line, origin, into: &events)
-  }
-
-  private mutating func enter(
-    _ source: LineSource?, _ origin: LineOrigin, _ bytes: Span<UInt8>, _ outcome: LineMatcher.Outcome
-  ) {
-    // A process that fails as it starts may log nothing else that a rule reads, and one that showed nothing can contradict nothing.
-    let follows =
-      source?.process.isEmpty == false
-      && (writers.isSuccessor || matcher.isOnlyAboutEnd(outcome)
-        || !writers.showsRaft && owners.sourceOwner.subject.isUnknown)
-    let begins = matcher.begins(outcome).map { $0 || follows }
-    owners.enter(source, origin, program: matcher.source(of: outcome, in: bytes), begins: begins)
-  }
-
-  /// Reads the matched part of a line unless a value may be cut; `isWhole` says that a frame encloses it.
-  private mutating func read(
-    _ bytes: Span<UInt8>, of whole: Span<UInt8>, _ line: LineReader.Line, _ origin: LineOrigin,
-    _ outcome: LineMatcher.Outcome, isCertain: Bool, isWhole: Bool, into events: inout [TraceEvent]
-  ) throws(ReadingError) {
-    guard line.isTerminated || isWhole || matcher.isWhole(outcome, bytes) else {
-      return leaveCut(bytes, line, outcome)
-    }
-    if !isCertain, !origin.isDelimited, !recordsEvents, case .rule(_, let pattern) = outcome {
-      let mayFall = matcher.mapping.patterns[pattern].template.endsInCount
-      switch ends.consider(whole.extracting(0..<PageText.end(of: whole)), mayFall: mayFall) {
-      case .whole: break
-      case .cut: return leaveCut(bytes, line, outcome)
-      case .doubtful:
-        doubtful = (whole.copied, line, origin, mayFall && line.isTerminated)
-        return
-      }
-    }
-    if recordsEvents { record(bytes, outcome) }
-    do throws(LineFault) {
-      try read(bytes, lineOffset + line.number, outcome, into: &events)
-    } catch {
-      noteUnread(whole, line, .unparsed)
-      throw ReadingError(file: lines.name, line: line.number, kind: error.kind)
-    }
-    noteIfUnread(bytes, number: line.number, outcome)
-  }
-
-  /// Skips a line that may be truncated: `at index 14` may be the start of `at index 147`.
-  private mutating func leaveCut(
-    _ bytes: Span<UInt8>, _ line: LineReader.Line, _ outcome: LineMatcher.Outcome
-  ) {
-    lastReading = .cut
-    skipTruncated(bytes, line)
-    if recordsEvents { record(bytes, outcome) }
-  }
+extension TextLogReader: ErrorKeepingReader {
+  package var loggedErrors: FileErrors { interpreter.loggedErrors(of: lines) }
 }

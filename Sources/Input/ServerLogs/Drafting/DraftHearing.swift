@@ -31,7 +31,7 @@ struct DraftHearing {
       readers.append(
         TextLogReader(try open(file), mapping: mapping, symbols: symbols, names: names, recordsEvents: true))
       // A decreasing value more often indicates a wrongly guessed placeholder than a restart.
-      readers[readers.count - 1].owners.processes.assumesRestarts = false
+      readers[readers.count - 1].interpreter.builder.owners.processes.assumesRestarts = false
     }
     for file in readers.indices {
       hear(&readers[file]) { judge.consider($0, dialect: mapping.dialect, file: file) }
@@ -61,11 +61,13 @@ struct DraftHearing {
   }
 
   private mutating func note(_ event: TraceEvent, _ reader: TextLogReader) {
-    guard case .rule(let rule?) = reader.lastReading, event.position.line == reader.latestLine else { return }
+    guard case .rule(let rule?) = reader.interpreter.reading,
+      event.position.line == reader.interpreter.count.latestLine
+    else { return }
     var message: [MessagePiece] = []
     switch event.kind {
     case .roleChanged(.leader), .voteDecided, .applied:
-      message = MessageSplitter.pieces(of: Array(reader.textOfLatestLine.utf8))
+      message = MessageSplitter.pieces(of: Array((reader.interpreter.record?.text ?? "").utf8))
     case .start: starts[event.server, default: []].append(event.position)
     default: break
     }

@@ -34,7 +34,7 @@ struct DraftTrial {
     var reader = TextLogReader(lines, mapping: mapping, symbols: symbols, names: names)
     var events: [TraceEvent] = []
     // The reader may hold an event back until a later line, so the rule is looked up by the event's own line.
-    reader.rulesByLine = [:]
+    reader.interpreter.rulesByLine = [:]
     var count = 0
     while count < Self.lineCountMaximum, falls.count < Self.fallCountMaximum {
       count += 1
@@ -44,7 +44,9 @@ struct DraftTrial {
         guard error.linesBehindAreReadable else { break }
         continue
       }
-      for event in events { consider(event, rule: reader.rulesByLine?[Int(event.position.line)], lines.name) }
+      for event in events {
+        consider(event, rule: reader.interpreter.rulesByLine?[Int(event.position.line)], lines.name)
+      }
       events.removeAll(keepingCapacity: true)
     }
   }

@@ -10,16 +10,16 @@ struct FrameReading {
   private var plainLines = 0
   private var framedLines = 0
   /// The frame of the latest line; nil if it is in one of the mapping's own formats.
-  var frame: LineFrame?
+  private(set) var frame: LineFrame?
   /// Nil as long as every framed line has named both its server and its group.
-  var owners: HiddenOwners?
+  private var owners: HiddenOwners?
   /// Nil unless the file has folded lines.
   private(set) var folds: FoldedLines?
 
-  var wereFound: Bool { framedLines > 0 }
+  private var wereFound: Bool { framedLines > 0 }
 
   /// Whether all recognized lines so far were framed.
-  var areAllFramed: Bool { wereFound && plainLines == 0 }
+  private var areAllFramed: Bool { wereFound && plainLines == 0 }
 
   init() {}
 
@@ -38,14 +38,80 @@ struct FrameReading {
     if framedLines > 0 || plainLines == 0 { library = mapping.library }
   }
 
+  /// The library's message in a line that the mapping's own formats do not explain; the matcher is then left with that match.
+  ///
+  /// Otherwise the matcher is unchanged. In both cases `frame` is what the line's frame adds.
+  mutating func match(
+    _ line: Span<UInt8>, _ outcome: LineMatcher.Outcome, _ contents: Range<Int>, _ matcher: inout LineMatcher
+  ) -> FramedMessage? {
+    if frame != nil { frame = nil }
+    if case .rule(let shape, _) = outcome {
+      if hasForeignFields, matcher.mapping.shapes[shape].layout != .text {
+        frame = LineFrame(fieldsOf: line.extracting(contents), matcher.mapping)
+      }
+      // A format without a time may have matched only the end of a longer frame.
+      let isEndOfFrame = contents.lowerBound > 0 && !matcher.mapping.shapes[shape].hasTime
+      if isEndOfFrame, matcher.mapping.library != nil {
+        frame = LineFrame(timeIn: line.extracting(..<contents.lowerBound))
+      }
+      guard isEndOfFrame, wereFound else {
+        notePlainLine()
+        return nil
+      }
+    }
+    guard let library, library.keywords.occurs(in: line) else { return nil }
+    var trial = matcher
+    guard let found = trial.matchInFrame(line, library), accepts(found) else { return nil }
+    (matcher, frame) = (trial, found.frame)
+    if areAllFramed { matcher.endSearchForQuotations() }
+    return found
+  }
+
+  /// The source that the frame of the latest line names.
+  var source: LineSource? { frame?.server.map { LineSource(name: $0, kind: .word) } }
+
+  /// Adds the time and the group of the latest line's frame to its facts, where the message has none.
+  mutating func add(
+    to facts: inout LineFacts, ofRule rule: Int, _ mapping: LogMapping, hasCollectorTime: Bool,
+    _ symbols: TraceSymbols
+  ) {
+    guard let frame else { return }
+    if let time = frame.time, facts.value(of: .time) == nil,
+      !hasCollectorTime || time.hasYear && frame.mayHideOwner
+    {
+      facts.replaceTime(by: UInt64(bitPattern: symbols.calendar.nanoseconds(of: time)))
+      if !time.hasZone { symbols.hasLocalTimes = true }
+    }
+    if let group = frame.group, facts.value(of: .event(.group)) == nil {
+      facts.setGroup(symbols.group(group.span))
+    }
+    let namesBoth = facts.value(of: .event(.group)) != nil && facts.value(of: .event(.server)) != nil
+    if frame.mayHideOwner, !namesBoth, owners == nil,
+      mapping.rules[rule].events.contains(where: {
+        $0.name == .roleChanged || $0.name == .voteGranted
+      })
+    {
+      owners = HiddenOwners()
+    }
+  }
+
+  /// What shows that the events mix groups or servers which the frames do not name.
+  mutating func contradiction(in events: ArraySlice<TraceEvent>, _ symbols: TraceSymbols) -> String? {
+    guard owners != nil else { return nil }
+    for event in events {
+      if let found = owners?.contradiction(in: event, symbols) { return found }
+    }
+    return nil
+  }
+
   /// Counts a line in one of the mapping's own formats.
-  mutating func notePlainLine() {
+  private mutating func notePlainLine() {
     plainLines += 1
     if framedLines == 0, plainLines >= Self.plainLineLimit, library != nil { library = nil }
   }
 
   /// Whether to read a message; a generic one counts only in a file that consists mostly of framed messages.
-  mutating func accepts(_ message: FramedMessage) -> Bool {
+  private mutating func accepts(_ message: FramedMessage) -> Bool {
     if message.evidence > 0 { framedLines += 1 }
     return message.evidence > 0 || framedLines > plainLines
   }

@@ -25,13 +25,16 @@ package struct OwnerSurvey {
     guard mapping.hasOneServerPerFile else { return }
     var wasBeginning = false
     Self.read(lines.preview(), mapping, frames) { reader in
-      let (waiting, subject) = (reader.owners.sourceOwner.waiting, reader.owners.sourceOwner.subject)
-      pastedStarts = reader.owners.pasted.starts
+      let (waiting, subject) = (
+        reader.interpreter.builder.owners.sourceOwner.waiting,
+        reader.interpreter.builder.owners.sourceOwner.subject
+      )
+      pastedStarts = reader.interpreter.builder.owners.pasted.starts
       defer { wasBeginning = waiting.hasStartupLine }
       // A merge shows as alternating unnamed processes, or as a second server without a startup line.
       if waiting.isBroken, !waiting.hasStartupLine, subject.isUnknown {
         isMerge = true
-      } else if subject.isSeveral, !reader.owners.sources.isBesideSources {
+      } else if subject.isSeveral, !reader.interpreter.builder.owners.sources.isBesideSources {
         isMerge = !wasBeginning
       } else {
         return true
@@ -54,7 +57,7 @@ package struct OwnerSurvey {
     read(lines.preview(), mapping) { reader in
       let own = reader.lines.origin.source?.scope ?? []
       let scope = own.isEmpty ? scopeOfFile : own
-      if reader.lastReading.followsRule, !scopes.contains(scope) { scopes.append(scope) }
+      if reader.interpreter.reading.followsRule, !scopes.contains(scope) { scopes.append(scope) }
       return true
     }
     return scopes
@@ -64,7 +67,8 @@ package struct OwnerSurvey {
   package static func onlyServer(of lines: LineReader, _ mapping: LogMapping) -> String? {
     var (servers, count): (Set<ServerID>, Int) = ([], 0)
     let symbols = read(lines.preview(), mapping) { reader in
-      guard reader.lastReading.followsRule, let server = reader.facts.server else { return true }
+      guard reader.interpreter.reading.followsRule, let server = reader.interpreter.builder.facts.server
+      else { return true }
       servers.insert(server)
       count += 1
       return count < namingLineCount
@@ -79,19 +83,20 @@ package struct OwnerSurvey {
     struct Key: Hashable {
       let log: LineSource?
       /// Two rules may give different kinds of names, such as an address and a host name.
-      let rule: TextLogReader.LineReading
+      let rule: LineReading
     }
     var servers: [LineSource?: Set<ServerID>] = [:]
     var aliases: [Key: Int] = [:]
     var isOne = true
     let symbols = read(lines, mapping) { reader in
-      if reader.owners.heading != nil { isOne = false }
-      guard reader.lastReading.followsRule else { return isOne }
+      if reader.interpreter.builder.owners.heading != nil { isOne = false }
+      guard reader.interpreter.reading.followsRule else { return isOne }
       let log = reader.lines.origin.source?.log
-      if let server = reader.facts.server { servers[log, default: []].insert(server) }
-      for alias in reader.facts.aliases where alias.field == .event(.server) && reader.lastReading != .waiting
-      {
-        if aliases.updateValue(alias.name, forKey: Key(log: log, rule: reader.lastReading)) ?? alias.name
+      if let server = reader.interpreter.builder.facts.server { servers[log, default: []].insert(server) }
+      for alias in reader.interpreter.builder.facts.aliases
+      where alias.field == .event(.server) && reader.interpreter.reading != .waiting {
+        if aliases.updateValue(alias.name, forKey: Key(log: log, rule: reader.interpreter.reading))
+          ?? alias.name
           != alias.name
         {
           isOne = false
@@ -110,7 +115,7 @@ package struct OwnerSurvey {
   ) -> TraceSymbols {
     var reader = TextLogReader(lines, mapping: mapping, symbols: TraceSymbols())
     (reader.looksAhead, reader.isTrial) = (false, true)
-    reader.frames = frames ?? FrameReading(mapping, prefix: lines.prefix(LineReader.probeLength))
+    reader.interpreter.frames = frames ?? FrameReading(mapping, prefix: lines.prefix(LineReader.probeLength))
     var events: [TraceEvent] = []
     repeat {
       events.removeAll(keepingCapacity: true)
@@ -120,6 +125,6 @@ package struct OwnerSurvey {
         if !error.linesBehindAreReadable { break }
       }
     } while shouldContinue(reader)
-    return reader.symbols
+    return reader.interpreter.builder.symbols
   }
 }

@@ -1,0 +1,59 @@
+/// Passes warnings and errors to the error log, with the server and the time that events of these lines would have.
+extension LineInterpreter {
+  func loggedErrors(of lines: LineReader) -> FileErrors {
+    var errors = writers.errors(of: builder.file, time: { time(ofError: $0, lines.origin) })
+    for i in errors.groups.indices {
+      if let place = errors.groups[i].place { errors.groups[i].server = builder.owners.server(on: place) }
+    }
+    errors.hasUnreadLines = count.tally.unreadElectionLines.count > 0
+    if let source = builder.owners.sourceOwner.source ?? lines.origin.source, source.kind == .collector,
+      !source.name.isEmpty,
+      lines.isUnwrapped, !builder.owners.namesServersBySource
+    {
+      let host = String(decoding: source.name, as: UTF8.self)
+      Redaction.learn(peer: host)
+      errors.host = host
+    }
+    return errors
+  }
+
+  /// Tells the error log what the mapping has made of a line of a program.
+  mutating func noteRecognition(ofLine number: Int) {
+    guard evidence.isRecognized else { return }
+    writers.errorLog.recognize(
+      line: number, showsRaft: evidence.showsRaft, beginsProcess: evidence.beginsProcess)
+  }
+
+  mutating func keep(
+    _ candidate: ErrorLog.Candidate, _ bytes: Span<UInt8>, _ number: Int, _ origin: LineOrigin,
+    _ stamp: LineHeader.Stamp?
+  ) {
+    var position = SourcePosition(file: builder.file, line: UInt32(clamping: number))
+    position.time = time(ofError: bytes, origin, stamp).map { WallTime(nanoseconds: $0) }
+    let sourceOwner = builder.owners.sourceOwner
+    let stated = reading.followsRule ? builder.facts.server : nil
+    var server = sourceOwner.subject.isSeveral ? stated : sourceOwner.server
+    // A line in no format of the mapping does not change the source, and a pod names its server after its first errors.
+    var host = builder.owners.namesServersBySource ? origin.source?.place : nil
+    if let place = host, place != sourceOwner.source?.place { server = builder.owners.server(on: place) }
+    if server != nil { host = nil }
+    let named = reading.followsRule ? builder.facts.value(of: .event(.peer)) : nil
+    let peer = named.flatMap {
+      $0 == FieldKind.nobody ? nil : builder.symbols[ServerID(UInt32(truncatingIfNeeded: $0))]
+    }
+    writers.errorLog.add(bytes, candidate, at: position, of: server, about: peer, on: host)
+  }
+
+  /// The time of a line in nanoseconds, by the clock that the file's events use (see `LineTimes.usesCollector`).
+  @inline(__always)
+  private func time(ofError bytes: Span<UInt8>, _ origin: LineOrigin, _ stamp: LineHeader.Stamp? = nil)
+    -> Int64?
+  {
+    let time = LineHeader.time(
+      of: bytes, stamp: stamp, origin, hasCollectorTimes: times.usesCollector,
+      calendar: &builder.symbols.calendar
+    )
+    if time?.isLocal == true { builder.symbols.hasLocalTimes = true }
+    return time?.nanoseconds
+  }
+}
