@@ -39,7 +39,7 @@ let optimized = tuned(
 /// For targets whose code does not run once for each line, event or state.
 let compact = tuned("-Osize")
 
-/// For targets whose code runs once for each report or picture; it compiles in a third of the time.
+/// For targets whose code runs once for each report. TraceDiagrams is none of them, because it sees every event.
 let runsOnce = compact + tuned("-Xfrontend", "-disable-sil-perf-optzns")
 
 /// The tests link the optimized libraries, but optimizing the tests themselves would take longer than running them.
@@ -175,7 +175,7 @@ let package = Package(
 
     library("Output/TraceWording", checker, settings: runsOnce),
     library("Output/TraceReports", checker + ["TraceWording"], settings: runsOnce),
-    library("Output/TraceDiagrams", checker + ["TraceWording"], settings: runsOnce),
+    library("Output/TraceDiagrams", checker + ["TraceWording"], settings: compact),
     library("Output/TraceRendering", rendering + ["ViewerAssets"], settings: compact),
     library(
       "Tools/ExplorerServer",
