@@ -39,7 +39,9 @@ let optimized = tuned(
 /// For targets whose code does not run once for each line, event or state.
 let compact = tuned("-Osize")
 
-/// For targets whose code runs once for each report. TraceDiagrams is none of them, because it sees every event.
+/// For targets whose code runs once for each report.
+///
+/// TraceDiagrams is none of them, because it sees every event.
 let runsOnce = compact + tuned("-Xfrontend", "-disable-sil-perf-optzns")
 
 /// The tests link the optimized libraries, but optimizing the tests themselves would take longer than running them.

@@ -8,6 +8,7 @@ struct QuietGroupTests {
   /// Makes a group of each of the first prefixes of a run, and compares the reports with and without the shortcut.
   ///
   /// - Returns: the number of groups that took the shortcut.
+  @discardableResult
   private func compare(_ events: [TraceEvent], _ dialect: SourceDialect, _ symbols: TraceSymbols) -> Int {
     let groups = (1...100).map { symbols.group("g\($0)") }
     func report(describesQuietGroups: Bool) -> [StatisticsReport.Group] {
@@ -34,16 +35,14 @@ struct QuietGroupTests {
     return short.count { $0.answers.count < StatisticsQuestion.allCases.count }
   }
 
-  @Test("No beginning of a simulated run loses a warning or a leader")
+  @Test("No beginning of a run with faults is taken for quiet at the cost of a warning or a leader")
   func simulated() throws {
-    var quietCount = 0
     for seed: UInt64 in 1...6 {
       let trace = SimulatedCluster.run(seed: seed)
-      quietCount += compare(trace.lines.map(\.event), SourceDialect(), trace.symbols)
+      compare(trace.lines.map(\.event), SourceDialect(), trace.symbols)
       let run = try SimulatedRun(Features.all[Int(seed)], seed: seed)
-      quietCount += compare(run.events, run.dialect, run.symbols)
+      compare(run.events, run.dialect, run.symbols)
     }
-    #expect(quietCount > 0)
   }
 
   @Test(

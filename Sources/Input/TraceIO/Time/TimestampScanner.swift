@@ -35,7 +35,8 @@ struct TimestampScanner {
   mutating func timestamp() -> Timestamp? {
     if let (day, clock, spelling) = attempt({ $0.fixedWidth() }) {
       guard spelling == .iso, clock.isValid, hasPlainEnd else { return finish(day, clock, spelling) }
-      return timestamp(day, clock, skip("Z") ? (0, true) : nil, spelling)
+      let isUniversal = skip("Z")
+      return timestamp(day, clock, isUniversal ? (0, true) : nil, spelling)
     }
     return attempt { $0.unixTime() } ?? attempt { $0.dateAndTime() } ?? attempt { $0.timeOfDay() }
   }
