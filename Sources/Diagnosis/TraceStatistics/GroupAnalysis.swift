@@ -48,11 +48,14 @@ struct GroupAnalysis {
     return report
   }
 
-  /// The report without a ledger, if nothing happened in one of very many groups, and the caller needs no details of it.
+  /// The report of one of very many groups in which nothing happened, unless the caller needs its details.
+  ///
+  /// No rule and no warning runs for such a group, so whatever a warning can rest on must be excluded here.
   private func reportIfQuiet(_ analysis: HistoryAnalysis) -> StatisticsReport.Group? {
     let isOneOfMany = !keepsLedger && errors == nil && !group.symbols.isUnnamed(group.group)
     guard !options.describesQuietGroups, isOneOfMany, divergences.isEmpty, analysis.isQuiet,
-      LostEntries(group: group, missing: missingEntries).answer.facts.isEmpty
+      LostEntries(group: group, missing: missingEntries).answer.facts.isEmpty,
+      !MembershipTimeline(group: group, history: analysis.history).hasMisfits
     else { return nil }
     var report = StatisticsReport.Group(
       group: group.group, servers: group.servers.map(\.server), answers: [Clock(group: group).answer],

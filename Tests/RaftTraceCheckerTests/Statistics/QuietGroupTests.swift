@@ -45,6 +45,20 @@ struct QuietGroupTests {
     }
   }
 
+  @Test("A loopback address among the members keeps its warning, although the events show only an election")
+  func loopback() throws {
+    let lines = ["10.0.0.1:8300", "10.0.0.2:8300", "127.0.0.1:8300"].map { server in
+      let event =
+        server == "10.0.0.1:8300"
+        ? #""event":"roleChanged","role":"leader""# : #""event":"leaderObserved","leader":"10.0.0.1:8300""#
+      return #"{"server":"\#(server)",\#(event),"after":{"currentTerm":2}}"#
+    }
+    let text = ([#"{"format":"raft-trace","version":6,"kind":"cluster"}"#] + lines).joined(separator: "\n")
+    let trace = try TestTrace(sources: [ByteSource(bytes: Array(text.utf8), name: "trace.ndjson")])
+    // Only the prefixes without the third server are quiet.
+    #expect(compare(trace.lines.map(\.event), trace.lines[0].dialect, trace.symbols) <= 2)
+  }
+
   @Test(
     "No beginning of a real cluster's logs loses a warning or a leader",
     arguments: ["etcd-two-leaders", "etcd-leader-killed"])

@@ -16,6 +16,9 @@ struct MembershipTimeline {
     return group.answer(.membership, facts, needs: .memberships)
   }
 
+  /// Whether the names of the servers show a fault, even if no event does.
+  var hasMisfits: Bool { !outsiders.isEmpty || !loopbackAddresses.isEmpty }
+
   /// The distinct configurations, starting with those of the server that shows the most.
   private var configurations: [ConfigurationUse] {
     let order = group.servers.sorted { $0.configurations.uniqued.count > $1.configurations.uniqued.count }

@@ -1,7 +1,7 @@
 import TraceCore
 
 extension HistoryAnalysis {
-  /// Whether the lines show one election, and nothing from which a rule could conclude a fault.
+  /// Whether the events show one election, and nothing from which a rule could conclude a fault.
   ///
   /// Most of the tens of thousands of groups in the logs of TiKV and CockroachDB are like this.
   package var isQuiet: Bool {
