@@ -27,7 +27,6 @@ struct YAMLParser {
       yaml_parser_delete(parser)
       parser.deallocate()
     }
-    yaml_parser_set_encoding(parser, YAML_UTF8_ENCODING)
     // libyaml needs an address even for an empty text.
     return try (Array(text.utf8) + [0]).withUnsafeBufferPointer { (bytes) throws(MappingError) in
       yaml_parser_set_input_string(parser, bytes.baseAddress, bytes.count - 1)
@@ -40,7 +39,9 @@ struct YAMLParser {
     var root: MappingNode?
     while case let event = try next(), event.type != YAML_STREAM_END_EVENT {
       guard event.type == YAML_DOCUMENT_START_EVENT else { continue }
-      guard root == nil else { throw syntaxError("but found another document", line: event.line) }
+      guard root == nil else {
+        throw MappingError(file: file, line: event.line, found: "another document", expected: "only one")
+      }
       root = try node(next(), depth: 0)
     }
     return root
@@ -80,7 +81,8 @@ struct YAMLParser {
     while case let event = try next(), event.type != YAML_MAPPING_END_EVENT {
       let key = try node(event, depth: depth + 1)
       if case .text(let name) = key.value, let first = keys.updateValue(key, forKey: name) {
-        throw first.error(found: "the key \"\(name)\" twice", expected: "each key once")
+        throw key.error(
+          found: "the key \"\(name)\" twice, first in line \(first.line)", expected: "each key once")
       }
       pairs.append((key, try node(next(), depth: depth + 1)))
     }

@@ -10,7 +10,7 @@ import Testing
     arguments: [
       ("lines: [{text: \"{message}\"}]", 1, "no key \"rules\""),
       ("rule: []", 3, "the key \"rule\""),
-      ("lines: 1\nlines: 2", 3, "the key \"lines\" twice"),
+      ("lines: 1\nlines: 2", 4, "the key \"lines\" twice, first in line 3"),
       ("lines: [", 4, "a syntax error"),
       ("lines: *shapes", 3, "undefined alias"),
       ("lines: []\n---\nrules: []", 4, "another document"),
@@ -87,6 +87,12 @@ import Testing
           keys: {k: w}
         - line: x
       """)
+  }
+
+  @Test("A mapping that an editor saved with a byte order mark is accepted")
+  func byteOrderMark() throws {
+    let text = "\u{feff}mapping: marked\ntitle: a test\nlines: []\nrules: []\n"
+    #expect(try LogMapping(yaml: Array(text.utf8), file: "x").name == "marked")
   }
 
   @Test("Bytes that are no text, and too many of them, are refused")

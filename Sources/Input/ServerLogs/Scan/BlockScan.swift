@@ -14,6 +14,9 @@ struct BlockScan {
   }
 
   private static let sampleLength = 32 << 10
+  /// The bits that stand for the two sets of words in `search`.
+  private static let mappingWords: UInt8 = 1
+  private static let causeWords: UInt8 = 2
 
   private let filter: LineFilter
   private let search: BlockSearch
@@ -54,11 +57,14 @@ struct BlockScan {
     let header = headers.header(atStartOf: line) ?? parseHeader(of: line)
     if let header, header.level > .routine {
       return Hit(
-        header: header, hasMappingWord: search.sets(in: line, among: 1) != 0, hasCauseWord: nil,
+        header: header, hasMappingWord: search.sets(in: line, among: Self.mappingWords) != 0,
+        hasCauseWord: nil,
         stamp: LineHeader.Stamp(line))
     }
-    let sets = search.sets(in: line, among: 1 | 2)
-    return Hit(header: header, hasMappingWord: sets & 1 != 0, hasCauseWord: sets & 2 != 0)
+    let sets = search.sets(in: line, among: Self.mappingWords | Self.causeWords)
+    return Hit(
+      header: header, hasMappingWord: sets & Self.mappingWords != 0, hasCauseWord: sets & Self.causeWords != 0
+    )
   }
 
   private mutating func isRoutine(_ range: Range<Int>, in block: Span<UInt8>) -> Bool {
