@@ -35,7 +35,7 @@ struct CheckPass {
   mutating func consider(restOf stage: LifetimeStage<TraceInput.Batch>) {
     var stage = stage
     stage.finish()
-    symbols.lifetimes = stage.lifetimes
+    symbols.run.lifetimes = stage.lifetimes
     consider(releasedBy: &stage)
   }
 

@@ -46,8 +46,8 @@ struct ResultTrace {
       sources: [ByteSource(bytes: Array(shortening.text.utf8), name: Self.nameWithoutFile)], options: options,
       symbols: symbols)
     trace = RecordedTrace.read(&input).whole
-    if shortening.isConfirmed { symbols.behaviors[TraceSymbols.defaultGroup]?.origin = .shortened }
-    behaviors = symbols.behaviors
+    if shortening.isConfirmed { symbols.run.behaviors[TraceSymbols.defaultGroup]?.origin = .shortened }
+    behaviors = symbols.run.behaviors
     Redaction.apply(to: symbols)
   }
 

@@ -28,7 +28,7 @@ struct RearrangedLogTests {
     let clean = try RearrangedSample(unchanged: run).check(isComplete: isComplete)
     #expect(isPlain(clean) == (run.kind != .violating))
     #expect(run.kind != .violating || !isComplete || clean.verdict == .violates)
-    #expect(clean.symbols.lifetimes.later.isEmpty == (run.kind != .recovered))
+    #expect(clean.symbols.run.lifetimes.later.isEmpty == (run.kind != .recovered))
     var verdicts: [Verdict] = []
     for seed in Self.seeds {
       var random = SeededRandom(seed: seed * 1000 + UInt64(run.description.count) * 2 + (isComplete ? 1 : 0))

@@ -66,7 +66,7 @@ extension StatisticsTimeline {
         panics: record.troubles.filter { $0.trouble == .panic }.map(\.first))
     }
     gaps = analysis.outages.gaps
-    shifts = lanes.map { clock.shift(of: $0.server) }
+    shifts = lanes.map { clock.shift(of: $0.server).nanoseconds }
     hasTimes = !lanes.isEmpty && group.servers.allSatisfy { $0.times.allSatisfy { $0.withTime == $0.count } }
     for leader in group.withoutLog {
       let spans = analysis.spans(of: leader)
@@ -80,8 +80,8 @@ extension StatisticsTimeline {
 extension Stamp {
   package init(at position: SourcePosition) { self.init(position: position, time: Observed(position.time)) }
 
-  func shifted(by nanoseconds: Int64) -> Stamp {
-    Stamp(position: position, time: time.map { WallTime(nanoseconds: $0.nanoseconds &+ nanoseconds) })
+  func shifted(by shift: Duration) -> Stamp {
+    Stamp(position: position, time: time.map { $0 + shift })
   }
 }
 

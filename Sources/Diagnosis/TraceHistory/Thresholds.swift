@@ -1,101 +1,97 @@
 /// The shared thresholds of the diagnosis, with their reasons.
 ///
-/// Durations are in nanoseconds.
-///
 /// A threshold may decide what is worth showing. If it decides whether a statement is true, that statement is a guess.
 package enum Thresholds {
-  private static let second = Interval.second
-
   // MARK: - Time
 
   /// "When the logs end" means this period before the last line, because servers need as long to notice a change.
-  package static let present = 3 * second
+  package static let present = Duration.seconds(3)
   /// Servers log an event and its effects within this time, and related clocks differ by no more.
-  package static let reaction = 2 * second
+  package static let reaction = Duration.seconds(2)
   /// Two lines about one event differ by this much even on one clock, because loggers and networks add delays.
-  package static let jitter = second / 2
+  package static let jitter = Duration.milliseconds(500)
   /// Both ends log a connection or a vote within this time.
-  package static let coincidence = second / 5
+  package static let coincidence = Duration.milliseconds(200)
   /// A smaller shift of a clock is within the delay of a logger.
-  package static let loggerDelay = second / 1000
+  package static let loggerDelay = Duration.milliseconds(1)
   /// Clocks drift, and are stepped, by this much in normal operation.
-  package static let drift = second / 10
+  package static let drift = Duration.milliseconds(100)
   /// Clocks that differ by more are not synchronized, so that the least shift is no estimate of their offset.
-  package static let synchronized = second
+  package static let synchronized = Duration.seconds(1)
   /// Time zones differ by multiples of this.
-  package static let zoneStep = 900 * second
+  package static let zoneStep = Duration.seconds(900)
 
   // MARK: - Processes
 
   /// A downtime that is known to one part in this many is given without "at least".
-  package static let precision: Int64 = 20
+  package static let precision = 20
   /// A process listens within this time of its start.
-  package static let startup = 3 * second
+  package static let startup = Duration.seconds(3)
   /// A process says within this many lines that it has no stored state.
   package static let startLines: UInt32 = 50
   /// A process that fails to start writes at most this many buffered lines after its error; a real start has a longer banner.
   package static let bufferedLines: UInt32 = 6
   /// A process may go on logging for this long after its shutdown message or its fatal error.
-  package static let shutdown = 10 * second
+  package static let shutdown = Duration.seconds(10)
   /// A quiet server is not assumed to run if its log ends this much earlier than the others.
-  package static let silence = 600 * second
+  package static let silence = Duration.seconds(600)
   /// Supervisors give up on a process that does not become healthy within this time.
-  package static let shortProcessLifetime = 600 * second
+  package static let shortProcessLifetime = Duration.seconds(600)
   /// A shorter stall cannot cost a leader its leadership.
-  package static let stall = second / 2
+  package static let stall = Duration.milliseconds(500)
 
   // MARK: - Elections
 
   /// A server logs the lines of one step, such as a timeout and its campaign, within this time.
-  package static let instant = second / 50
+  package static let instant = Duration.milliseconds(20)
   /// A vote request may reach the old leader this long after the other votes have decided the election.
-  package static let delivery = second * 3 / 20
+  package static let delivery = Duration.milliseconds(150)
   /// A follower that logs this many messages of its leader omits none.
   package static let leaderSigns = 10
   /// No election timeout in use is shorter (Raft §9.3).
-  package static let shortestTimeout = second * 3 / 20
+  package static let shortestTimeout = Duration.milliseconds(150)
   /// The usual election timeout, within which servers also hear of a new leader.
-  package static let usualTimeout = second
+  package static let usualTimeout = Duration.seconds(1)
   /// No election timeout in use is longer.
-  package static let longestTimeout = 60 * second
+  package static let longestTimeout = Duration.seconds(60)
   /// A healthy cluster gets over a restart or a failover within this time.
-  package static let settling = 5 * second
+  package static let settling = Duration.seconds(5)
   /// Three failed terms within this time are a storm, unless `--storm-window` is given.
-  package static let storm = 10 * second
+  package static let storm = Duration.seconds(10)
   /// Three unexplained changes of leader within this time are no accident.
-  package static let churn = 3600 * second
+  package static let churn = Duration.seconds(3600)
 
   // MARK: - Progress
 
   /// A running server handles a message, applies an entry or reports a stall within this time.
-  package static let step = second
+  package static let step = Duration.seconds(1)
   /// The election timer of a server in a test fires, and its lease ends, within this time.
-  package static let idle = 3 * second
+  package static let idle = Duration.seconds(3)
   /// A leader's shorter pause is no silence; the paper's election timeouts are 150 to 300 ms.
-  package static let missedHeartbeat = second / 5
+  package static let missedHeartbeat = Duration.milliseconds(200)
   /// A follower that needs snapshots more often does not catch up.
-  package static let snapshotLoop = 600 * second
+  package static let snapshotLoop = Duration.seconds(600)
 
   // MARK: - Errors
 
   /// Programs report a lasting failure of a peer again within this time.
   ///
   /// A mapping overrides it with `retrySeconds`.
-  package static let retry = 20 * second
+  package static let retry = Duration.seconds(20)
   /// Failed attempts to connect that are further apart may have had a working connection between them.
-  package static let redial = 15 * second
+  package static let redial = Duration.seconds(15)
   /// Peers log a closed connection within this time.
-  package static let closing = second / 4
+  package static let closing = Duration.milliseconds(250)
   /// A server's own errors that are further apart belong to different problems.
-  package static let pause = 120 * second
+  package static let pause = Duration.seconds(120)
   /// A probe that failed before a recovery may be reported this long after it.
-  package static let staleReport = 6 * second
+  package static let staleReport = Duration.seconds(6)
   /// An error that was logged only once has no rate, and is assumed to persist for this long.
-  package static let singleReport = 10 * second
+  package static let singleReport = Duration.seconds(10)
   /// Shorter connection failures also occur whenever a peer starts or stops.
-  package static let failure = 2 * second
+  package static let failure = Duration.seconds(2)
   /// Faults that are further apart are separate incidents; supervisors restart a process within half of this time.
-  package static let recurrence = 600 * second
+  package static let recurrence = Duration.seconds(600)
   /// An error that is logged this often did not pass by itself.
   package static let repetitions = 3
   /// Errors about an unidentified peer, and slow operations, are common, so they need this many lines.

@@ -27,9 +27,9 @@ public struct TimeWindow: Hashable, Sendable {
 
   public var since: Bound?
   public var until: Bound?
-  /// An end of the window in nanoseconds before the end of the logs, in place of its bound.
-  package var sinceBeforeEnd: Int64?
-  package var untilBeforeEnd: Int64?
+  /// An end of the window as the time before the end of the logs, in place of its bound.
+  package var sinceBeforeEnd: Duration?
+  package var untilBeforeEnd: Duration?
 
   public init(since: Bound? = nil, until: Bound? = nil) {
     self.since = since
@@ -41,18 +41,17 @@ public struct TimeWindow: Hashable, Sendable {
   /// - Parameter lastLine: the time of the last line of any log, which may be later than the last event.
   package func period(in trace: ClosedRange<WallTime>?, lastLine: WallTime? = nil) -> Period {
     guard let last = [trace?.upperBound, lastLine].compactMap(\.self).max() else { return Period() }
-    func resolve(_ bound: Bound?, _ beforeEnd: Int64?) -> WallTime? {
-      if let beforeEnd { return WallTime(nanoseconds: max(last.nanoseconds, .min + beforeEnd) - beforeEnd) }
+    func resolve(_ bound: Bound?, _ beforeEnd: Duration?) -> WallTime? {
+      if let beforeEnd { return last - beforeEnd }
       return bound.map { Self.moment($0, in: trace ?? last...last) }
     }
     let begin = resolve(since, sinceBeforeEnd)
     var end = resolve(until, untilBeforeEnd)
     // A window such as 23:50 to 00:10 spans midnight.
     if case .timeOfDay(let time)? = until, let begin {
-      let sameDay = Self.midnight(before: begin) &+ time
-      let spansMidnight =
-        sameDay < begin.nanoseconds && (since != nil || sameDay &+ Interval.day <= last.nanoseconds)
-      end = WallTime(nanoseconds: spansMidnight ? sameDay &+ Interval.day : sameDay)
+      let sameDay = begin.midnight + .nanoseconds(time)
+      let spansMidnight = sameDay < begin && (since != nil || sameDay + .day <= last)
+      end = spansMidnight ? sameDay + .day : sameDay
     }
     return Period(since: begin, until: end)
   }
@@ -62,15 +61,12 @@ public struct TimeWindow: Hashable, Sendable {
     switch bound {
     case .moment(let moment): return moment
     case .timeOfDay(let time):
-      let first = WallTime(nanoseconds: midnight(before: trace.lowerBound) &+ time)
-      let next = WallTime(nanoseconds: first.nanoseconds &+ Interval.day)
+      let first = trace.lowerBound.midnight + .nanoseconds(time)
+      let next = first + .day
       return first < trace.lowerBound && next <= trace.upperBound ? next : first
     }
   }
 
-  private static func midnight(before time: WallTime) -> Int64 {
-    time.nanoseconds &- (time.nanoseconds % Interval.day + Interval.day) % Interval.day
-  }
 }
 
 /// A time window with both ends resolved; an end that is nil is open.

@@ -94,7 +94,7 @@ public struct StatisticsCollector {
     if usesStage {
       stage.finish()
       takeReleased()
-      if !stage.lifetimes.later.isEmpty { symbols.lifetimes = stage.lifetimes }
+      if !stage.lifetimes.later.isEmpty { symbols.run.lifetimes = stage.lifetimes }
     }
     recorder.settleStops()
     exits = errors.values.flatMap(\.exits).sorted {
@@ -104,7 +104,7 @@ public struct StatisticsCollector {
     recorder.add(identities.addedTracks)
     let byGroup = Dictionary(grouping: tracks.indices) { tracks[$0].group }
     let processes = (byGroup[TraceSymbols.defaultGroup] ?? []).map { tracks[$0] }
-    let lastLine = errors.values.compactMap { $0.last?.time }.max().map { WallTime(nanoseconds: $0) }
+    let lastLine = errors.values.compactMap { $0.last?.time }.max()
     let period = options.window.period(in: timeRange(besides: errors), lastLine: lastLine)
     let groups = byGroup.keys.sorted(by: symbols.isListedBefore)
     let clusterCounts = Dictionary(grouping: groups, by: symbols.source(of:)).mapValues(\.count)
@@ -126,12 +126,12 @@ public struct StatisticsCollector {
           gaps: gaps,
           missingEntries: missing, divergences: divergences, errors: assigned[place],
           allFiles: errors, keepsLedger: groups.count <= Self.ledgerMaximum,
-          hasOperator: symbols.runKind != .model
+          hasOperator: symbols.run.kind != .model
         ).report)
     }
-    var test = symbols.testNotes
+    var test = symbols.run.testNotes
     if let failedTest { test.failure = (failedTest.name, failedTest.message ?? test.failure?.reason) }
-    let sharedTracks = symbols.lifetimes.later.isEmpty ? [] : byGroup[TraceSymbols.defaultGroup] ?? []
+    let sharedTracks = symbols.run.lifetimes.later.isEmpty ? [] : byGroup[TraceSymbols.defaultGroup] ?? []
     let answered = groups.enumerated().map { place, group in
       let places = byGroup[group] ?? []
       var record = record(
@@ -142,17 +142,17 @@ public struct StatisticsCollector {
       // A host's lines in one lifetime say nothing about its state in another.
       let allHosts = hosts
       defer { hosts = allHosts }
-      if symbols.lifetimes.number(of: group) != nil {
+      if symbols.run.lifetimes.number(of: group) != nil {
         let source = symbols.source(of: group)
         let others =
-          symbols.lifetimes.isReplaced(group)
+          symbols.run.lifetimes.isReplaced(group)
           ? [] : sharedTracks.filter { symbols.source(of: tracks[$0].group) != source }
         hosts = HostEvidence(
           (places + others).map { tracks[$0] }, connections: alignment.connections, exits: exits, symbols)
       }
       var answers = analyze(
         record, place, missing: missingEntries[group], recorder.contradictions[group] ?? [])
-      answers.add(symbols.lifetimes, in: period)
+      answers.add(symbols.run.lifetimes, in: period)
       if let watch = progress[group], record.progress != nil {
         (answers.isFromTest, answers.firstPartialLine) = (true, watch.firstPartialLine)
         answers.latestEntry = watch.latestEntry(test)
@@ -175,7 +175,7 @@ public struct StatisticsCollector {
     } else if report.clusters.isEmpty {
       report.groupWithoutEvents = answered.first { $0.situation != nil }
     }
-    symbols.lifetimes.strays = report.relateSides()
+    symbols.run.lifetimes.strays = report.relateSides()
     return report
   }
 
@@ -233,7 +233,9 @@ public struct StatisticsCollector {
 /// The options of the statistics.
 public struct StatisticsOptions: Sendable {
   /// The window within which three terms count as an election storm, in nanoseconds.
-  public var stormWindow: Int64 = Thresholds.storm
+  public var stormWindow: Int64 = Thresholds.storm.nanoseconds
+  /// `stormWindow` as a `Duration`.
+  var storm: Duration { .nanoseconds(stormWindow) }
   /// The period to report on.
   public var window = TimeWindow()
   /// False leaves each group's timeline empty, which saves memory if no diagram is drawn.

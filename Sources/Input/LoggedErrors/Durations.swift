@@ -1,18 +1,20 @@
-/// A histogram of durations in nanoseconds, with eight buckets for each power of two.
+import TraceCore
+
+/// A histogram of durations, with eight buckets for each power of two nanoseconds.
 package struct Durations: Sendable {
   private static let parts = 8
 
   package private(set) var count = 0
-  package private(set) var maximum: Int64 = 0
+  package private(set) var maximum = Duration.zero
   private var buckets: [Int] = []
 
   package init() {}
 
-  package mutating func add(_ duration: Int64) {
-    guard duration >= 0 else { return }
+  package mutating func add(_ duration: Duration) {
+    guard duration >= .zero else { return }
     count += 1
     maximum = max(maximum, duration)
-    let bucket = Self.bucket(of: duration)
+    let bucket = Self.bucket(of: duration.nanoseconds)
     if buckets.count <= bucket { buckets += Array(repeating: 0, count: bucket + 1 - buckets.count) }
     buckets[bucket] += 1
   }
@@ -27,11 +29,11 @@ package struct Durations: Sendable {
   }
 
   /// The quantile for a fraction from 0 to 1, overestimated by at most an eighth; 0 without durations.
-  package func quantile(_ part: Double) -> Int64 {
+  package func quantile(_ part: Double) -> Duration {
     var rest = Int((Double(count) * part).rounded(.up))
     for (bucket, number) in buckets.enumerated() {
       rest -= number
-      if rest <= 0 { return min(Self.end(of: bucket), maximum) }
+      if rest <= 0 { return min(.nanoseconds(Self.end(of: bucket)), maximum) }
     }
     return maximum
   }

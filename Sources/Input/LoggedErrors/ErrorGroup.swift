@@ -5,10 +5,10 @@ package struct ErrorGroup: Sendable {
   package struct Line: Sendable, BitwiseCopyable {
     /// The position has a time only if the line has a timestamp of its own.
     package var position: SourcePosition
-    /// The line's time or else that of an earlier line, in nanoseconds since 1970; nil if there is none.
-    package var time: Int64?
+    /// The line's time or else that of an earlier line; nil if there is none.
+    package var time: WallTime?
 
-    package init(position: SourcePosition, time: Int64?) { (self.position, self.time) = (position, time) }
+    package init(position: SourcePosition, time: WallTime?) { (self.position, self.time) = (position, time) }
   }
 
   /// Lines without a long pause between them.
@@ -16,24 +16,32 @@ package struct ErrorGroup: Sendable {
     package var first: Line
     package var last: Line
     package var count = 1
-    /// The longest duration that the lines state, in nanoseconds.
-    package var longest: Int64?
+    /// The longest duration that the lines state.
+    package var longest: Duration?
 
-    /// The longest time between two of its lines, in nanoseconds.
-    package private(set) var longestPause: Int64 = 0
+    /// The longest time between two of its lines.
+    package private(set) var longestPause = Duration.zero
 
     fileprivate mutating func extend(by later: Burst) {
-      longestPause = max(longestPause, later.longestPause, (later.first.time ?? 0) &- (last.time ?? 0))
+      longestPause = max(longestPause, later.longestPause, pause(before: later))
       (last, count) = (later.last, count + later.count)
-      if let duration = later.longest { longest = max(longest ?? 0, duration) }
+      if let duration = later.longest { longest = max(longest ?? .zero, duration) }
+    }
+
+    /// Lines without timestamps follow each other at once, and the first timestamp of a log is far from them.
+    fileprivate func pause(before later: Burst) -> Duration {
+      guard let end = last.time, let begin = later.first.time else {
+        return last.time == later.first.time ? .zero : .unbounded
+      }
+      return begin - end
     }
   }
 
   private static let burstMaximum = 128
   /// This many of the latest bursts are never joined, because they show the state at the end.
   private static let exactBurstCount = 48
-  /// Lines that are further apart begin a new burst, in nanoseconds.
-  package static let pause: Int64 = 1_500_000_000
+  /// Lines that are further apart begin a new burst.
+  package static let pause = Duration.milliseconds(1500)
 
   package let level: LogLevel
   /// The matching row of the table of causes; nil if there is none.
@@ -52,12 +60,12 @@ package struct ErrorGroup: Sendable {
   package let address: String?
   /// In order; never empty.
   package private(set) var bursts: [Burst]
-  /// The longest pause within an older burst, in nanoseconds; it grows so that the bursts stay few.
+  /// The longest pause within an older burst; it grows so that the bursts stay few.
   private var olderPause = ErrorGroup.pause
 
   package init(
     level: LogLevel, match: CauseTable.Match?, server: ServerID?, text: String, names: [String],
-    address: String?, line: Line, duration: Int64?
+    address: String?, line: Line, duration: Duration?
   ) {
     (self.level, self.match, self.server, self.text) = (level, match, server, text)
     (self.names, self.address) = (names, address)
@@ -68,12 +76,12 @@ package struct ErrorGroup: Sendable {
   package var first: Line { bursts[0].first }
   package var last: Line { bursts[bursts.count - 1].last }
 
-  package mutating func add(_ line: Line, duration: Int64?) {
+  package mutating func add(_ line: Line, duration: Duration?) {
     append(Burst(first: line, last: line, longest: duration), pause: Self.pause)
     while bursts.count > Self.burstMaximum {
       joinOlderBursts()
       guard bursts.count > Self.burstMaximum - Self.exactBurstCount / 2 else { return }
-      olderPause = olderPause < .max / 2 ? olderPause * 2 : .max
+      olderPause = min(olderPause * 2, .unbounded)
     }
   }
 
@@ -84,9 +92,8 @@ package struct ErrorGroup: Sendable {
     bursts += all.suffix(Self.exactBurstCount)
   }
 
-  private mutating func append(_ burst: Burst, pause: Int64) {
-    let distance = (burst.first.time ?? 0) &- (last.time ?? 0)
-    if distance.magnitude <= pause || pause == .max {
+  private mutating func append(_ burst: Burst, pause: Duration) {
+    if bursts[bursts.count - 1].pause(before: burst).magnitude <= pause || pause == .unbounded {
       bursts[bursts.count - 1].extend(by: burst)
     } else {
       bursts.append(burst)

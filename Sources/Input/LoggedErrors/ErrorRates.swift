@@ -10,7 +10,7 @@ package struct ErrorRates: Sendable {
     package private(set) var slowDisk = SlowOperations()
     package private(set) var slowRequests = SlowOperations()
 
-    fileprivate mutating func add(_ level: LogLevel, _ measure: Cause.Measure?, duration: Int64?) {
+    fileprivate mutating func add(_ level: LogLevel, _ measure: Cause.Measure?, duration: Duration?) {
       if level >= .error { errors += 1 } else if level == .warning { warnings += 1 }
       if measure == .disk {
         slowDisk.add(duration)
@@ -31,7 +31,7 @@ package struct ErrorRates: Sendable {
     /// The durations of those whose lines state one.
     package private(set) var durations = Durations()
 
-    fileprivate mutating func add(_ duration: Int64?) {
+    fileprivate mutating func add(_ duration: Duration?) {
       count += 1
       if let duration { durations.add(duration) }
     }
@@ -59,7 +59,8 @@ package struct ErrorRates: Sendable {
     counts.map { ($0.key, $0.value) }.sorted { $0.start < $1.start }
   }
 
-  package mutating func add(_ level: LogLevel, _ measure: Cause.Measure?, duration: Int64?, at time: Int64) {
+  package mutating func add(_ level: LogLevel, _ measure: Cause.Measure?, duration: Duration?, at time: Int64)
+  {
     counts[start(of: time), default: Counts()].add(level, measure, duration: duration)
     if counts.count > Self.periodMaximum { limitPeriods() }
   }

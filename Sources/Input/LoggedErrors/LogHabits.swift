@@ -10,8 +10,8 @@ package struct LogHabits: Sendable {
   package private(set) var logsLostFollowers = false
   /// Whether it logs when it reaches a peer again.
   package private(set) var logsReconnections = false
-  /// The longest pause between two reports of a lasting failure, in nanoseconds; nil for the default.
-  package private(set) var retry: Int64?
+  /// The longest pause between two reports of a lasting failure; nil for the default.
+  package private(set) var retry: Duration?
 
   package init() {}
 
@@ -25,6 +25,6 @@ package struct LogHabits: Sendable {
     guard let seconds = Int64(text), 1...86_400 ~= seconds else {
       throw field.error(found: "\"\(text)\"", expected: "a number of seconds from 1 to 86400")
     }
-    retry = seconds * 1_000_000_000
+    retry = .seconds(seconds)
   }
 }

@@ -25,8 +25,8 @@ package struct ProcessExit: Hashable, Sendable {
   package var text: String
   /// Its time is on the clock of the server's own lines.
   package var position: SourcePosition
-  /// The end of the second that the line states, or its time if that is exact; in nanoseconds.
-  package var latestTime: Int64
+  /// The end of the second that the line states, or its time if that is exact.
+  package var latestTime: WallTime
   /// The first line of the process; nil if it logged none.
   package var firstLine: SourcePosition?
   /// Nil if no line had named the server.
@@ -38,7 +38,7 @@ package struct ProcessExit: Hashable, Sendable {
   /// Whether systemd refused a further start, because the starts were too frequent.
   package var isGivenUp = false
 
-  package init(_ manner: Manner, text: String, at position: SourcePosition, latestTime: Int64) {
+  package init(_ manner: Manner, text: String, at position: SourcePosition, latestTime: WallTime) {
     (self.manner, self.text, self.position, self.latestTime) = (manner, text, position, latestTime)
   }
 

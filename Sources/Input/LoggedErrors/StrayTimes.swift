@@ -1,17 +1,19 @@
+package import TraceCore
+
 /// Finds single timestamps that contradict their neighbours, such as one with a wrong year.
 package enum StrayTimes {
-  /// The least step back in time that makes a timestamp stray: one minute, in nanoseconds.
-  private static let disorderMinimum: Int128 = 60_000_000_000
-  /// A first or last timestamp is also stray if it is this far from its neighbour: 300 days, in nanoseconds.
-  private static let distanceMinimum: Int128 = 300 * 86_400_000_000_000
+  /// The least step back in time that makes a timestamp stray: one minute.
+  private static let disorderMinimum = Duration.seconds(60)
+  /// A first or last timestamp is also stray if it is this far from its neighbour: 300 days.
+  private static let distanceMinimum = Duration.day * 300
 
   /// The indices of the stray timestamps among one server's timestamps, which are in line order.
   ///
   /// Consecutive equal timestamps count as one, because a line can yield several events.
-  package static func places(in times: [Int64?]) -> Set<Int> {
-    var runs: [(time: Int128, places: [Int])] = []
+  package static func places(in times: [WallTime?]) -> Set<Int> {
+    var runs: [(time: WallTime, places: [Int])] = []
     for case (let place, let time?) in times.enumerated() {
-      if runs.last?.time != Int128(time) { runs.append((Int128(time), [])) }
+      if runs.last?.time != time { runs.append((time, [])) }
       runs[runs.count - 1].places.append(place)
     }
     guard runs.count > 2 else { return [] }
@@ -25,10 +27,11 @@ package enum StrayTimes {
     /// Whether an end is far from its neighbour, which agrees with the line after it; `direction` points inward.
     func isStrayEnd(_ end: Int, _ direction: Int) -> Bool {
       let (near, far) = (runs[end + direction].time, runs[end + 2 * direction].time)
-      let distance = (near - runs[end].time) * Int128(direction)
-      let next = (far - near) * Int128(direction)
-      return next > -disorderMinimum && next < distanceMinimum && abs(far - runs[end].time) > disorderMinimum
-        && (distance > distanceMinimum || (distance < -disorderMinimum && distance + next < 0))
+      let distance = (near - runs[end].time) * direction
+      let next = (far - near) * direction
+      return next > -disorderMinimum && next < distanceMinimum
+        && (far - runs[end].time).magnitude > disorderMinimum
+        && (distance > distanceMinimum || (distance < -disorderMinimum && distance + next < .zero))
     }
     (isStray[0], isStray[last]) = (isStrayEnd(0, 1), isStrayEnd(last, -1))
     for i in 1..<last where !isStray[i - 1] && !isStray[i + 1] {
@@ -42,17 +45,17 @@ package enum StrayTimes {
   }
 
   /// Whether the first timestamp returns, long before its neighbour, as the date of a build does in each start's banner.
-  private static func isFixedDate(_ times: [Int128]) -> Bool {
+  private static func isFixedDate(_ times: [WallTime]) -> Bool {
     times[1] - times[0] > disorderMinimum && times.dropFirst().contains(times[0])
   }
 
   /// The indices of the timestamps in a wrong year; nil unless there are several and the year changes back.
   ///
   /// The first line's year counts as right. Years alternate if only some line formats of a log have a year.
-  private static func otherYears(_ times: [Int128]) -> [Int]? {
+  private static func otherYears(_ times: [WallTime]) -> [Int]? {
     var latest = times[0]
     let others = times.indices.filter { i in
-      guard abs(times[i] - latest) < distanceMinimum else { return true }
+      guard (times[i] - latest).magnitude < distanceMinimum else { return true }
       latest = times[i]
       return false
     }
@@ -61,7 +64,7 @@ package enum StrayTimes {
   }
 
   /// The timestamps, with each missing or stray one replaced by the one before it, or else by the first.
-  package static func repaired(_ times: [Int64?]) -> [Int64?] {
+  package static func repaired(_ times: [WallTime?]) -> [WallTime?] {
     let strays = places(in: times)
     var latest = times.indices.first { times[$0] != nil && !strays.contains($0) }.flatMap { times[$0] }
     return times.indices.map { place in
@@ -71,7 +74,7 @@ package enum StrayTimes {
   }
 
   /// Repairs the timestamps of each server separately; a missing timestamp stays missing.
-  package static func repaired(_ times: [Int64?], of servers: [some Hashable]) -> [Int64?] {
+  package static func repaired(_ times: [WallTime?], of servers: [some Hashable]) -> [WallTime?] {
     var result = times
     for places in Dictionary(grouping: times.indices, by: { servers[$0] }).values {
       for (place, time) in zip(places, repaired(places.map { times[$0] })) where times[place] != nil {

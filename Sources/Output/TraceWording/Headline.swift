@@ -27,7 +27,7 @@ package struct Headline {
     self.behavior = behavior
     let hasHistory = behavior == nil && Self.hasOneHistory(report)
     let account =
-      hasHistory && context.symbols.runKind != .test ? ClusterAccount(report, context: context) : nil
+      hasHistory && context.symbols.run.kind != .test ? ClusterAccount(report, context: context) : nil
     assessment = Assessment(report, context: context, account: account)
     if behavior == nil { story = RunStory(report, context: context) }
     switch report.verdict {

@@ -91,7 +91,7 @@ public struct ReportContext {
 
   /// The phases of the cluster that some statistics are about; nil for a test.
   package func course(of statistics: StatisticsReport) -> ClusterCourse? {
-    symbols.runKind == .test ? nil : ClusterCourse(statistics, symbols)
+    symbols.run.kind == .test ? nil : ClusterCourse(statistics, symbols)
   }
 
   /// Whether every file has only journalctl's note that there are no entries.

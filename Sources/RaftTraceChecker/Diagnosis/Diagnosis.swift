@@ -26,7 +26,7 @@ public struct Diagnosis: Sendable {
     case .separateRuns?, .undecidedRestart?: return nil
     default: break
     }
-    guard mayShowLeader, symbols.runKind != .test else { return nil }
+    guard mayShowLeader, symbols.run.kind != .test else { return nil }
     return decidedCourse ?? statistics.flatMap { ClusterCourse($0, warnings: warnings, symbols) }
   }
 
@@ -89,7 +89,7 @@ public struct Diagnosis: Sendable {
 
   /// Replaces the warnings, which are for operators, with the story of the behavior if the input is a model's.
   package func explaining(_ report: CheckReport, ofBehaviorsIn symbols: TraceSymbols) -> Diagnosis {
-    guard symbols.runKind == .model else { return self }
+    guard symbols.run.kind == .model else { return self }
     var diagnosis = self
     diagnosis.warnings = []
     diagnosis.behaviorStory = BehaviorStory(report, symbols: symbols)

@@ -21,9 +21,9 @@ struct StateAnnouncer {
   private let settlingTime: Duration
   private var announced: Outline?
   /// The time of the logs up to which the phases were reported.
-  private var reportedUntil = Int64.min
+  private var reportedUntil = WallTime.distantPast
   /// The time that the last report gave.
-  private var shownTime = Int64.min
+  private var shownTime = WallTime.distantPast
   /// When each change that is not reported yet was first seen.
   private var waiting: [Outline: Duration] = [:]
   /// When the next change will have lasted long enough; nil if none is waiting.

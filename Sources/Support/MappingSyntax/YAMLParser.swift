@@ -81,8 +81,8 @@ struct YAMLParser {
     while case let event = try next(), event.type != YAML_MAPPING_END_EVENT {
       let key = try node(event, depth: depth + 1)
       if case .text(let name) = key.value, let first = keys.updateValue(key, forKey: name) {
-        throw key.error(
-          found: "the key \"\(name)\" twice, first in line \(first.line)", expected: "each key once")
+        let earlier = first.line.map { ", first in line \($0)" } ?? ""
+        throw key.error(found: "the key \"\(name)\" twice\(earlier)", expected: "each key once")
       }
       pairs.append((key, try node(next(), depth: depth + 1)))
     }

@@ -73,9 +73,9 @@ public struct Minimizer {
       return minimize(original, progress)
     }
     // The states belong to the whole trace, and must not decide the check of a part.
-    let behaviors = symbols.behaviors
-    symbols.behaviors = [:]
-    defer { symbols.behaviors = behaviors }
+    let behaviors = symbols.run.behaviors
+    symbols.run.behaviors = [:]
+    defer { symbols.run.behaviors = behaviors }
     if let minimization = withinGroup(report, progress) ?? inOrder(progress) { return minimization }
     var effort = Effort()
     switch approach {

@@ -40,15 +40,15 @@ struct DirectiveInterpreter {
     case .ambiguous: symbols.doubt(server, other)
     case .displayName: symbols.setDisplayName(strings[.name].map { symbols.name($0) }, of: server)
     case .link:
-      symbols.testNotes.change(
+      symbols.run.testNotes.change(
         .init(from: server, to: other), isCut: strings[.state] != "up", line: line, after: latestEvent)
-    case .network: symbols.testNotes.isUnreliable = strings[.state] == "unreliable"
+    case .network: symbols.run.testNotes.isUnreliable = strings[.state] == "unreliable"
     case .testFailed:
-      symbols.testNotes.failure = (strings[.name] ?? "", strings[.reason])
+      symbols.run.testNotes.failure = (strings[.name] ?? "", strings[.reason])
       tally.tests.noteFailure(of: strings[.name] ?? "", message: strings[.reason], line: line)
     case .unrecorded:
-      if symbols.testNotes.unrecorded.count < Self.unrecordedMaximum {
-        symbols.testNotes.unrecorded.append(strings[.reason] ?? "")
+      if symbols.run.testNotes.unrecorded.count < Self.unrecordedMaximum {
+        symbols.run.testNotes.unrecorded.append(strings[.reason] ?? "")
       }
     case .serverLogs: symbols.recordServerLogs()
     case .reversed: symbols.noteTurned(symbols.file(strings[.file] ?? ""))

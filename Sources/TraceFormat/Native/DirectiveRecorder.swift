@@ -85,7 +85,7 @@ struct DirectiveRecorder {
 
   /// The directives for what a recorder had noted when its test ended.
   func testDirectives() -> [NativeDirective] {
-    let notes = symbols.testNotes
+    let notes = symbols.run.testNotes
     let links = notes.cutLinks.map { (symbols.legibleName($0.source), symbols.legibleName($0.destination)) }
     var directives = notes.unrecorded.map { NativeDirective(.unrecorded, [.reason: $0]) }
     for (server, other) in links.sorted(by: <) {

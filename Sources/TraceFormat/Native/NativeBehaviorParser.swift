@@ -23,7 +23,7 @@ struct NativeBehaviorParser {
     case "behavior": try readBehavior(line)
     case "state":
       let state = try state(line, number: number)
-      guard let group, state.number > values.symbols.behaviors[group]?.states.last?.number ?? -1 else {
+      guard let group, state.number > values.symbols.run.behaviors[group]?.states.last?.number ?? -1 else {
         throw NativeScanner.malformed(
           "state \(state.number)", expected: "states in increasing order, after their \"behavior\"")
       }
@@ -66,7 +66,7 @@ struct NativeBehaviorParser {
     behavior.failure?.name = property
     if let loop { behavior.ending = .loop(toState: loop, action) }
     recorder.begin(group)
-    values.symbols.behaviors[group] = behavior
+    values.symbols.run.behaviors[group] = behavior
     self.group = group
   }
 

@@ -3,9 +3,11 @@ extension NativeTraceWriter {
   /// Writes the behaviors of a model after their events; by default those of the symbols.
   package mutating func writeRun(behaviors: [GroupID: CheckedBehavior]? = nil) {
     // A variable that is missing limits the verdict on any kind of run.
-    let lacksParts = symbols.behaviors.values.contains { !$0.missingParts.isEmpty }
-    guard symbols.runKind == .model || lacksParts else { return }
-    for (group, behavior) in (behaviors ?? symbols.behaviors).sorted(by: { $0.key.rawValue < $1.key.rawValue }
+    let lacksParts = symbols.run.behaviors.values.contains { !$0.missingParts.isEmpty }
+    guard symbols.run.kind == .model || lacksParts else { return }
+    for (group, behavior) in (behaviors ?? symbols.run.behaviors).sorted(by: {
+      $0.key.rawValue < $1.key.rawValue
+    }
     ) {
       write(behavior, of: group)
       for state in behavior.states { write(state: state) }

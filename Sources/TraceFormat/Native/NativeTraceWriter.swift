@@ -32,7 +32,7 @@ public struct NativeTraceWriter {
   ) {
     self.init(
       symbols: symbols, dialect: dialect, producer: producer, fileName: fileName,
-      declaresKind: !symbols.behaviors.isEmpty)
+      declaresKind: !symbols.run.behaviors.isEmpty)
   }
 
   /// - Parameter declaresKind: whether the header has the kind of the run even if the dialect implies it.
@@ -44,12 +44,12 @@ public struct NativeTraceWriter {
     file = fileName.map { symbols.file($0) }
     recorder = DirectiveRecorder(symbols: symbols, headerDialect: dialect)
     var header = NativeHeader(dialect: dialect, producer: producer)
-    if symbols.runKind != RunKind(impliedBy: dialect) || declaresKind {
-      header.kind = symbols.runKind
+    if symbols.run.kind != RunKind(impliedBy: dialect) || declaresKind {
+      header.kind = symbols.run.kind
     }
     header.write(to: &json)
     if header.kind != nil { require(version: 5) }
-    if symbols.runKind == .model, symbols.behaviors.values.contains(where: \.hasDifferences) {
+    if symbols.run.kind == .model, symbols.run.behaviors.values.contains(where: \.hasDifferences) {
       require(version: 6)
     }
     if dialect.coverage != .unknown { require(version: 2) }

@@ -7,7 +7,7 @@ struct SeparateBehaviors {
   init(file: String) { self.file = file }
 
   /// Lets the reader see only this file's behaviors, or undoes that.
-  mutating func exchange(with symbols: TraceSymbols) { swap(&behaviors, &symbols.behaviors) }
+  mutating func exchange(with symbols: TraceSymbols) { swap(&behaviors, &symbols.run.behaviors) }
 
   func regroup(_ events: inout [TraceEvent], from start: Int = 0, _ symbols: TraceSymbols) {
     for i in start..<events.count { events[i].group = group(for: events[i].group, symbols) }
@@ -17,7 +17,7 @@ struct SeparateBehaviors {
   func publish(in symbols: TraceSymbols) {
     for (own, var behavior) in behaviors {
       for i in behavior.states.indices { regroup(&behavior.states[i].events, symbols) }
-      symbols.behaviors[group(for: own, symbols)] = behavior
+      symbols.run.behaviors[group(for: own, symbols)] = behavior
     }
   }
 

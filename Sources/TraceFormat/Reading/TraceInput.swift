@@ -199,7 +199,7 @@ public struct TraceInput {
     let reader = format.reader(lines, symbols: symbols, aliases: aliases)
     let own = RunKind(of: probe ?? lines, in: format, dialect: reader.dialect)
     kind = own?.joined(with: kind) ?? kind
-    symbols.runKind = options.kind ?? kind ?? .cluster
+    symbols.run.kind = options.kind ?? kind ?? .cluster
     sources.append(Source(lines: lines, reader: reader, kind: own))
   }
 
@@ -281,7 +281,7 @@ public struct TraceInput {
         stage = nil
       } else {
         stage?.finish()
-        (symbols.lifetimes, hasDecided) = (stage?.lifetimes ?? ClusterLifetimes(), true)
+        (symbols.run.lifetimes, hasDecided) = (stage?.lifetimes ?? ClusterLifetimes(), true)
       }
     }
     return nil

@@ -101,7 +101,7 @@ package struct MissingEntries {
       guard let held = longest[key], held.index > log.end.index, hasLed(key.group, leader, candidacy.term),
         case let holder = symbols.canonical(held.server)
       else { return nil }
-      let periods = symbols.lifetimes.periods.first { $0.groups.contains(key.group) }
+      let periods = symbols.run.lifetimes.periods.first { $0.groups.contains(key.group) }
       guard periods?.gap(in: [ServerLine(holder, held.at), ServerLine(leader, log.at.position)]) == nil,
         reported.insert(key).inserted
       else { return nil }
@@ -114,7 +114,7 @@ package struct MissingEntries {
   }
 
   private func writes(before election: Stamp) -> (count: Int, at: SourcePosition)? {
-    let earlier = writes.filter { $0.duration(to: election).isKnown }
+    let earlier = writes.filter { $0.duration(to: election) != nil }
     return earlier.last.map { (earlier.count * stride, $0.position) }
   }
 }

@@ -13,25 +13,21 @@ public struct Stamp: Hashable, Sendable, BitwiseCopyable {
   @inline(__always)
   package init(_ event: borrowing TraceEvent) { self.init(position: event.position, time: event.time) }
 
-  /// Nanoseconds from this line to a later one of the same server; unknown without timestamps or if the clock went back.
-  package func duration(to later: Stamp) -> Observed<Int64> {
-    guard let begin = time.value, let end = later.time.value, end >= begin else { return .unknown }
-    let (difference, isOverflow) = end.nanoseconds.subtractingReportingOverflow(begin.nanoseconds)
-    return isOverflow ? .unknown : .known(difference)
+  /// The time from this line to a later one of the same server; nil without timestamps or if the clock went back.
+  package func duration(to later: Stamp) -> Duration? {
+    guard let begin = time.value, let end = later.time.value, end >= begin else { return nil }
+    return end - begin
   }
 
   /// How much later than its time the line may have been written: many programs leave out fractions of the second.
-  package var delayMaximum: Int64 {
-    time.value.map { $0.nanoseconds % 1_000_000_000 == 0 ? 1_000_000_000 : 0 } ?? 0
-  }
+  package var delayMaximum: Duration { time.value?.isWholeSecond == true ? .seconds(1) : .zero }
 
   /// The minimum and maximum time between this line and a later one of the same server.
-  package func bounds(to later: Stamp) -> (lower: Observed<Int64>, upper: Observed<Int64>) {
-    guard let begin = time.value, let end = later.time.value else { return (.unknown, .unknown) }
-    let (difference, isOverflow) = end.nanoseconds.subtractingReportingOverflow(begin.nanoseconds)
-    let longest = difference &+ later.delayMaximum
-    guard !isOverflow, longest >= 0 else { return (.unknown, .unknown) }
-    return (.known(max(0, difference &- delayMaximum)), .known(longest))
+  package func bounds(to later: Stamp) -> (least: Duration?, most: Duration?) {
+    guard let begin = time.value, let end = later.time.value, case let difference = end - begin,
+      case let longest = difference + later.delayMaximum, longest >= .zero
+    else { return (nil, nil) }
+    return (max(.zero, difference - delayMaximum), longest)
   }
 }
 
@@ -49,4 +45,26 @@ public struct DurationBounds: Hashable, Sendable {
 
   /// Whether either bound is known.
   public var isKnown: Bool { lower.isKnown || upper.isKnown }
+}
+
+extension DurationBounds {
+  package init(least: Duration?, most: Duration? = nil, clock: ServerID) {
+    self.init(lower: Observed(least?.nanoseconds), upper: Observed(most?.nanoseconds), clock: clock)
+  }
+
+  package init(exactly duration: Duration?, clock: ServerID) {
+    self.init(least: duration, most: duration, clock: clock)
+  }
+
+  /// The lower bound as a `Duration`.
+  package var least: Duration? {
+    get { lower.value.map(Duration.nanoseconds) }
+    set { lower = Observed(newValue?.nanoseconds) }
+  }
+
+  /// The upper bound as a `Duration`.
+  package var most: Duration? {
+    get { upper.value.map(Duration.nanoseconds) }
+    set { upper = Observed(newValue?.nanoseconds) }
+  }
 }

@@ -84,7 +84,7 @@ package struct EventChecker {
       stage.finish()
       checkReleased()
     }
-    let lifetimes = usesStage ? stage.lifetimes : symbols.lifetimes
+    let lifetimes = usesStage ? stage.lifetimes : symbols.run.lifetimes
     var report = joined.findings()
     excuses = joined.excuses
     report.withdraw(across: lifetimes.periods, symbols)

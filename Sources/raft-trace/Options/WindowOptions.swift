@@ -25,8 +25,8 @@ struct WindowOptions: ParsableArguments {
     var window = TimeWindow()
     if case .bound(let bound)? = since { window.since = bound }
     if case .bound(let bound)? = until { window.until = bound }
-    if case .beforeEnd(let length)? = since { window.sinceBeforeEnd = length }
-    if case .beforeEnd(let length)? = until { window.untilBeforeEnd = length }
+    if case .beforeEnd(let length)? = since { window.sinceBeforeEnd = .nanoseconds(length) }
+    if case .beforeEnd(let length)? = until { window.untilBeforeEnd = .nanoseconds(length) }
     return window
   }
 

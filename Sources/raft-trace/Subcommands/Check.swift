@@ -131,7 +131,7 @@ struct Check: Subcommand {
     if !mode.each, !Redaction.isActive { context.arguments = input.files }
     (context.failingWarnings, context.failingState) = (failure.failingWarnings, failure.failingState)
     if failure.failingState != nil || mode.follow {
-      context.now = WallTime(nanoseconds: Platform.seconds * Interval.second)
+      context.now = WallTime(nanoseconds: Duration.seconds(Platform.seconds).nanoseconds)
     }
     return context
   }

@@ -63,7 +63,7 @@ struct Convert: Subcommand {
         try conversion.pass {
           NativeTraceWriter(
             symbols: $0, dialect: $1,
-            declaresKind: conversion.input.options.kind != nil || !$0.behaviors.isEmpty)
+            declaresKind: conversion.input.options.kind != nil || !$0.run.behaviors.isEmpty)
         }
       case .shiViz: try conversion.pass(joinsSources: true) { ShiVizTraceWriter(symbols: $0, dialect: $1) }
       case .perfetto: try conversion.writePerfetto()

@@ -29,10 +29,11 @@ extension Minimize {
     var source = try input.open(symbols: symbols)
     let original = RecordedTrace.read(&source).whole
     Console.say(errorsOf: source, continued: true)
-    let groups = symbols.behaviors.keys.sorted()
+    let groups = symbols.run.behaviors.keys.sorted()
     guard source.files.count == 1,
-      let group = groups.first(where: { symbols.behaviors[$0]?.failure != nil }) ?? groups.first,
-      let behavior = symbols.behaviors[group], behavior.checker == "TLC", case let states = collector[group],
+      let group = groups.first(where: { symbols.run.behaviors[$0]?.failure != nil }) ?? groups.first,
+      let behavior = symbols.run.behaviors[group], behavior.checker == "TLC",
+      case let states = collector[group],
       !states.isEmpty
     else {
       throw Console.fail(

@@ -14,7 +14,9 @@ extension Minimize {
         // The unread part of the input may violate anything.
         throw Console.fail(
           "nothing to minimize: \(Self.nothingViolated(report, context))"
-            + (context.symbols.behaviors.values.lazy.compactMap(\.specificationHint).first.map { ". \($0)" }
+            + (context.symbols.run.behaviors.values.lazy.compactMap(\.specificationHint).first.map {
+              ". \($0)"
+            }
               ?? ""),
           wasReadToEnd ? .nothingToMinimize : .malformedInput)
       }

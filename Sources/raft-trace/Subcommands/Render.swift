@@ -114,7 +114,7 @@ struct Render: Subcommand {
     let notes = try picture.notes(marks, in: result)
     let isPicture = format == .svg || format == .png
     // A client history has no servers, and so no states.
-    let isHistory = isPicture && result.report.servers.isEmpty && result.symbols.behaviors.isEmpty
+    let isHistory = isPicture && result.report.servers.isEmpty && result.symbols.run.behaviors.isEmpty
     let asked = view ?? (marks != nil ? .timeline : format == .mmd || isHistory ? .sequence : nil)
     let choosesEvents = all || max != nil || filter.from != nil || filter.to != nil || filter.key != nil
     let wantsTimeline =
@@ -198,7 +198,7 @@ extension CheckResult {
   }
 
   /// Whether there is anything to draw; the behavior of another system has states, but no Raft events.
-  var hasSteps: Bool { report.events > 0 || symbols.behaviors.values.contains { !$0.states.isEmpty } }
+  var hasSteps: Bool { report.events > 0 || symbols.run.behaviors.values.contains { !$0.states.isEmpty } }
 }
 
 extension CommandInput {

@@ -17,7 +17,7 @@ struct BehaviorStoryTests {
     let result = try BehaviorSketch(text).check(form, invariant: invariant)
     let story = try #require(result.diagnosis.behaviorStory)
     let wrong = try #require(story.wrongStep)
-    let states = try #require(result.symbols.behaviors[story.group]).states
+    let states = try #require(result.symbols.run.behaviors[story.group]).states
     #expect(result.verdict == .violates)
     #expect(states.first { $0.number == wrong.state }?.action?.name == "Bug")
     #expect(wrong.fault.kind == kind)
@@ -155,7 +155,7 @@ struct BehaviorStoryTests {
     #expect(result.diagnosis.behaviorStory?.steps == [2, 5, 6, 7])
     #expect(result.diagnosis.statistics?.clusters.isEmpty == true)
     var report = result.report
-    result.symbols.behaviors[TraceSymbols.defaultGroup]?.missingParts = ["log"]
+    result.symbols.run.behaviors[TraceSymbols.defaultGroup]?.missingParts = ["log"]
     report.addFindings(ofBehaviorsIn: result.symbols)
     #expect(report.verdict == .inconclusive)
   }

@@ -59,8 +59,8 @@ struct CheckerFileTests {
   private func read(_ text: String) throws -> CheckedBehavior {
     let reading = try StateFixtures.read(text)
     #expect(reading.errors == [])
-    #expect(reading.symbols.runKind == .model)
-    return try #require(reading.symbols.behaviors[TraceSymbols.defaultGroup])
+    #expect(reading.symbols.run.kind == .model)
+    return try #require(reading.symbols.run.behaviors[TraceSymbols.defaultGroup])
   }
 
   @Test(

@@ -32,7 +32,8 @@ struct SpecVariablesTests {
     }
     let reading = try StateFixtures.interpret(states, mapping: mapping)
     return (
-      Array(reading.lines.dropFirst(2)), try #require(reading.symbols.behaviors[TraceSymbols.defaultGroup])
+      Array(reading.lines.dropFirst(2)),
+      try #require(reading.symbols.run.behaviors[TraceSymbols.defaultGroup])
     )
   }
 
@@ -206,7 +207,7 @@ struct SpecVariablesTests {
     for term in 1...50 as ClosedRange<Int64> {
       try interpreter.append(StateFixtures.state(terms: [term]), to: &events)
     }
-    let behavior = try #require(symbols.behaviors[TraceSymbols.defaultGroup])
+    let behavior = try #require(symbols.run.behaviors[TraceSymbols.defaultGroup])
     #expect(behavior.droppedStates >= 40)
     #expect(behavior.states.map(\.number) == Array(behavior.droppedStates + 1...50))
   }

@@ -90,7 +90,7 @@ struct StateComparisonTests {
       sources: [ByteSource(bytes: Array(text.utf8), name: "MC.out")], options: ReadingOptions(),
       symbols: symbols)
     input.forEachBatch { _, _ in }
-    return try #require(symbols.behaviors.values.first)
+    return try #require(symbols.run.behaviors.values.first)
   }
 
   private func expectDifferencesRebuild(_ states: [SpecState], _ syntax: StateSyntax) throws {

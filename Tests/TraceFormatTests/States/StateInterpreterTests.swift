@@ -160,7 +160,7 @@ struct StateInterpreterTests {
     let empty = F.state(terms: [1, 1], messages: .set([]))
     let plain = try F.interpret([empty, F.state(terms: [1, 1], messages: .set([Self.request]))])
     #expect(plain.lines.count == 2 && plain.dialect.showsMessages == false && plain.dialect.isComplete)
-    let kept = plain.symbols.behaviors[TraceSymbols.defaultGroup]?.states.last
+    let kept = plain.symbols.run.behaviors[TraceSymbols.defaultGroup]?.states.last
     #expect(kept?.events.map(\.kind.name) == [.messageSent])
     guard case .function(let pairs) = Self.request else {
       Issue.record("the request is not a record")
@@ -177,7 +177,7 @@ struct StateInterpreterTests {
       F.state(terms: [1, 1], messages: .set([Self.request])),
       F.state(terms: [1, 1], votes: ["Nil", "n1"], messages: .set([Self.request, Self.grant])),
     ])
-    let kept = reading.symbols.behaviors[TraceSymbols.defaultGroup]?.states.last
+    let kept = reading.symbols.run.behaviors[TraceSymbols.defaultGroup]?.states.last
     #expect(kept?.events.map(\.kind.name) == [.messageReceived, .voteGranted, .messageSent])
   }
 

@@ -46,7 +46,7 @@ struct StoryboardTruthTests {
   @Test("A model's cells are the values of its states", arguments: BehaviorPictureTests.counterexamples)
   func behavior(_ path: String) throws {
     let run = try CheckedRun(at: path)
-    let states = try #require(run.result.symbols.behaviors[TraceSymbols.defaultGroup]).states
+    let states = try #require(run.result.symbols.run.behaviors[TraceSymbols.defaultGroup]).states
     let selection = StorySelector(for: .stateGraph, of: run.result, extent: .story).finish()
     let board = try #require(Storyboard(selection, symbols: run.result.symbols))
     #expect((1...Beat.maximum).contains(board.beats.all.count))

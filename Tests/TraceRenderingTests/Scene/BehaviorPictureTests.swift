@@ -39,7 +39,7 @@ import TraceFormat
   @Test("Each box shows the state that it names, and the last state has one", arguments: counterexamples)
   func boxes(_ path: String) throws {
     let result = try check(path)
-    let states = try #require(result.symbols.behaviors[TraceSymbols.defaultGroup]).states
+    let states = try #require(result.symbols.run.behaviors[TraceSymbols.defaultGroup]).states
     let name = { (server: ServerID) in Sentences(forDiagrams: result.symbols).name(server) }
     for extent in [StorySelector.Extent.story, .upTo(3), .all] {
       let nodes = graph(result, extent).nodes

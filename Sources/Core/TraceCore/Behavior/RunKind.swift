@@ -7,11 +7,3 @@ package enum RunKind: String, CaseIterable, Sendable {
   /// The states of a specification, from a model checker.
   case model
 }
-
-extension TraceSymbols {
-  /// The kind of the input; nil until an input is opened.
-  package var runKind: RunKind? {
-    get { tables.runKind }
-    set { tables.runKind = newValue }
-  }
-}

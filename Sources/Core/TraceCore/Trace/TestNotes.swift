@@ -74,10 +74,3 @@ package struct TestNotes: Sendable {
     return partitions.filter { $0.begin != $0.end }
   }
 }
-
-extension TraceSymbols {
-  package var testNotes: TestNotes {
-    get { tables.testNotes }
-    set { tables.testNotes = newValue }
-  }
-}

@@ -35,8 +35,8 @@ extension TraceSymbols {
 
   /// The name by which reports call a lifetime of the input's only cluster that has several; nil for any other group.
   package func lifetimeName(of group: GroupID) -> String? {
-    guard isUnnamed(group), let number = lifetimes.number(of: group),
-      lifetimes.later.count(where: { $0.number == 2 }) == 1
+    guard isUnnamed(group), let number = run.lifetimes.number(of: group),
+      run.lifetimes.later.count(where: { $0.number == 2 }) == 1
     else { return nil }
     return "lifetime \(number)"
   }
@@ -45,7 +45,7 @@ extension TraceSymbols {
   package func isListedBefore(_ a: GroupID, _ b: GroupID) -> Bool {
     let (first, second) = (source(of: a), source(of: b))
     guard first == second else { return NaturalOrder.isBefore(self[first], self[second]) }
-    return (lifetimes.number(of: a) ?? 1, a) < (lifetimes.number(of: b) ?? 1, b)
+    return (run.lifetimes.number(of: a) ?? 1, a) < (run.lifetimes.number(of: b) ?? 1, b)
   }
 
   /// Whether a group is named after the cluster ID that its servers log.

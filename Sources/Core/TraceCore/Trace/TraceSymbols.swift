@@ -32,11 +32,11 @@ public final class TraceSymbols {
     /// The pairs of servers that shared a name, such as an address that was reassigned; its earlier owner comes first.
     var doubtful: [(ServerID, ServerID)] = []
     var groups = GroupTables()
-    var testNotes = TestNotes()
-    var runKind: RunKind?
   }
 
   package let gate = ChangeGate()
+  /// What the input shows of the run as a whole; the public API hands only the symbols from a reader to an analysis.
+  package let run: RunDescription
   private var storedTables = Tables()
   /// Every change passes the gate, so a lookup that usually finds its value must not use a mutating method.
   var tables: Tables {
@@ -64,10 +64,6 @@ public final class TraceSymbols {
 
   /// The text of commands and client values, by their digests.
   package var payloadTexts: PayloadTexts
-  /// The behavior from which the events of each group were derived, if the input holds the states of a model.
-  package var behaviors: [GroupID: CheckedBehavior] = [:]
-  /// The lifetimes of the input's clusters.
-  package var lifetimes = ClusterLifetimes()
   /// Which servers have events in which file.
   package var logOwners = LogOwners()
   /// The exports in which a collector names several pods or hosts, each of which is like a file of its own.
@@ -94,6 +90,7 @@ public final class TraceSymbols {
 
   public init() {
     payloadTexts = PayloadTexts(gate: gate)
+    run = RunDescription(gate: gate)
     _ = storedTables.groupNames.intern("default")
   }
 

@@ -45,8 +45,8 @@ package struct Incident: Sendable {
   /// The voters whose faults together explain a missing leader, in the order in which they failed.
   package internal(set) var missingVoters: [MissingVoter] = []
   package internal(set) var address: String?
-  /// How long the impact of an incident that has ended lasted at least, in nanoseconds.
-  package internal(set) var atLeast: Int64?
+  /// How long the impact of an incident that has ended lasted at least.
+  package internal(set) var atLeast: Duration?
   /// The logged errors, starting with the one that names the cause, and the effects on Raft.
   package internal(set) var evidence: [any Fact] = []
   /// How many starts in a row, up to the last, ended for this cause; 0 unless a fatal error keeps one server down.
@@ -69,24 +69,29 @@ package struct Incident: Sendable {
   package internal(set) var plan = Plan()
   /// The earliest line of the evidence.
   package internal(set) var start: SourcePosition?
-  var interval = Interval(0, 0)
-  /// How far the servers' own timestamps may be from the common clock of `interval`, in nanoseconds.
-  var clockShift: Int64 = 0
-  var endOfLogs: Int64?
+  /// From its first sign to its last, on the group's common clock.
+  package internal(set) var interval: Interval
+  /// False without timestamps, so that `interval` tells no time.
+  package internal(set) var isDated = true
+  /// How far the servers' own timestamps may be from the common clock of `interval`.
+  var clockShift = Duration.zero
+  var endOfLogs: WallTime?
   /// Whether a line shows the end; otherwise it is only the last sign of the incident.
   package internal(set) var isEndShown = false
 
   /// When it ended, on the group's common clock; nil if it is ongoing, or without timestamps.
-  package var end: WallTime? { isOngoing || interval.end == 0 ? nil : WallTime(nanoseconds: interval.end) }
+  package var end: WallTime? { isOngoing ? nil : period?.end }
 
-  /// The time from its end to that of the logs, in nanoseconds; nil in a lifetime that was replaced.
-  package var age: Int64? { end == nil ? nil : endOfLogs.map { Interval(min(interval.end, $0), $0).length } }
+  /// The time from its end to that of the logs; nil in a lifetime that was replaced.
+  package var age: Duration? {
+    end == nil ? nil : endOfLogs.map { Interval(min(interval.end, $0), $0).length }
+  }
 
   /// Whether the cause is only probable.
   package var isGuess: Bool { assumption != nil }
 
-  /// From its first sign to its last, in nanoseconds on the group's common clock.
-  package var period: ClosedRange<Int64> { interval.begin...interval.end }
+  /// From its first sign to its last; nil without timestamps.
+  package var period: Interval? { isDated ? interval : nil }
 
   /// Whether the logs name only a symptom, or nothing at all.
   package var isVague: Bool { cause.map { [.noLeader, .symptom, .closed].contains($0.effect) } ?? true }
@@ -141,18 +146,20 @@ package struct Incident: Sendable {
   }
 
   /// Whether a server's timestamp is close enough to the incident to be one of its symptoms.
-  package func isNear(_ time: Int64) -> Bool {
-    interval.overlaps(Interval(time, time), slack: Thresholds.retry &+ clockShift)
+  package func isNear(_ time: WallTime?) -> Bool {
+    guard let time else { return !isDated }
+    return interval.contains(time, slack: Thresholds.retry + clockShift)
   }
 
   /// The incident of two lifetimes of a cluster that run at the same time.
   ///
   /// - Parameter evidence: the beginning of the later lifetime, the sign of the earlier one, and further facts.
   package init(_ split: ClusterLifetime.Split, founders: [ServerID], evidence: [any Fact]) {
-    let times = evidence.prefix(2).flatMap { $0.lines }.compactMap { $0.time?.nanoseconds }
+    let times = evidence.prefix(2).flatMap { $0.lines }.compactMap { $0.time }
     self.init(
       cause: CauseTable.builtIn["SplitCluster"], impact: .split,
-      interval: Interval(times.min() ?? 0, times.max() ?? 0))
+      interval: Interval(spanning: times) ?? .withoutClock)
+    isDated = !times.isEmpty
     (isOngoing, isEffectGuess, assumption) = (
       split.isOngoing, !split.isCertain, split.isCertain ? nil : .clocksAgree
     )

@@ -15,7 +15,7 @@ struct IncidentEvidence {
     restarts = Dictionary(history.restarts.all(ServerRestart.self).map { ($0.lines[0], $0) }) { $1 }
     self.campaigns = campaigns.prefix(Thresholds.detail).map { fact in
       let times = fact.lines.compactMap(seen.evidence.clock.time)
-      return (fact, Interval(times.min() ?? .min, times.max() ?? .max))
+      return (fact, Interval(times.min() ?? .distantPast, times.max() ?? .distantFuture))
     }
   }
 
@@ -72,7 +72,7 @@ struct IncidentEvidence {
     }
     let lines = incident.lines.isEmpty ? effects.flatMap(\.lines) : incident.lines
     incident.start =
-      lines.filter { $0.time != nil && seen.time($0) >= incident.interval.begin &- Thresholds.staleReport }
+      lines.filter { $0.time != nil && seen.time($0) >= incident.interval.begin - Thresholds.staleReport }
       .min { seen.time($0) < seen.time($1) } ?? lines.first
   }
 
@@ -84,14 +84,14 @@ struct IncidentEvidence {
   private func supporting(_ incident: Incident) -> [Problem] {
     let isSilentCause =
       incident.cause.map { $0 == Cause.killed || $0.isRequestedStop || $0.effect == .slows } ?? true
-    let lacksLeader = ledger.current(.leads).isEmpty
+    let lacksLeader = !ledger.holds(.leads)
     return reports.lazy.filter { $0.during.overlaps(incident.interval, slack: Thresholds.reaction) }.filter {
       report in
       let problem = report.problem
       if problem.level == .fatal, problem.cause == incident.cause {
         // In a crash loop, the first fatal line would misdate the later downtimes that have ended.
         return incident.culprits.contains(problem.reporter)
-          && (incident.isOngoing || problem.interval.begin >= incident.interval.begin &- Thresholds.reaction)
+          && (incident.isOngoing || problem.interval.begin >= incident.interval.begin - Thresholds.reaction)
       }
       if problem.effect.isNetworkFailure {
         return isSilentCause && incident.impact != .noLeader && problem.isWithinCluster
@@ -135,7 +135,7 @@ struct IncidentEvidence {
     let exit = downs.max { $0.during.begin < $1.during.begin }.flatMap(loggedExit)
     let own = effects.filter { $0.kind == .removed || $0.kind == .lostState }.compactMap(\.fact)
     let cleared = problems.last { $0.cause?.isLatched == true }?.recovery.map { Recovery(lines: [$0]) }
-    let period = Interval(incident.interval.begin &- Thresholds.staleReport, incident.interval.end)
+    let period = Interval(incident.interval.begin - Thresholds.staleReport, incident.interval.end)
     let changes = servers.flatMap { ledger.all(.leadershipEnded, about: $0, during: period) }
       .filter { $0.during.begin >= period.begin && incident.impact != .none }.compactMap(failover)
     let restarted = servers.flatMap { ledger.all(.started, about: $0, during: incident.interval) }
@@ -157,8 +157,8 @@ struct IncidentEvidence {
   /// The last end that systemd or the kernel logged during a downtime.
   private func loggedExit(during down: Claim) -> LoggedExit? {
     guard let party = down.subject else { return nil }
-    let period = Interval(down.during.begin &- Thresholds.reaction, down.during.end)
-    return seen.exits[party]?.last { period.overlaps(seen.moment($0.position), slack: 0) }.map {
+    let period = Interval(down.during.begin - Thresholds.reaction, down.during.end)
+    return seen.exits[party]?.last { period.overlaps(seen.moment($0.position), slack: .zero) }.map {
       LoggedExit($0, of: party)
     }
   }
@@ -177,7 +177,7 @@ struct IncidentEvidence {
     guard !incident.isOngoing, incident.impact == .down, incident.victims.count > 1 else { return nil }
     return ledger.all(.noQuorum, about: incident.victims[0], during: incident.interval)
       .compactMap { $0.fact as? ClusterHistory.VoterShortage }.first {
-        $0.isNotable && $0.atLeast >= Interval.second
+        $0.isNotable && $0.least >= .seconds(1)
       }
   }
 }

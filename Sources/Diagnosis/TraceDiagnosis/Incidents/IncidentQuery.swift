@@ -66,13 +66,13 @@ struct IncidentQuery {
     case .cutOff: return claim.says.count == nil
     case .down:
       return ledger.cause(of: claim)?.says.cause != Cause.memberRemoved
-        || ledger.all(.removed, about: party, during: claim.during).isEmpty
+        || !ledger.has(.removed, about: party, during: claim.during)
     case .leadershipEnded where ledger.explanation(of: claim) == nil:
       let period = Interval(
-        claim.during.begin &- Thresholds.staleReport, claim.during.end &+ Thresholds.staleReport)
+        claim.during.begin - Thresholds.staleReport, claim.during.end + Thresholds.staleReport)
       return (claim.fact as? ClusterHistory.LeadershipEnd).map { $0.reason == .silent && $0.successor != nil }
         == true
-        && [.down, .unreachable, .cutOff].allSatisfy { ledger.all($0, about: party, during: period).isEmpty }
+        && [.down, .unreachable, .cutOff].allSatisfy { !ledger.has($0, about: party, during: period) }
     default: return true
     }
   }
@@ -82,18 +82,18 @@ struct IncidentQuery {
     guard !history.finalState.hasShutDown else { return [] }
     // A quorum that was lost long after the leader is not the outage.
     let cluster = ledger.current(.noLeader, .noQuorum).filter {
-      $0.kind == .noLeader || $0.during.begin &- Thresholds.staleReport <= ledger.outageBegin
+      $0.kind == .noLeader || $0.during.begin - Thresholds.staleReport <= ledger.outageBegin
     }
     // The only voter's own end says more than that the cluster has no leader.
     if let claim = cluster.first(where: { ledger.explanation(of: $0) != nil }) ?? cluster.first {
-      return claim.says.count == 1 && ledger.current(.lacksLeader).isEmpty ? [] : [claim]
+      return claim.says.count == 1 && !ledger.holds(.lacksLeader) ? [] : [claim]
     }
-    let hasLeader = !ledger.current(.leads).isEmpty
+    let hasLeader = ledger.holds(.leads)
     return ledger.current(.lacksLeader).filter { claim in
       let isLasting = claim.fact != nil || ledger.premises(of: claim).contains { $0.kind == .reported }
       guard hasLeader else { return isLasting || ledger.explanation(of: claim) != nil || hasSymptom(claim) }
       return isLasting
-        && claim.subject.map { ledger.current(.unreachable, .removed, about: $0).isEmpty } == true
+        && claim.subject.map { !ledger.holds(.unreachable, .removed, about: $0) } == true
     }
   }
 
@@ -117,7 +117,7 @@ struct IncidentQuery {
     (incident.culprits, incident.reporters) = (
       cause?.says.subjects ?? effect.says.subjects, cause?.says.others ?? []
     )
-    incident.atLeast = effect.isCurrent ? nil : effect.says.nanoseconds
+    incident.atLeast = effect.isCurrent ? nil : effect.says.duration
     incident.isEffectGuess = effect.isGuess
     incident.assumption = explanation.flatMap { ledger.doubt(aboutCauseIn: $0) }
     incident.isPlanned = incident.cause?.isRequestedStop == true || incident.cause == Cause.memberRemoved
@@ -174,13 +174,13 @@ struct IncidentQuery {
   private static func belongTogether(_ first: Incident, _ second: Incident) -> Bool {
     let isAboutSameServer =
       second.culprits.contains(where: first.culprits.contains) && first.cause?.isEndOfProcess != true
-    guard first.interval.overlaps(second.interval, slack: isAboutSameServer ? Thresholds.retry : 0) else {
+    guard first.interval.overlaps(second.interval, slack: isAboutSameServer ? Thresholds.retry : .zero) else {
       return false
     }
     // Servers that fail one after another have incidents of their own, and the outage begins only with the last.
     let areApart =
       !first.isOngoing && first.cause == Cause.killed
-      && second.interval.begin &- first.interval.begin > Thresholds.staleReport
+      && second.interval.begin - first.interval.begin > Thresholds.staleReport
     return isAboutSameServer || first.isOngoing == second.isOngoing && !areApart
   }
 
@@ -233,7 +233,7 @@ struct IncidentQuery {
         && cause.says.cause != Cause.partition
         && !drafts.contains { $0.incident.cause == cause.says.cause }
     }
-    let hasLeader = !ledger.current(.leads).isEmpty
+    let hasLeader = ledger.holds(.leads)
     let others = ledger.reports.filter { report in
       guard !used.contains(report.observed.id) || outlastsItsEffects(report, in: drafts) else { return false }
       if report.problem.effect == .slows { return true }
@@ -273,6 +273,7 @@ struct IncidentQuery {
   private func finish(_ draft: Draft) -> Incident {
     var incident = draft.incident
     incident.clockShift = seen.evidence.clock.largestShift
+    incident.isDated = seen.hasTimestamps
     incident.endOfLogs = seen.isReplaced ? nil : seen.end
     incident.isEndShown = (draft.effects.isEmpty ? draft.causes : draft.effects).allSatisfy {
       $0.extent == .ended
@@ -301,7 +302,7 @@ struct IncidentQuery {
     }
     let ends = latest(.down).prefix { ledger.cause(of: $0)?.says.cause == incident.cause }
     let brief = Array(zip(latest(.started), ends)).prefix { start, end in
-      (0...Thresholds.staleReport).contains(end.during.begin &- start.during.begin)
+      (.zero...Thresholds.staleReport).contains(end.during.begin - start.during.begin)
     }
     return min(ends.count, brief.count + 1)
   }

@@ -76,6 +76,7 @@ extension Paste {
     for i in explanations.indices {
       explanations[i].plan = planner.plan(for: explanations[i])
       explanations[i].plan.hosts = hosts
+      explanations[i].isDated = seen.hasTimestamps
     }
     collection = planner.files.lazy.compactMap(\.program?.collection).first
   }
@@ -102,7 +103,7 @@ extension Observations {
     let lineCount = files.reduce(0) { $0 + Int($1.last?.position.line ?? 0) }
     let times = files.flatMap { [$0.first?.time, $0.last?.time] }.compactMap { $0 }
     let isWindow =
-      Interval(times.min() ?? 0, times.max() ?? 0).length >= Thresholds.churn
+      (Interval(spanning: times)?.length).isAtLeast(Thresholds.churn)
       && files.allSatisfy(\.hasRoutineLines)
       && 4 * files.reduce(0) { $0 + $1.lineCount } < lineCount
     return seesAllLogs && lineCount <= Thresholds.pasteLines && !isWindow
@@ -113,6 +114,6 @@ extension Observations {
   private func showsEachVoterFromItsStart(_ ledger: Ledger) -> Bool {
     let stated = ledger.current(.voters).first?.says.subjects
     guard stated != nil || coverage.writers.count >= Thresholds.usualVoters else { return false }
-    return (stated ?? coverage.writers).allSatisfy { lifetimes(of: $0).first?.start != nil }
+    return (stated ?? coverage.writers).allSatisfy { processes(of: $0).first?.start != nil }
   }
 }

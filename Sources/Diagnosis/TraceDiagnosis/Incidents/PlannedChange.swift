@@ -17,8 +17,8 @@ package struct PlannedChange: Fact {
   package fileprivate(set) var during: Interval
   package var lines: [SourcePosition]
 
-  fileprivate init(_ kind: Kind, _ server: Party, at time: Int64, _ line: SourcePosition?) {
-    (self.kind, servers, during, lines) = (kind, [server], Interval(time, time), line.asList)
+  fileprivate init(_ kind: Kind, _ server: Party, at time: WallTime, _ line: SourcePosition?) {
+    (self.kind, servers, during, lines) = (kind, [server], Interval(at: time), line.asList)
   }
 }
 
@@ -60,7 +60,7 @@ extension Observations {
     for (i, (removal, at)) in all.enumerated() where removal.kind == .removed {
       let near = changes.filter { _, change in
         [.addition, .promotion].contains(change.kind) && change.servers != [.server(removal.server)]
-          && change.during.overlaps(Interval(time(at), time(at)), slack: Thresholds.recurrence)
+          && change.during.contains(time(at), slack: Thresholds.recurrence)
       }.keys.sorted()
       guard let j = near.first(where: { $0 > i }) ?? near.last, let added = changes[j] else { continue }
       changes[j] = PlannedChange(
@@ -75,13 +75,13 @@ extension Observations {
   /// They were added while it had fewer than three members, or just after another of them.
   private var founders: Set<ServerID> {
     guard let first = history.leaderships.first else { return [] }
-    var (founders, latest): (Set<ServerID>, Int64?) = ([], nil)
+    var (founders, latest): (Set<ServerID>, WallTime?) = ([], nil)
     for (change, at) in evidence.membership.changes.prefix(while: { $0.change.kind != .removed }) {
-      guard time(at) &- time(first.start) <= Thresholds.pause else { break }
-      let voters = evidence.membership.voters(at: time(at) &- 1)?.map(Party.server) ?? []
+      guard time(at) - time(first.start) <= Thresholds.pause else { break }
+      let voters = evidence.membership.voters(at: time(at) - .nanoseconds(1))?.map(Party.server) ?? []
       let isSmall = Set(voters + founders.map(Party.server)).count < Thresholds.usualVoters
       let hasWaited = coverage.logs[.server(change.server)].map { $0.first.time <= time(first.start) } == true
-      let isNext = latest.map { time(at) &- $0 <= Thresholds.reaction } == true
+      let isNext = latest.map { time(at) - $0 <= Thresholds.reaction } == true
       guard change.kind != .promoted, isSmall || isNext || hasWaited && first.isFirstOfCluster else {
         continue
       }
@@ -101,7 +101,7 @@ extension Observations {
         let kind: PlannedChange.Kind =
           old.numbers.lexicographicallyPrecedes(new.numbers)
           ? .upgrade(from: old.text, to: new.text) : .downgrade(from: old.text, to: new.text)
-        let time = new.line.time.map { $0 &+ evidence.clock.shift(of: writers[0]) } ?? end
+        let time = new.line.time.map { $0 + evidence.clock.shift(of: writers[0]) } ?? end
         return PlannedChange(kind, .server(writers[0]), at: time, line)
       }
     }

@@ -99,11 +99,11 @@ struct Planner {
 
   /// A former member that starts with its old data can split the cluster.
   private func mayBeStarted(_ party: Party) -> Bool {
-    let isFormer = party.server.map(seen.group.symbols.lifetimes.formerServers.contains) == true
+    let isFormer = party.server.map(seen.group.symbols.run.lifetimes.formerServers.contains) == true
     let isShownRunning = ledger.current(.runs, .leads, about: party).contains { !$0.isGuess }
     let isAbsent =
-      seen.coverage.logs[party] == nil || !ledger.current(.down, .unreachable, about: party).isEmpty
-    return !isFormer && !isShownRunning && isAbsent && ledger.current(.removed, about: party).isEmpty
+      seen.coverage.logs[party] == nil || ledger.holds(.down, .unreachable, about: party)
+    return !isFormer && !isShownRunning && isAbsent && !ledger.holds(.removed, about: party)
   }
 
   /// Whether a server has logged an error that does not pass by itself.
@@ -136,7 +136,7 @@ struct Planner {
     guard !incident.isEffectGuess, !incident.culprits.isEmpty,
       incident.culprits.allSatisfy({ $0.server != nil }),
       incident.impact == .refusesWrites
-        || incident.culprits.allSatisfy({ ledger.current(.leads, about: $0).isEmpty })
+        || incident.culprits.allSatisfy({ !ledger.holds(.leads, about: $0) })
     else { return false }
     // The damaged server may be a copy, whose ID is that of a sound member.
     guard !ledger.all(.suffers).contains(where: { $0.says.cause == Cause.duplicateIdentity }),

@@ -12,11 +12,11 @@ extension Situation {
     let (period, evidence) = (
       seen.group.period, IncidentEvidence(ledger, seen, history, campaigns: campaigns)
     )
-    let window = Interval(period.since?.nanoseconds ?? .min, period.until?.nanoseconds ?? .max)
+    let window = Interval(period.since ?? .distantPast, period.until ?? .distantFuture)
     incidents = IncidentQuery(ledger: ledger, seen: seen, history: history, evidence: evidence).incidents
       .filter {
         window.overlaps(
-          Interval($0.interval.begin, $0.isOngoing ? .max : $0.interval.end), slack: $0.clockShift)
+          Interval($0.interval.begin, $0.isOngoing ? .distantFuture : $0.interval.end), slack: $0.clockShift)
       }
     let hosts = PartyHosts(incidents.flatMap { $0.culprits + $0.reporters }, seen.group, files)
     let planner = Planner(ledger: ledger, seen: seen, files: files, isPaste: seen.isPaste(files, ledger))
@@ -85,7 +85,7 @@ extension Situation {
     let possibleWriter = ledger.all(.reported).contains { $0.subject == leader } ? nil : leader?.server
     let members = group.withoutLog.filter {
       $0 != possibleWriter && history.server($0)?.state != .removed
-        && !group.symbols.lifetimes.formerServers.contains($0)
+        && !group.symbols.run.lifetimes.formerServers.contains($0)
         && !evidence.writers.contains($0) && !group.symbols.isDoubtful($0)
     }
     // An address may be that of a member, or of the server of a file that never names itself.

@@ -18,7 +18,7 @@ package struct Situation: Sendable {
   /// What operators did, in order.
   package var plannedChanges: [PlannedChange] = []
   /// The times at which the program removed a failed server by itself, on the common clock.
-  package var evictions: [Int64] = []
+  package var evictions: [WallTime] = []
   /// The facts about elections in a short log excerpt; empty for other input.
   package var excerptFacts: [any Fact] = []
   /// Nil for other input.

@@ -1,3 +1,5 @@
+import TraceCore
+
 /// The last pass over the ledger: of two claims that cannot both hold, a guess gives way.
 ///
 /// If neither is a guess, a rule is wrong. Both then stay, and the test of excerpts fails.
@@ -38,6 +40,6 @@ extension Ledger {
 extension Claim {
   /// Whether another claim begins within this one's period, by more than the delay of a line.
   fileprivate func surrounds(_ other: Claim) -> Bool {
-    during.overlaps(Interval(other.during.begin, other.during.begin), slack: -Thresholds.jitter)
+    during.contains(other.during.begin, slack: -Thresholds.jitter)
   }
 }

@@ -130,6 +130,12 @@ package struct Ledger: Sendable {
 
   // MARK: - Queries
 
+  /// Whether the logs have timestamps; without them, the periods of the claims tell no time.
+  package var isDated: Bool { timelines.end != nil }
+
+  /// A time of a claim as a report may show it; nil without timestamps.
+  package func dated(_ time: WallTime) -> WallTime? { isDated ? time : nil }
+
   package var standing: [Claim] { claims.filter { !withdrawn.contains($0.id) } }
 
   package func all(_ kinds: Proposition.Kind...) -> [Claim] {
@@ -143,9 +149,23 @@ package struct Ledger: Sendable {
     }.map { claims[$0] }
   }
 
+  /// Whether a claim of one of some kinds holds when the logs end; about anyone, or about one party.
+  package func holds(_ kinds: Proposition.Kind..., about party: Party? = nil) -> Bool {
+    kinds.contains { !current($0, about: party).isEmpty }
+  }
+
+  /// Whether a claim of one of some kinds about a party overlaps a period.
+  package func has(
+    _ kinds: Proposition.Kind..., about party: Party, during period: Interval,
+    slack: Duration = Thresholds.reaction
+  ) -> Bool {
+    kinds.contains { !all($0, about: party, during: period, slack: slack).isEmpty }
+  }
+
   /// The claims about a party that overlap a period.
   package func all(
-    _ kind: Proposition.Kind, about party: Party, during period: Interval, slack: Int64 = Thresholds.reaction
+    _ kind: Proposition.Kind, about party: Party, during period: Interval,
+    slack: Duration = Thresholds.reaction
   ) -> [Claim] {
     (bySubject[party]?[kind] ?? []).filter { claims[$0].during.overlaps(period, slack: slack) }.map {
       claims[$0]

@@ -6,7 +6,7 @@ package struct Proposition: Hashable, Sendable {
     /// The subject's log has lines from the claim's first line to its last.
     case logShows
     case clocksAgree
-    /// The subject's clock is `nanoseconds` ahead of the other's.
+    /// The subject's clock is `duration` ahead of the other's.
     case clockOffset
     /// The other logged an error about the subject.
     case reported
@@ -63,13 +63,13 @@ package struct Proposition: Hashable, Sendable {
   package var term: Term?
   package var count: Int?
   /// An offset, or the least time for which a condition lasted.
-  package var nanoseconds: Int64?
+  package var duration: Duration?
 
   init(
     _ kind: Kind, _ subjects: [Party] = [], others: [Party] = [], cause: Cause? = nil, term: Term? = nil,
-    count: Int? = nil, nanoseconds: Int64? = nil
+    count: Int? = nil, duration: Duration? = nil
   ) {
     (self.kind, self.subjects, self.others, self.cause) = (kind, subjects, others, cause)
-    (self.term, self.count, self.nanoseconds) = (term, count, nanoseconds)
+    (self.term, self.count, self.duration) = (term, count, duration)
   }
 }

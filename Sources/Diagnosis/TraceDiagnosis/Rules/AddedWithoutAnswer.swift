@@ -1,14 +1,16 @@
+import TraceCore
+
 extension Rule {
   /// A voter that has not answered since it was added never joined.
   static let addedWithoutAnswer = Rule(name: "AddedWithoutAnswer") { seen, ledger in
     for (change, at) in seen.evidence.membership.changes where change.kind == .added {
       let (party, witness, time) = (Party.server(change.server), Party.server(at.server), seen.time(at))
       let isReplayed = seen.startTimes(of: witness).contains {
-        $0 <= time && time &- $0 <= Thresholds.startup
+        $0 <= time && time - $0 <= Thresholds.startup
       }
       let isNeverSeen = seen.record(of: party) == nil && seen.errors.contacts(with: party).isEmpty
       guard let unreachable = ledger.current(.unreachable, about: party).first, isNeverSeen, !isReplayed,
-        unreachable.during.begin >= time &- Thresholds.jitter, seen.errors.hadLeader(witness, in: ..<time),
+        unreachable.during.begin >= time - Thresholds.jitter, seen.errors.hadLeader(witness, in: ..<time),
         let log = seen.coverage.logs[witness], log.hasRoutineLines
       else { continue }
       ledger.conclude(

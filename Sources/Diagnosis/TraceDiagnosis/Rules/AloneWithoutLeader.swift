@@ -6,14 +6,14 @@ extension Rule {
     for record in seen.group.servers where seen.seesErrors && !record.isComplete {
       for (first, found) in record.searchesForLeader {
         let during = Interval(seen.time(first, of: record.server), seen.time(found.begin, of: record.server))
-        let leader = seen.leader(at: during.end &- Thresholds.failure)
+        let leader = seen.leader(at: during.end - Thresholds.failure)
         guard during.length >= Thresholds.failure, leader == found.leader, leader != record.server else {
           continue
         }
         ledger.conclude(
           Proposition(
             .lacksLeader, [.server(record.server)], others: leader.map(Party.server).asList,
-            nanoseconds: during.length), during: during, from: [],
+            duration: during.length), during: during, from: [],
           lines: [first.position, found.begin.position])
       }
     }
@@ -33,7 +33,7 @@ extension ServerRecord {
         (hadLeader, first) = (true, nil)
       } else if segment.isCampaigning {
         if hadLeader { first = first ?? segment.begin }
-      } else if segment.begin.duration(to: segment.end ?? segment.last).value ?? .max > Thresholds.step {
+      } else if !segment.begin.duration(to: segment.end ?? segment.last).isAtMost(Thresholds.step) {
         // A follower that no longer campaigns may have a leader that it does not name.
         first = nil
       }

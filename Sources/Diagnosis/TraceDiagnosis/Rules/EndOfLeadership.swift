@@ -11,7 +11,7 @@ extension Rule {
       let process =
         manner == nil
         ? nil
-        : ledger.all(.suffers, about: .server(end.server), during: Interval(time, time)).first {
+        : ledger.all(.suffers, about: .server(end.server), during: Interval(at: time)).first {
           $0.says.cause == manner && (end.isGuess || !$0.isGuess)
         }
       ledger.conclude(
@@ -53,11 +53,11 @@ extension Observations {
     case .silent: return end.isShownByPeers ? .lostWithProcess : .electionFollowsSilence
     case .quorumLost where !end.isReportedByLeader: return .electionFollowsSilence
     case .killed:
-      let (all, time) = (evidence.lifetimes[end.server] ?? [], end.moment.commonLatest ?? self.end)
+      let (all, time) = (evidence.processes[end.server] ?? [], end.moment.commonLatest ?? self.end)
       let place =
-        self.end == 0
+        !hasTimestamps
         ? all.firstIndex { $0.manner == .killed }
-        : all.partitioningIndex { $0.ended?.time ?? .max >= time &- Thresholds.reaction }
+        : all.partitioningIndex { $0.ended?.time ?? .distantFuture >= time - Thresholds.reaction }
       guard let place, place < all.count, all[place].manner == .killed else { return .logIsWhole }
       if let doubt = doubtAboutKill(of: all[place], end.server) { return doubt }
       // Only the restart shows such an end, so the leader may have been replaced before it crashed.
@@ -68,7 +68,7 @@ extension Observations {
       else { return .electionFollowsSilence }
     case .higherTerm, .quorumLost, .steppedDown:
       // Only the successor's own line shows that it was not elected long before the leader noticed.
-      let time = (end.moment.commonLatest ?? self.end) &- Thresholds.reaction
+      let time = (end.moment.commonLatest ?? self.end) - Thresholds.reaction
       let isCovered =
         evidence.hasAllLogs && coverage.logs.values.allSatisfy { $0.isComplete || $0.last.time >= time }
       if end.successor == nil, !isCovered { return .noticedAtOnce }
@@ -79,7 +79,7 @@ extension Observations {
       }
       let elected = self.time(end.lines.last)
       if end.successor != nil,
-        end.lines.contains(where: { self.time($0) &- elected > Thresholds.reaction })
+        end.lines.contains(where: { self.time($0) - elected > Thresholds.reaction })
       {
         return .noticedAtOnce
       }

@@ -33,27 +33,27 @@ extension Ledger {
     guard let peer = report.problem.culprit, peer != report.problem.reporter else { return false }
     let downs = all(.down, about: peer, during: report.during, slack: Thresholds.staleReport)
     // Only a restart may show that a process ended, and then it may have ended at any time since its last line.
-    func begin(of down: Claim) -> Int64 {
+    func begin(of down: Claim) -> WallTime {
       let isUndated = (down.fact as? ProcessStop)?.isLastLine == true && report.problem.effect != .cuts
       return isUndated
         ? seen.time(down.lines.first)
         : premises(of: down).map(\.during.begin).filter {
-          $0 < down.during.begin && down.during.begin &- $0 <= Thresholds.shutdown
+          $0 < down.during.begin && down.during.begin - $0 <= Thresholds.shutdown
         }.min() ?? down.during.begin
     }
-    guard let first = downs.lastIndex(where: { report.during.begin >= begin(of: $0) &- Thresholds.reaction })
+    guard let first = downs.lastIndex(where: { report.during.begin >= begin(of: $0) - Thresholds.reaction })
     else {
       return false
     }
     // Failed starts prolong a downtime.
     let end = downs[first...].reduce(downs[first].during.end) { end, down in
-      down.during.begin <= end &+ Thresholds.jitter ? max(end, down.during.end) : end
+      down.during.begin <= end + Thresholds.jitter ? max(end, down.during.end) : end
     }
     guard report.problem.effect != .cuts else { return report.during.end <= end }
     let isAboutRunningProcess = all(.suffers, about: peer, during: report.during).contains {
       $0.says.cause == Cause.notListening && $0.premises.contains(report.observed.id)
     }
-    return report.during.end <= end &+ Thresholds.staleReport && !isAboutRunningProcess
+    return report.during.end <= end + Thresholds.staleReport && !isAboutRunningProcess
   }
 }
 
@@ -200,22 +200,22 @@ private struct FailedLinks {
     var says = proposition
     if says.kind == .cutOff, cause.says.cause?.isPermanent == true { says.cause = cause.says.cause }
     // A server that went down afterwards is no longer merely unreachable.
-    let isDown = says.subjects.contains { !ledger.current(.down, .removed, about: $0).isEmpty }
+    let isDown = says.subjects.contains { ledger.holds(.down, .removed, about: $0) }
     var extent = isDown ? min(reports.extent, .open) : reports.extent
     // An error that names only an address cannot be ended by its server's restart before the suspect is known.
     let later = Interval(reports.period.end, seen.end)
-    if !isDown, !ledger.all(.started, about: says.subjects[0], during: later).isEmpty {
+    if !isDown, ledger.has(.started, about: says.subjects[0], during: later) {
       extent = .ended
     }
     // The last lines may report probes that failed before the recovery.
-    says.nanoseconds =
-      extent == .current ? nil : reports.map { max($0.during.length &- Thresholds.staleReport, 0) }.max()
+    says.duration =
+      extent == .current ? nil : reports.map { max($0.during.length - Thresholds.staleReport, .zero) }.max()
     // Some programs use a connection in both directions, whichever end opened it.
     let connects =
       cause.says.cause?.effect == .refused
       && says.subjects.flatMap(seen.errors.contacts).contains { sign in
-        reports.period.overlaps(Interval(sign.time, sign.time), slack: Thresholds.jitter)
-          && (extent == .current || sign.time < reports.period.end &- Thresholds.staleReport)
+        reports.period.contains(sign.time, slack: Thresholds.jitter)
+          && (extent == .current || sign.time < reports.period.end - Thresholds.staleReport)
       }
     ledger.conclude(
       says, during: Interval(reports.period.begin, extent == .current ? seen.end : reports.period.end),

@@ -1,3 +1,5 @@
+import TraceCore
+
 extension Rule {
   /// A server's own fault explains what happened to it.
   static let faultOfTheServer = Rule(name: "FaultOfTheServer") { _, ledger in
@@ -55,9 +57,9 @@ extension Claim {
   /// Errors are often logged some time after their effects.
   func comesFirst(for effect: Claim) -> Bool {
     during.overlaps(effect.during, slack: Thresholds.reaction)
-      && during.begin <= effect.during.begin &+ Thresholds.retry
-      && during.end >= effect.during.begin &+ min(effect.during.length, Thresholds.reaction)
-        &- Thresholds.staleReport
+      && during.begin <= effect.during.begin + Thresholds.retry
+      && during.end >= effect.during.begin + min(effect.during.length, Thresholds.reaction)
+        - Thresholds.staleReport
       && (extent != .ended || !effect.isCurrent)
   }
 }

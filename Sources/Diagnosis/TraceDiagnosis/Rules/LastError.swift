@@ -6,7 +6,7 @@ extension Rule {
     let reports = Dictionary(grouping: ledger.reports, by: \.problem.reporter)
     for down in ledger.all(.down) {
       guard let party = down.subject else { continue }
-      let moment = Interval(down.during.begin, down.during.begin)
+      let moment = Interval(at: down.during.begin)
       let near = (reports[party] ?? []).filter { $0.during.overlaps(moment, slack: Thresholds.reaction) }
       let causes = ledger.all(.suffers, about: party, during: moment)
       let manner =
@@ -61,12 +61,12 @@ extension Report {
   /// Whether the error may have ended its reporter's process.
   ///
   /// A server that is asked to stop has often had its error for long.
-  fileprivate func mayEndProcess(at time: Int64, wasAsked: Bool) -> Bool {
+  fileprivate func mayEndProcess(at time: WallTime, wasAsked: Bool) -> Bool {
     guard problem.level > .routine, problem.culprit == problem.reporter, problem.cause != Cause.fatalError,
       problem.effect == .stops || problem.effect == .excludes && !wasAsked && problem.level > .warning
     else { return false }
-    return during.begin <= time &+ Thresholds.jitter
-      && (!wasAsked || during.begin >= time &- Thresholds.reaction)
+    return during.begin <= time + Thresholds.jitter
+      && (!wasAsked || during.begin >= time - Thresholds.reaction)
   }
 }
 

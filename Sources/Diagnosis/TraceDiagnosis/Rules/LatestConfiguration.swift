@@ -6,7 +6,7 @@ extension Rule {
     guard let voters = seen.voters(at: nil), !voters.isEmpty else { return }
     let says = Proposition(.voters, voters.map(Party.server))
     guard let line = seen.evidence.membership.configurationLine else {
-      ledger.conclude(says, during: Interval(seen.end, seen.end), .current, from: ledger.all(.logShows))
+      ledger.conclude(says, during: Interval(at: seen.end), .current, from: ledger.all(.logShows))
       return
     }
     let changes = seen.history.membershipChanges.last?.lines ?? []
@@ -21,7 +21,9 @@ extension Rule {
 
 extension Observations {
   /// The voters at a time of the common clock, or at the end; nil unless the logs state them.
-  func voters(at time: Int64?) -> [ServerID]? { areVotersStated ? evidence.membership.voters(at: time) : nil }
+  func voters(at time: WallTime?) -> [ServerID]? {
+    areVotersStated ? evidence.membership.voters(at: time) : nil
+  }
 
   /// Whether the logs state the voters, and no line shows that statement to be out of date.
   func findWhetherVotersAreStated() -> Bool {
@@ -52,8 +54,8 @@ extension Observations {
   private var isContradicted: Bool {
     let voters = Set(evidence.membership.voters() ?? [])
     let since = evidence.membership.changes.compactMap(\.at.time).reduce(
-      evidence.membership.configurationLine?.time ?? .max, max)
-    func isLearner(_ server: ServerID, at time: Int64) -> Bool {
+      evidence.membership.configurationLine?.time ?? .distantFuture, max)
+    func isLearner(_ server: ServerID, at time: WallTime) -> Bool {
       !voters.contains(server) && evidence.membership.isKnown(server)
         && !evidence.membership.isRemoved(server)
         && time >= min(since, end)
@@ -71,9 +73,9 @@ extension Observations {
 
   fileprivate var wouldShowMembershipChange: Bool {
     let since = evidence.membership.configurationLine.map(time) ?? end
-    func covers(_ server: ServerID, from begin: Int64, to end: Int64?) -> Bool {
+    func covers(_ server: ServerID, from begin: WallTime, to end: WallTime?) -> Bool {
       coverage.logs[.server(server)].map {
-        !$0.hasUnreadLines && $0.first.time <= begin && $0.last.time >= end ?? .min
+        !$0.hasUnreadLines && $0.first.time <= begin && $0.last.time >= end ?? .distantPast
       } == true
     }
     let watched = incumbent.flatMap {
@@ -81,9 +83,11 @@ extension Observations {
     }
     let hasWitness = group.servers.contains { record in
       record.logsEveryConfiguration
-        && covers(record.server, from: since, to: watched ?? end &- Thresholds.present)
+        && covers(record.server, from: since, to: watched ?? end - Thresholds.present)
     }
-    let leaders = history.leaderships.reversed().prefix { $0.end?.moment.commonLatest ?? .max >= since }
+    let leaders = history.leaderships.reversed().prefix {
+      $0.end?.moment.commonLatest ?? .distantFuture >= since
+    }
     let hasEveryLeader = leaders.allSatisfy { leadership in
       // The log of a leader that crashed ends before its leadership does.
       let until = leadership.end.flatMap { $0.isReportedByLeader ? nil : $0.moment.commonLatest }

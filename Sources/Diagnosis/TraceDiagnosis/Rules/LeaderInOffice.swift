@@ -45,7 +45,7 @@ private struct Office {
   var leader: Party { .server(server) }
   private var own: Segment? { seen.record(of: leader)?.segments.last }
   private var lastStates: [Segment] { seen.group.servers.compactMap(\.segments.last) }
-  private var lastLine: Int64 { seen.coverage.logs[leader]?.last.time ?? .min }
+  private var lastLine: WallTime { seen.coverage.logs[leader]?.last.time ?? .distantPast }
   private var voters: [Party] {
     ledger.current(.voters).first?.says.subjects ?? seen.group.participants.map(Party.server)
   }
@@ -55,10 +55,10 @@ private struct Office {
 
   /// Whether it is gone, has another role, or has been given up.
   var isVacated: Bool {
-    let isGone = !ledger.current(.down, .unreachable, .removed, about: leader).isEmpty
+    let isGone = ledger.holds(.down, .unreachable, .removed, about: leader)
     // A leader does not step down at once when a majority is gone, but the majority's candidates have replaced it.
     let isAbandoned =
-      !lastStates.contains { $0.leader == server } || !hasQuorum && !ledger.current(.lacksLeader).isEmpty
+      !lastStates.contains { $0.leader == server } || !hasQuorum && ledger.holds(.lacksLeader)
     return isGone || isAbandoned || own?.role != nil && !isClaimed
   }
 
@@ -109,12 +109,12 @@ extension Observations {
 
   /// The latest sighting without a term, if it shows a leader in office after all leaderships of the history.
   fileprivate var lastNamedLeader: LeaderSighting? {
-    func order(_ one: LeaderSighting) -> (Int64, SourcePosition) {
+    func order(_ one: LeaderSighting) -> (WallTime, SourcePosition) {
       (time(one.stamp, of: one.witness), one.stamp.position)
     }
     let known = history.leaderships.last.map { $0.end?.moment.commonLatest ?? time($0.start) }
     guard let last = group.looseSightings.filter({ $0.leader != nil }).max(by: { order($0) < order($1) }),
-      order(last).0 > known ?? .min, stands(last)
+      order(last).0 > known ?? .distantPast, stands(last)
     else { return nil }
     switch last.kind {
     case .leading, .followed, .refusal, .heard: return last

@@ -11,7 +11,7 @@ extension Rule {
     for lost in seen.history.unplacedLeaders where lost.isLost && lost.witness != nil {
       let (party, moment) = (Party.server(lost.server), seen.moment(lost.lines.first))
       guard delays.contains(where: { $0.problem.reporter == party }),
-        ledger.all(.leadershipEnded, about: party, during: moment).isEmpty
+        !ledger.has(.leadershipEnded, about: party, during: moment)
       else { continue }
       changes.append(
         ledger.observe(Proposition(.leadershipEnded, [party]), during: moment, lines: lost.lines, fact: lost))
@@ -31,14 +31,14 @@ extension Rule {
       }
       let disk = own.filter { $0.problem.cause?.measure == .disk }
       let shown = !disk.isEmpty ? disk : end != nil ? own : own.mostSpecific
-      let length = end?.stall ?? shown.compactMap(\.problem.longest).max() ?? 0
+      let length = end?.stall ?? shown.compactMap(\.problem.longest).max() ?? .zero
       let cause = ledger.conclude(
         Proposition(
           .suffers, [party], others: [party],
           cause: disk.isEmpty && end != nil ? .paused : shown[0].problem.cause),
         during: shown.isEmpty
-          ? Interval(change.during.begin, change.during.begin &+ length)
-          : Interval(shown.period.begin &- length, shown.period.end),
+          ? Interval(change.during.begin, change.during.begin + length)
+          : Interval(shown.period.begin - length, shown.period.end),
         from: shown.isEmpty ? [change] : shown.map(\.observed))
       ledger.explain(change, by: cause, assuming: end == nil ? .delayedHeartbeats : nil)
     }
@@ -83,7 +83,7 @@ extension Ledger {
 extension Problem {
   /// Whether its lines state a delay of the process that is long enough to hold up heartbeats.
   var mayCostLeadership: Bool {
-    effect == .slows && longest ?? 0 >= Thresholds.stall && cause?.measure != .request
+    effect == .slows && longest.isAtLeast(Thresholds.stall) && cause?.measure != .request
       && cause?.warnings.contains("ClockSkew") != true
   }
 }

@@ -12,12 +12,13 @@ extension Rule {
         $0.reporter == party && $0.interval.end >= start.time && $0.cause != Cause.peerSealed
           && ($0.level > .warning || $0.effect == .empty)
       }
-      guard last ?? .min < start.time, !hasOwnError, !seen.errors.hadLeader(party, in: (start.time &+ 1)...)
+      guard last ?? .distantPast < start.time, !hasOwnError,
+        !seen.errors.hadLeader(party, in: (start.time + .nanoseconds(1))...)
       else {
         continue
       }
       let refusals = reports.refusals(of: party).filter { $0.current != nil && $0.during.end > start.time }
-      let moment = Interval(start.time, start.time)
+      let moment = Interval(at: start.time)
       let started = ledger.observe(Proposition(.started, [party]), during: moment, lines: [start.line])
       ledger.conclude(
         Proposition(.suffers, [party], others: [party], cause: .sealed),

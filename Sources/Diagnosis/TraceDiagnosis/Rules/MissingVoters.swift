@@ -39,26 +39,26 @@ private struct MissingVoters {
 
   /// The faults that have not ended and that came first, each with the peers that it takes away.
   private var faults: [(claim: Claim, lost: [Party])] {
-    let since = min(ledger.outageBegin, effect.kind == .lacksLeader ? effect.during.begin : .max)
+    let since = min(ledger.outageBegin, effect.kind == .lacksLeader ? effect.during.begin : .distantFuture)
     return ledger.all(.down, .unreachable, .cutOff).filter { $0.extent != .ended && $0.says.count == nil }
       .compactMap { claim in
         guard let subject = claim.subject else { return nil }
         if claim.kind == .cutOff { return leaderless.contains(subject) ? (claim, claim.says.others) : nil }
         // A log of a server that is down does not end with its lack of a leader, so its own earlier attempts count too.
-        let attempts = min(since, seen.leaderlessSince(subject) ?? .max)
+        let attempts = min(since, seen.leaderlessSince(subject) ?? .distantFuture)
         let isLate =
           claim.kind == .down && effect.kind != .noQuorum
-          && claim.during.begin &- Thresholds.staleReport > attempts && !repeatsFailure(claim, at: attempts)
+          && claim.during.begin - Thresholds.staleReport > attempts && !repeatsFailure(claim, at: attempts)
         return isLate || effect.kind == .lacksLeader && leaderless.contains(subject)
           ? nil : (claim, [subject])
       }
   }
 
   /// Whether the server was already down at an earlier time for the same fault, as in a crash loop.
-  private func repeatsFailure(_ down: Claim, at time: Int64) -> Bool {
+  private func repeatsFailure(_ down: Claim, at time: WallTime) -> Bool {
     guard let cause = ledger.cause(of: down)?.says.cause, !cause.isEndOfProcess else { return false }
     return ledger.all(.down).contains {
-      $0.subject == down.subject && $0.during.overlaps(Interval(time, time), slack: Thresholds.staleReport)
+      $0.subject == down.subject && $0.during.contains(time, slack: Thresholds.staleReport)
         && ledger.cause(of: $0)?.says.cause == cause
     }
   }
@@ -66,7 +66,7 @@ private struct MissingVoters {
   /// The cause of the faults of peers, if they leave no majority.
   var faultsOfPeers: Candidate? {
     guard
-      effect.kind != .lacksLeader || ledger.current(.leads).isEmpty
+      effect.kind != .lacksLeader || !ledger.holds(.leads)
         || faults.contains(where: { $0.claim.kind == .cutOff })
     else { return nil }
     let voters = ledger.current(.voters).first
@@ -125,7 +125,8 @@ private struct MissingVoters {
 
   /// Whether a server's own error came just before it lost its leader or its leadership.
   private func setsOff(_ condition: Claim) -> Bool {
-    condition.kind == .failing && (0...Thresholds.step).contains(effect.during.begin &- condition.during.end)
+    condition.kind == .failing
+      && (.zero...Thresholds.step).contains(effect.during.begin - condition.during.end)
   }
 
   /// Whether a server's own fault is at the time of the effect, and grave; one that it only warns of is often repaired.
@@ -155,29 +156,29 @@ private struct MissingVoters {
 
 extension Ledger {
   /// Since when servers lack a leader, apart from those that were left out while the others still had one.
-  var outageBegin: Int64 {
+  var outageBegin: WallTime {
     let lastLed = self.all(.leadershipEnded).last?.during.begin
     let (all, absent) = (current(.lacksLeader), current(.unreachable, .removed).map(\.subject))
     let others = all.filter {
-      !absent.contains($0.subject) && $0.during.begin &+ Thresholds.retry >= lastLed ?? .min
+      !absent.contains($0.subject) && $0.during.begin + Thresholds.retry >= lastLed ?? .distantPast
     }
-    return (others.isEmpty ? all : others).map(\.during.begin).min() ?? .max
+    return (others.isEmpty ? all : others).map(\.during.begin).min() ?? .distantFuture
   }
 }
 
 extension Observations {
   /// When a server began the campaigns with which its last process ended.
-  fileprivate func leaderlessSince(_ party: Party) -> Int64? {
+  fileprivate func leaderlessSince(_ party: Party) -> WallTime? {
     guard let record = record(of: party) else { return nil }
     let last = record.segments.reversed().drop { !$0.isUp }.prefix { $0.isUp && $0.leader == nil }
     return last.filter(\.isCampaigning).last.map { time($0.begin, of: record.server) }
   }
 
   /// Whether one of some servers has received a peer's message since about a time.
-  func hasContact(_ parties: [Party], since time: Int64) -> Bool {
+  func hasContact(_ parties: [Party], since time: WallTime) -> Bool {
     parties.compactMap(record).contains { record in
       record.contacts.received.contains {
-        $0.key != record.server && self.time($0.value.last, of: record.server) >= time &- Thresholds.reaction
+        $0.key != record.server && self.time($0.value.last, of: record.server) >= time - Thresholds.reaction
       }
     }
   }

@@ -7,8 +7,8 @@ extension Rule {
   static let noLeaderInAnyLog = Rule(name: "NoLeaderInAnyLog") { seen, ledger in
     let stated = ledger.current(.voters).first
     let members =
-      stated?.says.subjects ?? seen.coverage.writers.filter { ledger.current(.removed, about: $0).isEmpty }
-    guard seen.seesErrors, seen.end != 0, ledger.current(.noLeader, .noQuorum).isEmpty,
+      stated?.says.subjects ?? seen.coverage.writers.filter { !ledger.holds(.removed, about: $0) }
+    guard seen.seesErrors, seen.hasTimestamps, !ledger.holds(.noLeader, .noQuorum),
       members.count >= Thresholds.usualVoters, members.allSatisfy({ seen.coverage.logs[$0] != nil }),
       stated != nil || seen.group.withoutLog.isEmpty
     else { return }
@@ -18,7 +18,7 @@ extension Rule {
         Proposition(.noQuorum, out.claims.compactMap(\.subject), count: members.count),
         during: Interval(out.since, seen.end), .current, from: out.claims, assuming: .noOtherVoters)
     }
-    guard ledger.current(.leads, .hasLeader).isEmpty,
+    guard !ledger.holds(.leads, .hasLeader),
       let out = census.withoutLeader ?? census.withoutSuccessor
     else { return }
     ledger.conclude(
@@ -29,7 +29,7 @@ extension Rule {
 
 /// Counts the members that follow no leader when the logs end.
 private struct Census {
-  typealias Count = (claims: [Claim], since: Int64)
+  typealias Count = (claims: [Claim], since: WallTime)
 
   let members: [Party]
   let seen: Observations
@@ -48,10 +48,10 @@ private struct Census {
     guard let since = leaderless.map(\.during.begin).min() else { return nil }
     let missed = ledger.reports.filter { report in
       guard report.problem.effect.isNetworkFailure, report.problem.status != .ended,
-        report.during.end >= since &- seen.coverage.retry(of: report.problem.reporter),
+        report.during.end >= since - seen.coverage.retry(of: report.problem.reporter),
         let log = report.problem.culprit.flatMap({ seen.coverage.logs[$0] })
       else { return false }
-      return log.last.time <= report.during.begin &+ Thresholds.jitter
+      return log.last.time <= report.during.begin + Thresholds.jitter
     }
     return blocking(leaderless + ledger.current(.down) + missed.reversed().map(\.observed))
   }
@@ -63,12 +63,12 @@ private struct Census {
       end.leadership == seen.history.leaderships.last?.reference,
       [.killed, .shutdown, .fatalError].contains(end.reason)
     else { return nil }
-    let running = members.filter { ledger.current(.down, about: $0).isEmpty }
+    let running = members.filter { !ledger.holds(.down, about: $0) }
     let areWatching = running.allSatisfy { member in
       guard let log = seen.coverage.logs[member] else { return false }
       return log.hasRoutineLines && !log.hasUnreadLines && seen.coverage.isNearEnd(log.last.time)
-        && log.last.time > left.during.begin &+ Thresholds.usualTimeout
-        && !seen.errors.hadLeader(member, in: (left.during.begin &+ Thresholds.jitter)...)
+        && log.last.time > left.during.begin + Thresholds.usualTimeout
+        && !seen.errors.hadLeader(member, in: (left.during.begin + Thresholds.jitter)...)
     }
     return areWatching && !running.isEmpty ? ([left] + running.flatMap(ledger.log), left.during.begin) : nil
   }

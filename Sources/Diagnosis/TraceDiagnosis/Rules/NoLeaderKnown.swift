@@ -14,7 +14,7 @@ extension Rule {
           says, during: period, from: [], assuming: .noLaterElection, lines: past.lines, fact: past)
       }
       let (last, own) = (record?.segments.last, reports.filter { $0.problem.reporter == party })
-      guard last?.leader == nil, ledger.current(.down, about: party).isEmpty else { continue }
+      guard last?.leader == nil, !ledger.holds(.down, about: party) else { continue }
       if let server = party.server, let last, last.isCampaigning {
         ledger.addCandidate(server, in: last, lasting.first { $0.server == server }, own, seen)
       } else if !own.isEmpty, !seen.belongToEndedElection(own, of: party),
@@ -31,7 +31,7 @@ extension Rule {
     }
     for refusal in ledger.current(.hasLeader) {
       guard let election = refusal.fact as? OngoingElection, case let party = Party.server(election.server),
-        seen.record(of: party) == nil, ledger.current(.lacksLeader, .down, .removed, about: party).isEmpty
+        seen.record(of: party) == nil, !ledger.holds(.lacksLeader, .down, .removed, about: party)
       else { continue }
       ledger.conclude(
         Proposition(.lacksLeader, [party]), during: refusal.during, .current, from: [refusal], fact: election)
@@ -80,8 +80,8 @@ extension Ledger {
 
 extension Observations {
   /// Whether a server started well after a time, and so may have restored the majority.
-  fileprivate func hasStart(after time: Int64) -> Bool {
-    evidence.lifetimes.values.contains { $0.last?.start?.time ?? .min > time &+ Thresholds.reaction }
+  fileprivate func hasStart(after time: WallTime) -> Bool {
+    evidence.processes.values.contains { $0.last?.start?.time ?? .distantPast > time + Thresholds.reaction }
   }
 
   /// Whether a leader stepped down, and no log of any server shows a successor.
@@ -96,8 +96,8 @@ extension Observations {
   /// Whether reports of no leader belong to the election of the current leader, or to the reporter's start.
   fileprivate func belongToEndedElection(_ reports: [Report], of party: Party) -> Bool {
     guard let incumbent else { return false }
-    let start = lifetimes(of: party).last?.start?.time ?? .min
-    return reports.period.end &- max(time(incumbent.start), start) <= 2 * Thresholds.reaction
+    let start = processes(of: party).last?.start?.time ?? .distantPast
+    return reports.period.end - max(time(incumbent.start), start) <= Thresholds.reaction * 2
       || reports.allSatisfy {
         $0.problem.cause != Cause.noLeader && $0.problem.count < Thresholds.repetitions
       }

@@ -18,12 +18,12 @@ extension Rule {
       else { continue }
       // A log that begins just before the restart may begin in the middle of a shutdown.
       guard
-        process.start != nil || next == nil || log.isComplete || seen.end == 0
+        process.start != nil || next == nil || log.isComplete || !seen.hasTimestamps
           || Interval(log.first.time, down.during.begin).length > Thresholds.shutdown
       else { continue }
       ledger.conclude(
         Proposition(.suffers, [party], others: [party], cause: .killed),
-        during: Interval(down.during.begin, down.during.begin),
+        during: Interval(at: down.during.begin),
         from: [down] + ledger.log(of: party),
         assuming: seen.doubtAboutKill(of: process, server), lines: down.lines)
     }
@@ -32,7 +32,7 @@ extension Rule {
 
 extension Observations {
   /// What must be assumed to call a process killed; nil if its log proves it.
-  func doubtAboutKill(of process: Lifetime, _ server: ServerID) -> Assumption? {
+  func doubtAboutKill(of process: ServerProcess, _ server: ServerID) -> Assumption? {
     guard let log = coverage.logs[.server(server)], !process.isShownByPeers else { return .logIsWhole }
     if process.isCrashLogged || process.exit != nil || log.isComplete { return nil }
     // A log that begins just before the end may begin in the middle of a shutdown.

@@ -22,7 +22,7 @@ extension Rule {
 
 extension Observations {
   /// Whether two successive processes of a server may be those of two servers that share its ID.
-  func mayBeTwoServers(_ server: ServerID, _ process: Lifetime, _ next: Lifetime?) -> Bool {
+  func mayBeTwoServers(_ server: ServerID, _ process: ServerProcess, _ next: ServerProcess?) -> Bool {
     guard process.manner == .killed, !process.isShownByPeers, !process.isCrashLogged,
       let later = next?.start, process.ended?.stamp == later.stamp,
       let earlier = process.serving ?? process.start
@@ -30,12 +30,12 @@ extension Observations {
     let file = earlier.stamp.position.file
     let continues =
       process.start?.stamp.position.file == file
-      && coverage.fileEnds[file] ?? .min > later.stamp.position.time?.nanoseconds ?? .max
+      && coverage.fileEnds[file] ?? .distantPast > later.stamp.position.time ?? .distantFuture
     return (continues || hasSeveralAddresses(server)) && earlier.server == server
       && file != later.stamp.position.file
       && !errors.problems.contains {
         $0.culprit == .server(server) && $0.effect.isNetworkFailure
-          && $0.interval.overlaps(Interval(time(earlier) &+ Thresholds.startup, time(later)), slack: 0)
+          && $0.interval.overlaps(Interval(time(earlier) + Thresholds.startup, time(later)), slack: .zero)
       }
   }
 
@@ -49,7 +49,7 @@ extension Observations {
   /// Whether a server has more logs than the ends of its processes account for, so that they may be those of two servers.
   func hasSurplusLog(_ party: Party) -> Bool {
     guard let record = record(of: party), !record.isFromDisk else { return false }
-    let processes = evidence.lifetimes[record.server] ?? []
+    let processes = evidence.processes[record.server] ?? []
     // Files that do not overlap are read as one log.
     let files =
       record.files + processes.compactMap(\.start).map { group.symbols.inOwnFile($0.stamp.position).file }
@@ -57,7 +57,7 @@ extension Observations {
     // Peers also lose their connections when a second server takes the ID, but they are not refused.
     let refusals = errors.problems.filter { $0.culprit == party && $0.effect == .refused }
     let ends = processes.dropLast().count { process in
-      let ready = process.start.map { time($0) &+ Thresholds.startup } ?? .min
+      let ready = process.start.map { time($0) + Thresholds.startup } ?? .distantPast
       return process.manner != .killed || process.isCrashLogged
         || refusals.contains { $0.interval.end > ready }
     }

@@ -1,3 +1,5 @@
+import TraceCore
+
 extension Rule {
   /// How long the cluster had no leader between two leaderships.
   static let outageBounds = Rule(name: "OutageBounds") { seen, ledger in
@@ -5,7 +7,7 @@ extension Rule {
     for (place, elected) in zip(seen.detailedLeaderships, ledger.all(.elected)) {
       let leadership = seen.history.leaderships[place]
       guard case let outage = leadership.outageBefore, let previous = outage.previous,
-        outage.atLeast ?? 0 > 0 || outage.atMost ?? 0 > 0
+        outage.least.isOver(.zero) || outage.most.isOver(.zero)
       else { continue }
       let end = ends[leadership.predecessor].flatMap { $0.isGuess && !outage.isGuess ? nil : $0 }
       ledger.conclude(

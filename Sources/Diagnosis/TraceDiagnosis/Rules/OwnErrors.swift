@@ -16,10 +16,10 @@ extension Rule {
     }
     for (key, own) in episodes where !OwnErrors(seen: seen, ledger: ledger).isReplayedAlarm(own) {
       let cause = ledger.concludeCause(of: own)
-      let isDown = key.party.map { !ledger.current(.down, about: $0).isEmpty } == true
+      let isDown = key.party.map { ledger.holds(.down, about: $0) } == true
       let extent = isDown && key.cause != Cause.memberRemoved ? min(own.extent, .open) : own.extent
       var says = Proposition(
-        .failing, key.party.asList, nanoseconds: extent == .current ? nil : own.period.length)
+        .failing, key.party.asList, duration: extent == .current ? nil : own.period.length)
       if key.cause?.effect == .blocksWrites {
         says.kind = .refusesWrites
       } else if key.cause?.isFailedJoin == true {
@@ -32,8 +32,8 @@ extension Rule {
       {
         continue
       } else if key.cause == Cause.memberRemoved {
-        guard key.party.map({ ledger.current(.removed, about: $0).isEmpty }) == true else { continue }
-        (says.kind, says.nanoseconds) = (.removed, nil)
+        guard key.party.map({ !ledger.holds(.removed, about: $0) }) == true else { continue }
+        (says.kind, says.duration) = (.removed, nil)
       }
       if says.kind == .failing, !isDown, let party = key.party,
         let stop = seen.lastingStopOfRaft(of: party, after: own.period)
@@ -63,17 +63,17 @@ extension Report {
   /// Whether it says only what failed, while its server logged the reason in other lines.
   fileprivate func follows(_ reason: Report) -> Bool {
     problem.cause?.role != .reason && problem.effect == .stops && problem.culprit == reason.problem.culprit
-      && during.begin >= reason.during.begin &- Thresholds.reaction
-      && during.end <= reason.during.end &+ Thresholds.reaction
+      && during.begin >= reason.during.begin - Thresholds.reaction
+      && during.end <= reason.during.end + Thresholds.reaction
   }
 }
 
 extension Observations {
   /// The line at which a server's last process stopped Raft just after some errors, and kept running.
   fileprivate func lastingStopOfRaft(of party: Party, after errors: Interval) -> SourcePosition? {
-    guard !isReplaced, let process = lifetimes(of: party).last, process.manner == nil,
+    guard !isReplaced, let process = processes(of: party).last, process.manner == nil,
       let stop = process.raftStopped,
-      errors.overlaps(Interval(time(stop), time(stop)), slack: Thresholds.shutdown)
+      errors.contains(time(stop), slack: Thresholds.shutdown)
     else { return nil }
     return stop.stamp.position
   }
@@ -89,7 +89,7 @@ private struct OwnErrors {
   let ledger: Ledger
 
   func isWorthShowing(_ problem: Problem) -> Bool {
-    let lacksLeader = problem.culprit.map { !ledger.current(.lacksLeader, about: $0).isEmpty } == true
+    let lacksLeader = problem.culprit.map { ledger.holds(.lacksLeader, about: $0) } == true
     switch problem.effect {
     case .stops: return (problem.level > .routine || seen.incumbent == nil) && !isSurvived(problem)
     case .excludes where problem.cause == Cause.memberRemoved: return problem.status != .ended
@@ -106,7 +106,7 @@ private struct OwnErrors {
     case .excludes, .empty:
       // Every server logs such lines while a new cluster forms, and need not log that it has found the leader.
       guard problem.status != .ended,
-        problem.culprit.map({ ledger.current(.removed, about: $0).isEmpty }) != false
+        problem.culprit.map({ !ledger.holds(.removed, about: $0) }) != false
       else {
         return false
       }
@@ -127,7 +127,7 @@ private struct OwnErrors {
       ledger.all(.refusesWrites).contains(where: { $0.during.end < reports.period.begin }),
       let leader = seen.leader(at: reports.period.begin).map(Party.server)
     else { return false }
-    return seen.coverage.logs[leader]?.last.time ?? .min >= reports.period.begin
+    return seen.coverage.logs[leader]?.last.time ?? .distantPast >= reports.period.begin
       && !reports.contains { $0.problem.reporter == leader }
   }
 
@@ -135,16 +135,16 @@ private struct OwnErrors {
   private func hasJoined(_ problem: Problem) -> Bool {
     let starts = seen.startTimes(of: problem.reporter)
     let start = (starts + (seen.errors.lastStart(of: problem.reporter)?.time).asList).max()
-    return seen.errors.hadLeader(problem.reporter, in: ((start ?? .min) &+ 1)...)
+    return seen.errors.hadLeader(problem.reporter, in: ((start ?? .distantPast) + .nanoseconds(1))...)
   }
 
   /// Whether a server logged an error once or twice and went on with its work.
   private func isSurvived(_ problem: Problem) -> Bool {
     guard problem.count < Thresholds.repetitions, problem.status != .ongoing,
       problem.cause?.warnings.isEmpty == true,
-      ledger.all(.down, about: problem.reporter, during: problem.interval).isEmpty,
-      ledger.all(.leadershipEnded, about: problem.reporter, during: problem.interval).isEmpty
+      !ledger.has(.down, about: problem.reporter, during: problem.interval),
+      !ledger.has(.leadershipEnded, about: problem.reporter, during: problem.interval)
     else { return false }
-    return seen.coverage.logs[problem.reporter]?.last.time ?? .min > problem.interval.end
+    return seen.coverage.logs[problem.reporter]?.last.time ?? .distantPast > problem.interval.end
   }
 }

@@ -42,7 +42,8 @@ private struct ProcessEnded {
   let reports: [Report]
 
   func add(
-    _ process: Lifetime, _ manner: ClusterHistory.ProcessEnd.Manner, _ ended: Sighting, _ next: Lifetime?,
+    _ process: ServerProcess, _ manner: ClusterHistory.ProcessEnd.Manner, _ ended: Sighting,
+    _ next: ServerProcess?,
     to ledger: inout Ledger
   ) {
     guard let server = party.server else { return }
@@ -77,7 +78,8 @@ private struct ProcessEnded {
       }
       if let line = fatal?.problem.lines.last { stop.lines = [line] }
       return addLast(
-        from: min(fatal?.during.end ?? .max, seen.time(shown), seen.end), ended.stamp.position, premises,
+        from: min(fatal?.during.end ?? .distantFuture, seen.time(shown), seen.end), ended.stamp.position,
+        premises,
         stop,
         to: &ledger)
     }
@@ -88,26 +90,27 @@ private struct ProcessEnded {
       ?? true
     // An election in its own log shows such a process.
     let wasElected = ledger.all(
-      .elected, about: party, during: Interval(seen.time(shown), seen.time(restart)), slack: -1
+      .elected, about: party, during: Interval(seen.time(shown), seen.time(restart)), slack: .nanoseconds(-1)
     )
     .contains { $0.lines.first?.file == restart.stamp.position.file }
     guard isInOneLog, !(isDated && wasElected),
       next?.start != nil || seen.coverage.logs[party]?.hasRoutineLines == true
     else {
-      let moment = Interval(seen.time(shown), seen.time(shown))
+      let moment = Interval(at: seen.time(shown))
       ledger.conclude(
         Proposition(.down, [party]), during: moment, from: premises, lines: [shown.stamp.position], fact: stop
       )
       return
     }
     let start = ledger.observe(
-      Proposition(.started, [party]), during: Interval(seen.time(restart), seen.time(restart)),
+      Proposition(.started, [party]), during: Interval(at: seen.time(restart)),
       lines: [restart.stamp.position])
-    let begun = min(seen.time(restart), seen.errors.start(of: party, after: seen.time(shown))?.time ?? .max)
+    let begun = min(
+      seen.time(restart), seen.errors.start(of: party, after: seen.time(shown))?.time ?? .distantFuture)
     let period = Interval(
       isDated || manner == .fatalError || process.isCrashLogged ? seen.time(shown) : begun, begun)
     ledger.conclude(
-      Proposition(.down, [party], nanoseconds: isDated && next?.start != nil ? period.length : nil),
+      Proposition(.down, [party], duration: isDated && next?.start != nil ? period.length : nil),
       during: period,
       from: premises + [start] + (isDated ? ledger.clocks(of: clocks, seen) : []),
       lines: [shown.stamp.position, restart.stamp.position], fact: stop)
@@ -115,15 +118,15 @@ private struct ProcessEnded {
 
   /// Adds the end of a process that only its fatal error shows, as in a log without Raft's lines.
   func add(fatal report: Report, to ledger: inout Ledger) {
-    let last = Interval(report.during.end, report.during.end)
-    guard ledger.all(.down, about: party, during: last).isEmpty, let line = report.problem.lines.last else {
+    let last = Interval(at: report.during.end)
+    guard !ledger.has(.down, about: party, during: last), let line = report.problem.lines.last else {
       return
     }
     let later = reports.filter {
       $0.problem.level == .fatal && $0.problem.reporter == party && $0.during.end > last.end
     }
     // Of several fatal messages of one process, the last stands for its end.
-    guard later.allSatisfy({ $0.during.end > last.end &+ Thresholds.reaction }) else { return }
+    guard later.allSatisfy({ $0.during.end > last.end + Thresholds.reaction }) else { return }
     guard later.isEmpty, report.problem.status != .ended else {
       ledger.conclude(Proposition(.down, [party]), during: last, from: [report.observed], lines: [line])
       return
@@ -134,12 +137,12 @@ private struct ProcessEnded {
   /// Adds the end of a process that only systemd or the kernel shows, as in a log without Raft's lines.
   func add(last exit: ProcessExit, to ledger: inout Ledger) {
     let time = seen.time(exit.position)
-    let known = ledger.all(.down, about: party, during: Interval(time &- Thresholds.reaction, seen.end))
-    guard known.isEmpty, ledger.current(.removed, about: party).isEmpty else { return }
+    let known = ledger.all(.down, about: party, during: Interval(time - Thresholds.reaction, seen.end))
+    guard known.isEmpty, !ledger.holds(.removed, about: party) else { return }
     addLast(from: time, exit.position, [observe(exit, since: time, in: &ledger)], nil, to: &ledger)
   }
 
-  private func observe(_ exit: ProcessExit, since time: Int64, in ledger: inout Ledger) -> Claim {
+  private func observe(_ exit: ProcessExit, since time: WallTime, in ledger: inout Ledger) -> Claim {
     let cause: Cause? =
       switch exit.manner {
       case .stopped: Cause.shutDown
@@ -149,13 +152,13 @@ private struct ProcessEnded {
       case .timedOut: Cause.startTimedOut
       }
     return ledger.observe(
-      Proposition(.suffers, [party], others: [party], cause: cause), during: Interval(time, time),
+      Proposition(.suffers, [party], others: [party], cause: cause), during: Interval(at: time),
       lines: [exit.position], fact: LoggedExit(exit, of: party))
   }
 
   /// Adds the downtime after the last process that the server's log shows.
   private func addLast(
-    from time: Int64, _ line: SourcePosition, _ premises: [Claim], _ stop: ProcessStop?,
+    from time: WallTime, _ line: SourcePosition, _ premises: [Claim], _ stop: ProcessStop?,
     to ledger: inout Ledger
   ) {
     let says = Proposition(.down, [party])
@@ -163,7 +166,7 @@ private struct ProcessEnded {
       // It started at some time before that sign, and after the last refusal.
       let refused = reports.refusals(of: party).map(\.during.end).filter { $0 > time && $0 < sign.time }.max()
       let runs = ledger.observe(
-        Proposition(.runs, [party]), during: Interval(sign.time, sign.time), lines: [sign.line])
+        Proposition(.runs, [party]), during: Interval(at: sign.time), lines: [sign.line])
       ledger.conclude(
         says, during: Interval(time, refused ?? time), from: premises + [runs], lines: [line], fact: stop)
       return
@@ -183,14 +186,14 @@ private struct ProcessEnded {
   }
 
   /// Whether the refusals that peers report since a time leave no room for another process.
-  private func isRefusedWithoutBreak(since time: Int64) -> Bool {
+  private func isRefusedWithoutBreak(since time: WallTime) -> Bool {
     let periods = reports.refusals(of: party).map(\.during).filter { $0.end >= time }.sorted {
       $0.begin < $1.begin
     }
-    var limit = time &+ seen.coverage.retry(of: party)
+    var limit = time + seen.coverage.retry(of: party)
     for (i, period) in periods.enumerated() {
       guard period.begin <= limit else { return false }
-      limit = max(i == 0 ? .min : limit, period.end &+ Thresholds.staleReport)
+      limit = max(i == 0 ? .distantPast : limit, period.end + Thresholds.staleReport)
     }
     return true
   }
@@ -205,14 +208,14 @@ private struct ProcessEnded {
   }
 
   /// Whether only one of a server's Raft groups ended with an error, and no line shows that its process did.
-  func affectsOneGroup(_ process: Lifetime) -> Bool {
+  func affectsOneGroup(_ process: ServerProcess) -> Bool {
     process.manner == .fatalError && process.exit == nil && !seen.group.symbols.isUnnamed(seen.group.group)
       && reports.refusals(of: party).isEmpty
       && !reports.contains { $0.problem.level == .fatal && $0.problem.reporter == party }
   }
 }
 
-extension Lifetime {
+extension ServerProcess {
   /// Whether the trace has an event for the crash itself, as the trace of a test does.
   var isCrashLogged: Bool {
     manner == .killed && !isShownByPeers && ended != nil && ended?.stamp == serving?.stamp
@@ -227,26 +230,26 @@ extension [Report] {
 
 extension Observations {
   /// A program with a seal logs the same last lines whether or not it also ends, which only an exit or a start shows.
-  func mayOnlyBeSealed(_ server: ServerID, at time: Int64) -> Bool {
+  func mayOnlyBeSealed(_ server: ServerID, at time: WallTime) -> Bool {
     guard coverage.logs[.server(server)]?.startsSealed == true else { return false }
-    return evidence.lifetimes[server]?.last?.start?.time ?? .min <= time
+    return evidence.processes[server]?.last?.start?.time ?? .distantPast <= time
       && errors.start(of: .server(server), after: time) == nil
       && exits[.server(server)]?.last.map { $0.restart != nil } != false
   }
 
   /// A server's processes as the claims leave them, without those that may belong to another server with its ID.
-  func processes(of server: ServerID, _ ledger: Ledger) -> [ClusterHistory.Process] {
-    let lifetimes = evidence.lifetimes[server] ?? []
+  func diagnosedProcesses(of server: ServerID, _ ledger: Ledger) -> [ClusterHistory.Process] {
+    let logged = evidence.processes[server] ?? []
     var all: [ClusterHistory.Process] = []
-    for (i, lifetime) in lifetimes.enumerated() {
-      all.append(lifetime.process)
-      all[i].end?.isGuess = lifetime.manner == .killed && doubtAboutKill(of: lifetime, server) != nil
-      if mayBeTwoServers(server, lifetime, lifetimes.dropFirst(i + 1).first) {
+    for (i, process) in logged.enumerated() {
+      all.append(process.process)
+      all[i].end?.isGuess = process.manner == .killed && doubtAboutKill(of: process, server) != nil
+      if mayBeTwoServers(server, process, logged.dropFirst(i + 1).first) {
         all[i].end = nil
         return all
       }
     }
-    guard let last = lifetimes.last, let line = last.ended?.stamp.position, !isReplaced else { return all }
+    guard let last = logged.last, let line = last.ended?.stamp.position, !isReplaced else { return all }
     let down = ledger.all(.down).last { $0.subject == .server(server) && $0.lines.contains(line) }
     if down == nil, last.isShownByPeers { all[all.count - 1].end = nil }
     all[all.count - 1].end?.isSeal = (down?.fact as? ProcessStop)?.isSeal == true
@@ -256,22 +259,22 @@ extension Observations {
 
   /// Whether a server was asked to stop long after a fatal error and with no start between, so that a second process failed.
   fileprivate func isOutlived(_ report: Report) -> Bool {
-    lifetimes(of: report.problem.reporter).contains { process in
+    processes(of: report.problem.reporter).contains { process in
       guard process.manner == .shutdown, let start = process.start, let request = process.serving else {
         return false
       }
-      return time(start) <= report.during.begin && time(request) > report.during.end &+ Thresholds.shutdown
+      return time(start) <= report.during.begin && time(request) > report.during.end + Thresholds.shutdown
     }
   }
 
   /// The first line that shows a server running after its process had ended at a time.
-  func signOfLife(of party: Party, after time: Int64) -> Coverage.Mark? {
-    let contact = errors.contacts(with: party).first { $0.time > time &+ Thresholds.reaction }
+  func signOfLife(of party: Party, after time: WallTime) -> Coverage.Mark? {
+    let contact = errors.contacts(with: party).first { $0.time > time + Thresholds.reaction }
     // A process logs for a while after its stop, but takes no steps of Raft, which are all that a side group sees.
     let lastWords = seesErrors ? Thresholds.shutdown : Thresholds.step
-    let own = coverage.logs[party].flatMap { $0.last.time > time &+ lastWords ? $0.last : nil }
+    let own = coverage.logs[party].flatMap { $0.last.time > time + lastWords ? $0.last : nil }
     let elected = history.leaderships.last.flatMap { last in
-      last.leader == party.server && self.time(last.start) > time &+ Thresholds.reaction
+      last.leader == party.server && self.time(last.start) > time + Thresholds.reaction
         ? Coverage.Mark(time: self.time(last.start), line: last.start) : nil
     }
     // systemd's start counts only if no later end is known.

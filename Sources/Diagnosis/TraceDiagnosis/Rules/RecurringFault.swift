@@ -3,7 +3,9 @@ import TraceCore
 extension Rule {
   /// A fault that recurs until the logs end is probably not over.
   static let recurringFault = Rule(name: "RecurringFault") { seen, ledger in
-    guard seen.seesErrors, seen.end != 0, !seen.group.servers.contains(where: \.isComplete) else { return }
+    guard seen.seesErrors, seen.hasTimestamps, !seen.group.servers.contains(where: \.isComplete) else {
+      return
+    }
     let losses = (ledger.lostLeaders(seen) + ledger.stalledLeaders(seen)).series(until: seen.end)
     ledger.conclude(.keepsLosingLeader, from: losses, seen)
     let counted = Set(losses.flatMap(\.claims).map(\.id))
@@ -11,8 +13,7 @@ extension Rule {
       .map { Occurrence(claims: [$0], during: $0.during, cause: ledger.cause(of: $0)?.says.cause) }
       .filter { $0.cause != nil && $0.cause?.isRequestedStop != true }
     let searches = ledger.searchesForLeader
-    for party in (faults + searches).map(\.party).uniqued where ledger.current(.removed, about: party).isEmpty
-    {
+    for party in (faults + searches).map(\.party).uniqued where !ledger.holds(.removed, about: party) {
       // A server's own lines count its faults better than its peers' probes, which miss the short ones.
       let own = searches.filter { $0.party == party }.series(until: seen.end)
       let series = own.isEmpty ? faults.filter { $0.party == party }.series(until: seen.end) : own
@@ -32,24 +33,24 @@ private struct Occurrence {
 
 extension [Occurrence] {
   /// The separate occurrences that follow each other closely until a time; empty if they are too few, or have stopped.
-  fileprivate func series(until end: Int64) -> [Occurrence] {
-    var (series, longest): ([Occurrence], Int64) = ([], 0)
+  fileprivate func series(until end: WallTime) -> [Occurrence] {
+    var (series, longest): ([Occurrence], Duration) = ([], .zero)
     for next in sorted(by: { $0.during.begin < $1.during.begin }) {
-      let gap = series.last.map { next.during.begin &- $0.during.end } ?? .max
+      let gap = series.last.map { next.during.begin - $0.during.end } ?? .unbounded
       guard gap > Thresholds.jitter else {
         series[series.count - 1].claims += next.claims
         series[series.count - 1].during = series[series.count - 1].during.union(next.during)
         continue
       }
       if gap > Thresholds.recurrence {
-        (series, longest) = ([], 0)
+        (series, longest) = ([], .zero)
       } else {
         longest = Swift.max(longest, gap)
       }
       series.append(next)
     }
     guard series.count >= Thresholds.repetitions, let last = series.last?.during else { return [] }
-    return end &- last.end <= 2 * longest && last.length <= Thresholds.recurrence ? series : []
+    return end - last.end <= longest * 2 && last.length <= Thresholds.recurrence ? series : []
   }
 }
 

@@ -12,7 +12,7 @@ extension Rule {
         continue
       }
       guard let ended = process.ended, let log = seen.coverage.logs[party], case let time = seen.time(ended),
-        log.last.time <= time &+ Thresholds.jitter, ledger.current(.down, about: party).isEmpty,
+        log.last.time <= time + Thresholds.jitter, !ledger.holds(.down, about: party),
         seen.signOfLife(of: party, after: time) == nil
       else { continue }
       let refusals = reports.refusals(of: party).filter { $0.during.end >= time }
@@ -23,15 +23,15 @@ extension Rule {
         // MongoDB 8.3 logs one line when it loses a member, and the next when it is back.
         let isLoggedOnce = report.problem.count == 1 && log.habits.logsReconnections && log.hasRoutineLines
         return !isLoggedOnce
-          && log.last.time > report.during.end &+ seen.coverage.retry(of: report.problem.reporter)
+          && log.last.time > report.during.end + seen.coverage.retry(of: report.problem.reporter)
       }
       guard !current.isEmpty || refusals.isEmpty || !haveCeased else { continue }
       let loss = ledger.observe(
-        Proposition(.reported, [party], others: [.server(ended.server)]), during: Interval(time, time),
+        Proposition(.reported, [party], others: [.server(ended.server)]), during: Interval(at: time),
         lines: [ended.stamp.position])
       let reporters = current.map(\.problem.reporter) + [.server(ended.server)]
       // A process that has refused its peers ever since it may have started probably listens elsewhere.
-      let ready = (process.start?.time ?? log.first.time) &+ Thresholds.startup &+ Thresholds.reaction
+      let ready = (process.start?.time ?? log.first.time) + Thresholds.startup + Thresholds.reaction
       let isEarly = refusals.contains { $0.during.begin <= ready }
       ledger.conclude(
         Proposition(.down, [party]), during: Interval(time, seen.end), .current,
@@ -63,14 +63,14 @@ extension Ledger {
     }
     let (begin, line) = (loss?.during.begin ?? start.time, loss?.problem.lines.first ?? last.position)
     let started = observe(
-      Proposition(.started, [party]), during: Interval(start.time, start.time), lines: [start.line])
+      Proposition(.started, [party]), during: Interval(at: start.time), lines: [start.line])
     let down = conclude(
       Proposition(.down, [party]), during: Interval(begin, start.time),
       from: [started] + loss.map(\.observed).asList, assuming: loss == nil ? nil : .lostWithProcess,
       lines: [line, start.line],
       fact: ProcessStop(server: record.server, manner: .killed, isLastLine: loss == nil, lines: [line]))
     conclude(
-      Proposition(.suffers, [party], others: [party], cause: .killed), during: Interval(begin, begin),
+      Proposition(.suffers, [party], others: [party], cause: .killed), during: Interval(at: begin),
       from: [down], assuming: .logIsWhole, lines: down.lines)
   }
 }

@@ -7,7 +7,7 @@ extension Rule {
     for sighting in seen.group.looseSightings {
       guard case .refusal(let candidate?, let count) = sighting.kind, seen.stands(sighting) else { continue }
       let key = [sighting.witness, candidate]
-      let pause = requests[key]?.last.stamp.duration(to: sighting.stamp).value ?? 0
+      let pause = requests[key]?.last.stamp.duration(to: sighting.stamp) ?? .zero
       let earlier = pause <= Thresholds.longestTimeout ? requests[key] : nil
       requests[key] = ((earlier?.count ?? 0) + count, earlier?.first ?? sighting.stamp, sighting)
     }
@@ -19,7 +19,7 @@ extension Rule {
       let election = OngoingElection(key[1], attempts: run.count, from: run.first, to: last, voter: voter)
       let observed = ledger.observe(says, during: period, .open, lines: election.lines, fact: election)
       // Requests that were queued during a partition arrive all at once.
-      guard run.count >= Thresholds.repetitions, period.length >= Thresholds.failure || seen.end == 0,
+      guard run.count >= Thresholds.repetitions, period.length >= Thresholds.failure || !seen.hasTimestamps,
         ledger.current(.down, about: .server(voter)).isEmpty
       else { continue }
       ledger.conclude(

@@ -16,17 +16,17 @@ extension Rule {
       // A fatal line may be that of a later process, which failed before it could log its start.
       let endsFatally = reports.contains {
         $0.problem.reporter == party && $0.problem.level == .fatal
-          && $0.during.overlaps(Interval(alive, alive), slack: Thresholds.reaction)
+          && $0.during.contains(alive, slack: Thresholds.reaction)
       }
       guard process.manner != .fatalError, !endsFatally else { continue }
-      let ready = (process.start?.time ?? log.first.time) &+ Thresholds.startup
+      let ready = (process.start?.time ?? log.first.time) + Thresholds.startup
       let lasting = refusals.filter {
         $0.problem.isContinuous && $0.during.length >= Thresholds.failure && $0.during.end > ready
       }
-      let proven = lasting.filter { max($0.during.begin, ready) < alive &- Thresholds.jitter }
+      let proven = lasting.filter { max($0.during.begin, ready) < alive - Thresholds.jitter }
       let sinceStart = lasting.filter {
         isOpen && process.start != nil && $0.during.begin <= ready
-          && ledger.current(.down, about: party).isEmpty
+          && !ledger.holds(.down, about: party)
       }
       guard case let own = proven.isEmpty ? sinceStart : proven, !own.isEmpty else { continue }
       let reporters = own.map(\.problem.reporter).uniqued

@@ -13,7 +13,7 @@ extension Rule {
         )
       else { continue }
       let areOthersAtFault = effect.says.others.allSatisfy { other in
-        !ledger.all(.down, about: other, during: effect.during).isEmpty
+        ledger.has(.down, about: other, during: effect.during)
           || ledger.reports.contains {
             $0.problem.reporter == other && $0.problem.cause == Cause.paused
               && $0.problem.delays.contains { $0.overlaps(effect.during) }
@@ -25,16 +25,17 @@ extension Rule {
       if effect.kind == .cutOff, !effect.says.others.isEmpty, areOthersAtFault || hasMajority { continue }
       // A server that was paused logs its timeouts only when it resumes.
       let early = Interval(
-        effect.during.begin &- Thresholds.staleReport, effect.during.end &- Thresholds.reaction)
-      let recovery = seen.errors.contacts(with: party).first { $0.time > effect.during.begin }?.time ?? .max
+        effect.during.begin - Thresholds.staleReport, effect.during.end - Thresholds.reaction)
+      let recovery =
+        seen.errors.contacts(with: party).first { $0.time > effect.during.begin }?.time ?? .distantFuture
       let own = reports.filter {
         $0.problem.reporter == party && $0.during.overlaps(early)
-          && $0.during.begin < recovery &- Thresholds.reaction
+          && $0.during.begin < recovery - Thresholds.reaction
           && ($0.during.length >= Thresholds.failure || effect.kind == .unreachable)
       }
       let campaigns = (party.server.map(seen.group.campaigns) ?? []).filter {
         let time = seen.time($0.begin, of: $0.server)
-        return time >= effect.during.begin && time <= min(early.end, recovery &- Thresholds.reaction)
+        return time >= effect.during.begin && time <= min(early.end, recovery - Thresholds.reaction)
       }
       // A server that was paused does not also ask for votes when it resumes.
       let isCandidate = effect.kind == .cutOff && effect.isCurrent && seen.endsInCampaign(party)
@@ -57,7 +58,7 @@ extension Observations {
         let candidate = milestone.comparison?.candidate
         guard let candidate, candidate == party.server, candidate != record.server else { return false }
         let time = time(milestone.stamp, of: record.server)
-        return time > period.begin &+ Thresholds.reaction && time < period.end &- Thresholds.staleReport
+        return time > period.begin + Thresholds.reaction && time < period.end - Thresholds.staleReport
       }
     }
   }

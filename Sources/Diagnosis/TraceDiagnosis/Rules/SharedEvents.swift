@@ -11,10 +11,10 @@ extension Rule {
         let log = logs[writer]
       else { continue }
       let says =
-        clock.shift == 0
+        clock.shift == .zero
         ? Proposition(.clocksAgree, [writer, .server(clock.reference)])
         : Proposition(
-          .clockOffset, [writer], others: [.server(clock.reference)], nanoseconds: 0 &- clock.shift)
+          .clockOffset, [writer], others: [.server(clock.reference)], duration: -clock.shift)
       // Two clocks may be related through a third.
       let files = seen.history.server(clock.reference)?.files ?? []
       let isDirect = clock.lines.contains { files.contains($0.file) }
@@ -25,7 +25,7 @@ extension Rule {
     let strangers = Dictionary(grouping: writers, by: seen.clock).values.map { $0[0] }
     guard strangers.count > 1 else { return }
     ledger.conclude(
-      Proposition(.clocksAgree, writers.filter(strangers.contains)), during: Interval(seen.end, seen.end),
+      Proposition(.clocksAgree, writers.filter(strangers.contains)), during: Interval(at: seen.end),
       from: [],
       assuming: .clocksAgree)
   }
@@ -34,7 +34,7 @@ extension Rule {
 extension Observations {
   /// The party whose clock a log can be compared with; nil for the one clock of a complete trace.
   fileprivate func clock(of writer: Party) -> Party? {
-    if coverage.logs[writer]?.isComplete == true || end == 0 { return nil }
+    if coverage.logs[writer]?.isComplete == true || !hasTimestamps { return nil }
     return writer.server.flatMap { group.clocks[$0] }.map { .server($0.reference) } ?? writer
   }
 

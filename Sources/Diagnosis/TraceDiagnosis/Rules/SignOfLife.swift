@@ -1,3 +1,5 @@
+import TraceCore
+
 extension Rule {
   /// A server runs until its last line.
   static let signOfLife = Rule(name: "SignOfLife") { seen, ledger in
@@ -8,12 +10,12 @@ extension Rule {
       }
       .filter { report in
         // A server that is cut off fails to reach peers that are sound.
-        ledger.current(.cutOff, .unreachable, about: report.problem.reporter).isEmpty
+        !ledger.holds(.cutOff, .unreachable, about: report.problem.reporter)
       }.compactMap(\.problem.culprit))
     for claim in ledger.all(.logShows) {
       guard let party = claim.subject, let record = seen.record(of: party), !record.isFromDisk,
-        let log = seen.coverage.logs[party], ledger.current(.down, about: party).isEmpty,
-        seen.evidence.lifetimes[record.server]?.last.map({ $0.manner == nil || $0.isShownByPeers }) != false
+        let log = seen.coverage.logs[party], !ledger.holds(.down, about: party),
+        seen.evidence.processes[record.server]?.last.map({ $0.manner == nil || $0.isShownByPeers }) != false
       else { continue }
       let (says, period) = (Proposition(.runs, [party]), Interval(log.last.time, seen.end))
       if log.isComplete || seen.seesAllLogs && seen.coverage.isNearEnd(log.last.time) {
@@ -25,11 +27,11 @@ extension Rule {
         ?? ledger.current(.lacksLeader).map(\.during.begin).min()
       let wouldLogElection =
         record.segments.last?.leader != nil && record.segments.last?.leader != leads?.subject?.server
-      let missedElection = wouldLogElection && election ?? .min > log.last.time
+      let missedElection = wouldLogElection && election ?? .distantPast > log.last.time
       guard leads?.subject == party || seen.coverage.isNearEnd(log.last.time, within: Thresholds.silence),
         !missedElection, !suspects.contains(party),
         log.hasRoutineLines || seen.errors.isEmpty && seen.seesErrors,
-        ledger.current(.unreachable, .cutOff, .removed, about: party).isEmpty
+        !ledger.holds(.unreachable, .cutOff, .removed, about: party)
       else { continue }
       let watcher = leads?.subject.flatMap { seen.coverage.logs[$0] }
       ledger.conclude(

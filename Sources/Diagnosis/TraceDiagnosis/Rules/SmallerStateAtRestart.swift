@@ -1,3 +1,5 @@
+import TraceCore
+
 extension Rule {
   /// A server that restarts with less state than it had has lost its data.
   static let smallerStateAtRestart = Rule(name: "SmallerStateAtRestart") { seen, ledger in
@@ -15,8 +17,8 @@ extension Rule {
       // A process may log its empty state before it logs its start.
       let since = process.ended?.server == server && process.manner != .killed ? process.ended?.time : nil
       let signs = empty.filter {
-        $0.problem.reporter == party && $0.during.begin >= since ?? time &- Thresholds.reaction
-          && $0.during.begin < min(following ?? .max, next?.ended?.time ?? .max)
+        $0.problem.reporter == party && $0.during.begin >= since ?? time - Thresholds.reaction
+          && $0.during.begin < min(following ?? .distantFuture, next?.ended?.time ?? .distantFuture)
       }
       guard let record = seen.group.history(of: server) else { continue }
       let followed =
@@ -28,7 +30,7 @@ extension Rule {
       }
       let election = loss != nil || followed ? [] : elected.asList
       let lost = ledger.conclude(
-        Proposition(.lostState, [party]), during: Interval(time, time),
+        Proposition(.lostState, [party]), during: Interval(at: time),
         from: signs.map(\.observed) + election
           + ledger.clocks(of: [party] + election.compactMap(\.subject), seen),
         lines: loss?.lines ?? [start.stamp.position], fact: loss)

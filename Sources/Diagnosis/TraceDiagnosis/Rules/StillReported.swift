@@ -1,3 +1,5 @@
+import TraceCore
+
 extension Rule {
   /// An error that is repeated until the logs end still holds then.
   static let stillReported = Rule(name: "StillReported") { seen, ledger in
@@ -10,7 +12,7 @@ extension Rule {
       let isDue =
         problem.count < Thresholds.repetitions
         || !seen.coverage.isNearEnd(
-          problem.interval.end, within: problem.longestPause &+ Thresholds.jitter)
+          problem.interval.end, within: problem.longestPause + Thresholds.jitter)
       let log = seen.coverage.logs[problem.reporter]
       let isCertain =
         seen.coverage.isNearEnd(problem.interval.end)

@@ -1,13 +1,15 @@
+import TraceCore
+
 extension Rule {
   /// A server that is told to stop soon after each start is stopped by its supervisor.
   static let stoppedAtEachStart = Rule(name: "StoppedAtEachStart") { seen, ledger in
     for record in seen.group.servers {
       let party = Party.server(record.server)
-      let all = seen.evidence.lifetimes[record.server] ?? []
+      let all = seen.evidence.processes[record.server] ?? []
       let ended = all.dropLast(all.last?.manner == nil ? 1 : 0).suffix(Thresholds.repetitions)
       let stops = ended.compactMap { process -> Sighting? in
         guard process.manner == .shutdown, let start = process.start?.time, let stop = process.serving?.time,
-          stop &- start <= Thresholds.shortProcessLifetime
+          stop - start <= Thresholds.shortProcessLifetime
         else { return nil }
         return process.serving
       }

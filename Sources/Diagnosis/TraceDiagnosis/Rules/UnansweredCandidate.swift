@@ -1,3 +1,5 @@
+import TraceCore
+
 extension Rule {
   /// A candidate that nobody hears or answers is probably partitioned.
   static let unansweredCandidate = Rule(name: "UnansweredCandidate") { seen, ledger in
@@ -5,7 +7,7 @@ extension Rule {
     for effect in ledger.current(.lacksLeader) {
       guard let party = effect.subject, seen.endsInCampaign(party),
         seen.isLongIsolated(party, during: effect.during),
-        ledger.all(.suffers, about: party, during: effect.during).isEmpty
+        !ledger.has(.suffers, about: party, during: effect.during)
       else { continue }
       ledger.conclude(
         Proposition(.suffers, [party], others: [leader], cause: .partition), during: effect.during, .open,
@@ -18,7 +20,7 @@ extension Observations {
   /// Whether a candidate neither heard a peer nor was heard, for longer than late lines explain.
   fileprivate func isLongIsolated(_ party: Party, during period: Interval) -> Bool {
     period.length >= Thresholds.staleReport
-      && !hasContact([party], since: period.begin &+ 2 * Thresholds.reaction)
-      && !wasHeard(party, during: Interval(period.begin, period.end &+ Thresholds.staleReport))
+      && !hasContact([party], since: period.begin + Thresholds.reaction * 2)
+      && !wasHeard(party, during: Interval(period.begin, period.end + Thresholds.staleReport))
   }
 }

@@ -16,18 +16,18 @@ private struct VotersLeft {
   /// Adds each period in which the voters that were down left at most a bare majority.
   func addShortages(to ledger: inout Ledger) {
     let downs = ledger.all(.down).filter {
-      $0.subject?.server != nil && ($0.during.length > 0 || $0.isCurrent)
+      $0.subject?.server != nil && ($0.during.length > .zero || $0.isCurrent)
     }
-    guard !downs.isEmpty, seen.end != 0 else { return }
+    guard !downs.isEmpty, seen.hasTimestamps else { return }
     let index = IntervalIndex(downs.indices) { downs[$0].during }
     let changes = seen.evidence.membership.changes.compactMap(\.at.time)
     let times = Set(
       downs.flatMap { $0.isCurrent ? [$0.during.begin] : [$0.during.begin, $0.during.end] } + changes
     ).sorted()
-    var open: (downs: [Claim], voters: Int, since: Int64)?
+    var open: (downs: [Claim], voters: Int, since: WallTime)?
     for time in times {
       let members = seen.voters(at: time) ?? []
-      let absent = index.numbers(overlapping: Interval(time, time), slack: 0).map { downs[$0] }.filter {
+      let absent = index.numbers(overlapping: Interval(at: time), slack: .zero).map { downs[$0] }.filter {
         ($0.isCurrent || $0.during.end > time) && $0.subject?.server.map(members.contains) == true
       }
       if let known = open {
@@ -54,7 +54,7 @@ private struct VotersLeft {
     let shortage = ClusterHistory.VoterShortage(
       down: parties.compactMap(\.server).sorted(by: seen.group.isBefore), voters: count,
       lines: begin.asList + end.asList,
-      isOngoing: isOngoing, atLeast: period.length,
+      isOngoing: isOngoing, least: period.length,
       isPlanned: downs.allSatisfy { ($0.fact as? ProcessStop)?.manner == .shutdown },
       isGuess: premises.contains(where: \.isGuess))
     ledger.conclude(
@@ -116,11 +116,11 @@ private struct VotersLeft {
     let running = each(ledger.current(.runs)).filter { claim in
       !(lost + leaderless).contains { $0.subject == claim.subject }
     }
-    guard let leads, running.count >= majority, ledger.current(.refusesWrites, .failing).isEmpty else {
+    guard let leads, running.count >= majority, !ledger.holds(.refusesWrites, .failing) else {
       return
     }
     ledger.conclude(
-      Proposition(.acceptsWrites), during: Interval(seen.end, seen.end), .current,
+      Proposition(.acceptsWrites), during: Interval(at: seen.end), .current,
       from: [leads, voters] + running,
       assuming: .leaderCommits)
   }

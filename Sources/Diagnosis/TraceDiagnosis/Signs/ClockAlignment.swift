@@ -3,8 +3,9 @@ package import TraceCore
 /// Relates the servers' clocks by the events that two of them log: connections, elections, starts and shutdowns.
 package struct ClockAlignment {
   private typealias Key = ClockRelation.Key
+  private typealias Line = ClockRelation.Line
 
-  private var events: [ServerID: [Key: [SourcePosition]]] = [:]
+  private var events: [ServerID: [Key: [Line]]] = [:]
   /// The servers whose logs begin with a start without stored state.
   private var newServers: Set<ServerID> = []
   /// For each server that logs a configuration, whether it was the only voter of its first one.
@@ -34,16 +35,17 @@ package struct ClockAlignment {
   // MARK: - The events
 
   private mutating func add(_ key: Key, _ line: SourcePosition, of server: ServerID) {
-    guard line.time != nil, events[server]?[key] != nil || events[server]?.count ?? 0 < Thresholds.clockKeys
+    guard let time = line.time,
+      events[server]?[key] != nil || events[server]?.count ?? 0 < Thresholds.clockKeys
     else { return }
-    events[server, default: [:]][key, default: []].append(line)
+    events[server, default: [:]][key, default: []].append(Line(time: time, position: line))
   }
 
   private mutating func addConnections(
     _ errors: [ErrorGroup], _ directory: PeerDirectory, _ symbols: TraceSymbols
   ) {
     let numbers = LineNumbers(symbols: symbols)
-    var contacts: [ServerID: [(peer: ServerID, line: SourcePosition, time: Int64)]] = [:]
+    var contacts: [ServerID: [(peer: ServerID, line: SourcePosition, time: WallTime)]] = [:]
     for error in errors {
       guard let effect = error.match?.cause.effect, let reporter = directory.reporter(of: error).server
       else { continue }
@@ -61,14 +63,14 @@ package struct ClockAlignment {
           continue
         }
         add(.connection(min(reporter, peer), max(reporter, peer)), line, of: reporter)
-        contacts[reporter, default: []].append((peer, line, time.nanoseconds))
+        contacts[reporter, default: []].append((peer, line, time))
       }
     }
     for (reporter, all) in contacts.mapValues({ $0.sorted { $0.time < $1.time } }) {
       for contact in all {
         // A server that meets several peers at once has just arrived itself.
-        let near = all[all.partitioningIndex { $0.time >= contact.time &- Thresholds.jitter }...].prefix {
-          $0.time <= contact.time &+ Thresholds.jitter
+        let near = all[all.partitioningIndex { $0.time >= contact.time - Thresholds.jitter }...].prefix {
+          $0.time <= contact.time + Thresholds.jitter
         }
         add(
           .arrival(near.allSatisfy { $0.peer == contact.peer } ? contact.peer : reporter), contact.line,
@@ -110,7 +112,7 @@ package struct ClockAlignment {
           add(.vote(track.group, symbols.canonical(vote.candidate), term), line, of: server)
         }
       // A server that starts replays old events.
-      case .configuration where start?.duration(to: milestone.stamp).value ?? .max < Thresholds.startup: break
+      case .configuration where (start?.duration(to: milestone.stamp)).isUnder(Thresholds.startup): break
       case .configuration(let id, _): add(.configuration(track.group, id), line, of: server)
       case .follows(let leader):
         add(.leadership(track.group, symbols.canonical(leader), milestone.term), line, of: server)
@@ -144,13 +146,10 @@ package struct ClockAlignment {
   }
 
   /// One line for each of the first and the last events, because two logs may overlap at either end.
-  private static func distinctEvents(_ lines: [SourcePosition], gap: Int64) -> [SourcePosition] {
-    let ordered = lines.sorted { ($0.time?.nanoseconds ?? 0, $0) < ($1.time?.nanoseconds ?? 0, $1) }
+  private static func distinctEvents(_ lines: [Line], gap: Duration) -> [Line] {
+    let ordered = lines.sorted()
     let firsts =
-      ordered.prefix(1)
-      + zip(ordered, ordered.dropFirst()).filter { earlier, line in
-        (line.time?.nanoseconds ?? 0) &- (earlier.time?.nanoseconds ?? 0) > gap
-      }.map(\.1)
+      ordered.prefix(1) + zip(ordered, ordered.dropFirst()).filter { $1.time - $0.time > gap }.map(\.1)
     return Array(firsts.prefix(Thresholds.clockEvents / 2) + firsts.suffix(Thresholds.clockEvents / 2))
       .uniqued
   }
@@ -165,34 +164,34 @@ package struct ClockAlignment {
     {
       let lines = relation.lines
       let first =
-        clocks[relation.first] ?? HostClocks.Clock(reference: relation.first, shift: 0, lines: lines)
+        clocks[relation.first] ?? HostClocks.Clock(reference: relation.first, shift: .zero, lines: lines)
       let second =
-        clocks[relation.second] ?? HostClocks.Clock(reference: relation.second, shift: 0, lines: lines)
+        clocks[relation.second] ?? HostClocks.Clock(reference: relation.second, shift: .zero, lines: lines)
       (clocks[relation.first], clocks[relation.second]) = (first, second)
       guard first.reference != second.reference else { continue }
       if relation.isGuess { doubtful.append(relation) }
-      let correction = first.shift &- relation.offset &- second.shift
+      let correction = first.shift - relation.offset - second.shift
       for (server, clock) in clocks where clock.reference == second.reference {
         clocks[server] = HostClocks.Clock(
-          reference: first.reference, shift: clock.shift &+ correction, lines: clock.lines)
+          reference: first.reference, shift: clock.shift + correction, lines: clock.lines)
       }
     }
     for members in Dictionary(grouping: clocks.sorted { $0.key < $1.key }, by: \.value.reference).values {
-      func agreement(_ shift: Int64) -> Int {
-        members.count { ($0.value.shift &- shift).magnitude <= Thresholds.reaction }
+      func agreement(_ shift: Duration) -> Int {
+        members.count { ($0.value.shift - shift).magnitude <= Thresholds.reaction }
       }
       guard let reference = members.max(by: { agreement($0.value.shift) < agreement($1.value.shift) }) else {
         continue
       }
       let doubts = doubtful.filter { relation in members.contains { $0.key == relation.first } }
       for (server, clock) in members {
-        let shift = clock.shift &- reference.value.shift
+        let shift = clock.shift - reference.value.shift
         clocks[server] = HostClocks.Clock(
-          reference: reference.key, shift: shift.magnitude <= Thresholds.reaction ? 0 : shift,
+          reference: reference.key, shift: shift.magnitude <= Thresholds.reaction ? .zero : shift,
           lines: clock.lines)
         clocks[server]?.isGuess =
           server != reference.key
-          && doubts.contains { $0.offset == 0 || shift.magnitude > Thresholds.reaction }
+          && doubts.contains { $0.offset == .zero || shift.magnitude > Thresholds.reaction }
       }
     }
     return HostClocks(clocks)

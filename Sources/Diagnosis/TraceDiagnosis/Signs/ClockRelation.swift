@@ -17,10 +17,18 @@ struct ClockRelation {
     case configuration(GroupID, ConfigurationID)
   }
 
+  /// A line with a timestamp.
+  struct Line: Hashable, Comparable {
+    let time: WallTime
+    let position: SourcePosition
+
+    static func < (a: Line, b: Line) -> Bool { (a.time, a.position) < (b.time, b.position) }
+  }
+
   /// The lines of one server that others may share, each list in order.
   struct Events {
     let server: ServerID
-    let lines: [Key: [SourcePosition]]
+    let lines: [Key: [Line]]
     /// Whether its log begins with its first start, so that the first line of a kind shows the first such event.
     let isFromFirstStart: Bool
     /// Whether it began the cluster alone, so that it saw each other server arrive.
@@ -29,24 +37,24 @@ struct ClockRelation {
 
   private struct Pairing {
     let key: Key
-    let first: SourcePosition
-    let second: SourcePosition
-    let offset: Int64
+    let first: Line
+    let second: Line
+    let offset: Duration
     /// Whether both lines are about the first event of their kind.
     let isAboutFirstEvent: Bool
 
     /// How much later than their timestamps the lines may have been written.
-    var rounding: Int64 {
-      [first, second].map { Stamp(at: $0).delayMaximum }.max() ?? 0
+    var rounding: Duration {
+      max(Stamp(at: first.position).delayMaximum, Stamp(at: second.position).delayMaximum)
     }
 
-    func coincides(at candidate: Int64) -> Bool {
-      (offset &- candidate).magnitude <= Thresholds.coincidence + rounding
+    func coincides(at candidate: Duration) -> Bool {
+      (offset - candidate).magnitude <= Thresholds.coincidence + rounding
     }
   }
 
   private struct Candidate {
-    let offset: Int64
+    let offset: Duration
     /// The pairings that coincide under the offset.
     let exact: [Pairing]
     /// The number of separate moments among them.
@@ -54,25 +62,26 @@ struct ClockRelation {
     /// Each moment counts twice, and once if its lines are only close.
     let score: Int
 
-    init(at offset: Int64, among pairings: [Pairing]) {
-      let begin = pairings.partitioningIndex { $0.offset >= offset &- Thresholds.reaction }
-      let near = Array(pairings[begin...].prefix { $0.offset <= offset &+ Thresholds.reaction })
+    init(at offset: Duration, among pairings: [Pairing]) {
+      let begin = pairings.partitioningIndex { $0.offset >= offset - Thresholds.reaction }
+      let near = Array(pairings[begin...].prefix { $0.offset <= offset + Thresholds.reaction })
       (self.offset, exact) = (offset, near.filter { $0.coincides(at: offset) })
       moments = Self.moments(of: exact)
       score = moments + Self.moments(of: near)
     }
 
     private static func moments(of pairings: [Pairing]) -> Int {
-      let times = pairings.compactMap(\.first.time?.nanoseconds).sorted()
-      return times.isEmpty ? 0 : 1 + zip(times, times.dropFirst()).count { $1 &- $0 > Thresholds.reaction }
+      let times = pairings.map(\.first.time).sorted()
+      return times.isEmpty ? 0 : 1 + zip(times, times.dropFirst()).count { $1 - $0 > Thresholds.reaction }
     }
 
     /// Zero, or the difference between two time zones, if the offset is close to that.
-    var zone: Int64? {
-      let steps = (Double(offset) / Double(Thresholds.zoneStep)).rounded()
-      guard steps == 0 || 4...104 ~= steps.magnitude, case let zone = Int64(steps) * Thresholds.zoneStep
+    var zone: Duration? {
+      let steps = (offset / Thresholds.zoneStep).rounded()
+      guard steps == 0 || 4...104 ~= steps.magnitude, case let zone = Thresholds.zoneStep * Int(steps)
       else { return nil }
-      return (offset - zone).magnitude <= Thresholds.jitter + (exact.map(\.rounding).max() ?? 0) ? zone : nil
+      return (offset - zone).magnitude <= Thresholds.jitter + exact.map(\.rounding).reduce(.zero, max)
+        ? zone : nil
     }
 
     var hasVote: Bool { exact.contains { if case .vote = $0.key { true } else { false } } }
@@ -88,8 +97,8 @@ struct ClockRelation {
 
   let first: ServerID
   let second: ServerID
-  /// The second clock minus the first, in nanoseconds.
-  let offset: Int64
+  /// The second clock minus the first.
+  let offset: Duration
   let score: Int
   /// Whether another offset fits the connections as well, or an unusual offset rests on a single connection.
   ///
@@ -101,9 +110,9 @@ struct ClockRelation {
   /// Nil if the lines support no offset, or several.
   init?(_ first: Events, _ second: Events) {
     let pairings = Self.pairings(first, second)
-    var tried: [Int64] = []
+    var tried: [Duration] = []
     for pairing in pairings
-    where tried.last.map({ pairing.offset &- $0 > Thresholds.coincidence / 2 }) ?? true {
+    where tried.last.map({ pairing.offset - $0 > Thresholds.coincidence / 2 }) ?? true {
       tried.append(pairing.offset)
     }
     let candidates = tried.map { Candidate(at: $0, among: pairings) }
@@ -111,7 +120,7 @@ struct ClockRelation {
     let others = candidates.filter { $0.zone == nil && $0.isUnmistakable }
     let unusual = others.max { ($0.score, $0.exact.count) < ($1.score, $1.exact.count) }
     func isApart(_ a: Candidate, _ b: Candidate) -> Bool {
-      (a.offset &- b.offset).magnitude > Thresholds.reaction
+      (a.offset - b.offset).magnitude > Thresholds.reaction
     }
     let best: Candidate
     if let usual, !others.contains(where: { isApart($0, usual) && $0.score > usual.score }) {
@@ -126,18 +135,18 @@ struct ClockRelation {
     (self.first, self.second, offset, score) = (
       first.server, second.server, best.zone ?? best.offset, best.score
     )
-    let times = best.exact.compactMap(\.first.time?.nanoseconds)
+    let times = best.exact.map(\.first.time)
     let hasRival = !best.isUnmistakable && candidates.contains { isApart($0, best) && $0.score >= best.score }
-    let isSingle = best.zone == nil && (times.max() ?? 0) &- (times.min() ?? 0) <= Thresholds.coincidence
+    let isSingle = best.zone == nil && !(Interval(spanning: times)?.length).isOver(Thresholds.coincidence)
     isGuess = !best.hasVote && (hasRival || isSingle)
-    lines = best.exact.prefix(1).flatMap { [$0.first, $0.second] }
+    lines = best.exact.prefix(1).flatMap { [$0.first.position, $0.second.position] }
   }
 
   /// In the order of their offsets.
   private static func pairings(_ first: Events, _ second: Events) -> [Pairing] {
     /// A server logs its arrival in several lines.
-    func isFirst(_ line: SourcePosition, of lines: [SourcePosition]) -> Bool {
-      (line.time?.nanoseconds ?? 0) &- (lines[0].time?.nanoseconds ?? 0) <= Thresholds.startup
+    func isFirst(_ line: Line, of lines: [Line]) -> Bool {
+      line.time - lines[0].time <= Thresholds.startup
     }
     var pairings: [Pairing] = []
     for (key, lines) in first.lines {
@@ -153,13 +162,15 @@ struct ClockRelation {
         pairings += lines.map { line in
           Pairing(
             key: key, first: line, second: other,
-            offset: (other.time?.nanoseconds ?? 0) &- (line.time?.nanoseconds ?? 0),
+            offset: other.time - line.time,
             isAboutFirstEvent: isPrompt && first.isFromFirstStart && second.isFromFirstStart
               && isFirst(line, of: lines)
               && isFirst(other, of: others))
         }
       }
     }
-    return pairings.sorted { ($0.offset, $0.first, $0.second) < ($1.offset, $1.first, $1.second) }
+    return pairings.sorted {
+      ($0.offset, $0.first.position, $0.second.position) < ($1.offset, $1.first.position, $1.second.position)
+    }
   }
 }

@@ -71,7 +71,7 @@ package struct ClusterErrors {
   private static func lifetimes(of groups: [GroupID], _ symbols: TraceSymbols) -> [Int: [Int]] {
     var (lifetimes, firsts): ([Int: [Int]], [GroupID: Int]) = ([:], [:])
     for (i, group) in groups.enumerated() {
-      let first = symbols.lifetimes.beginning(of: group).flatMap { firsts[$0.predecessor] } ?? i
+      let first = symbols.run.lifetimes.beginning(of: group).flatMap { firsts[$0.predecessor] } ?? i
       firsts[group] = first
       lifetimes[first, default: []].append(i)
     }

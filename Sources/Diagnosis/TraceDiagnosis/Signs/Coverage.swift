@@ -6,7 +6,7 @@ import TraceCore
 struct Coverage {
   /// A line with its time on the common clock.
   struct Mark {
-    var time: Int64
+    var time: WallTime
     var line: SourcePosition
   }
 
@@ -28,10 +28,12 @@ struct Coverage {
   private(set) var logs: [Party: Log] = [:]
   /// The writers of the logs, in a fixed order.
   private(set) var writers: [Party] = []
-  /// The time of the last line of any log; 0 without timestamps.
-  private(set) var end: Int64 = 0
+  /// The time of the last line of any log; nil without timestamps.
+  private(set) var lastTime: WallTime?
+  /// The end of the logs, at which the rules also place a line whose time is unknown.
+  var end: WallTime { lastTime ?? Interval.withoutClock.end }
   /// The last timestamp of each file, by its own clock.
-  let fileEnds: [FileID: Int64]
+  let fileEnds: [FileID: WallTime]
 
   /// - Parameters:
   ///   - files: the errors of the cluster; empty unless this is its main group.
@@ -43,11 +45,11 @@ struct Coverage {
     isReplaced: Bool
   ) {
     fileEnds = allFiles.compactMapValues { $0.last?.time }
-    var lines: [(writer: Party, time: Int64?, line: SourcePosition)] = []
+    var lines: [(writer: Party, time: WallTime?, line: SourcePosition)] = []
     func add(_ line: ErrorGroup.Line?, of writer: Party) {
       guard let line else { return }
       lines.append(
-        (writer, line.time.map { $0 &+ (writer.server.map(evidence.clock.shift) ?? 0) }, line.position))
+        (writer, line.time.map { $0 + (writer.server.map(evidence.clock.shift) ?? .zero) }, line.position))
     }
     for record in evidence.group.servers {
       for stamp in [record.first, record.segments.last?.lastAlive, evidence.lastLines[record.server]?.stamp] {
@@ -68,19 +70,19 @@ struct Coverage {
       add(file.first, of: writers.first.map(Party.server) ?? .file(name))
       add(file.last, of: writers.first.map(Party.server) ?? .file(name))
     }
-    let hasTimes = lines.contains { $0.time != nil }
-    end = lines.compactMap(\.time).max() ?? 0
-    for exit in files.flatMap(\.exits) where hasTimes && !isReplaced {
-      end = max(end, evidence.clock.time(of: exit.position) ?? end)
+    let dated = lines.compactMap { line in line.time.map { (line.writer, Mark(time: $0, line: line.line)) } }
+    var ends = dated.map(\.1.time)
+    if !dated.isEmpty, !isReplaced {
+      ends += files.flatMap(\.exits).compactMap { evidence.clock.time(of: $0.position) }
+      for record in evidence.group.servers where files.isEmpty {
+        ends += record.files.compactMap { allFiles[$0]?.last?.time }.map {
+          $0 + evidence.clock.shift(of: record.server)
+        }
+      }
     }
-    for record in evidence.group.servers where files.isEmpty && !isReplaced && hasTimes {
-      let ends = record.files.compactMap { allFiles[$0]?.last?.time }
-      end = ends.reduce(end) { max($0, $1 &+ evidence.clock.shift(of: record.server)) }
-    }
-    for line in lines where line.time != nil {
-      cover(Mark(time: line.time ?? 0, line: line.line), of: line.writer)
-    }
-    for line in lines where !hasTimes || logs[line.writer] == nil {
+    lastTime = ends.max()
+    for (writer, mark) in dated { cover(mark, of: writer) }
+    for line in lines where dated.isEmpty || logs[line.writer] == nil {
       cover(Mark(time: end, line: line.line), of: line.writer)
     }
     for record in evidence.group.servers {
@@ -111,10 +113,10 @@ struct Coverage {
   }
 
   /// Whether a time is within a distance of the end of the logs.
-  func isNearEnd(_ time: Int64, within distance: Int64 = Thresholds.present) -> Bool {
+  func isNearEnd(_ time: WallTime, within distance: Duration = Thresholds.present) -> Bool {
     Interval(min(time, end), end).length <= distance
   }
 
   /// The longest pause between a server's reports of a lasting failure.
-  func retry(of reporter: Party) -> Int64 { logs[reporter]?.habits.retry ?? Thresholds.retry }
+  func retry(of reporter: Party) -> Duration { logs[reporter]?.habits.retry ?? Thresholds.retry }
 }

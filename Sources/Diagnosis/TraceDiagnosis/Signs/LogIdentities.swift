@@ -12,10 +12,10 @@ package struct LogIdentities {
 
     var failures: [Sign] { tracks.flatMap(\.troubles.linkFailures) }
     var errors: [ErrorGroup] { files.flatMap(\.groups) }
-    var lastTime: Int64? { files.compactMap { $0.last?.time }.max() }
+    var lastTime: WallTime? { files.compactMap { $0.last?.time }.max() }
 
     /// The times at which its processes ended.
-    var exits: [Int64] {
+    var exits: [WallTime] {
       let stops = tracks.flatMap(\.milestones).filter {
         switch $0.kind {
         case .stop, .crash: true
@@ -23,7 +23,7 @@ package struct LogIdentities {
         }
       }
       let panics = tracks.flatMap(\.troubles.all).filter { $0.trouble == .panic }
-      return (stops.map(\.stamp) + panics.map(\.first)).compactMap(\.time.value?.nanoseconds)
+      return (stops.map(\.stamp) + panics.map(\.first)).compactMap(\.time.value)
         + files.flatMap(\.exits).map(\.latestTime)
     }
   }
@@ -48,7 +48,7 @@ package struct LogIdentities {
   /// Unites the server of each such log with the peer that it is.
   package init(_ tracks: [ServerTrack], _ files: [FileID: FileErrors], _ symbols: TraceSymbols) {
     self.symbols = symbols
-    guard !files.isEmpty, files.count <= Thresholds.clockServers, symbols.lifetimes.later.isEmpty,
+    guard !files.isEmpty, files.count <= Thresholds.clockServers, symbols.run.lifetimes.later.isEmpty,
       !symbols.hasGuesses
     else { return }
     let byPath = Dictionary(grouping: tracks) { symbols[$0.file] }
@@ -106,8 +106,8 @@ package struct LogIdentities {
       let named = tracks.first(where: { symbols.canonical($0.server) == servers[1] }),
       case .start(let state)? = named.milestones.first(where: \.isStart)?.kind,
       state.currentTerm != .known(.zero), state.lastLogIndex != .known(.zero),
-      let start = named.first?.time.value?.nanoseconds,
-      tracks[0].last?.time.value?.nanoseconds ?? errors.first?.time ?? .max <= start
+      let start = named.first?.time.value,
+      tracks[0].last?.time.value ?? errors.first?.time ?? .distantFuture <= start
     else { return }
     symbols.unite(servers[0], servers[1])
   }
@@ -198,11 +198,11 @@ package struct LogIdentities {
 
   /// Whether a process of the log ended just when others lost their connections to the peer.
   private func endsWithConnections(_ log: Log, _ peer: Peer) -> Bool {
-    let losses = peer.failures.filter { $0.symptom == .closed }.compactMap(\.first.time.value?.nanoseconds)
+    let losses = peer.failures.filter { $0.symptom == .closed }.compactMap(\.first.time.value)
     let exits = log.exits.sorted()
     return losses.contains { loss in
-      exits[exits.partitioningIndex { $0 >= loss &- Thresholds.reaction }...].first
-        .map { $0 <= loss &+ Thresholds.reaction } == true
+      exits[exits.partitioningIndex { $0 >= loss - Thresholds.reaction }...].first
+        .map { $0 <= loss + Thresholds.reaction } == true
     }
   }
 
@@ -210,11 +210,12 @@ package struct LogIdentities {
   private func isOnlyOneLeft(_ log: Log, _ peer: Peer) -> Bool {
     let others = logs.filter { $0.server != log.server }
     guard peer.reporters.count > 1, others.allSatisfy({ peer.reporters.contains($0.server) }),
-      let last = log.lastTime, others.flatMap(\.files).contains(where: { $0.first?.time ?? .max <= last })
+      let last = log.lastTime,
+      others.flatMap(\.files).contains(where: { $0.first?.time ?? .distantFuture <= last })
     else { return false }
     return !log.exits.isEmpty
       || peer.failures.allSatisfy {
-        $0.symptom != .refused || $0.first.time.value?.nanoseconds ?? .min >= last &- Thresholds.reaction
+        $0.symptom != .refused || $0.first.time.value ?? .distantPast >= last - Thresholds.reaction
       }
   }
 }

@@ -33,10 +33,10 @@ struct Noise {
   ///
   /// - Parameter problems: the noise among its problems, whose lines a mapping may have read too.
   func removed(from signs: [Sign], of record: ServerRecord, like problems: [Problem]) -> [Sign] {
-    let start = seen.evidence.lifetimes[record.server]?.first?.start?.stamp
+    let start = seen.evidence.processes[record.server]?.first?.start?.stamp
     return signs.filter { sign in
       if sign.trouble == .leaderUnknown || sign.trouble == .noVoters || sign.symptom == .closed,
-        start?.duration(to: sign.last).value ?? .max <= Thresholds.retry,
+        (start?.duration(to: sign.last)).isAtMost(Thresholds.retry),
         awaitsPeers(record, from: sign.first.position, to: sign.last.position)
       {
         return false
@@ -47,8 +47,8 @@ struct Noise {
         && seen.departures[record.server]?.explain(sign.symptom, during: sign.period) != true
         && !problems.contains {
           $0.effect.isAboutLink && $0.culprit?.server == sign.peer
-            && begin >= $0.interval.begin &- Thresholds.jitter
-            && end <= $0.interval.end &+ Thresholds.jitter
+            && begin >= $0.interval.begin - Thresholds.jitter
+            && end <= $0.interval.end + Thresholds.jitter
         }
     }
   }
@@ -59,7 +59,7 @@ struct Noise {
     return !problem.delays.isEmpty
       && problem.delays.allSatisfy { delay in
         ends.contains {
-          Interval($0, $0).overlaps(Interval(delay.end, delay.end), slack: Thresholds.reaction)
+          Interval(at: $0).contains(delay.end, slack: Thresholds.reaction)
         }
       }
   }
@@ -69,13 +69,13 @@ struct Noise {
   /// Whether a warning did not hinder the start that it belongs to: the process went on to start Raft, or to find a leader.
   private func isNotice(_ problem: Problem) -> Bool {
     guard let line = problem.lines.last else { return false }
-    let processes = seen.lifetimes(of: problem.reporter)
+    let processes = seen.processes(of: problem.reporter)
     return processes.contains { process in
       guard let start = process.start, let time = start.time, start.stamp.position.file == line.file,
-        problem.interval.begin >= time &- Thresholds.startup,
-        problem.interval.end <= time &+ Thresholds.startup
+        problem.interval.begin >= time - Thresholds.startup,
+        problem.interval.end <= time + Thresholds.startup
       else { return false }
-      let startup = Interval(time, min(time &+ Thresholds.settling, process.ended?.time ?? .max))
+      let startup = Interval(time, min(time + Thresholds.settling, process.ended?.time ?? .distantFuture))
       guard line < start.stamp.position else {
         return process.manner != .fatalError
           && seen.errors.hadLeader(problem.reporter, in: startup.begin...startup.end)
@@ -93,18 +93,18 @@ struct Noise {
   {
     guard record.milestones.contains(where: \.isStart) else { return false }
     let founded = seen.history.leaderships.first.flatMap {
-      $0.isFirstOfCluster ? $0.start.time?.nanoseconds : nil
+      $0.isFirstOfCluster ? $0.start.time : nil
     }
     let joined = record.segments.first { $0.leader != nil }?.begin.position
     if let joined, joined.file == last.file, last <= joined {
       // A follower need not name its leader, so it may have had one since the first election.
-      guard let founded, record.clusterBegin(before: .zero)?.time.value?.nanoseconds ?? .max < founded else {
+      guard let founded, record.clusterBegin(before: .zero)?.time.value ?? .distantFuture < founded else {
         return true
       }
-      return first.time?.nanoseconds ?? .min <= founded
+      return first.time ?? .distantPast <= founded
     }
-    guard let founded, let end = last.time?.nanoseconds else { return false }
-    return first <= joined ?? first && end &- founded <= Thresholds.step
+    guard let founded, let end = last.time else { return false }
+    return first <= joined ?? first && end - founded <= Thresholds.step
   }
 
   /// Whether a process that never named itself failed long before the end; it may have been any of the named servers.
@@ -121,7 +121,7 @@ struct Noise {
       return false
     }
     return seen.startTimes(of: problem.reporter).contains {
-      problem.interval.begin >= $0 &- Thresholds.startup && problem.interval.end <= $0 &+ Thresholds.pause
+      problem.interval.begin >= $0 - Thresholds.startup && problem.interval.end <= $0 + Thresholds.pause
     }
   }
 
@@ -131,15 +131,15 @@ struct Noise {
     // Without the peer's log, the reporter's own start is used instead.
     let peer = problem.culprit.flatMap(seen.record)
     guard let record = peer ?? seen.record(of: problem.reporter),
-      let start = seen.evidence.lifetimes[record.server]?.first?.start?.time
+      let start = seen.evidence.processes[record.server]?.first?.start?.time
     else { return false }
     let joined = record.segments.first { $0.leader != nil }.map { seen.time($0.begin, of: record.server) }
     if peer != nil {
       let ready = problem.effect == .refused ? max(start, joined ?? start) : start
-      return problem.status == .ended && problem.interval.begin <= ready &+ Thresholds.jitter
+      return problem.status == .ended && problem.interval.begin <= ready + Thresholds.jitter
     }
-    let isEarly = problem.interval.begin <= min(joined ?? .max, start &+ Thresholds.startup)
-    return isEarly && problem.interval.end &- (joined ?? start) <= Thresholds.startup + Thresholds.staleReport
+    let isEarly = problem.interval.begin <= min(joined ?? .distantFuture, start + Thresholds.startup)
+    return isEarly && problem.interval.end - (joined ?? start) <= Thresholds.startup + Thresholds.staleReport
       && (joined != nil || problem.status == .ended)
   }
 
@@ -163,7 +163,7 @@ struct Noise {
   private func isDuringShutdown(_ problem: Problem) -> Bool {
     guard let server = problem.reporter.server else { return false }
     let shift = seen.evidence.clock.shift(of: server)
-    let period = Interval(problem.interval.begin &- shift, problem.interval.end &- shift)
+    let period = Interval(problem.interval.begin - shift, problem.interval.end - shift)
     return seen.departures[server]?.explain(problem.effect, during: period) == true
   }
 
@@ -173,7 +173,7 @@ struct Noise {
     guard servers.allSatisfy({ $0.segments.last?.isUp != true }), let begin = line.time,
       let end = (record.map { [$0] } ?? servers).compactMap({ $0.segments.last?.begin.time.value }).max()
     else { return false }
-    return end.nanoseconds &- begin.nanoseconds <= Thresholds.longestTimeout
+    return end - begin <= Thresholds.longestTimeout
   }
 
   /// Whether a link failed only after one of its ends had been removed from the cluster.
@@ -182,7 +182,7 @@ struct Noise {
       guard let server, seen.evidence.membership.isRemoved(server), !seen.group.symbols.isDoubtful(server),
         let removal = seen.evidence.membership.changes.last(where: { $0.change.server == server })
       else { return false }
-      return problem.interval.begin >= seen.time(removal.at) &- Thresholds.reaction
+      return problem.interval.begin >= seen.time(removal.at) - Thresholds.reaction
     }
   }
 }

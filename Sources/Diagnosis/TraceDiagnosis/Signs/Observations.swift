@@ -23,12 +23,13 @@ final class Observations {
   private(set) var exits: [Party: [ProcessExit]] = [:]
 
   var group: GroupRecord { evidence.group }
-  var end: Int64 { coverage.end }
+  var end: WallTime { coverage.end }
+  var hasTimestamps: Bool { coverage.lastTime != nil }
 
   init(_ analysis: HistoryAnalysis, _ files: [FileErrors], allFiles: [FileID: FileErrors]) {
     seesErrors = !files.isEmpty || allFiles.isEmpty
     (evidence, history, incumbent) = (analysis.evidence, analysis.history, analysis.incumbent)
-    isReplaced = evidence.group.symbols.lifetimes.isReplaced(evidence.group.group)
+    isReplaced = evidence.group.symbols.run.lifetimes.isReplaced(evidence.group.group)
     let groups = files.flatMap(\.groups)
     let directory =
       files.isEmpty ? PeerDirectory(evidence.group.symbols) : PeerDirectory(evidence.group, files)
@@ -54,18 +55,20 @@ final class Observations {
   }
 
   /// The time of a line on the common clock; the end of the logs if it has no timestamp.
-  func time(_ line: SourcePosition?) -> Int64 { evidence.clock.time(of: line) ?? end }
+  func time(_ line: SourcePosition?) -> WallTime { evidence.clock.time(of: line) ?? end }
 
-  func time(_ sighting: Sighting) -> Int64 { sighting.time ?? end }
+  func time(_ sighting: Sighting) -> WallTime { sighting.time ?? end }
 
-  func time(_ stamp: Stamp, of server: ServerID) -> Int64 { time(evidence.clock.sighting(stamp, of: server)) }
+  func time(_ stamp: Stamp, of server: ServerID) -> WallTime {
+    time(evidence.clock.sighting(stamp, of: server))
+  }
 
-  func moment(_ line: SourcePosition?) -> Interval { Interval(time(line), time(line)) }
+  func moment(_ line: SourcePosition?) -> Interval { Interval(at: time(line)) }
 
   func record(of party: Party) -> ServerRecord? { party.server.flatMap(group.history) }
 
-  func lifetimes(of party: Party) -> [Lifetime] { party.server.flatMap { evidence.lifetimes[$0] } ?? [] }
-  func startTimes(of party: Party) -> [Int64] { lifetimes(of: party).compactMap(\.start?.time) }
+  func processes(of party: Party) -> [ServerProcess] { party.server.flatMap { evidence.processes[$0] } ?? [] }
+  func startTimes(of party: Party) -> [WallTime] { processes(of: party).compactMap(\.start?.time) }
   func endsInCampaign(_ party: Party) -> Bool { record(of: party)?.segments.last?.isCampaigning == true }
 
   /// The positions of the leaderships that get claims.
@@ -74,9 +77,9 @@ final class Observations {
   /// The processes that get claims, each with the next one of its server.
   ///
   /// A disk does not record how a process ended.
-  var detailedProcesses: [(server: ServerID, process: Lifetime, next: Lifetime?)] {
+  var detailedProcesses: [(server: ServerID, process: ServerProcess, next: ServerProcess?)] {
     group.servers.filter { !$0.isFromDisk }.flatMap { record in
-      let all = evidence.lifetimes[record.server] ?? []
+      let all = evidence.processes[record.server] ?? []
       return all.indices.suffix(Thresholds.detail).map {
         (server: record.server, process: all[$0], next: $0 + 1 < all.count ? all[$0 + 1] : nil)
       }
@@ -84,9 +87,11 @@ final class Observations {
   }
 
   /// The server that held the latest leadership at a time, unless that had ended.
-  func leader(at time: Int64) -> ServerID? {
+  func leader(at time: WallTime) -> ServerID? {
     let place = history.leaderships.partitioningIndex { self.time($0.start) > time } - 1
-    guard place >= 0, history.leaderships[place].end?.moment.commonLatest ?? .max > time else { return nil }
+    guard place >= 0, history.leaderships[place].end?.moment.commonLatest ?? .distantFuture > time else {
+      return nil
+    }
     return history.leaderships[place].leader
   }
 
@@ -108,7 +113,7 @@ final class Observations {
         during: problem.interval, problem.status == .ended ? .ended : .open, lines: problem.lines,
         fact: problem)
     }
-    ledger.omittedCount = evidence.lifetimes.values.reduce(
+    ledger.omittedCount = evidence.processes.values.reduce(
       history.leaderships.count - detailedLeaderships.count
     ) {
       $0 + max($1.count - Thresholds.detail, 0)

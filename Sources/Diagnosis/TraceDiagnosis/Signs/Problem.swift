@@ -22,8 +22,8 @@ package struct Problem: Hashable, Sendable {
   /// The message of the first line or of an earlier one with its wording, without secrets.
   package internal(set) var text: String
   package internal(set) var count: Int
-  /// The longest duration that the lines state, in nanoseconds.
-  package internal(set) var longest: Int64?
+  /// The longest duration that the lines state.
+  package internal(set) var longest: Duration?
   /// The first line, and the last if there are several.
   package var lines: [SourcePosition]
   package var status = Status.lapsed
@@ -41,8 +41,8 @@ package struct Problem: Hashable, Sendable {
   package internal(set) var hasEarlierText = false
   /// Whether the sentence names this problem's cause, because the incident has a different one.
   package internal(set) var isLabelled = false
-  /// The longest time between two of its lines, in nanoseconds.
-  var longestPause: Int64 = 0
+  /// The longest time between two of its lines.
+  var longestPause = Duration.zero
   /// False if the limit on memory has joined lines between which the problem may have ended.
   package internal(set) var isContinuous = true
   package internal(set) var interval: Interval
@@ -59,7 +59,7 @@ package struct Problem: Hashable, Sendable {
   /// Adds the lines of a problem that began later.
   mutating func absorb(_ other: Problem) {
     if other.interval.end >= interval.end { lines = [lines[0], other.lines[other.lines.count - 1]].uniqued }
-    longestPause = max(longestPause, other.longestPause, other.interval.begin &- interval.end)
+    longestPause = max(longestPause, other.longestPause, other.interval.begin - interval.end)
     isContinuous = isContinuous && other.isContinuous
     let takesText = other.level == .fatal && level < .fatal
     isUniform = isUniform && other.isUniform && Self.form(of: text) == Self.form(of: other.text)
@@ -77,4 +77,23 @@ extension Problem: Fact {
   package mutating func relocate(_ move: (SourcePosition) -> SourcePosition) {
     (lines, recovery) = (lines.map(move), recovery.map(move))
   }
+}
+
+/// The concepts in which the rules speak of a problem.
+extension Problem {
+  package var isFatal: Bool { level == .fatal }
+  package var hasEnded: Bool { status == .ended }
+  package var isOngoing: Bool { status == .ongoing }
+
+  /// Whether a link fails; a closed connection is no failure, because every restart of a peer closes one.
+  package var isFailedLink: Bool { effect.isAboutLink && effect != .closed }
+
+  /// Whether a server could not reach a party, and no line shows a recovery.
+  func stillMisses(_ party: Party) -> Bool { misses(party) && !hasEnded }
+
+  /// Whether a server could not reach a party.
+  func misses(_ party: Party) -> Bool { culprit == party && effect.isNetworkFailure }
+
+  /// Whether a party logged it as its process ended.
+  func isFatal(for party: Party) -> Bool { isFatal && reporter == party }
 }

@@ -17,7 +17,7 @@ struct ProblemBuilder {
   private let evidence: GroupEvidence
   private let directory: PeerDirectory
   private let coverage: Coverage
-  private var end: Int64 { coverage.end }
+  private var end: WallTime { coverage.end }
   /// Whether the logs have no error at all, as a trace of events has none.
   let isEmpty: Bool
   /// The lines that show a connection working, by the peer.
@@ -31,9 +31,9 @@ struct ProblemBuilder {
   /// The lines at which servers finished a defragmentation.
   private(set) var defragmentations: [(party: Party, end: Coverage.Mark)] = []
   /// The times at which the program began to remove a failed server by itself.
-  private(set) var evictions: [Int64] = []
+  private(set) var evictions: [WallTime] = []
   /// The times of fatal lines, from the buffered lines that their process wrote as it ended.
-  private var exitTimes: [SourcePosition: Int64] = [:]
+  private var exitTimes: [SourcePosition: WallTime] = [:]
   /// The lines that end a latched cause, such as one that clears an alarm.
   private var endings: [Cause: [Mark]] = [:]
   private(set) var problems: [Problem] = []
@@ -104,12 +104,12 @@ struct ProblemBuilder {
   }
 
   /// The first line of a party's next process after a time, if that line comes before the start of Raft.
-  func start(of party: Party, after time: Int64) -> Coverage.Mark? {
+  func start(of party: Party, after time: WallTime) -> Coverage.Mark? {
     starts[party]?.filter { $0.time > time }.min { $0.time < $1.time }
   }
 
   /// Whether a party's own log shows it with a leader in a period.
-  func hadLeader(_ party: Party, in period: some RangeExpression<Int64>) -> Bool {
+  func hadLeader(_ party: Party, in period: some RangeExpression<WallTime>) -> Bool {
     leaderMarks[party]?.contains { period.contains($0.time) } == true
   }
 
@@ -129,10 +129,10 @@ struct ProblemBuilder {
     return sum
   }
 
-  private func time(of line: ErrorGroup.Line, _ reporter: Party) -> Int64 {
+  private func time(of line: ErrorGroup.Line, _ reporter: Party) -> WallTime {
     if let time = exitTimes[line.position] { return time }
     // A line has no time only if it precedes the first timestamp of its log.
-    return line.time.map { $0 &+ (reporter.server.map(evidence.clock.shift) ?? 0) } ?? coverage.logs[
+    return line.time.map { $0 + (reporter.server.map(evidence.clock.shift) ?? .zero) } ?? coverage.logs[
       reporter]?.first
       .time ?? end
   }
@@ -219,7 +219,7 @@ struct ProblemBuilder {
       interval: Interval(time(of: burst.first, reporter), time(of: burst.last, reporter)))
     (problem.longestPause, problem.isMapped) = (burst.longestPause, trouble != nil)
     if let longest = burst.longest {
-      problem.delays = [Interval(problem.interval.begin &- longest, problem.interval.end)]
+      problem.delays = [Interval(problem.interval.begin - longest, problem.interval.end)]
     }
     problem.hasEarlierText =
       burst.first.position != error.first.position && error.text.contains(where: \.isNumber)
@@ -257,7 +257,7 @@ struct ProblemBuilder {
     default: return []
     }
     // A restart ends a problem; if it is still there, the new process has one of its own.
-    let starts = problem.culprit?.server.flatMap { evidence.lifetimes[$0] }?.compactMap(\.start) ?? []
+    let starts = problem.culprit?.server.flatMap { evidence.processes[$0] }?.compactMap(\.start) ?? []
     if cause.effect != .stops { marks += starts.map { Mark(time: $0.time ?? end, line: $0.stamp.position) } }
     return marks.sorted { $0.time < $1.time }
   }
@@ -281,7 +281,7 @@ struct ProblemBuilder {
       // The limit on memory joins old bursts, which may hide a recovery.
       if burst.longestPause > ErrorGroup.pause, burst.cause?.isLatched != true {
         let next = marks[marks.partitioningIndex { $0.time > burst.interval.begin }...].first
-        burst.isContinuous = burst.longestPause <= pause && next?.time ?? .max >= burst.interval.end
+        burst.isContinuous = burst.longestPause <= pause && next?.time ?? .distantFuture >= burst.interval.end
       }
       if let last = result.last, last.isContinuous == burst.isContinuous,
         recovery(of: last).map({ $0.time > burst.interval.begin }) ?? true,
@@ -312,13 +312,13 @@ struct ProblemBuilder {
   /// Whether the lines may report requests or probes that failed before the peer recovered.
   private func isStale(_ problem: Problem, after recovery: Mark?) -> Bool {
     guard let recovery, problem.effect.isAboutLink, problem.effect != .closed else { return false }
-    return problem.interval.end &- recovery.time <= Thresholds.staleReport
-      && problem.interval.length <= problem.longestPause &* 2 &+ Thresholds.jitter
+    return problem.interval.end - recovery.time <= Thresholds.staleReport
+      && problem.interval.length <= problem.longestPause * 2 + Thresholds.jitter
   }
 
   /// Whether the logs end before the error would be due again.
   private func isRepeatedToTheEnd(_ problem: Problem) -> Bool {
-    let usual = max(2 * min(problem.longestPause, Thresholds.pause), Thresholds.present)
+    let usual = max(min(problem.longestPause, Thresholds.pause) * 2, Thresholds.present)
     return coverage.isNearEnd(
       problem.interval.end, within: problem.count == 1 ? Thresholds.singleReport : usual)
   }

@@ -29,7 +29,7 @@ extension ClusterHistory.FinalState {
     }
     toleratedFailures = end.toleratedFailures?.condition
     acceptsWrites = end.writes.map { $0.condition == .accepted }
-    refusesWrites = !ledger.current(.refusesWrites).isEmpty
+    refusesWrites = ledger.holds(.refusesWrites)
     candidates = ledger.current(.lacksLeader).compactMap(\.subject).filter(seen.endsInCampaign)
       .compactMap(\.server)
     if members?.isGuess == true { guesses.insert(.voters) }

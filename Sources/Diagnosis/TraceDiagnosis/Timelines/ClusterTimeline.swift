@@ -28,7 +28,7 @@ package struct ClusterTimeline: Sendable {
   init() {}
 
   init(_ ledger: Ledger, _ seen: Observations, _ servers: Timelines, detail: Int) {
-    atEnd = Condition(ledger, servers)
+    atEnd = Condition(ledger, servers, at: seen.end)
     for leadership in seen.history.leaderships.suffix(detail) { add(leadership, seen, servers) }
     if let last = atEnd.leader { leaders.cover(with: last) }
   }
@@ -39,7 +39,7 @@ package struct ClusterTimeline: Sendable {
   ) {
     let (leader, outage) = (Party.server(leadership.leader), leadership.outageBefore)
     if let end = seen.evidence.clock.time(of: outage.end), leadership.rivals.isEmpty {
-      let during = Interval(end &- (outage.atLeast ?? 0), end)
+      let during = Interval(end - (outage.least ?? .zero), end)
       leaders.cover(
         with: .init(condition: .nobody, during: during, isGuess: outage.isGuess, line: outage.end))
     }
@@ -53,7 +53,7 @@ package struct ClusterTimeline: Sendable {
 }
 
 extension ClusterTimeline.Condition {
-  fileprivate init(_ ledger: Ledger, _ servers: Timelines) {
+  fileprivate init(_ ledger: Ledger, _ servers: Timelines, at end: WallTime) {
     leader = ledger.current(.leads, .noLeader).first.map { claim in
       TimelinePeriod(claim.kind == .leads ? .server(claim.says.subjects[0]) : .nobody, by: claim)
     }
@@ -70,7 +70,7 @@ extension ClusterTimeline.Condition {
     guard !voters.isEmpty, voters.count == claim.says.subjects.count else { return }
     let spare = voters.count { $0.condition == .up } - Quorum.majority(of: voters.count)
     toleratedFailures = TimelinePeriod(
-      condition: spare, during: Interval(servers.end, servers.end),
+      condition: spare, during: Interval(at: end),
       isGuess: claim.isGuess || voters.contains(where: \.isGuess))
   }
 }

@@ -12,7 +12,7 @@ struct ServerTimelineBuilder {
   private var periods: [Period] = []
   private var downtimes: [Int: Period] = [:]
   /// The times that replace stray timestamps.
-  private var repairs: [SourcePosition: Int64] = [:]
+  private var repairs: [SourcePosition: WallTime] = [:]
 
   var timeline: ServerTimeline {
     ServerTimeline(party: party, periods: joined, health: health, processes: processes, downtimes: downtimes)
@@ -20,7 +20,7 @@ struct ServerTimelineBuilder {
 
   init(_ party: Party, _ spans: [StatisticsTimeline.Span], _ ledger: Ledger, _ seen: Observations) {
     (self.party, self.ledger, self.seen) = (party, ledger, seen)
-    processes = party.server.map { seen.processes(of: $0, ledger) } ?? []
+    processes = party.server.map { seen.diagnosedProcesses(of: $0, ledger) } ?? []
     addRoles(spans)
     let (health, role) = (health, finalRole(after: spans.last))
     if let last = periods.last { periods.cover(with: role.part(from: last.during.end)) }
@@ -38,31 +38,31 @@ struct ServerTimelineBuilder {
     guard health.condition.isFault || role.condition == .leader || !isRefined else { return }
     let final = health.condition.isFault ? health : role
     if periods.last?.condition != final.condition || periods.last?.isGuess != final.isGuess {
-      periods.append(final.part(from: max(seen.end, periods.last?.during.end ?? .min)))
+      periods.append(final.part(from: max(seen.end, periods.last?.during.end ?? .distantPast)))
     }
   }
 
   private func claims(_ kind: Proposition.Kind) -> [Claim] {
-    ledger.all(kind, about: party, during: Interval(.min, .max)).filter { $0.says.subjects == [party] }
+    ledger.all(kind, about: party, during: .always).filter { $0.says.subjects == [party] }
   }
 
   private func period(
-    _ condition: Condition, _ from: Int64, _ to: Int64, isGuess: Bool = false, line: SourcePosition?
+    _ condition: Condition, _ from: WallTime, _ to: WallTime, isGuess: Bool = false, line: SourcePosition?
   ) -> Period {
     Period(condition: condition, during: Interval(from, max(from, to)), isGuess: isGuess, line: line)
   }
 
   /// Converts a time from the clock of a line's writer to the common clock.
-  private func time(_ time: WallTime?, by line: SourcePosition?) -> Int64? {
+  private func time(_ time: WallTime?, by line: SourcePosition?) -> WallTime? {
     guard let time, var line else { return nil }
     if let repaired = repairs[line] { return repaired }
     line.time = time
     let own = seen.record(of: party).flatMap { $0.files.contains(line.file) ? $0.server : nil }
-    let common = own.map { time.nanoseconds &+ seen.evidence.clock.shift(of: $0) } ?? seen.time(line)
+    let common = own.map { time + seen.evidence.clock.shift(of: $0) } ?? seen.time(line)
     return min(common, seen.end)
   }
 
-  private func bounds(_ moment: ClusterHistory.Moment?) -> (earliest: Int64?, latest: Int64?) {
+  private func bounds(_ moment: ClusterHistory.Moment?) -> (earliest: WallTime?, latest: WallTime?) {
     (time(moment?.earliest, by: moment?.lines.first), time(moment?.latest, by: moment?.lines.last))
   }
 
@@ -84,7 +84,7 @@ struct ServerTimelineBuilder {
   // MARK: - When the logs end
 
   private var health: Period {
-    let leads = !ledger.current(.leads, about: party).isEmpty
+    let leads = ledger.holds(.leads, about: party)
     let claims = ledger.current(.removed, .down, .unreachable, .failing, .cannotJoin, .runs, about: party)
     guard let claim = claims.first(where: { !leads || $0.kind == .runs }) else {
       return period(.unknown, seen.end, seen.end, line: nil)
@@ -101,7 +101,7 @@ struct ServerTimelineBuilder {
 
   /// The role after the server's last line about Raft, which only a claim carries to the end of the logs.
   private func finalRole(after last: StatisticsTimeline.Span?) -> Period {
-    var role = period(.unknown, .min, seen.end, line: last?.begin.position)
+    var role = period(.unknown, .distantPast, seen.end, line: last?.begin.position)
     guard let claim = ledger.current(.leads, .lacksLeader, .runs, about: party).first else { return role }
     role.condition =
       switch (claim.kind, last?.state) {
@@ -121,21 +121,21 @@ struct ServerTimelineBuilder {
 
   private mutating func addRoles(_ spans: [StatisticsTimeline.Span]) {
     let stamps = spans.flatMap { [$0.begin, $0.end] }
-    let shift = seen.record(of: party).map { seen.evidence.clock.shift(of: $0.server) } ?? 0
-    let logged = stamps.map { $0.time.value.map { $0.nanoseconds &+ shift } }
+    let shift = seen.record(of: party).map { seen.evidence.clock.shift(of: $0.server) } ?? .zero
+    let logged = stamps.map { $0.time.value.map { $0 + shift } }
     let times = StrayTimes.repaired(logged).compactMap { $0 }
     guard !times.isEmpty else { return }
     for i in StrayTimes.places(in: logged) { repairs[stamps[i].position] = times[i] }
     for i in spans.indices.sorted(by: { times[2 * $0] < times[2 * $1] }) {
       let condition = Condition(spans[i].state)
       var role = period(condition, times[2 * i], times[2 * i + 1], line: spans[i].begin.position)
-      role = role.part(from: periods.last?.during.end ?? .min)
+      role = role.part(from: periods.last?.during.end ?? .distantPast)
       role.term = spans[i].term
       switch spans[i].state {
-      case .followed: periods += followed(role, spans[i].leadership).filter { $0.during.length > 0 }
+      case .followed: periods += followed(role, spans[i].leadership).filter { $0.during.length > .zero }
       case .leaderless: periods += withoutNamedLeader(role)
       // The line of a stop only begins the downtime that follows it.
-      case .down where role.during.length == 0: break
+      case .down where role.during.length == .zero: break
       default: periods.append(role)
       }
     }
@@ -151,21 +151,21 @@ struct ServerTimelineBuilder {
     guard let end = seen.history.leaderships[leadership].end else {
       return [ledger.current(.leads, about: party).first?.isGuess == false ? role : probable]
     }
-    let served = bounds(end.moment).earliest ?? .min
-    let missed = max(served, role.during.end &- Thresholds.present)
+    let served = bounds(end.moment).earliest ?? .distantPast
+    let missed = max(served, role.during.end - Thresholds.present)
     return [role.part(to: served), probable.part(from: served, to: missed), unknown.part(from: missed)]
   }
 
   /// A follower that starts no election beside a leader has found it, which some systems never log.
   private func withoutNamedLeader(_ role: Period) -> [Period] {
     let all = seen.history.leaderships
-    let first = all.partitioningIndex { $0.end?.moment.commonLatest ?? .max > role.during.begin }
+    let first = all.partitioningIndex { $0.end?.moment.commonLatest ?? .distantFuture > role.during.begin }
     guard let office = all[first...].prefix(2).first(where: { $0.leader != party.server }),
       case var found = role.part(from: seen.time(office.start)), found.during.length > Thresholds.present,
       !claims(.lacksLeader).contains(where: { $0.during.overlaps(found.during, slack: -Thresholds.present) })
     else { return [role] }
     found.condition = .follower
-    return [role.part(to: found.during.begin), found].filter { $0.during.length > 0 }
+    return [role.part(to: found.during.begin), found].filter { $0.during.length > .zero }
   }
 
   // MARK: - Faults
@@ -176,7 +176,7 @@ struct ServerTimelineBuilder {
       guard let end = claim.fact as? ClusterHistory.LeadershipEnd, end.reason == .silent,
         let from = bounds(end.moment).latest
       else { return nil }
-      let next = periods.overlapping(Interval(from, .max)).first {
+      let next = periods.overlapping(Interval(from, .distantFuture)).first {
         ![.unknown, .up].contains($0.condition) && ($0.condition != .leader || $0.term != end.leadership.term)
       }
       return period(.silent, from, next?.during.begin ?? seen.end, isGuess: true, line: end.lines.first)
@@ -186,7 +186,8 @@ struct ServerTimelineBuilder {
   /// The times in which a tester says that it had cut the server off.
   private var recordedPartitions: [Period] {
     guard let server = party.server else { return [] }
-    return seen.group.symbols.testNotes.partitions(of: server, among: seen.group.participants).compactMap {
+    return seen.group.symbols.run.testNotes.partitions(of: server, among: seen.group.participants).compactMap
+    {
       partition in
       guard let begin = time(partition.begin.time, by: partition.begin) else { return nil }
       return period(.cutOff, begin, time(partition.end?.time, by: partition.end) ?? seen.end, line: nil)
@@ -196,7 +197,7 @@ struct ServerTimelineBuilder {
   private var pauses: [Period] {
     (seen.record(of: party)?.standstills ?? []).compactMap { pause in
       let line = pause.longestAt.position
-      return time(line.time, by: line).map { period(.paused, $0 &- (pause.longest ?? 0), $0, line: line) }
+      return time(line.time, by: line).map { period(.paused, $0 - (pause.longest ?? .zero), $0, line: line) }
     }
   }
 
@@ -225,14 +226,14 @@ struct ServerTimelineBuilder {
       if next == nil, claim == nil, !gap.isEmpty {
         (gap[0].condition, gap[0].isGuess) = (.possiblyDown, false)
       }
-      downtimes[i] = gap.first { $0.during.length > 0 }
+      downtimes[i] = gap.first { $0.during.length > .zero }
       gaps += gap
     }
     return gaps + downs.values.sorted { $0.id < $1.id }.map { Period(.down, by: $0) }
   }
 
   /// A follower keeps its role after its last line, as long as its peers show that it ran.
-  private mutating func continueRole(until time: Int64) {
+  private mutating func continueRole(until time: WallTime) {
     let i = periods.partitioningIndex { $0.during.begin >= time } - 1
     guard i > 0, periods[i].condition == .unknown, [.follower, .learner].contains(periods[i - 1].condition)
     else { return }
@@ -241,9 +242,9 @@ struct ServerTimelineBuilder {
   }
 
   /// The downtime after a process as far as its claim covers it, and the unknown rest until the next process.
-  private func gap(after end: ClusterHistory.ProcessEnd, _ claim: Claim?, until next: Int64) -> [Period] {
+  private func gap(after end: ClusterHistory.ProcessEnd, _ claim: Claim?, until next: WallTime) -> [Period] {
     let ((earliest, latest), line) = (bounds(end.moment), end.moment.lines.last)
-    let dated = claim.flatMap { $0.during.length > 0 || $0.extent != .ended ? $0 : nil }
+    let dated = claim.flatMap { $0.during.length > .zero || $0.extent != .ended ? $0 : nil }
     guard let shown = latest ?? earliest else { return [] }
     let (from, to) = (dated?.during.begin ?? shown, min(claim?.during.end ?? next, next))
     // A process that has started runs, although Raft may start much later.
@@ -251,8 +252,12 @@ struct ServerTimelineBuilder {
     let rest = period(hasStarted ? .unknown : .possiblyDown, to, next, line: line)
     guard from < to else {
       // Only the next start shows the end, so the server may have been down since its last sign of life.
-      let sign = periods.overlapping(Interval(.min, to)).last { ![.unknown, .down].contains($0.condition) }
-      return [period(.possiblyDown, max(earliest ?? to, sign?.during.end ?? .min), to, line: line), rest]
+      let sign = periods.overlapping(Interval(.distantPast, to)).last {
+        ![.unknown, .down].contains($0.condition)
+      }
+      return [
+        period(.possiblyDown, max(earliest ?? to, sign?.during.end ?? .distantPast), to, line: line), rest,
+      ]
     }
     // Without a claim that dates the end, a peer's line shows it only if the two clocks agree.
     let isOwnLine = [.shutdown, .fatalError].contains(end.manner) || earliest == latest
@@ -261,7 +266,7 @@ struct ServerTimelineBuilder {
     // The downtime of a killed process is only a lower bound, unless its end is known closely.
     down.isLowerBound =
       !hasStarted && to < next
-      || end.manner == .killed && earliest.map { from &- $0 > (to &- from) / Thresholds.precision } != false
+      || end.manner == .killed && earliest.map { from - $0 > (to - from) / Thresholds.precision } != false
     return [down, rest]
   }
 
@@ -280,7 +285,7 @@ struct ServerTimelineBuilder {
       link.line = ledger.derivation(of: [claim]).first { $0.kind == .reported }?.lines.first ?? link.line
       if claim.isCurrent { link.during.end = seen.end }
       // The last errors may be about probes that failed before the recovery, so the claim has a shorter, certain length.
-      var certain = link.part(to: claim.says.nanoseconds.map { link.during.begin &+ $0 } ?? .max)
+      var certain = link.part(to: claim.says.duration.map { link.during.begin + $0 } ?? .distantFuture)
       certain.isLowerBound = certain.during.end < seen.end
       link.isGuess = true
       let assumesVoters = claim.kind == .cutOff && claim.says.count ?? known == nil

@@ -24,7 +24,7 @@ extension TimelinePeriod {
   }
 
   /// The part between two times, which may be empty.
-  func part(from begin: Int64 = .min, to end: Int64 = .max) -> Self {
+  func part(from begin: WallTime = .distantPast, to end: WallTime = .distantFuture) -> Self {
     var part = self
     let begin = max(begin, during.begin)
     part.during = Interval(begin, max(begin, min(end, during.end)))
@@ -46,13 +46,13 @@ extension Array {
       cover(with: period.part(to: other.during.begin))
       period = period.part(from: other.during.end)
     }
-    guard period.during.length > 0 else { return }
+    guard period.during.length > .zero else { return }
     let places = overlapping(period.during).indices
     var head = self[places].first?.part(to: period.during.begin)
     var tail = self[places].last?.part(from: period.during.end)
     head?.isLowerBound = true
     tail?.isLowerBound = true
-    replaceSubrange(places, with: (head.asList + [period] + tail.asList).filter { $0.during.length > 0 })
+    replaceSubrange(places, with: (head.asList + [period] + tail.asList).filter { $0.during.length > .zero })
   }
 
   mutating func relocate<C>(_ move: (SourcePosition) -> SourcePosition) where Element == TimelinePeriod<C> {

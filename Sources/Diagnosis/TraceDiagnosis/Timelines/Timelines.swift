@@ -8,8 +8,8 @@ package import TraceCore
 package struct Timelines: Sendable {
   package private(set) var servers: [ServerTimeline] = []
   package private(set) var cluster = ClusterTimeline()
-  /// The time of the last line of any kind.
-  package private(set) var end: Int64 = 0
+  /// The time of the last line of any kind; nil without timestamps.
+  package private(set) var end: WallTime?
 
   package init() {}
 
@@ -19,7 +19,7 @@ package struct Timelines: Sendable {
       let spans = party.server.map { analysis.spans(of: $0, last: detail) } ?? []
       return ServerTimelineBuilder(party, spans, ledger, seen).timeline
     }
-    end = seen.end
+    end = seen.coverage.lastTime
     cluster = ClusterTimeline(ledger, seen, self, detail: detail)
   }
 

@@ -6,7 +6,7 @@ package struct IntervalIndex {
     let number: Int
     let interval: Interval
     /// The latest end of this entry and those before it.
-    var latestEnd: Int64
+    var latestEnd: WallTime
   }
 
   /// Sorted by their beginnings.
@@ -24,9 +24,13 @@ package struct IntervalIndex {
   }
 
   /// The numbers whose intervals overlap a period, in ascending order.
-  package func numbers(overlapping period: Interval, slack: Int64) -> [Int] {
-    let start = entries.partitioningIndex { Interval(.min, $0.latestEnd).overlaps(period, slack: slack) }
-    let end = entries.partitioningIndex { !Interval($0.interval.begin, .max).overlaps(period, slack: slack) }
+  package func numbers(overlapping period: Interval, slack: Duration) -> [Int] {
+    let start = entries.partitioningIndex {
+      Interval(.distantPast, $0.latestEnd).overlaps(period, slack: slack)
+    }
+    let end = entries.partitioningIndex {
+      !Interval($0.interval.begin, .distantFuture).overlaps(period, slack: slack)
+    }
     return entries[start..<max(start, end)].lazy.filter { $0.interval.overlaps(period, slack: slack) }
       .map(\.number).sorted()
   }

@@ -19,7 +19,7 @@ package struct LeaderlessReports: ServerFact {
     }
     guard let first = runs.first?.first, let last = runs.last?.last else { return nil }
     (server, count) = (record.server, runs.reduce(0) { $0 + $1.count })
-    duration = DurationBounds(lower: first.bounds(to: last).lower, clock: server)
+    duration = DurationBounds(least: first.bounds(to: last).least, clock: server)
     lines = [first.position, last.position].uniqued
   }
 }

@@ -27,26 +27,26 @@ extension OngoingElection {
     }
     var series: [Stamp] = []
     for stamp in all.sorted(by: { $1.isAbove($0) }) {
-      let pause = series.last.flatMap { stamp.duration(to: $0).value }
-      if pause ?? 0 > Thresholds.longestTimeout { break }
-      if pause ?? .max < Thresholds.instant { series.removeLast() }
+      let pause = series.last.flatMap { stamp.duration(to: $0) }
+      if pause.isOver(Thresholds.longestTimeout) { break }
+      if pause.isUnder(Thresholds.instant) { series.removeLast() }
       series.append(stamp)
     }
     guard let first = series.last, let latest = series.first else { return nil }
-    let isSoon = latest.duration(to: last.lastAlive).value ?? .max <= Thresholds.longestTimeout
+    let isSoon = latest.duration(to: last.lastAlive).isAtMost(Thresholds.longestTimeout)
     self.init(record.server, attempts: series.count, from: first, to: isSoon ? last.lastAlive : latest)
     term = last.term
   }
 
   package init(_ server: ServerID, attempts: Int, from first: Stamp, to last: Stamp, voter: ServerID? = nil) {
     (self.server, self.attempts, self.voter) = (server, attempts, voter)
-    duration = DurationBounds(lower: first.bounds(to: last).lower, clock: voter ?? server)
+    duration = DurationBounds(least: first.bounds(to: last).least, clock: voter ?? server)
     lines = [first.position, last.position].uniqued
   }
 
   /// Whether it takes more attempts or more time than an ordinary election.
   package var isLasting: Bool {
     attempts > Thresholds.repetitions
-      || duration.lower.value ?? 0 >= Thresholds.usualTimeout * (attempts > 1 ? 1 : 2)
+      || duration.least ?? .zero >= Thresholds.usualTimeout * (attempts > 1 ? 1 : 2)
   }
 }

@@ -7,8 +7,8 @@ package struct Precursor: Fact {
   package var problem: ReportedProblem
   package var endedTerm: Term?
   package var nextTerm: Term?
-  /// The time from the report to the change, in nanoseconds.
-  package var distance: Int64?
+  /// The time from the report to the change.
+  package var distance: Duration?
   package var lines: [SourcePosition] = []
 
   package var subject: ServerID? { problem.server }

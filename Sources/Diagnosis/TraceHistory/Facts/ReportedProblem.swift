@@ -9,8 +9,8 @@ package struct ReportedProblem: ServerFact {
   package var reports: Int?
   /// The sum of what the lines count, such as dropped lines or lost entries.
   package var total: Int?
-  /// The longest duration that the lines report, in nanoseconds.
-  package var longest: Int64?
+  /// The longest duration that the lines report.
+  package var longest: Duration?
   /// The log index in the report; for a member's addition or removal, it marks a mere proposal.
   package var index: LogIndex?
   /// The program's own message in the last line.

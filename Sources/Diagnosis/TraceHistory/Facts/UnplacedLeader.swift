@@ -23,8 +23,8 @@ package struct UnplacedLeader: ServerFact {
   package var heir: ServerID?
   /// What is only probable.
   package var doubt: Doubt?
-  /// How long the leader had no contact with a quorum, in nanoseconds.
-  package var silence: Int64?
+  /// How long the leader had no contact with a quorum.
+  package var silence: Duration?
   package var timeWithoutLeader: DurationBounds?
   package var lines: [SourcePosition] = []
 }

@@ -19,8 +19,8 @@ extension ClusterHistory {
     package var firstCandidate: ServerID?
     /// The other leaders of the same term.
     package var rivals: [ServerID] = []
-    /// How long the leader reports that it stalled, in nanoseconds.
-    package var stall: Int64?
+    /// How long the leader reports that it stalled.
+    package var stall: Duration?
     /// Whether it stepped down without seeing a higher term.
     package var isInOwnTerm = false
     /// Whether it was the only voter and succeeded itself, as when a program initializes a new cluster.

@@ -9,15 +9,17 @@ extension ClusterHistory {
     public internal(set) var latest: WallTime?
     /// The lines that give the two bounds.
     public internal(set) var lines: [SourcePosition] = []
-    /// The later bound on the group's common clock, in nanoseconds.
-    package private(set) var commonLatest: Int64?
+    /// The later bound on the group's common clock.
+    package private(set) var commonLatest: WallTime?
 
     init(earliest: Sighting? = nil, latest: Sighting? = nil) {
       self.earliest = earliest?.stamp.time.value
       self.latest = latest?.stamp.time.value.map {
-        WallTime(nanoseconds: $0.nanoseconds &+ (latest?.stamp.delayMaximum ?? 0))
+        $0 + (latest?.stamp.delayMaximum ?? .zero)
       }
-      commonLatest = latest?.time.map { max($0 &+ (latest?.stamp.delayMaximum ?? 0), earliest?.time ?? .min) }
+      commonLatest = latest?.time.map {
+        max($0 + (latest?.stamp.delayMaximum ?? .zero), earliest?.time ?? .distantPast)
+      }
       // The two clocks may differ a little.
       if let first = self.earliest, let last = self.latest, first > last {
         (self.earliest, self.latest) = (last, first)

@@ -17,9 +17,9 @@ extension ClusterHistory {
 
     /// The bounds that hold however much the servers' clocks differ.
     package var proven: DurationBounds?
-    /// The bounds that are tighter if the clocks agree, in nanoseconds.
-    package var assumedMinimum: Int64?
-    package var assumedMaximum: Int64?
+    /// The bounds that are tighter if the clocks agree.
+    package var assumedMinimum: Duration?
+    package var assumedMaximum: Duration?
     /// Whether the bounds are only probable.
     public package(set) var isGuess = false
     package var endsWithCommit = false
@@ -30,9 +30,11 @@ extension ClusterHistory {
     package var rivals: [ServerID] = []
 
     /// The shortest duration that the logs allow, in nanoseconds.
-    public var atLeast: Int64? { assumedMinimum ?? proven?.lower.value }
+    public var atLeast: Int64? { least?.nanoseconds }
+    package var least: Duration? { assumedMinimum ?? proven?.least }
     /// The longest duration that the logs allow, in nanoseconds.
-    public var atMost: Int64? { assumedMaximum ?? proven?.upper.value }
+    public var atMost: Int64? { most?.nanoseconds }
+    package var most: Duration? { assumedMaximum ?? proven?.most }
     /// Whether a bound depends on two clocks that no messages relate.
     public var assumesClocksAgree: Bool { assumedMinimum != nil || assumedMaximum != nil }
 

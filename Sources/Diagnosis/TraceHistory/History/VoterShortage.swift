@@ -11,7 +11,8 @@ extension ClusterHistory {
     /// Whether it lasts until the logs end.
     public internal(set) var isOngoing = true
     /// The shortest duration that the logs allow if the servers' clocks agree, in nanoseconds.
-    public internal(set) var atLeast: Int64 = 0
+    public var atLeast: Int64 { least.nanoseconds }
+    package let least: Duration
     /// Whether all of them had shut down cleanly.
     public let isPlanned: Bool
 
@@ -19,12 +20,12 @@ extension ClusterHistory {
     public let isGuess: Bool
 
     package init(
-      down: [ServerID], voters: Int, lines: [SourcePosition], isOngoing: Bool, atLeast: Int64,
+      down: [ServerID], voters: Int, lines: [SourcePosition], isOngoing: Bool, least: Duration,
       isPlanned: Bool,
       isGuess: Bool
     ) {
       (self.down, self.voters, self.lines, self.isOngoing) = (down, voters, lines, isOngoing)
-      (self.atLeast, self.isPlanned, self.isGuess) = (atLeast, isPlanned, isGuess)
+      (self.least, self.isPlanned, self.isGuess) = (least, isPlanned, isGuess)
     }
 
     public var hasQuorum: Bool { voters - down.count >= Quorum.majority(of: voters) }

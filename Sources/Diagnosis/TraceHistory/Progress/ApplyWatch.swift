@@ -53,7 +53,7 @@ struct ApplyWatch {
 
   /// The stall of the running process.
   func stall(of server: ServerID) -> ProgressFailure? {
-    guard let stall = current, stall.reports.length ?? 0 >= Thresholds.step else { return nil }
+    guard let stall = current, stall.reports.length.isAtLeast(Thresholds.step) else { return nil }
     return ProgressFailure(
       .applyStalled, of: server, peer: nil, in: stall.term, stall.reports,
       indices: [stall.applied, stall.commits.first])
@@ -61,7 +61,7 @@ struct ApplyWatch {
 
   func longestStall(of server: ServerID) -> ProgressFailure? {
     guard let stall = longest, stall.reports.count >= Self.reportMinimum,
-      stall.reports.length ?? .max >= Thresholds.step
+      !stall.reports.length.isUnder(Thresholds.step)
     else { return nil }
     return ProgressFailure(
       .applyStalled, of: server, peer: nil, in: stall.term, stall.reports,
@@ -102,12 +102,12 @@ struct ApplyWatch {
   /// Only the time in which the server kept replicating counts, because the next request may be all that it waits for.
   func failure(of server: ServerID) -> ProgressFailure? {
     guard let last = lastRequest else { return nil }
-    func isOld(_ stamp: Stamp) -> Bool { stamp.duration(to: last).value ?? 0 >= Thresholds.step }
+    func isOld(_ stamp: Stamp) -> Bool { stamp.duration(to: last).isAtLeast(Thresholds.step) }
     guard lastApplication.map(isOld) ?? true, let commit = pending.last(where: { isOld($0.stamp) })
     else { return nil }
     var failure = ProgressFailure(
       .entryNotApplied, of: server, peer: commit.leader, in: commit.term,
-      duration: commit.stamp.duration(to: last).value, lines: [commit.stamp.position, last.position])
+      duration: commit.stamp.duration(to: last), lines: [commit.stamp.position, last.position])
     failure.indices = [applied, commit.index]
     return failure
   }

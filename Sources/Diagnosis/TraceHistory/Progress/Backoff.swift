@@ -21,7 +21,7 @@ extension [Backoff] {
     let sorted = sorted { ($0.term, $0.leader) < ($1.term, $1.leader) }
     guard let first = sorted.first, let last = sorted.last else { return nil }
     let lengths = compactMap(\.steps.length)
-    let duration = lengths.count == count ? lengths.reduce(0, &+) : nil
+    let duration = lengths.count == count ? lengths.reduce(.zero, +) : nil
     let total = reduce(0) { $0 + $1.steps.count }
     guard count == 1 ? last.steps.isLasting : Repetition.isLasting(count: total, length: duration) else {
       return nil

@@ -29,7 +29,7 @@ struct ElectionWatch {
     var elections: Repetition
     var term: Term
     var rival: ServerID?
-    var waits: ClosedRange<Int64>?
+    var waits: ClosedRange<Duration>?
 
     var hasEqualWaits: Bool { waits.map { $0.upperBound / 11 <= $0.lowerBound / 10 } ?? false }
   }
@@ -39,8 +39,8 @@ struct ElectionWatch {
   private static let equalSplitMinimum = 4
   private static let endedSplitMinimum = 5
 
-  /// The longest time that the server has waited before an election, in nanoseconds.
-  private(set) var longestWait: Int64 = 0
+  /// The longest time that the server has waited before an election.
+  private(set) var longestWait = Duration.zero
   /// The latest line at which the election timer may have been reset.
   private var timerReset: Stamp
   private var current: Campaign?
@@ -74,7 +74,7 @@ struct ElectionWatch {
   mutating func campaign(in term: Term, asking voter: ServerID, voters: Int, _ stamp: Stamp) -> Bool {
     if term == current?.term { current?.asked.insert(voter) }
     guard term > current?.term ?? .zero else { return false }
-    longestWait = max(longestWait, timerReset.duration(to: stamp).value ?? 0)
+    longestWait = max(longestWait, timerReset.duration(to: stamp) ?? .zero)
     if let current { conclude(current, voters: voters, at: stamp) }
     (current, timerReset) = (Campaign(term: term, begin: stamp, asked: [voter]), stamp)
     return true
@@ -82,7 +82,7 @@ struct ElectionWatch {
 
   private mutating func conclude(_ campaign: Campaign, voters: Int, at stamp: Stamp) {
     if campaign.asked.count + 1 < voters, campaign.won == nil, !campaign.isOver,
-      campaign.begin.duration(to: stamp).value ?? 0 >= Thresholds.instant
+      campaign.begin.duration(to: stamp).isAtLeast(Thresholds.instant)
     {
       unasked = ProgressFailure(
         .votesNotRequested, of: server, in: campaign.term, count: (unasked?.count ?? 0) + 1,
@@ -96,7 +96,7 @@ struct ElectionWatch {
     var run = splits ?? Splits(elections: Repetition(campaign.begin), term: campaign.term)
     run.elections.add(stamp)
     (run.term, run.rival) = (campaign.term, rival)
-    if let wait = campaign.begin.duration(to: stamp).value {
+    if let wait = campaign.begin.duration(to: stamp) {
       run.waits = min(wait, run.waits?.lowerBound ?? wait)...max(wait, run.waits?.upperBound ?? wait)
     }
     splits = run
@@ -147,7 +147,7 @@ struct ElectionWatch {
   /// Ends the current election.
   mutating func abandon(at stamp: Stamp) {
     if let campaign = current, let won = campaign.won, !campaign.hasLed, !campaign.isOver,
-      won.duration(to: stamp).value ?? 0 >= Thresholds.instant
+      won.duration(to: stamp).isAtLeast(Thresholds.instant)
     {
       uncounted = uncounted(campaign, won: won, until: stamp, count: (uncounted?.count ?? 0) + 1)
     }
@@ -155,11 +155,11 @@ struct ElectionWatch {
   }
 
   /// The failure of a server that is not a leader and has done nothing for too long.
-  func idleness(until last: Stamp, patience: Int64) -> ProgressFailure? {
-    guard let silence = timerReset.duration(to: last).value, silence > patience else { return nil }
+  func idleness(until last: Stamp, patience: Duration) -> ProgressFailure? {
+    guard let silence = timerReset.duration(to: last), silence > patience else { return nil }
     if let current, let won = current.won, !current.hasLed, !current.isOver {
       var failure = uncounted(current, won: won, until: last, count: 1)
-      failure.duration = won.duration(to: last).value
+      failure.duration = won.duration(to: last)
       return failure
     }
     return ProgressFailure(

@@ -13,7 +13,7 @@ struct FollowerWatch {
     var last: Stamp
     var isLastEmpty: Bool
     /// The time between the last two; nil after the first.
-    var pause: Int64?
+    var pause: Duration?
   }
 
   /// Something that has not changed although it should have, with the indices before and after the missing step.
@@ -31,7 +31,7 @@ struct FollowerWatch {
   private(set) var logEnd: LogPosition?
   private var contact: Contact?
   /// The latest times between two heartbeats.
-  private var intervals: [Int64] = []
+  private var intervals: [Duration] = []
   private(set) var earlyElections: ProgressFailure?
   private var commit: LogIndex?
   private var rejections: Standstill?
@@ -62,7 +62,7 @@ struct FollowerWatch {
   }
 
   func hasLeader(at stamp: Stamp) -> Bool {
-    contact.map { $0.last.duration(to: stamp).value ?? 0 < Thresholds.idle } ?? false
+    contact.map { !$0.last.duration(to: stamp).isAtLeast(Thresholds.idle) } ?? false
   }
 
   mutating func receive(_ message: Message) {
@@ -101,7 +101,7 @@ struct FollowerWatch {
 
   private mutating func hear(_ leader: ServerID, in term: Term, isEmpty: Bool, _ stamp: Stamp) {
     let previous = contact.flatMap { $0.term == term ? $0 : nil }
-    let pause = previous?.last.duration(to: stamp).value
+    let pause = previous?.last.duration(to: stamp)
     if let pause, isEmpty, previous?.isLastEmpty == true {
       intervals = intervals.suffix(Self.intervalMaximum - 1) + [pause]
     }
@@ -114,7 +114,7 @@ struct FollowerWatch {
     // The median is used because lost heartbeats make some intervals longer.
     guard let contact, contact.term.rawValue &+ 1 == term.rawValue, let pause = contact.pause,
       intervals.count > 1,
-      let silence = contact.last.duration(to: stamp).value,
+      let silence = contact.last.duration(to: stamp),
       case let interval = intervals.sorted()[(intervals.count - 1) / 2], silence <= interval,
       // After a longer pause, the timer may have fired just before the last request arrived.
       pause / 5 <= interval / 4

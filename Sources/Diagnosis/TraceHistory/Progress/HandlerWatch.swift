@@ -17,7 +17,7 @@ struct HandlerWatch {
   private static let unpairedMinimum = 10
 
   /// A message may wait so many times as long as the slowest request did, because few requests reach a leader.
-  private static let backlogFactor: Int64 = 10
+  private static let backlogFactor = 10
 
   private var requests: [Request] = []
   /// The first request since the server's last response that it had to answer, and the number of requests from there on.
@@ -25,8 +25,8 @@ struct HandlerWatch {
   /// The server's own requests since then.
   private var sent: Repetition?
 
-  /// The longest time from a request to its response, in nanoseconds.
-  private(set) var longestAnswer: Int64 = 0
+  /// The longest time from a request to its response.
+  private(set) var longestAnswer = Duration.zero
   private var lastRunning: Stamp?
   /// Whether the server's state was read since then, which takes its lock.
   private var wasUnlocked = false
@@ -58,7 +58,7 @@ struct HandlerWatch {
   mutating func noteRunning(_ stamp: Stamp, showsState: Bool) {
     guard let first = unanswered?.first else { return }
     lastRunning = stamp
-    if showsState, first.stamp.duration(to: stamp).value ?? 0 >= Thresholds.step { wasUnlocked = true }
+    if showsState, first.stamp.duration(to: stamp).isAtLeast(Thresholds.step) { wasUnlocked = true }
   }
 
   /// Closes and returns the request that a response answers; without `rpc` numbers, the peer's latest of that kind.
@@ -70,29 +70,29 @@ struct HandlerWatch {
         && (request.message.body.type == .requestVoteRequest) == isAboutVote
     }
     // Of a duplicated request, the first copy may have been dropped.
-    longestAnswer = max(longestAnswer, requests.last(where: isAnswered)?.stamp.duration(to: stamp).value ?? 0)
+    longestAnswer = max(longestAnswer, requests.last(where: isAnswered)?.stamp.duration(to: stamp) ?? .zero)
     return requests.firstIndex(where: isAnswered).map { requests.remove(at: $0) }
   }
 
   /// Whether the server's handlers were so slow that a message may have waited this long for the lock.
-  func mayHaveWaited(_ duration: Int64?) -> Bool {
+  func mayHaveWaited(_ duration: Duration?) -> Bool {
     duration.map { $0 / Self.backlogFactor < longestAnswer } ?? false
   }
 
   func failure(of server: ServerID, until last: Stamp) -> ProgressFailure? {
-    guard let (first, count) = unanswered, case let duration = first.stamp.duration(to: last).value,
-      duration ?? .max >= Thresholds.step,
+    guard let (first, count) = unanswered, case let duration = first.stamp.duration(to: last),
+      !duration.isUnder(Thresholds.step),
       first.rpc != nil && duration != nil || count >= Self.unpairedMinimum
     else { return nil }
     var failure = ProgressFailure(
       .unanswered, of: server, peer: first.message.source, in: first.message.term.value ?? .zero,
       count: count, duration: duration, request: first.message.body.type,
       lines: [first.stamp.position, last.position])
-    failure.isRunning = lastRunning.flatMap { first.stamp.duration(to: $0).value } ?? 0 >= Thresholds.step
+    failure.isRunning = (lastRunning.flatMap { first.stamp.duration(to: $0) }).isAtLeast(Thresholds.step)
     failure.wasUnlocked = wasUnlocked
     // A server that sent for a while and then fell silent may be in a deadlock after all.
     if let sent, sent.length.map({ $0 >= Thresholds.stall }) ?? sent.isLasting,
-      sent.last.duration(to: last).value ?? 0 < Thresholds.step
+      !sent.last.duration(to: last).isAtLeast(Thresholds.step)
     {
       failure.sentCount = sent.count
     }

@@ -42,7 +42,7 @@ struct LeaderWatch {
     var isAnswered = false
     var isLastEmpty = false
     /// The time between the latest two consecutive heartbeats.
-    var interval: Int64?
+    var interval: Duration?
     var highestSent = LogIndex.zero
     /// The last indices of the requests that were taken for queued ones.
     var queuedReaches: Set<LogIndex> = []
@@ -92,7 +92,7 @@ struct LeaderWatch {
 
   /// Whether the server has sent a request so recently that it may still refuse votes.
   func isRecent(at stamp: Stamp) -> Bool {
-    followers.values.contains { $0.lastSent.duration(to: stamp).value ?? 0 < Thresholds.idle }
+    followers.values.contains { !$0.lastSent.duration(to: stamp).isAtLeast(Thresholds.idle) }
   }
 
   mutating func depose() { isInOffice = false }
@@ -130,7 +130,7 @@ struct LeaderWatch {
     }
     var follower = followers.removeValue(forKey: peer) ?? Follower(lastSent: stamp)
     let isEmpty = !call.isSnapshot && call.reach == call.previous
-    if isEmpty, follower.isLastEmpty { follower.interval = follower.lastSent.duration(to: stamp).value }
+    if isEmpty, follower.isLastEmpty { follower.interval = follower.lastSent.duration(to: stamp) }
     (follower.lastSent, follower.lastNumber, follower.isAnswered) = (stamp, sentCount, false)
     follower.isLastEmpty = isEmpty
     if call.reach ?? LogIndex(.max) > follower.highestSent {
@@ -238,8 +238,8 @@ struct LeaderWatch {
       message.term.value?.rawValue == term.rawValue &+ 1,
       hasMajority(of: voters, where: \.isAnswered), let follower = followers[message.source],
       follower.isAnswered,
-      let silence = follower.lastSent.duration(to: stamp).value,
-      silence >= Thresholds.missedHeartbeat, silence / 2 >= follower.interval ?? 0
+      let silence = follower.lastSent.duration(to: stamp),
+      silence >= Thresholds.missedHeartbeat, silence / 2 >= follower.interval ?? .zero
     else { return }
     pause = ProgressFailure(
       .leaderSilent, of: server, peer: message.source, in: term, duration: silence,
@@ -320,10 +320,10 @@ struct LeaderWatch {
   }
 
   /// The failure of a leader that has sent nothing for too long, although it waits for no reply.
-  func silence(until last: Stamp, patience: Int64) -> ProgressFailure? {
+  func silence(until last: Stamp, patience: Duration) -> ProgressFailure? {
     guard followers.values.allSatisfy(\.isAnswered),
       let sent = followers.values.max(by: { $0.lastNumber < $1.lastNumber })?.lastSent,
-      let silence = sent.duration(to: last).value, silence > patience
+      let silence = sent.duration(to: last), silence > patience
     else { return nil }
     return ProgressFailure(
       .leaderSilent, of: server, in: term, duration: silence, lines: [sent.position, last.position])

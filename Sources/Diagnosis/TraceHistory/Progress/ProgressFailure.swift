@@ -35,7 +35,7 @@ package struct ProgressFailure: ServerFact {
   package var term: Term
   package var count: Int
   /// In nanoseconds, on the server's clock.
-  package var duration: Int64?
+  package var duration: Duration?
   /// The first request that was not answered, or whose later term was ignored.
   package var request: MessageType?
   /// The index that the server shows, and then the one that is due.
@@ -46,8 +46,8 @@ package struct ProgressFailure: ServerFact {
   package var logs: [LogPosition] = []
   /// The other servers that were asked, voted, acknowledged or applied.
   package var voters: [ServerID] = []
-  /// The times between elections or heartbeats, in nanoseconds.
-  package var waits: ClosedRange<Int64>?
+  /// The times between elections or heartbeats.
+  package var waits: ClosedRange<Duration>?
   /// The requests that the server sent while it answered none; nil unless it kept sending.
   package var sentCount: Int?
   /// The number of leaderships over which `count` is summed.
@@ -68,11 +68,11 @@ package struct ProgressFailure: ServerFact {
 
   package var needsAllLines: Bool { true }
 
-  package var bounds: DurationBounds { DurationBounds(exactly: Observed(duration), clock: server) }
+  package var bounds: DurationBounds { DurationBounds(exactly: duration, clock: server) }
 
   init(
     _ kind: Kind, of server: ServerID, peer: ServerID? = nil, in term: Term, count: Int = 1,
-    duration: Int64? = nil,
+    duration: Duration? = nil,
     request: MessageType? = nil, lines: [SourcePosition]
   ) {
     (self.kind, self.server, self.peer, self.term, self.count) = (kind, server, peer, term, count)

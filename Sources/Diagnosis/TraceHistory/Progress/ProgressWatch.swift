@@ -34,7 +34,7 @@ package struct ProgressWatch {
 
   /// Whether a source is a recording of every message, as a test makes it.
   private static func isRecording(_ dialect: SourceDialect, _ symbols: TraceSymbols) -> Bool {
-    dialect.showsMessages && (dialect.isComplete ? symbols.runKind == .test : dialect.coverage == .whole)
+    dialect.showsMessages && (dialect.isComplete ? symbols.run.kind == .test : dialect.coverage == .whole)
   }
 
   /// Whether a group needs a watch from this line on; most logs never show replication.
@@ -45,7 +45,7 @@ package struct ProgressWatch {
     let type = event.message?.body.type
     let showsReplication = type == .appendEntriesRequest || type == .appendEntriesResponse
     let isBehind = event.shownApplication.map { $0.applied < $0.commit } ?? false
-    return (showsReplication || isBehind) && symbols.runKind != .model
+    return (showsReplication || isBehind) && symbols.run.kind != .model
   }
 
   /// - Parameter configuration: the one that the event's server has shown last.
@@ -110,8 +110,8 @@ package struct ProgressWatch {
   }
 
   private func missingSteps(_ test: TestNotes) -> [ProgressFailure] {
-    let wait = servers.values.map(\.election.longestWait).max() ?? 0
-    let patience = max(Thresholds.idle, 2 * min(wait, .max / 4))
+    let wait = servers.values.map(\.election.longestWait).max() ?? .zero
+    let patience = max(Thresholds.idle, wait * 2)
     let all = servers.values.flatMap { $0.failures(patience: patience, voters: voters) } + slowBackoffs(test)
     var failures = all.compactMap { settled($0, among: all, test) }
     failures = failures.filter { failure in !failures.contains { $0.explains(failure) } }
@@ -170,7 +170,7 @@ package struct ProgressWatch {
     failure.mayBeLate =
       failure.restsOnWaiting
       && servers.values.contains {
-        $0.handlers.longestAnswer >= Thresholds.stall && $0.handlers.mayHaveWaited(failure.duration ?? 0)
+        $0.handlers.longestAnswer >= Thresholds.stall && $0.handlers.mayHaveWaited(failure.duration ?? .zero)
       }
     let alike = all.filter { $0.kind == failure.kind }
     let total = alike.reduce(0) { $0 + $1.count }
@@ -187,7 +187,7 @@ package struct ProgressWatch {
     case .leaderSilent: return failure.lastsToEnd || total > (hasFailed ? 0 : 2) ? failure : nil
     case .entryNotApplied: return unapplied(failure, test)
     // An election timeout may be this long.
-    case .noElection: return hasFailed || failure.duration ?? 0 > 2 * Thresholds.idle ? failure : nil
+    case .noElection: return hasFailed || failure.duration.isOver(Thresholds.idle * 2) ? failure : nil
     case .staleLeader: return failure.lastsToEnd ? failure : nil
     case .unanswered, .nextIndexStuck, .slowBackoff, .snapshotRepeated, .entriesRejected, .entriesNotSent,
       .commitStalled, .commitNotSent, .commitNotShown, .commitIgnored, .applyStalled:

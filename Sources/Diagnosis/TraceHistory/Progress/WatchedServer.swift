@@ -73,7 +73,7 @@ struct WatchedServer {
   }
 
   /// - Parameter patience: for how many nanoseconds a correct server may be idle.
-  func failures(patience: Int64, voters: [ServerID]) -> [ProgressFailure] {
+  func failures(patience: Duration, voters: [ServerID]) -> [ProgressFailure] {
     let isLeader = leading?.isInOffice == true
     let idleness =
       isLeader

@@ -38,7 +38,7 @@ extension ServerRecord {
     zip(milestones, milestones.dropFirst()).count { one, next in
       guard case .campaign(nil, nil) = one.kind, case .campaign = next.kind else { return false }
       return !begins.contains(one.stamp)
-        && one.stamp.duration(to: next.stamp).value ?? 0 > Thresholds.instant
+        && one.stamp.duration(to: next.stamp).isOver(Thresholds.instant)
     }
   }
 }

@@ -122,7 +122,7 @@ struct CampaignBuilder {
     case .candidate:
       // No timer fires this soon, so the second line gives the term of the same campaign.
       if let own = open, !own.isPreVote, own.term == nil,
-        own.begin.bounds(to: stamp).upper.value ?? .max < Thresholds.instant
+        own.begin.bounds(to: stamp).most.isUnder(Thresholds.instant)
       {
         open?.term = term
       }

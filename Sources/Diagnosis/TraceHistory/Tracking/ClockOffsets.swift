@@ -21,7 +21,7 @@ package struct ClockOffsets {
   }
 
   /// The smallest apparent delay of a message, per direction.
-  private var delays: [Pair: Int64] = [:]
+  private var delays: [Pair: Duration] = [:]
 
   init(_ servers: [ServerRecord]) {
     // Deriving the bounds through third servers takes cubic time.
@@ -35,10 +35,10 @@ package struct ClockOffsets {
   package var isEmpty: Bool { delays.isEmpty }
 
   private mutating func pairVotes(_ servers: [ServerRecord]) {
-    var sent: [Sending: Int64?] = [:]
-    var received: [Sending: Int64?] = [:]
+    var sent: [Sending: WallTime?] = [:]
+    var received: [Sending: WallTime?] = [:]
     // A message whose lines occur twice could be paired wrongly: it is left out.
-    func note(_ table: inout [Sending: Int64?], _ key: Sending, _ time: Int64?) {
+    func note(_ table: inout [Sending: WallTime?], _ key: Sending, _ time: WallTime?) {
       let isNew = table[key] == nil
       table[key] = .some(isNew ? time : nil)
     }
@@ -82,12 +82,14 @@ package struct ClockOffsets {
     }
   }
 
-  private mutating func bound(_ from: ServerID, _ to: ServerID, _ departure: Int64?, _ arrival: Int64?) {
-    guard let departure, let delay = arrival?.subtractingReportingOverflow(departure), !delay.overflow else {
-      return
-    }
+  private mutating func bound(_ from: ServerID, _ to: ServerID, _ departure: WallTime?, _ arrival: WallTime?)
+  {
+    if let departure, let arrival { bound(from, to, by: arrival - departure) }
+  }
+
+  private mutating func bound(_ from: ServerID, _ to: ServerID, by delay: Duration) {
     let pair = Pair(from: from, to: to)
-    delays[pair] = min(delays[pair] ?? .max, delay.partialValue)
+    delays[pair] = min(delays[pair, default: delay], delay)
   }
 
   /// Derives the bounds of each pair through third servers (Floyd–Warshall).
@@ -96,16 +98,18 @@ package struct ClockOffsets {
       for from in servers where from != middle {
         guard let first = delays[Pair(from: from, to: middle)] else { continue }
         for to in servers where to != middle && to != from {
-          bound(from, to, 0 &- first, delays[Pair(from: middle, to: to)])
+          guard let second = delays[Pair(from: middle, to: to)] else { continue }
+          // Clocks that contradict each other form a negative cycle, which doubles in every round.
+          if (first + second).magnitude < .unbounded { bound(from, to, by: first + second) }
         }
       }
     }
   }
 
-  /// The second clock minus the first, in nanoseconds; nil unless both directions bound it consistently.
-  package func bounds(from first: ServerID, to second: ServerID) -> ClosedRange<Int64>? {
+  /// The second clock minus the first; nil unless both directions bound it consistently.
+  package func bounds(from first: ServerID, to second: ServerID) -> ClosedRange<Duration>? {
     guard let upper = delays[Pair(from: first, to: second)], let back = delays[Pair(from: second, to: first)],
-      case let lower = 0 &- back, Int128(lower) - Int128(upper) <= Int128(Thresholds.drift)
+      case let lower = -back, lower - upper <= Thresholds.drift
     else { return nil }
     return min(lower, upper)...max(lower, upper)
   }
@@ -114,20 +118,19 @@ package struct ClockOffsets {
   func duration(from begin: Stamp, of first: ServerID, to end: Stamp, of second: ServerID) -> DurationBounds {
     var result = DurationBounds(clock: second)
     if first == second {
-      (result.lower, result.upper) = begin.bounds(to: end)
+      (result.least, result.most) = begin.bounds(to: end)
       return result
     }
-    guard let bounds = bounds(from: first, to: second), let from = begin.earliest, let to = end.earliest,
-      case let (difference, false) = to.subtractingReportingOverflow(from)
+    guard let bounds = bounds(from: first, to: second), let from = begin.earliest, let to = end.earliest
     else { return result }
-    result.lower = .known(max(0, difference &- bounds.upperBound &- begin.delayMaximum))
-    result.upper = .known(max(0, difference &- bounds.lowerBound &+ end.delayMaximum))
+    result.least = max(.zero, to - from - bounds.upperBound - begin.delayMaximum)
+    result.most = max(.zero, to - from - bounds.lowerBound + end.delayMaximum)
     return result
   }
 }
 
 extension Stamp {
-  /// The earliest and the latest time at which the line was written, in nanoseconds since 1970.
-  fileprivate var earliest: Int64? { time.value?.nanoseconds }
-  fileprivate var latest: Int64? { earliest.map { $0 &+ delayMaximum } }
+  /// The earliest and the latest time at which the line was written.
+  fileprivate var earliest: WallTime? { time.value }
+  fileprivate var latest: WallTime? { earliest.map { $0 + delayMaximum } }
 }

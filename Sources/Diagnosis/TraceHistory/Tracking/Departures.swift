@@ -10,8 +10,8 @@ package struct Departures {
   package init(_ record: ServerRecord) {
     var periods: [(during: Interval, isAbrupt: Bool)] = []
     func add(_ first: Stamp, _ last: Stamp, isAbrupt: Bool) {
-      guard let begin = first.time.value?.nanoseconds, let end = last.time.value?.nanoseconds else { return }
-      periods.append((Interval(begin &- Thresholds.jitter, end &+ Thresholds.reaction), isAbrupt))
+      guard let begin = first.time.value, let end = last.time.value else { return }
+      periods.append((Interval(begin - Thresholds.jitter, end + Thresholds.reaction), isAbrupt))
     }
     for request in record.requestsToStop { add(request, request, isAbrupt: false) }
     for sign in record.votelessReports where sign.peer ?? record.server == record.server {
@@ -26,7 +26,7 @@ package struct Departures {
         // The last line of a process dates its end only if the next process follows soon.
         guard let place = record.firstSegment(at: stamp.position), place > 0,
           case let last = record.segments[place - 1].lastAlive,
-          last.duration(to: stamp).value ?? .max <= Thresholds.startup
+          last.duration(to: stamp).isAtMost(Thresholds.startup)
         else { continue }
         add(last, last, isAbrupt: true)
       default: break
@@ -41,7 +41,7 @@ package struct Departures {
   /// - Parameter effect: nil if the lines say only that a connection failed.
   package func explain(_ effect: Cause.Effect?, during period: Interval?) -> Bool {
     guard let period else { return false }
-    return index.numbers(overlapping: period, slack: 0).contains {
+    return index.numbers(overlapping: period, slack: .zero).contains {
       let (during, isAbrupt) = periods[$0]
       return during.union(period) == during && (!isAbrupt || effect ?? .closed == .closed)
     }

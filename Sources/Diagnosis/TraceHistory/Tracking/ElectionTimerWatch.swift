@@ -9,7 +9,7 @@ package struct ElectionTimerWatch {
     var leader: ServerID
     var term: Term?
     var contact: Repetition
-    var longestPause: Int64 = 0
+    var longestPause = Duration.zero
   }
 
   private static let earlyMinimum = 3
@@ -29,7 +29,7 @@ package struct ElectionTimerWatch {
     guard stamp.time.isKnown else { return }
     var known = Arrivals(leader: leader, term: term, contact: Repetition(stamp))
     if let arrivals, arrivals.leader == leader, arrivals.term == term { known = arrivals }
-    known.longestPause = max(known.longestPause, known.contact.last.duration(to: stamp).value ?? 0)
+    known.longestPause = max(known.longestPause, known.contact.last.duration(to: stamp) ?? .zero)
     known.contact.add(stamp)
     arrivals = known
   }
@@ -40,11 +40,11 @@ package struct ElectionTimerWatch {
   mutating func expire(at stamp: Stamp) {
     defer { arrivals = nil }
     guard let arrivals, case let heard = arrivals.contact, heard.count > 1, let span = heard.length,
-      let silence = heard.last.bounds(to: stamp).upper.value
+      let silence = heard.last.bounds(to: stamp).most
     else { return }
     timeouts += 1
     // An election is early if the silence exceeds neither the longest pause nor twice the mean one.
-    guard silence <= arrivals.longestPause, silence / 2 <= span / Int64(heard.count - 1) else { return }
+    guard silence <= arrivals.longestPause, silence / 2 <= span / (heard.count - 1) else { return }
     early += 1
     example = example ?? (heard.last, stamp)
   }

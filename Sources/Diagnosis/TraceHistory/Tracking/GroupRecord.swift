@@ -13,8 +13,8 @@ package struct GroupRecord {
   package let looseSightings: [LeaderSighting]
   /// The leaderships of a program that logs no terms.
   let termlessLeaders: [LeaderTerm]
-  /// The shortest election timeout that a server logs, in nanoseconds.
-  package let electionTimeout: Int64?
+  /// The shortest election timeout that a server logs.
+  package let electionTimeout: Duration?
   /// The leaders of each term.
   package let leaders: [Term: [ServerID]]
   /// The period that the user asked about; diagnostics and storms outside of it are ignored.
@@ -197,10 +197,9 @@ package struct GroupRecord {
           segment.ledTerm == nil
         else { return false }
         // A follower may name the previous leader until it has heard from the new one.
-        let isOutdated =
-          segment.begin.time.isKnown && leaderTerm.begin.time.isKnown
-          && clocks.time(of: segment.begin, by: history.server)
-            &- clocks.time(of: leaderTerm.begin, by: leaderTerm.witness) < Thresholds.usualTimeout
+        let elected = clocks.time(of: leaderTerm.begin, by: leaderTerm.witness)
+        let named = clocks.time(of: segment.begin, by: history.server)
+        let isOutdated = elected.map { named.isBefore($0 + Thresholds.usualTimeout) } == true
         if isOutdated, self.history(of: leader) != nil, leader != history.server { return false }
         return segment.term.map { $0 >= leaderTerm.term } ?? true
       }

@@ -7,14 +7,14 @@ package struct HostClocks: Sendable {
     ///
     /// Servers with the same reference can be compared.
     package var reference: ServerID
-    /// The nanoseconds to add to the server's timestamps to get those of the reference.
-    package var shift: Int64
+    /// What to add to the server's timestamps to get those of the reference.
+    package var shift: Duration
     /// Lines of this server and of another one that show the same events.
     package var lines: [SourcePosition]
     /// Whether the shift rests on one event, of which the two lines may show different occurrences.
     package var isGuess = false
 
-    package init(reference: ServerID, shift: Int64, lines: [SourcePosition]) {
+    package init(reference: ServerID, shift: Duration, lines: [SourcePosition]) {
       (self.reference, self.shift, self.lines) = (reference, shift, lines)
     }
   }
@@ -26,11 +26,11 @@ package struct HostClocks: Sendable {
   /// Nil if no event relates the server's clock to another.
   package subscript(server: ServerID) -> Clock? { clocks[server] }
 
-  func shift(of server: ServerID) -> Int64 { clocks[server]?.shift ?? 0 }
+  func shift(of server: ServerID) -> Duration { clocks[server]?.shift ?? .zero }
 
-  /// The time of a server's line on its reference clock, in nanoseconds; 0 without a timestamp.
-  func time(of stamp: Stamp, by server: ServerID) -> Int64 {
-    stamp.time.value.map { $0.nanoseconds &+ shift(of: server) } ?? 0
+  /// The time of a server's line on its reference clock.
+  func time(of stamp: Stamp, by server: ServerID) -> WallTime? {
+    stamp.time.value.map { $0 + shift(of: server) }
   }
 
   /// The same clocks, after names have turned out to be those of one server.

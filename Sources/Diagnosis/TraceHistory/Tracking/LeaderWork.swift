@@ -7,7 +7,7 @@ package struct LeaderWork {
 
   package private(set) var latencies = Durations()
   @OutOfLine package private(set) var slowest:
-    (duration: Int64, index: LogIndex, appended: Stamp, committed: Stamp)?
+    (duration: Duration, index: LogIndex, appended: Stamp, committed: Stamp)?
   package private(set) var lags: [ServerID: Lag] = [:]
   private var pending: [(index: LogIndex, stamp: Stamp)] = []
   private var newest = LogIndex.zero
@@ -34,7 +34,7 @@ package struct LeaderWork {
   }
 
   mutating func send(to follower: ServerID, isHeartbeat: Bool, _ stamp: Stamp) {
-    if isHeartbeat, let interval = heartbeats[follower]?.duration(to: stamp).value {
+    if isHeartbeat, let interval = heartbeats[follower]?.duration(to: stamp) {
       heartbeatIntervals.add(interval)
       lastHeartbeat = stamp
     }
@@ -57,9 +57,9 @@ package struct LeaderWork {
     }
     let done = pending.prefix { $0.index <= index }
     for entry in done {
-      guard let duration = entry.stamp.duration(to: stamp).value else { continue }
+      guard let duration = entry.stamp.duration(to: stamp) else { continue }
       latencies.add(duration)
-      if duration > slowest?.duration ?? -1 { slowest = (duration, entry.index, entry.stamp, stamp) }
+      if !(slowest?.duration).isAtLeast(duration) { slowest = (duration, entry.index, entry.stamp, stamp) }
     }
     pending.removeFirst(done.count)
   }

@@ -21,7 +21,7 @@ struct ProcessMarks {
 
   /// Whether the process was asked to stop shortly before a line; one that goes on for longer hangs, or is the next one.
   func isStopping(at stamp: Stamp) -> Bool {
-    stopRequest.map { $0.duration(to: stamp).value ?? 0 <= Thresholds.shutdown } ?? false
+    stopRequest.map { !$0.duration(to: stamp).isOver(Thresholds.shutdown) } ?? false
   }
 
   mutating func end(at stamp: Stamp) {

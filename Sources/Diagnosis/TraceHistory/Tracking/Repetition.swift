@@ -23,21 +23,21 @@ package struct Repetition: Hashable, Sendable {
   /// Whether it is worth reporting if progress never resumed.
   var isLasting: Bool {
     let isTimed = first.time.isKnown && last.time.isKnown
-    return Self.isLasting(count: count, length: isTimed ? first.bounds(to: last).lower.value ?? 0 : nil)
+    return Self.isLasting(count: count, length: isTimed ? first.bounds(to: last).least ?? .zero : nil)
   }
 
-  /// - Parameter length: in nanoseconds; nil without timestamps.
-  static func isLasting(count: Int, length: Int64?) -> Bool {
+  /// - Parameter length:; nil without timestamps.
+  static func isLasting(count: Int, length: Duration?) -> Bool {
     length.map { count >= countMinimum && $0 >= Thresholds.stall } ?? (count >= untimedCountMinimum)
   }
 
   /// Whether it is worth reporting even though progress resumed.
   var isLongAlthoughEnded: Bool {
-    count >= Self.countMinimum && first.bounds(to: last).lower.value ?? 0 >= Thresholds.settling
+    count >= Self.countMinimum && first.bounds(to: last).least.isAtLeast(Thresholds.settling)
   }
 
   /// In nanoseconds; nil without timestamps.
-  package var length: Int64? { first.duration(to: last).value }
+  package var length: Duration? { first.duration(to: last) }
 
   package var lines: [SourcePosition] { [first.position, last.position].uniqued }
 

@@ -50,7 +50,7 @@ package struct Segment {
     var sendings = 0
     var heartbeats = 0
     @OutOfLine var lastSending: Stamp?
-    @OutOfLine var silence: (duration: Int64, from: Stamp, to: Stamp)?
+    @OutOfLine var silence: (duration: Duration, from: Stamp, to: Stamp)?
   }
 
   /// The servers that replied to this server as their leader.
@@ -59,7 +59,7 @@ package struct Segment {
   /// The number of sent messages without entries; if none is logged, a leader that seems silent may have sent heartbeats.
   package var heartbeats: Int { traffic.first?.heartbeats ?? 0 }
   /// The longest interval between two sent messages.
-  package var silence: (duration: Int64, from: Stamp, to: Stamp)? { traffic.first?.silence }
+  package var silence: (duration: Duration, from: Stamp, to: Stamp)? { traffic.first?.silence }
 
   init(isUp: Bool, role: Role? = nil, term: Term? = nil, leader: ServerID? = nil, at stamp: Stamp) {
     self.isUp = isUp
@@ -129,8 +129,8 @@ package struct Segment {
   mutating func noteSending(_ stamp: Stamp) {
     if traffic.isEmpty { traffic = [Traffic()] }
     traffic[0].sendings += 1
-    if let last = traffic[0].lastSending, let duration = last.duration(to: stamp).value,
-      duration > traffic[0].silence?.duration ?? 0
+    if let last = traffic[0].lastSending, let duration = last.duration(to: stamp),
+      duration > traffic[0].silence?.duration ?? .zero
     {
       traffic[0].silence = (duration, last, stamp)
     }

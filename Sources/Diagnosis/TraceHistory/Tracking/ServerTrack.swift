@@ -172,7 +172,7 @@ package struct ServerTrack {
     if symptom == .closed, let current {
       sign.isPrompt =
         !current.isCampaigning
-        && (role == nil || current.begin.duration(to: stamp).value ?? 0 > Thresholds.jitter)
+        && (role == nil || current.begin.duration(to: stamp).isOver(Thresholds.jitter))
     }
     troubles.add(sign, eventCount: eventCount)
     if report.trouble != .panic, report.trouble != .electionTimeout, stamp.time.isKnown, !segments.isEmpty {

@@ -11,11 +11,11 @@ package struct Sign {
   package var reports = 1
   /// The sum of the counts in these lines; of tallies, the last count.
   package var count = 0
-  /// The longest duration that they report, in nanoseconds, and its line.
-  package var longest: Int64?
+  /// The longest duration that they report, and its line.
+  package var longest: Duration?
   package var longestAt: Stamp
-  /// For how long the first line says that the peer had not responded, in nanoseconds.
-  let silence: Int64?
+  /// For how long the first line says that the peer had not responded.
+  let silence: Duration?
   package var index: LogIndex?
   /// The program's own words in the latest report.
   package var detail: NameID?
@@ -28,14 +28,14 @@ package struct Sign {
     (trouble, peer) = (report.trouble, report.peer.value)
     (first, last, longestAt) = (stamp, stamp, stamp)
     (count, index, detail) = (report.count.value ?? 0, report.index.value, report.detail.value)
-    longest = report.duration.value.map { Int64(clamping: $0) }
+    longest = report.duration.value.map { .nanoseconds(Int64(clamping: $0)) }
     silence = report.trouble == .peerUnreachable ? longest : nil
   }
 
   /// From the first line to the last, by the server's own clock; nil without timestamps.
   package var period: Interval? {
     guard let begin = first.time.value, let end = last.time.value else { return nil }
-    return Interval(begin.nanoseconds, end.nanoseconds)
+    return Interval(begin, end)
   }
 
   var isLinkFailure: Bool { trouble == .peerUnreachable && peer != nil }
@@ -56,7 +56,7 @@ package struct Sign {
     }
     reports += later.reports
     count = later.votesNeeded ?? Int(clamping: Int128(count) + Int128(later.count))
-    if let duration = later.longest, duration > longest ?? -1 {
+    if let duration = later.longest, !longest.isAtLeast(duration) {
       (longest, longestAt) = (duration, later.longestAt)
     }
   }

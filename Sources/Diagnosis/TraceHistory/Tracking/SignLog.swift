@@ -82,12 +82,12 @@ extension Sign {
   /// Whether a line of the same kind reports the same occurrence, or another attempt to reach the peer.
   fileprivate func isRepeated(by next: Sign) -> Bool {
     guard trouble != .electionTimeout, symptom == next.symptom,
-      let pause = last.duration(to: next.first).value
+      let pause = last.duration(to: next.first)
     else { return false }
     guard isLinkFailure else { return pause <= Thresholds.step }
     guard let length = symptom == .closed ? Thresholds.step : next.silence else {
       return pause <= Thresholds.redial
     }
-    return first.duration(to: next.first).value ?? .max <= length
+    return first.duration(to: next.first) ?? .unbounded <= length
   }
 }

@@ -11,7 +11,7 @@ package struct SnapshotTransfers {
     var (transfers, earlier) = receivers[receiver] ?? (Repetition(stamp), nil)
     let isSame =
       index != nil && index == earlier
-      || isReport && transfers.last.duration(to: stamp).value ?? .max < Thresholds.step
+      || isReport && transfers.last.duration(to: stamp).isUnder(Thresholds.step)
     if transfers.count == 0 || !isSame { transfers.count += 1 }
     transfers.last = stamp
     receivers[receiver] = (transfers, index ?? earlier)

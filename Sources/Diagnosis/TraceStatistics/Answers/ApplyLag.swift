@@ -23,7 +23,7 @@ struct ApplyLag {
       let server = group.symbols.canonical(stall.server)
       return ApplyStall(
         server: server, applied: stall.indices[0], commit: stall.indices[1], count: stall.count,
-        duration: DurationBounds(lower: Observed(stall.duration), clock: server), lines: stall.lines)
+        duration: DurationBounds(least: stall.duration, clock: server), lines: stall.lines)
     }
   }
 }

@@ -83,9 +83,9 @@ struct Campaigns {
       if !campaign.asked.isEmpty {
         // The end of the log may cut the requests short, unless errors follow later, or other lines show as many voters.
         let count = Set(campaign.asked + campaign.answered).count + 1
-        let due = campaign.begin.time.value.map { $0.nanoseconds &+ Thresholds.jitter } ?? .max
+        let due = campaign.begin.time.value.map { $0 + Thresholds.jitter } ?? .distantFuture
         let goesOn = (group.history(of: campaign.server)?.troubles ?? []).contains {
-          $0.last.time.value?.nanoseconds ?? .min > due
+          $0.last.time.value ?? .distantPast > due
         }
         let isWhole =
           goesOn || !campaign.answered.isEmpty || group.latest != nil && group.voters.count == count
@@ -146,10 +146,10 @@ struct Campaigns {
     // If no term ties a rejection to the campaign, one that is minutes away probably answers another campaign.
     let loyal = decisions.filter { decision in
       let distance =
-        campaign.begin.duration(to: decision.stamp).value ?? decision.stamp.duration(to: campaign.begin).value
+        campaign.begin.duration(to: decision.stamp) ?? decision.stamp.duration(to: campaign.begin)
       return decision.state.leader != nil && decision.state.leader != campaign.server
         && (decision.vote.term.isKnown || decision.state.term != nil
-          || distance ?? 0 <= 5 * Thresholds.longestTimeout)
+          || !distance.isOver(Thresholds.longestTimeout * 5))
     }
     if let known = loyal.first {
       return failure.blame(.leaderKnown, on: loyal.map(\.voter), at: [known.stamp])

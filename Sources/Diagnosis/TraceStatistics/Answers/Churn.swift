@@ -42,14 +42,14 @@ struct Churn {
   /// The changes per day, by the clock of the server that shows the new leader; empty unless some log spans more than a day.
   private var days: [DailyLeaderChanges] {
     let spans = group.servers.compactMap { history in
-      history.last.flatMap { history.first?.duration(to: $0).value }
+      history.last.flatMap { history.first?.duration(to: $0) }
     }
-    guard spans.max() ?? 0 > Interval.day else { return [] }
-    let dated = changes.filter { $0.election.time != nil }
-    let days = Dictionary(grouping: dated) { ($0.election.time?.nanoseconds ?? 0) / Interval.day }
-    return days.sorted { $0.key < $1.key }.map { day, own in
-      DailyLeaderChanges(
-        day: WallTime(nanoseconds: day * Interval.day), total: own.count,
+    guard spans.max().isOver(.day) else { return [] }
+    let days = Dictionary(grouping: changes, by: \.election.time?.midnight)
+    return days.keys.compactMap(\.self).sorted().map { day in
+      let own = days[day, default: []]
+      return DailyLeaderChanges(
+        day: day, total: own.count,
         unplanned: own.count { !$0.reason.isPlanned }, lines: [own[0].election])
     }
   }
@@ -65,15 +65,15 @@ struct Churn {
           && !explained.contains($0.term)
       }.map(\.term))
     let timeouts = Set(group.campaigns.lazy.filter { $0.transferredBy == nil }.map(\.begin))
-    var waits: [Term: (duration: Int64, follower: ServerID, lines: [SourcePosition])] = [:]
+    var waits: [Term: (duration: Duration, follower: ServerID, lines: [SourcePosition])] = [:]
     for history in group.servers {
       // Find followers that heard from the leader at most once before their own timer fired.
       for segment in history.segments
       where segment.leaderTermIsShown && !segment.leads && segment.leaderSigns <= 1 {
         guard let term = segment.term, unexplained.contains(term), let end = segment.end,
           timeouts.contains(end),
-          let duration = segment.begin.duration(to: end).value,
-          duration <= waits[term]?.duration ?? options.stormWindow / 2
+          let duration = segment.begin.duration(to: end),
+          duration <= waits[term]?.duration ?? options.storm / 2
         else { continue }
         waits[term] = (duration, history.server, [segment.begin.position, end.position])
       }
@@ -83,7 +83,7 @@ struct Churn {
     return ChallengedLeaders(
       count: sorted.count, total: group.leaderTerms.count,
       duration: DurationBounds(
-        lower: .known(shortest.duration), upper: .known(longest.duration), clock: shortest.follower),
+        least: shortest.duration, most: longest.duration, clock: shortest.follower),
       lines: shortest.lines + longest.lines)
   }
 }

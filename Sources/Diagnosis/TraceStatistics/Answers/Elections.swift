@@ -63,12 +63,12 @@ struct Elections {
       server: widest?.server, count: total - led, total: total, first: lowest, last: highest,
       isNotable: total >= 10 && elections >= 3,
       lines: [widest?.joined.stamp, widest?.last.stamp].compactMap { $0?.position }.uniqued)
-    if let widest, let duration = widest.joined.stamp.duration(to: widest.end).value,
-      duration >= Interval.second, total > 1, case let first = max(widest.joined.term, lowest),
+    if let widest, let duration = widest.joined.stamp.duration(to: widest.end),
+      duration >= Duration.seconds(1), total > 1, case let first = max(widest.joined.term, lowest),
       widest.last.term > first
     {
-      terms.termsPerMinute = Double(widest.last.term.rawValue - first.rawValue) / (Double(duration) / 60e9)
-      terms.duration = DurationBounds(exactly: .known(duration), clock: widest.server)
+      terms.termsPerMinute = Double(widest.last.term.rawValue - first.rawValue) / (duration / .seconds(60))
+      terms.duration = DurationBounds(exactly: duration, clock: widest.server)
     }
     return terms
   }
@@ -115,7 +115,7 @@ struct Elections {
   }
 
   private func hasLasted(_ led: LeaderTerm) -> Bool {
-    led.begin.duration(to: led.last ?? led.begin).value ?? 0 > options.stormWindow / 3
+    led.begin.duration(to: led.last ?? led.begin).isOver(options.storm / 3)
   }
 
   private func storm() -> ElectionStorm? {
@@ -145,8 +145,8 @@ struct Elections {
       let segment = history.segments[i]
       var count = 1
       if case let step = term.rawValue - latest.rawValue, step > 1,
-        let time = latestRise?.duration(to: segment.begin).value,
-        step <= time / Thresholds.shortestTimeout
+        let time = latestRise?.duration(to: segment.begin),
+        Double(step) <= time / Thresholds.shortestTimeout
       {
         count = Int(step) - excused.count(between: latest, and: term)
       }
@@ -168,16 +168,16 @@ struct Elections {
     // A stable leader ends a storm.
     func isDense(_ i: Int) -> Bool {
       lasting.count(between: rises[i - 1].term, and: rises[i].term) == 0
-        && (rises[i - 1].stamp.duration(to: rises[i].stamp).value ?? 0) / Int64(rises[i].count)
-          <= options.stormWindow
+        && (rises[i - 1].stamp.duration(to: rises[i].stamp) ?? .zero) / rises[i].count
+          <= options.storm
     }
     var best: (from: Int, to: Int, count: Int)?
     var run: (from: Int, count: Int)?
     for to in rises.indices.dropFirst(2) {
       // Three consecutive terms span two intervals, so each term may take half of the window.
       let terms = rises[to - 1].count + rises[to].count
-      guard let time = rises[to - 2].stamp.duration(to: rises[to].stamp).value,
-        time / Int64(terms) <= options.stormWindow / 2, isDense(to - 1), isDense(to)
+      guard let time = rises[to - 2].stamp.duration(to: rises[to].stamp),
+        time / terms <= options.storm / 2, isDense(to - 1), isDense(to)
       else {
         run = nil
         continue

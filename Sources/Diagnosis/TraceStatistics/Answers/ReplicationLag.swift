@@ -45,7 +45,7 @@ struct ReplicationLag {
         guard transfers.count > most[receiver]?.count ?? 0 else { continue }
         let isLoop =
           transfers.count >= Self.loopMinimum
-          && (transfers.length ?? .max) / Int64(transfers.count - 1) <= Thresholds.snapshotLoop
+          && (transfers.length ?? .unbounded) / (transfers.count - 1) <= Thresholds.snapshotLoop
         most[receiver] = SnapshotSeries(
           server: receiver, count: transfers.count, lastIndex: index,
           duration: transfers.count > 1 ? transfers.duration(clock: history.server) : nil,

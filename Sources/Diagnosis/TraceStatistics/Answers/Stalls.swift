@@ -9,7 +9,7 @@ struct Stalls {
   /// A leader must log this many heartbeats before a silence is significant.
   private static let sendingMinimum = 20
   /// A silence is reported if it is this many times as long as the leader's mean interval.
-  private static let factor: Int64 = 20
+  private static let factor = 20.0
 
   let group: GroupRecord
 
@@ -21,22 +21,22 @@ struct Stalls {
     var wasShown = !reports.isEmpty
     for history in group.servers {
       for segment in history.segments where segment.leads && segment.heartbeats >= Self.sendingMinimum {
-        guard let duration = segment.begin.duration(to: segment.last).value else { continue }
+        guard let duration = segment.begin.duration(to: segment.last) else { continue }
         wasShown = true
-        let mean = duration / Int64(segment.sendings)
-        guard let silence = segment.silence, mean > 0, silence.duration / mean >= Self.factor,
+        let mean = duration / segment.sendings
+        guard let silence = segment.silence, mean > .zero, silence.duration / mean >= Self.factor,
           silence.duration >= Thresholds.usualTimeout, segment.end != nil,
-          silence.to.duration(to: segment.last).value.map({ $0 < Thresholds.step }) ?? false
+          silence.to.duration(to: segment.last).map({ $0 < Thresholds.step }) ?? false
         else { continue }
         findings.append(
           SilentLeader(
             server: history.server, term: segment.term, messages: segment.sendings,
-            duration: DurationBounds(exactly: .known(silence.duration), clock: history.server),
+            duration: DurationBounds(exactly: silence.duration, clock: history.server),
             lines: [silence.from.position, silence.to.position]))
       }
     }
     guard wasShown else { return .notObservable(.stalls, [.heartbeats, .slowness]) }
-    findings.sort { ($0.duration.lower.value ?? 0) > ($1.duration.lower.value ?? 0) }
+    findings.sort { ($0.duration.least ?? .zero) > ($1.duration.least ?? .zero) }
     return StatisticsAnswer(
       .stalls, reports, findings, missing: reports.isEmpty ? [.slowness] : group.missingLogs)
   }

@@ -8,12 +8,12 @@ import TraceCore
 /// for the configured one. Each duration uses one server's clock.
 struct Timers {
   /// The number of round trips, and of heartbeat intervals, that should fit into an election timeout.
-  private static let roundTripsPerTimeout: Int64 = 10
-  private static let heartbeatsPerTimeout: Int64 = 2
+  private static let roundTripsPerTimeout = 10
+  private static let heartbeatsPerTimeout = 2
   /// The fewest samples that give a meaningful median.
   private static let sampleMinimum = 3
   /// Timeouts that differ by less than a twentieth are not drawn from a useful range.
-  private static let spreadDivisor: Int64 = 20
+  private static let spreadDivisor = 20
 
   let group: GroupRecord
 
@@ -21,7 +21,7 @@ struct Timers {
     let settings = group.servers.compactMap(setting)
     // A recorder logs a vote request when it leaves, which may be long after the timer fired.
     let timers = group.progress == nil ? group.servers.compactMap(electionTimer) : []
-    let timeout = settings.map(\.timeout).min() ?? timers.compactMap(\.duration.lower.value).min()
+    let timeout = settings.map(\.timeout).min() ?? timers.compactMap(\.duration.least).min()
     let measures = group.servers.flatMap {
       [any Fact](joining: heartbeats(of: $0, timeout).asList, roundTrips(of: $0, timeout).asList)
     }
@@ -35,7 +35,7 @@ struct Timers {
 
   private func setting(of history: ServerRecord) -> TimerSetting? {
     history.troubles.last { $0.trouble == .electionTimeout && $0.longest != nil }.map {
-      TimerSetting(server: history.server, timeout: $0.longest ?? 0, lines: [$0.longestAt.position])
+      TimerSetting(server: history.server, timeout: $0.longest ?? .zero, lines: [$0.longestAt.position])
     }
   }
 
@@ -53,7 +53,7 @@ struct Timers {
     else { return nil }
     return IdenticalTimeouts(
       servers: regular.map(\.server), count: lengths.count,
-      duration: DurationBounds(lower: .known(shortest), upper: .known(longest), clock: regular[0].server),
+      duration: DurationBounds(least: shortest, most: longest, clock: regular[0].server),
       lines: regular[0].waits[0].lines)
   }
 
@@ -75,7 +75,7 @@ struct Timers {
         next.term?.rawValue == term.rawValue &+ (one.isPreVote ? 0 : 1)
       else { return nil }
       return Interval(one.begin, next.begin)
-    }.filter { $0.length > 0 }.sorted { $0.length < $1.length }
+    }.filter { $0.length > .zero }.sorted { $0.length < $1.length }
   }
 
   private func electionTimer(of history: ServerRecord) -> ElectionTimeouts? {
@@ -84,11 +84,11 @@ struct Timers {
     return ElectionTimeouts(
       server: history.server, count: waits.count,
       duration: DurationBounds(
-        lower: .known(shortest.length), upper: .known(longest.length), clock: history.server),
+        least: shortest.length, most: longest.length, clock: history.server),
       lines: (shortest.lines + longest.lines).uniqued)
   }
 
-  private func heartbeats(of history: ServerRecord, _ timeout: Int64?) -> HeartbeatInterval? {
+  private func heartbeats(of history: ServerRecord, _ timeout: Duration?) -> HeartbeatInterval? {
     let intervals = history.works.reduce(into: Durations()) { $0.add($1.heartbeatIntervals) }
     guard intervals.count >= Self.sampleMinimum, let line = history.works.compactMap(\.lastHeartbeat).last
     else { return nil }
@@ -102,7 +102,7 @@ struct Timers {
   /// The median time from RequestVote to its reply, which includes the voter's disk write.
   ///
   /// Pre-votes are left out, because their replies do not identify the round.
-  private func roundTrips(of history: ServerRecord, _ timeout: Int64?) -> VoteRoundTrip? {
+  private func roundTrips(of history: ServerRecord, _ timeout: Duration?) -> VoteRoundTrip? {
     var asked: [ServerID: Milestone] = [:]
     var trips: [Interval] = []
     for milestone in history.milestones {
@@ -116,7 +116,7 @@ struct Timers {
     guard !trips.isEmpty else { return nil }
     let median = trips.sorted { $0.length < $1.length }[(trips.count - 1) / 2]
     let isSlow =
-      trips.count >= Self.sampleMinimum && median.length > (timeout ?? .max) / Self.roundTripsPerTimeout
+      trips.count >= Self.sampleMinimum && median.length > (timeout ?? .unbounded) / Self.roundTripsPerTimeout
     return VoteRoundTrip(
       server: history.server, count: trips.count, median: median.length,
       tooShortTimeout: isSlow ? timeout : nil,
@@ -124,7 +124,7 @@ struct Timers {
   }
 
   /// Each server's longest delay that exceeded its last logged election timeout, or `timeout` if it logged none.
-  private func troubles(longerThan timeout: Int64) -> [LongDelay] {
+  private func troubles(longerThan timeout: Duration) -> [LongDelay] {
     group.servers.compactMap { history in
       var setting = timeout
       var worst: LongDelay?
@@ -132,7 +132,7 @@ struct Timers {
         guard let length = sign.longest else { continue }
         if sign.trouble == .electionTimeout { setting = length }
         guard [.slowDisk, .stalled, .lateHeartbeat].contains(sign.trouble),
-          length > max(setting, worst?.length ?? 0)
+          length > max(setting, worst?.length ?? .zero)
         else { continue }
         worst = LongDelay(
           server: history.server, trouble: sign.trouble, length: length, timeout: setting,
@@ -144,12 +144,12 @@ struct Timers {
 
   /// The time between two lines of one server.
   private struct Interval {
-    var length: Int64
+    var length: Duration
     var lines: [SourcePosition]
 
     /// Fails if the lines have no timestamps or only whole seconds, which are too coarse for timers.
     init?(_ begin: Stamp, _ end: Stamp) {
-      guard let length = begin.duration(to: end).value, begin.delayMaximum == 0 || end.delayMaximum == 0
+      guard let length = begin.duration(to: end), begin.delayMaximum == .zero || end.delayMaximum == .zero
       else { return nil }
       self.length = length
       lines = [begin.position, end.position]

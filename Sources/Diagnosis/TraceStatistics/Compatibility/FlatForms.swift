@@ -70,7 +70,7 @@ extension FlatForm {
       Finding(
         kind: .ledBefore, others: $0.witness.asList, term: $0.witnessTerm, earlierTerm: $0.term,
         possibleTerms: $0.possibleTerms, reason: $0.isLost ? $0.reason?.flat : .followed,
-        duration: $0.timeWithoutLeader, longest: $0.silence, by: $0.disruptor?.server,
+        duration: $0.timeWithoutLeader, longest: $0.silence?.nanoseconds, by: $0.disruptor?.server,
         detail: $0.disruptor?.suffrage)
     },
     FlatForm(UnnamedLeader.self) {
@@ -97,8 +97,9 @@ extension FlatForm {
       Finding(
         kind: .troubleBefore, others: fact.problem.peers, term: fact.nextTerm, earlierTerm: fact.endedTerm,
         count: fact.problem.reports,
-        duration: fact.distance.map { DurationBounds(exactly: .known($0), clock: fact.problem.server) },
-        trouble: fact.problem.trouble, longest: fact.problem.longest, detail: fact.problem.detail)
+        duration: fact.distance.map { DurationBounds(exactly: $0, clock: fact.problem.server) },
+        trouble: fact.problem.trouble, longest: fact.problem.longest?.nanoseconds, detail: fact.problem.detail
+      )
     },
   ]
 
@@ -106,7 +107,7 @@ extension FlatForm {
     FlatForm(ReportedProblem.self) {
       Finding(
         kind: .troubled, others: $0.peers, index: $0.index, count: $0.reports, total: $0.total,
-        trouble: $0.trouble, longest: $0.longest, detail: $0.detail)
+        trouble: $0.trouble, longest: $0.longest?.nanoseconds, detail: $0.detail)
     },
     FlatForm(ServerPanic.self) {
       Finding(
@@ -130,7 +131,7 @@ extension FlatForm {
       Finding(
         kind: .clockOffset, others: [$0.reference],
         duration: DurationBounds(
-          lower: .known($0.bounds.lowerBound), upper: .known($0.bounds.upperBound), clock: $0.reference))
+          least: $0.bounds.lowerBound, most: $0.bounds.upperBound, clock: $0.reference))
     },
   ]
 
@@ -156,8 +157,8 @@ extension FlatForm {
     FlatForm(CommitTimes.self) {
       Finding(
         kind: .commitLatency, index: $0.slowestIndex, count: $0.count,
-        duration: DurationBounds(lower: .known($0.median), upper: .known($0.maximum), clock: $0.server),
-        quantile99: $0.quantile99)
+        duration: DurationBounds(least: $0.median, most: $0.maximum, clock: $0.server),
+        quantile99: $0.quantile99.nanoseconds)
     },
     FlatForm(CommitStall.self) {
       Finding(
@@ -205,7 +206,7 @@ extension FlatForm {
   ]
 
   private static let timers: [FlatForm] = [
-    FlatForm(TimerSetting.self) { Finding(kind: .timerSetting, timeout: $0.timeout) },
+    FlatForm(TimerSetting.self) { Finding(kind: .timerSetting, timeout: $0.timeout.nanoseconds) },
     FlatForm(ElectionTimeouts.self) { Finding(kind: .electionTimer, count: $0.count, duration: $0.duration) },
     FlatForm(IdenticalTimeouts.self) {
       Finding(kind: .identicalTimeouts, others: $0.servers, count: $0.count, duration: $0.duration)
@@ -216,15 +217,19 @@ extension FlatForm {
     FlatForm(HeartbeatInterval.self) {
       Finding(
         kind: .heartbeatTimer, count: $0.count,
-        duration: DurationBounds(exactly: .known($0.median), clock: $0.server), timeout: $0.tooShortTimeout)
+        duration: DurationBounds(exactly: $0.median, clock: $0.server),
+        timeout: $0.tooShortTimeout?.nanoseconds)
     },
     FlatForm(VoteRoundTrip.self) {
       Finding(
         kind: .roundTrip, count: $0.count,
-        duration: DurationBounds(exactly: .known($0.median), clock: $0.server), timeout: $0.tooShortTimeout)
+        duration: DurationBounds(exactly: $0.median, clock: $0.server),
+        timeout: $0.tooShortTimeout?.nanoseconds)
     },
     FlatForm(LongDelay.self) {
-      Finding(kind: .slowerThanTimer, timeout: $0.timeout, trouble: $0.trouble, longest: $0.length)
+      Finding(
+        kind: .slowerThanTimer, timeout: $0.timeout.nanoseconds, trouble: $0.trouble,
+        longest: $0.length.nanoseconds)
     },
   ]
 
@@ -254,7 +259,7 @@ extension FlatForm {
       case .backwardTimes(let count, let step):
         Finding(
           kind: .timeWentBack, count: count,
-          duration: flaw.subject.map { DurationBounds(upper: .known(step), clock: $0) })
+          duration: flaw.subject.map { DurationBounds(least: nil, most: step, clock: $0) })
       case .wholeSeconds: Finding(kind: .wholeSeconds)
       case .withoutTimes: Finding(kind: .withoutTimes)
       }

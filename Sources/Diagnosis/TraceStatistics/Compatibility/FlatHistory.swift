@@ -43,6 +43,6 @@ extension ClusterHistory.Outage {
       kind: .noLeaderUntil, others: previous.asList.map(\.leader), term: next.term,
       earlierTerm: previous?.term, turn: next.resets > 0 ? next.resets : nil,
       reason: endsWithCommit ? .firstCommit : .firstSign, duration: proven, unaware: unaware,
-      estimate: assumedMaximum)
+      estimate: assumedMaximum?.nanoseconds)
   }
 }

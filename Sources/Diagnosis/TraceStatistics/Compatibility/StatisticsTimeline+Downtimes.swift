@@ -6,15 +6,16 @@ extension StatisticsTimeline {
     var result = self
     for (i, lane) in lanes.enumerated() where hasTimes {
       let periods = timelines[.server(lane.server)]?.periods ?? []
+      let shift = Duration.nanoseconds(shifts[i])
       result.lanes[i].spans = lane.spans.enumerated().flatMap { place, span -> [Span] in
         let isLast = place == lane.spans.count - 1
-        guard let end = span.end.time.value.map({ $0.nanoseconds &+ shifts[i] }), span.state != .down,
-          isLast || span.state == .unknown, let begin = span.begin.time.value?.nanoseconds,
-          case let gap = isLast ? Interval(end, .max) : Interval(begin &+ shifts[i], end),
+        guard let end = span.end.time.value.map({ $0 + shift }), span.state != .down,
+          isLast || span.state == .unknown, let begin = span.begin.time.value,
+          case let gap = isLast ? Interval(end, .distantFuture) : Interval(begin + shift, end),
           let down = periods.overlapping(gap).first(where: { $0.condition == .down }), let line = down.line
         else { return [span] }
         let bounds = [max(down.during.begin, gap.begin), down.during.end].map {
-          Stamp(position: line, time: .known(WallTime(nanoseconds: $0 &- shifts[i])))
+          Stamp(position: line, time: .known($0 - shift))
         }
         var (unknown, rest) = (span, span)
         (unknown.state, unknown.begin, unknown.end) = (.unknown, isLast ? span.end : span.begin, bounds[0])

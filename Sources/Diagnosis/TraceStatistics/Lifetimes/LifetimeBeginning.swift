@@ -8,9 +8,7 @@ package struct LifetimeBeginning: Fact {
   package var lines: [SourcePosition]
 
   init(_ lifetime: ClusterLifetime) {
-    let beginnings = lifetime.beginnings.sorted {
-      $0.position.time?.nanoseconds ?? 0 < $1.position.time?.nanoseconds ?? 0
-    }
+    let beginnings = lifetime.beginnings.sorted(byTime: \.position.time)
     (origin, number) = (lifetime.origin, lifetime.number)
     (servers, lines) = (beginnings.map(\.server).uniqued, beginnings.map(\.position))
   }

@@ -22,6 +22,9 @@ package struct ClusterCourse: Sendable {
   /// The last phase of each cluster of the input, apart from the others.
   private let ownPhases: [GroupID: Phase]
 
+  /// The time of the first line of any log; nil without timestamps.
+  package var firstTime: WallTime? { clusters.flatMap(\.datedLogs).map(\.during.begin).min() }
+
   /// What a report is about: the chosen period, or else the end of the logs.
   package var phase: Phase { chosenPhase ?? phases[phases.count - 1] }
 
@@ -57,7 +60,10 @@ package struct ClusterCourse: Sendable {
     let blindness: Phase.Blindness? = open.isPaste ? .paste : statistics.mayShowLostPeer ? nil : .format
     // The past of a server that is on its own is that of the cluster which it failed to join.
     let joined = open.incidents.first?.isStray == true ? clusters.max { $0.logs.count < $1.logs.count } : nil
-    (phases, faults) = Self.phases(endingWith: last, of: joined ?? group, among: all, blindness, symbols)
+    (phases, faults) =
+      !last.isDated
+      ? ([last], last.faults)
+      : Self.phases(endingWith: last, of: joined ?? group, among: all, blindness, symbols)
     bounds = statistics.period
     guard bounds.until != nil else { return }
     chosenPhase = Self.phase(of: statistics.period, group, clusters, open, blindness)
@@ -83,9 +89,9 @@ package struct ClusterCourse: Sendable {
     endingWith last: Phase, of main: StatisticsReport.Group, among all: [StatisticsReport.Group],
     _ blindness: Phase.Blindness?, _ symbols: TraceSymbols
   ) -> (phases: [Phase], faults: [ClusterFault]) {
-    var (phases, faults) = ([last], last.during.end == 0 ? last.faults : [])
+    var (phases, faults) = ([last], [ClusterFault]())
     var lifetime: StatisticsReport.Group? = main
-    while let group = lifetime, let ledger = group.ledger, last.during.end != 0 {
+    while let group = lifetime, let ledger = group.ledger {
       let isLast = group.group == main.group
       let sweep = PhaseSweep(group, ledger, open: isLast ? last.faults : [], blindness: blindness)
       if isLast, let change = sweep.lastChange {
@@ -93,7 +99,7 @@ package struct ClusterCourse: Sendable {
       }
       phases = sweep.phases(until: phases[0].during.begin) + phases
       faults = sweep.faults + faults
-      let predecessor = symbols.lifetimes.beginning(of: group.group)?.predecessor
+      let predecessor = symbols.run.lifetimes.beginning(of: group.group)?.predecessor
       lifetime = all.first { $0.group == predecessor }
     }
     return (phases, faults)
@@ -103,8 +109,8 @@ package struct ClusterCourse: Sendable {
     of period: Period, _ group: StatisticsReport.Group, _ clusters: [StatisticsReport.Group],
     _ open: OpenFindings, _ blindness: Phase.Blindness?
   ) -> Phase {
-    let end = period.until?.nanoseconds ?? open.end
-    var phase = Phase(during: Interval(period.since?.nanoseconds ?? min(group.firstTime, end), end))
+    let end = period.until ?? open.end ?? group.firstTime
+    var phase = Phase(during: Interval(period.since ?? min(group.firstTime, end), end))
     let incidents = open.incidents + open.pastIncidents.filter { !$0.isPlanned && !$0.isSymptom }
     if let worst = incidents.min(by: { $0.impact < $1.impact }) {
       let outages = worst.effects.filter { [.noLeader, .noQuorum, .refusesWrites].contains($0.kind) }

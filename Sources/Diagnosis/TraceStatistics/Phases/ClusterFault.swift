@@ -34,10 +34,13 @@ package struct ClusterFault: Sendable {
   package let effect: Effect
   /// Empty for a fault of the whole cluster.
   package let servers: [Party]
-  /// On the common clock; 0 without timestamps.
-  package var began: Int64
+  /// On the common clock; nil if the lines that show it have no timestamps.
+  package var began: WallTime?
   /// Nil if it is open when the logs end.
-  package var ended: Int64?
+  package var ended: WallTime?
+
+  /// The time in which it may have held; an end that is unknown or not reached is open.
+  package var during: Interval { Interval(began ?? .distantPast, ended ?? .distantFuture) }
 
   package var incident: Incident? { if case .incident(let incident) = evidence { incident } else { nil } }
 
@@ -52,7 +55,7 @@ package struct ClusterFault: Sendable {
 }
 
 extension ClusterFault {
-  init(_ evidence: Evidence, in group: GroupID, of servers: [Party] = [], since began: Int64) {
+  init(_ evidence: Evidence, in group: GroupID, of servers: [Party] = [], since began: WallTime?) {
     self.init(evidence: evidence, group: group, effect: .impairs, servers: servers, began: began)
   }
 
@@ -69,7 +72,7 @@ extension ClusterFault {
       evidence: .incident(incident), group: group, effect: isOut || lacksVoters ? .takesOut : .impairs,
       servers: lacksVoters
         ? missing.uniqued : isOfCulprits ? incident.culprits : incident.victims,
-      began: incident.period.lowerBound)
+      began: incident.period?.begin)
   }
 
   /// One fault for each server that an incident takes out, because they may have failed one after the other.

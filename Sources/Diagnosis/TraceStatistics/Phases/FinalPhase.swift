@@ -15,8 +15,10 @@ struct FinalPhase {
   /// It begins with the latest of its faults, or of the leadership.
   var phase: Phase {
     let faults = faults
-    let begin = (faults.map(\.began) + (group.leader?.during.begin).asList).max()
-    var phase = Phase(during: Interval(min(begin ?? group.firstTime, open.end), open.end))
+    let begin = (faults.compactMap(\.began) + (group.leader?.during.begin).asList).max()
+    let end = open.end ?? group.firstTime
+    var phase = Phase(during: Interval(min(begin ?? group.firstTime, end), end))
+    phase.isDated = open.end != nil
     phase.voters = ledger.current(.voters).first?.says.subjects
     phase.learners = group.members(at: nil)?.learners ?? []
     (phase.leader, phase.faults, phase.isShutDown, phase.blindness) = (leader, faults, isShutDown, blindness)
@@ -55,7 +57,7 @@ struct FinalPhase {
     if let claim = own ?? other, let server = claim.subject {
       return .server(server, claim.says.term, isGuess: claim.isGuess)
     }
-    return ledger.current(.hasLeader).isEmpty ? .unknown : .unnamed
+    return !ledger.holds(.hasLeader) ? .unknown : .unnamed
   }
 
   private var blindness: Phase.Blindness? {
@@ -79,7 +81,7 @@ struct FinalPhase {
 
   /// The lack of a leader that is too short, or too little explained, for an incident.
   private var faultWithoutIncident: ClusterFault? {
-    let lacking = ledger.current(.lacksLeader).filter { ledger.current(.removed, about: $0.subject).isEmpty }
+    let lacking = ledger.current(.lacksLeader).filter { !ledger.holds(.removed, about: $0.subject) }
     if let rise = ledger.all(.termRose).first, group.leader?.isGuess != false, open.isRecent(rise.during.end)
     {
       return ClusterFault(.frequentElections(rise), in: group.group, since: rise.during.begin)
@@ -122,7 +124,8 @@ struct FinalPhase {
       }
     }
     let warnings = named.flatMap(lacksLeader)
-    guard named.count > 1, let since = warnings.map(\.evidence.latest).min() else { return nil }
+    guard named.count > 1, !warnings.isEmpty else { return nil }
+    let since = warnings.compactMap(\.evidence.latest).min()
     return ClusterFault(
       .groupsWithoutLeader(warnings.map(\.group).uniqued, among: named.count), in: group.group, since: since)
   }
@@ -130,13 +133,14 @@ struct FinalPhase {
 
 extension StatisticsReport.Group {
   /// The time of the first line of any log.
-  var firstTime: Int64 { logs.map(\.during.begin).min() ?? 0 }
+  var firstTime: WallTime { logs.map(\.during.begin).min() ?? Interval.withoutClock.begin }
 
   /// The members at a time of their own lines, or at the end; nil if the logs do not show who votes.
-  func members(at time: Int64?) -> (voters: [Party], learners: [Party])? {
+  func members(at time: WallTime?) -> (voters: [Party], learners: [Party])? {
     guard let last = history.finalState.voters else { return nil }
     let changes = history.membershipChanges
-    let count = time.map { time in changes.partitioningIndex { $0.lines.latest > time } } ?? changes.count
+    let count =
+      time.map { time in changes.partitioningIndex { $0.lines.latest.isAfter(time) } } ?? changes.count
     let kinds = Dictionary(changes[..<count].map { ($0.server, $0.kind) }) { $1 }
     let next = Dictionary(changes[count...].map { ($0.server, $0.kind) }) { first, _ in first }
     var (voters, learners): ([Party], [Party]) = ([], [])

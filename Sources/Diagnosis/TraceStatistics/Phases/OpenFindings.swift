@@ -1,4 +1,4 @@
-import TraceCore
+package import TraceCore
 
 /// The incidents, warnings and errors of all clusters, divided into those that are open when the logs end, and history.
 ///
@@ -18,14 +18,14 @@ package struct OpenFindings: Sendable {
   /// The errors at the end of the logs that belong to no incident.
   package private(set) var errors: [Problem] = []
 
-  /// The time of the last line on the common clock; 0 without timestamps.
-  package let end: Int64
+  /// The time of the last line on the common clock; nil without timestamps.
+  package let end: WallTime?
   package let isPaste: Bool
 
   /// - Parameter warnings: those that no incident explains.
   init(_ statistics: StatisticsReport, warnings: [ClusterWarning]) {
     let clusters = statistics.clusters
-    end = clusters.compactMap { $0.ledger?.timelines.end }.max() ?? 0
+    end = clusters.compactMap { $0.ledger?.timelines.end }.max()
     isPaste = clusters.allSatisfy { $0.situation?.paste != nil }
     var open: [Incident] = []
     for group in clusters {
@@ -40,9 +40,10 @@ package struct OpenFindings: Sendable {
     errors = clusters.filter { !$0.history.isReplaced }.flatMap(openErrors)
   }
 
-  /// A time of 0 is unknown, and may be recent.
-  package func isRecent(_ time: Int64, within span: Int64 = Thresholds.silence) -> Bool {
-    time == 0 || Interval(min(time, end), end).length <= span
+  /// An unknown time may be recent.
+  package func isRecent(_ time: WallTime?, within span: Duration = Thresholds.silence) -> Bool {
+    guard let time, let end else { return true }
+    return end - time <= span
   }
 
   private func isOpen(_ incident: Incident, in group: StatisticsReport.Group) -> Bool {
@@ -54,7 +55,7 @@ package struct OpenFindings: Sendable {
     guard !incident.isOngoing else { return true }
     let removed = group.ledger?.current(.removed).compactMap(\.subject) ?? []
     if !incident.victims.isEmpty, incident.victims.allSatisfy(removed.contains) { return false }
-    guard isPaste || isRecent(incident.period.upperBound) else { return false }
+    guard isPaste || isRecent(incident.period?.end) else { return false }
     guard let leader = group.leader else {
       let isSucceeded = incident.evidence.all(Failover.self).contains { $0.end.successor != nil }
       let isOvertaken = group.incidents.first.map { $0.isOngoing && !$0.isVague && !$0.isPlanned } == true
@@ -62,23 +63,23 @@ package struct OpenFindings: Sendable {
         && (!incident.isEndShown || [.leaderChange, .lostState].contains(incident.impact))
     }
     if incident.impact == .none, !incident.isSign,
-      isRecent(incident.period.upperBound, within: Thresholds.retry)
+      isRecent(incident.period?.end, within: Thresholds.retry)
     {
       return true
     }
     return !incident.isEndShown && !incident.isRoutine && incident.impact != .leaderChange
-      && (incident.cause?.isPermanent == true || isPaste && incident.period.upperBound >= leader.during.begin)
+      && (incident.cause?.isPermanent == true || isPaste && incident.interval.end >= leader.during.begin)
   }
 
   /// A removal is a fault only for a server that still tries to take part, or whose log is all there is.
   private func stillTakesPart(after removal: Incident, in group: StatisticsReport.Group) -> Bool {
     let keepsTrying = removal.evidence.all(Problem.self).contains {
       $0.cause == removal.cause && isRecent($0.lines.latest, within: Thresholds.retry)
-        && $0.lines.latest &- removal.period.lowerBound > Thresholds.shutdown
+        && $0.lines.latest.isAfter(removal.interval.begin + Thresholds.shutdown)
     }
     // A server that is started after its removal was meant to run.
     let wasStarted = (group.ledger?.all(.started) ?? []).contains {
-      $0.says.subjects == removal.victims && $0.during.begin > removal.period.lowerBound
+      $0.says.subjects == removal.victims && $0.during.begin > removal.interval.begin
         && isRecent($0.during.begin)
     }
     return keepsTrying || wasStarted || group.logs.compactMap(\.subject).allSatisfy(removal.victims.contains)
@@ -91,13 +92,13 @@ package struct OpenFindings: Sendable {
     guard let situation = group.situation, !situation.evictions.isEmpty, !servers.isEmpty,
       case let own = group.incidents.filter({ $0.victims == servers }),
       let removal = own.first(where: { $0.impact == .removed && $0.isOngoing }),
-      case let removed = removal.period.lowerBound, isRecent(removed, within: Thresholds.recurrence),
+      case let removed = removal.interval.begin, isRecent(removed, within: Thresholds.recurrence),
       situation.evictions.contains(where: { Interval($0, removed).length <= Thresholds.reaction }),
       !situation.plannedChanges.contains(where: { $0.kind == .replacement(of: servers[0]) })
     else { return nil }
     let faults = own.filter {
-      !$0.isPlanned && [.down, .cutOff].contains($0.impact) && $0.period.lowerBound < removed
-        && $0.period.upperBound >= removed &- Thresholds.reaction
+      !$0.isPlanned && [.down, .cutOff].contains($0.impact) && $0.interval.begin < removed
+        && $0.interval.end >= removed - Thresholds.reaction
     }
     return faults.isEmpty ? nil : faults + [removal]
   }
@@ -139,10 +140,10 @@ package struct OpenFindings: Sendable {
   }
 
   /// An election ends the trouble before it, unless the trouble is that there are so many, or that a follower is stuck.
-  private func outlasts(_ warning: ClusterWarning, electionAt elected: Int64) -> Bool {
+  private func outlasts(_ warning: ClusterWarning, electionAt elected: WallTime) -> Bool {
     let (kind, last) = (warning.kind, warning.evidence.latest)
     let isStall = kind.category == .noProgress
-    let isAfterElection = last != 0 && last > elected &+ Thresholds.reaction
+    let isAfterElection = last.isAfter(elected + Thresholds.reaction)
     return kind != .leaderCrashes && (kind == .leaderChurn || isStall || isAfterElection)
       && (isPaste || isRecent(last, within: isStall ? Thresholds.retry : Thresholds.present))
   }
@@ -156,12 +157,12 @@ package struct OpenFindings: Sendable {
       }
     }
     // Servers log errors until they have found a new leader, or have caught up with a recovery.
-    let settled = interventions.map(\.evidence.latest).reduce(elected, max) &+ Thresholds.settling
+    let settled = interventions.compactMap(\.evidence.latest).reduce(elected, max) + Thresholds.settling
     return all.filter { problem in
       let last = problem.lines.latest
       let isRepeated = problem.count >= Thresholds.repetitions && isRecent(last, within: Thresholds.present)
       // Beside a leader, the diagnosis has found an error with a known cause to have no effect.
-      return problem.level >= .error && problem.cause == nil && (last == 0 || last > settled)
+      return problem.level >= .error && problem.cause == nil && !last.isAtOrBefore(settled)
         && (isPaste || isRepeated)
     }
   }
@@ -188,9 +189,12 @@ extension StatisticsReport.Group {
 
   /// One claim for each server that has a log.
   package var logs: [Claim] { ledger?.all(.logShows) ?? [] }
+
+  /// The same, or none if the logs have no timestamps.
+  package var datedLogs: [Claim] { ledger?.isDated == true ? logs : [] }
 }
 
 extension [SourcePosition] {
-  /// The latest timestamp in nanoseconds; 0 if there is none.
-  package var latest: Int64 { compactMap { $0.time?.nanoseconds }.max() ?? 0 }
+  /// The latest timestamp; nil if there is none.
+  package var latest: WallTime? { compactMap(\.time).max() }
 }

@@ -45,8 +45,10 @@ package struct Phase: Sendable {
     case unexplained
   }
 
-  /// On the common clock; both ends are 0 without timestamps.
+  /// On the common clock; it tells no time unless `isDated`.
   package var during: Interval
+  /// Whether the logs have timestamps.
+  package var isDated = true
   /// Nil if the logs do not show who votes.
   package var voters: [Party]?
   package var learners: [Party] = []

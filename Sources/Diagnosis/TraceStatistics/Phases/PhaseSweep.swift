@@ -10,7 +10,7 @@ struct PhaseSweep {
   let faults: [ClusterFault]
   private let doubts: [Doubt]
   /// The times at which the leader changed, in order.
-  private var leaders: [(time: Int64, leader: Phase.Leader)] = []
+  private var leaders: [(time: WallTime, leader: Phase.Leader)] = []
 
   /// - Parameters:
   ///   - open: the faults of the last phase, which began earlier.
@@ -18,7 +18,7 @@ struct PhaseSweep {
   init(_ group: StatisticsReport.Group, _ ledger: Ledger, open: [ClusterFault], blindness: Phase.Blindness?) {
     (self.group, self.blindness) = (group, blindness)
     let ended = Self.endedFaults(in: group, ledger).map { Self.covering($0, ledger) }
-    faults = (ended + open.flatMap { $0.parts(ledger) }).sorted { $0.began < $1.began }
+    faults = (ended + open.flatMap { $0.parts(ledger) }).sorted(byTime: \.began)
     doubts = Self.doubts(in: ledger, between: faults)
     let ends = ledger.all(.leadershipEnded).filter { $0.fact is ClusterHistory.LeadershipEnd }
     let endings = Dictionary(ends.map { ($0.says.count, $0.during.begin) }) { first, _ in first }
@@ -32,15 +32,15 @@ struct PhaseSweep {
       // A process may start long before its first line about Raft shows that it no longer leads.
       let office = Interval(elected.during.begin, endings[place] ?? elected.during.begin)
       let crash = ledger.all(.down, about: elected.says.subjects[0], during: office).first {
-        $0.during.begin > office.begin && $0.during.length == 0
+        $0.during.begin > office.begin && $0.during.length == .zero
       }
       guard let end = crash?.during.begin ?? endings[place] else { continue }
       let outage = group.history.leaderships.dropFirst(place + 1).first?.outageBefore
       // A transfer of leadership is no time without a leader.
-      if let next = elections.dropFirst(count).first, next.during.begin &- end < Thresholds.jitter {
+      if let next = elections.dropFirst(count).first, next.during.begin - end < Thresholds.jitter {
         continue
       }
-      leaders.append((max(end, elected.during.begin), outage?.atLeast ?? 0 > 0 ? .nobody : .unknown))
+      leaders.append((max(end, elected.during.begin), (outage?.least).isOver(.zero) ? .nobody : .unknown))
     }
   }
 
@@ -54,9 +54,11 @@ struct PhaseSweep {
       // The removal of a server ends its faults.
       let removal = claim.subject.flatMap { ledger.current(.removed, about: $0).first }
       var fault = ClusterFault(claim, ledger, in: group.group)
-      fault.ended = min(claim.during.end, claim.kind == .noQuorum ? .max : removal?.during.begin ?? .max)
+      fault.ended = min(
+        claim.during.end, claim.kind == .noQuorum ? .distantFuture : removal?.during.begin ?? .distantFuture)
       let isLastAct = claim.kind == .down && group.history.finalState.hasShutDown
-      return (!claim.isCurrent || removal != nil || isLastAct) && fault.ended ?? 0 > fault.began ? fault : nil
+      return (!claim.isCurrent || removal != nil || isLastAct) && fault.ended.isAfter(claim.during.begin)
+        ? fault : nil
     }
   }
 
@@ -68,24 +70,23 @@ struct PhaseSweep {
         var during = period.during
         // A silent leader's successor misses it within seconds, if it is still out.
         if period.condition == .silent, let next = elections.first(where: { $0 >= during.begin }) {
-          during.end = min(during.end, next &+ Thresholds.staleReport)
+          during.end = min(during.end, next + Thresholds.staleReport)
         }
-        let least: [ServerTimeline.Condition: Int64] = [
-          .possiblyDown: 1, .paused: Thresholds.stall, .silent: Thresholds.reaction,
+        let least: [ServerTimeline.Condition: Duration] = [
+          .possiblyDown: .nanoseconds(1), .paused: Thresholds.stall, .silent: Thresholds.reaction,
           .candidate: Thresholds.settling,
         ]
-        return during.length >= least[period.condition] ?? .max
+        return during.length >= least[period.condition] ?? .unbounded
           ? (timeline.party, period.condition, during) : nil
       }
     }
-    var ends: [Party: Int64] = [:]
+    var ends: [Party: WallTime] = [:]
     for fault in faults {
       for server in fault.servers {
-        if let end = ends[server], end < fault.began, Interval(end, fault.began).length < Thresholds.reaction
-        {
-          doubts.append((server, .unknown, Interval(end, fault.began)))
+        if let end = ends[server], let began = fault.began, end < began, began - end < Thresholds.reaction {
+          doubts.append((server, .unknown, Interval(end, began)))
         }
-        ends[server] = max(ends[server] ?? .min, fault.ended ?? .max)
+        ends[server] = max(ends[server, default: .distantPast], fault.during.end)
       }
     }
     return doubts
@@ -93,9 +94,9 @@ struct PhaseSweep {
 
   /// A fault that is over lasts as long as a standstill of its server, which peers notice only in part.
   private static func covering(_ fault: ClusterFault, _ ledger: Ledger) -> ClusterFault {
-    guard fault.cause == Cause.paused, fault.servers.count == 1, let end = fault.ended else { return fault }
-    let periods = ledger.timelines[fault.servers[0]]?.periods.overlapping(Interval(fault.began, end)) ?? []
-    let whole = periods.filter { $0.condition == .paused }.reduce(Interval(fault.began, end)) {
+    guard fault.cause == Cause.paused, fault.servers.count == 1, fault.ended != nil else { return fault }
+    let periods = ledger.timelines[fault.servers[0]]?.periods.overlapping(fault.during) ?? []
+    let whole = periods.filter { $0.condition == .paused }.reduce(fault.during) {
       $0.union($1.during)
     }
     var fault = fault
@@ -104,27 +105,29 @@ struct PhaseSweep {
   }
 
   /// The latest time at which a fault began or ended, a server restarted, or the membership changed.
-  var lastChange: Int64? {
-    let restarts = doubts.filter { $0.reason == .possiblyDown && $0.during.end < group.timelines.end }.map(
-      \.during.end)
+  var lastChange: WallTime? {
+    let restarts = doubts.filter { $0.reason == .possiblyDown && group.timelines.end.isAfter($0.during.end) }
+      .map(
+        \.during.end)
     return
-      (faults.map { $0.ended ?? $0.began } + restarts + group.history.membershipChanges.map(\.lines.latest))
+      (faults.compactMap { $0.ended ?? $0.began } + restarts
+      + group.history.membershipChanges.compactMap(\.lines.latest))
       .max()
   }
 
   /// The phases from the group's first line up to a time.
-  func phases(until end: Int64) -> [Phase] {
-    let changes = group.history.membershipChanges.suffix(Thresholds.detail).map(\.lines.latest)
+  func phases(until end: WallTime) -> [Phase] {
+    let changes = group.history.membershipChanges.suffix(Thresholds.detail).compactMap(\.lines.latest)
     let all =
-      faults.map(\.began) + faults.compactMap(\.ended) + leaders.map(\.time) + changes
+      faults.compactMap(\.began) + faults.compactMap(\.ended) + leaders.map(\.time) + changes
       + doubts.flatMap { [$0.during.begin, $0.during.end] }
     let times = Set(all + [group.firstTime]).filter { $0 >= group.firstTime && $0 < end }.sorted()
     var (active, waiting): ([ClusterFault], ArraySlice<ClusterFault>) = ([], faults[...])
     var members = group.members(at: group.firstTime)
     let changeTimes = Set(changes)
     return zip(times, times.dropFirst() + [end]).map { begin, next in
-      while let fault = waiting.first, fault.began <= begin { active.append(waiting.removeFirst()) }
-      active.removeAll { $0.ended ?? .max <= begin }
+      while let fault = waiting.first, fault.during.begin <= begin { active.append(waiting.removeFirst()) }
+      active.removeAll { $0.ended.isAtOrBefore(begin) }
       if changeTimes.contains(begin) { members = group.members(at: begin) }
       var phase = Phase(
         during: Interval(begin, next), voters: members?.voters, learners: members?.learners ?? [])

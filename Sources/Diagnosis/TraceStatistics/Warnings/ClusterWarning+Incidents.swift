@@ -4,7 +4,7 @@ extension ClusterWarning {
   /// Whether any of the incidents says all that the warning would, and more.
   package func isExplained(by incidents: [Incident]) -> Bool {
     let own = Set(facts.all(Incident.self))
-    lazy var times = evidence.compactMap { $0.time?.nanoseconds }
+    lazy var times = evidence.compactMap { $0.time }
     return incidents.contains { incident in
       guard let cause = incident.cause, !incident.isRoutine else { return false }
       // Each of two clusters has an incident for the same rejected messages.

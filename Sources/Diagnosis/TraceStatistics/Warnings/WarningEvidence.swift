@@ -72,7 +72,7 @@ struct WarningEvidence {
       let elected = end.lines.last?.time
     else { return false }
     return history.server(successor.leader)?.processes.contains { process in
-      process.start?.time.map { (0...Thresholds.settling).contains(elected.nanoseconds &- $0.nanoseconds) }
+      process.start?.time.map { (.zero...Thresholds.settling).contains(elected - $0) }
         ?? false
     } ?? false
   }
@@ -82,7 +82,7 @@ struct WarningEvidence {
   /// A cluster that was shut down, or whose only voter has ended, lacks nothing but that process.
   func claims<Condition>(that period: TimelinePeriod<Condition>?, is condition: Condition) -> [Claim] {
     guard let id = period?.claim, period?.condition == condition, !history.finalState.hasShutDown,
-      ledger.claims[id].says.count != 1 || !ledger.current(.lacksLeader).isEmpty
+      ledger.claims[id].says.count != 1 || ledger.holds(.lacksLeader)
     else { return [] }
     return [ledger.claims[id]]
   }
@@ -101,7 +101,7 @@ struct WarningEvidence {
       $0.fact ?? StatedClaim($0, ledger)
     }.filter { group.period.overlaps($0.datingLines) }
     let elections = all(OngoingElection.self).sorted {
-      $0.duration.lower.value ?? 0 > $1.duration.lower.value ?? 0
+      $0.duration.least ?? .zero > $1.duration.least ?? .zero
     }
     return [any Fact](
       joining: elections, facts.filter { fact in !elections.contains { $0.server == fact.subject } })

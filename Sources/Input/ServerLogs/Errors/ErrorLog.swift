@@ -217,7 +217,7 @@ struct ErrorLog {
       key.words.peers = 0
       known = places[key]
     }
-    let line = ErrorGroup.Line(position: position, time: latestTime)
+    let line = ErrorGroup.Line(position: position, time: latestTime.map(WallTime.init(nanoseconds:)))
     if let known {
       guard let place = known else { return }
       let duration = Self.duration(in: text, errors.groups[place].match)
@@ -283,11 +283,11 @@ struct ErrorLog {
     errors.versions = errors.versions.suffix(Self.versionMaximum - 1) + [version]
   }
 
-  private static func duration(in text: Span<UInt8>, _ match: CauseTable.Match?) -> Int64? {
-    match?.cause.effect == .slows ? ErrorWords.duration(in: text) : nil
+  private static func duration(in text: Span<UInt8>, _ match: CauseTable.Match?) -> Duration? {
+    match?.cause.effect == .slows ? ErrorWords.duration(in: text).map(Duration.nanoseconds) : nil
   }
 
-  private mutating func count(_ place: Int, _ line: ErrorGroup.Line, duration: Int64?) {
+  private mutating func count(_ place: Int, _ line: ErrorGroup.Line, duration: Duration?) {
     errors.lineCount += 1
     let (level, cause, server) = (
       errors.groups[place].level, errors.groups[place].match?.cause, errors.groups[place].server
@@ -296,7 +296,7 @@ struct ErrorLog {
       return
     }
     loggers.all[groupLoggers[place]].rates[server, default: ErrorRates()].add(
-      level, cause?.measure, duration: duration, at: time)
+      level, cause?.measure, duration: duration, at: time.nanoseconds)
   }
 
   /// Keeps half of the groups: the first of each cause, then fatal errors, then the frequent ones, then the recent ones.

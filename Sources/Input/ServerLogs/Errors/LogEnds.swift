@@ -27,7 +27,7 @@ struct LogEnds {
       let time = time(start.span)
       var position = SourcePosition(file: file, line: UInt32(clamping: number))
       position.time = time.map { WallTime(nanoseconds: $0) }
-      return ErrorGroup.Line(position: position, time: time)
+      return ErrorGroup.Line(position: position, time: position.time)
     }
     guard let first else { return [] }
     return [line(first.bytes, first.number), line(Array(last.prefix(lastCount)), lastNumber)]

@@ -64,7 +64,7 @@ struct BehaviorReader<Source: StateSource>: TraceReader {
       // Keep the events that precede the fault.
       finish(&events)
       // The last state that was read need not be the failing one.
-      symbols.behaviors[interpreter.group]?.failure = nil
+      symbols.run.behaviors[interpreter.group]?.failure = nil
       throw error
     }
     guard hasEnded, let refusal = interpreter.refusal.take() else { return !hasEnded }

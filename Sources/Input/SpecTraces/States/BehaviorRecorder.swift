@@ -1,4 +1,4 @@
-/// Keeps the states of an input's behaviors in `TraceSymbols.behaviors`, within a bound on memory.
+/// Keeps the states of an input's behaviors in `TraceSymbols.run.behaviors`, within a bound on memory.
 ///
 /// The oldest states are dropped first, so those that remain are consecutive and end with the failing one.
 package struct BehaviorRecorder {
@@ -39,40 +39,40 @@ package struct BehaviorRecorder {
   package mutating func keep(_ kept: BehaviorState, in group: GroupID) {
     if size + kept.size > capacity { dropOldStates() }
     size += kept.size
-    symbols.behaviors[group]?.states.append(kept)
+    symbols.run.behaviors[group]?.states.append(kept)
   }
 
   /// Fills in the variables that have just been recognized, which have had the same values in all kept states.
   func complete(_ concepts: [SpecConcept], from servers: SpecServers, in group: GroupID) {
-    var states = symbols.behaviors[group]?.states ?? []
+    var states = symbols.run.behaviors[group]?.states ?? []
     for i in states.indices {
       for k in states[i].servers.indices {
         guard let server = servers[symbols[states[i].servers[k].id]] else { continue }
         states[i].servers[k].copy(concepts, from: server)
       }
     }
-    symbols.behaviors[group]?.states = states
+    symbols.run.behaviors[group]?.states = states
   }
 
   /// Discards the states of an earlier reading of the same input.
   package mutating func begin(_ group: GroupID) {
     groups.append(group)
     previous = nil
-    symbols.behaviors[group, default: CheckedBehavior()].states = []
-    symbols.behaviors[group]?.droppedStates = 0
+    symbols.run.behaviors[group, default: CheckedBehavior()].states = []
+    symbols.run.behaviors[group]?.droppedStates = 0
   }
 
   /// Frees half of the capacity, so that the cost of moving the other states is amortized.
   private mutating func dropOldStates() {
     while let group = groups.first {
-      let states = symbols.behaviors[group]?.states ?? []
+      let states = symbols.run.behaviors[group]?.states ?? []
       var count = 0
       while count < states.count, size > capacity / 2 {
         size -= states[count].size
         count += 1
       }
-      symbols.behaviors[group]?.states = Array(states[count...])
-      symbols.behaviors[group]?.droppedStates += count
+      symbols.run.behaviors[group]?.states = Array(states[count...])
+      symbols.run.behaviors[group]?.droppedStates += count
       guard count == states.count, groups.count > 1 else { return }
       groups.removeFirst()
     }

@@ -12,8 +12,8 @@ struct CheckerOutcome {
 
   /// Adds the outcome to a group's behavior, if any of its states was read.
   func record(for group: GroupID, in symbols: TraceSymbols) {
-    symbols.behaviors[group]?.checker = checker
-    symbols.behaviors[group]?.failure = failure
-    symbols.behaviors[group]?.ending = ending
+    symbols.run.behaviors[group]?.checker = checker
+    symbols.run.behaviors[group]?.failure = failure
+    symbols.run.behaviors[group]?.ending = ending
   }
 }

@@ -91,9 +91,9 @@ public struct StateInterpreter {
     do throws(StateError) {
       if !onlyCompares { return try interpret(state, compared, &events) }
     } catch {
-      let isFirst = symbols.behaviors[group]?.states.isEmpty != false
+      let isFirst = symbols.run.behaviors[group]?.states.isEmpty != false
       if isFirst {
-        SpecInventory.describe(foreign: state, in: &symbols.behaviors[group, default: CheckedBehavior()])
+        SpecInventory.describe(foreign: state, in: &symbols.run.behaviors[group, default: CheckedBehavior()])
       }
       onlyCompares = isFirst && error.isAboutWholeState
       if !onlyCompares { refusal = refusal ?? error.reading(file: file, line: Int(state.position.line)) }
@@ -150,11 +150,11 @@ public struct StateInterpreter {
     recorder.keep(state, in: group)
     if layout.globalTerm != nil || !layout.unread.isEmpty { dialect.isComplete = false }
     if kept.membership?.isDisjoint(with: state.changedVariables) == false { kept.membership = nil }
-    symbols.behaviors[group]?.hasFixedMembers = kept.membership?.isEmpty == false
+    symbols.run.behaviors[group]?.hasFixedMembers = kept.membership?.isEmpty == false
     kept.inventory.noteRoles(behavior.servers, after: self.behavior?.servers ?? [], behavior.state, layout)
     kept.inventory.describe(
       behavior.state, behavior.reading, commits: behavior.commitHistory?.variable,
-      in: &symbols.behaviors[group, default: CheckedBehavior()])
+      in: &symbols.run.behaviors[group, default: CheckedBehavior()])
     self.behavior = kept
   }
 

@@ -178,7 +178,7 @@ public struct TLCTextReader: TraceReader {
   }
 
   /// Notes that the latest state need not be the failing one; the next state that is read restores the failure.
-  private func withdrawFailure() { symbols.behaviors[interpreter.group]?.failure = nil }
+  private func withdrawFailure() { symbols.run.behaviors[interpreter.group]?.failure = nil }
 
   private mutating func loseState() {
     withdrawFailure()

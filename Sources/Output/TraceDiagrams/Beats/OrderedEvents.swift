@@ -42,7 +42,7 @@ struct OrderedEvents {
     }
     let peers = events.compactMap(\.event.kind.message).flatMap { [$0.source] + $0.destination.value.asList }
     let servers = (events.map(\.event.server) + peers).uniqued.filter { !sentences.symbols.areClients($0) }
-    let notes = sentences.symbols.testNotes
+    let notes = sentences.symbols.run.testNotes
     partitions = Dictionary(
       uniqueKeysWithValues: servers.map { ($0, notes.partitions(of: $0, among: servers)) })
     self.servers = servers.sorted { NaturalOrder.isBefore(sentences.name($0), sentences.name($1)) }

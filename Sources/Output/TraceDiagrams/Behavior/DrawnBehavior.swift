@@ -29,7 +29,7 @@ package struct DrawnBehavior: Sendable {
   ///
   /// - Parameter group: by default, that of the behavior that the report is about.
   package init?(_ result: CheckResult, group: GroupID? = nil) {
-    guard !result.symbols.behaviors.isEmpty,
+    guard !result.symbols.run.behaviors.isEmpty,
       let account = BehaviorAccount(result.report, context: ReportContext(result))
     else { return nil }
     let isReported = group ?? account.group == account.group
@@ -51,7 +51,7 @@ package struct DrawnBehavior: Sendable {
 
   private init?(_ group: GroupID, account: BehaviorAccount?, _ symbols: TraceSymbols) {
     let story = account?.story
-    guard let source = symbols.behaviors[group] else { return nil }
+    guard let source = symbols.run.behaviors[group] else { return nil }
     let sentences = Sentences(forDiagrams: symbols)
     var words = BehaviorSentences(source, sentences: sentences)
     words.detail = account?.words.detail ?? .values

@@ -61,10 +61,9 @@ package struct ConditionPlacement: Sendable {
   private func changesByTime(along rows: [SelectedEvent]) -> [[Change]] {
     let servers = rows.map(\.event.server)
     var own: [ServerID: [Int64]] = [:]
-    let times = zip(servers, StrayTimes.repaired(rows.map(\.event.time.value?.nanoseconds), of: servers)).map
-    {
+    let times = zip(servers, StrayTimes.repaired(rows.map(\.event.time.value), of: servers)).map {
       server, time in
-      let time = max(time.map { $0 &+ (shifts[server] ?? 0) } ?? .min, own[server]?.last ?? .min)
+      let time = max(time.map { $0.nanoseconds &+ (shifts[server] ?? 0) } ?? .min, own[server]?.last ?? .min)
       own[server, default: []].append(time)
       return time
     }

@@ -65,9 +65,9 @@ extension ServerCondition {
     /// Rounded as the report does; a server measures its own pause exactly.
     var length: String {
       if let statedLength { return statedLength }
-      let length = to &- from
+      let length = Duration.nanoseconds(to &- from)
       if isLowerBound { return "at least " + DurationWords.whole(length) }
-      if state == .paused || length < 2 * Interval.second { return DurationWords.rough(length) }
+      if state == .paused || length < .seconds(2) { return DurationWords.rough(length) }
       return lastsUntilLogsEnd ? DurationWords.whole(length) : DurationWords.about(length)
     }
 

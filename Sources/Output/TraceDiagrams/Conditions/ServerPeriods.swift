@@ -38,13 +38,16 @@ struct ServerPeriods {
           ? ServerCondition(.unknown) : ServerCondition(period.condition, isGuess: period.isGuess),
         from: range.lowerBound, to: range.upperBound, term: period.term, line: period.line,
         isLowerBound: period.isLowerBound,
-        lastsUntilLogsEnd: period.during.end >= group.timelines.end && !group.history.isReplaced)
+        lastsUntilLogsEnd: !group.timelines.end.isAfter(period.during.end) && !group.history.isReplaced)
       guard [.down, .unreachable, .cutOff].contains(period.condition), !placed.lastsUntilLogsEnd else {
         return placed
       }
       let incident = group.incidents.first { incident in
-        guard let least = incident.atLeast, incident.victims == [.server(id)] else { return false }
-        return incident.period.overlaps(range) && (placed.to &- placed.from &- least).magnitude <= least / 10
+        guard let least = incident.atLeast?.nanoseconds, incident.victims == [.server(id)] else {
+          return false
+        }
+        return incident.interval.overlaps(Interval(positions: range.lowerBound, range.upperBound))
+          && (placed.to &- placed.from &- least).magnitude <= least / 10
       }
       placed.statedLength = incident?.statedLength
       return placed
@@ -62,7 +65,8 @@ struct ServerPeriods {
       if place < all.count, all[place].state == .down { all[place].manner = Self.manner(of: end) }
     }
     for i in all.indices.dropFirst() where all[i - 1].state.isFault && !all[i].lastsUntilLogsEnd {
-      let isBrief = all[i].state == all[i - 1].state || all[i].to &- all[i].from < Interval.second
+      let isBrief =
+        all[i].state == all[i - 1].state || .nanoseconds(all[i].to &- all[i].from) < Duration.seconds(1)
       if all[i].condition.isGuess, isBrief { all[i].isSequel = true }
     }
     // The edges of a paste begin and end nothing.
@@ -81,7 +85,7 @@ struct ServerPeriods {
     all = all.reduce(into: []) { joined, period in
       if let last = joined.last, last.state == .silent, last.to >= period.from, period.condition.isGuess,
         [.silent, .unreachable, .cutOff].contains(period.state),
-        period.to &- period.from < 3 * Interval.second,
+        .nanoseconds(period.to &- period.from) < Duration.seconds(3),
         !period.lastsUntilLogsEnd || period.state == .silent
       {
         joined[joined.count - 1].to = period.to
@@ -117,8 +121,8 @@ struct ServerPeriods {
   }
 
   private mutating func markPieces(of incident: Incident) {
-    let end = incident.isOngoing ? .max : incident.period.upperBound
-    let pieces = all.indices[all.partitioningIndex { $0.to > incident.period.lowerBound }...]
+    let end = incident.isOngoing ? .max : incident.interval.end.nanoseconds
+    let pieces = all.indices[all.partitioningIndex { $0.to > incident.interval.begin.nanoseconds }...]
       .prefix { all[$0].from < end }.filter { [.unreachable, .cutOff].contains(all[$0].state) }
     guard pieces.count > 1 else { return }
     for i in pieces where all[i].statedLength == nil {

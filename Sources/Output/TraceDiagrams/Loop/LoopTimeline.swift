@@ -26,7 +26,7 @@ struct LoopTimeline {
       Self.cleanUp(in: scene).flatMap { $0 > first ?? scene.range.lowerBound ? $0 : nil }
       ?? scene.range.upperBound
     let axis = TimelineAxis(
-      Interval(scene.range.lowerBound, end), left: LaneChart.left(of: lanes), right: Page.right)
+      Interval(positions: scene.range.lowerBound, end), left: LaneChart.left(of: lanes), right: Page.right)
     chart = LaneChart(lanes: lanes.map { $0.plain(in: axis.window) }, axis: axis, laneHeight: 22)
     let places = LinePlaces(words.sentences.symbols)
     chart.pins = zip(1..., steps).map { number, step in
@@ -36,7 +36,9 @@ struct LoopTimeline {
         location: step.line.map { places.location($0, isNamed: true) } ?? "",
         isWrong: loop.story.warning != nil)
       let at = step.line.flatMap { scene.clock.at($0, of: server) }
-      return LaneChart.Pin(lane: at == nil ? "" : server.map(words.name) ?? "", at: at ?? 0, note: note)
+      return LaneChart.Pin(
+        lane: at == nil ? "" : server.map(words.name) ?? "",
+        at: at.map(WallTime.init(position:)) ?? axis.window.begin, note: note)
     }
   }
 
@@ -46,7 +48,7 @@ struct LoopTimeline {
       row.bars.reversed().prefix { [.down, .cutOff, .possiblyDown].contains($0.style.state) }.last?.from
     }
     guard scene.scale == .time, ends.count == scene.servers.count, let last = ends.max() else { return nil }
-    return ends.filter { Interval($0, last).length < Thresholds.reaction }.min()
+    return ends.filter { Interval(positions: $0, last).length < Thresholds.reaction }.min()
   }
 
   private func position(of attempt: LoopRecorder.Attempt) -> Int64? {
@@ -58,7 +60,7 @@ struct LoopTimeline {
   /// The attempts before the test's clean-up, with their x coordinates.
   private var marks: [(attempt: LoopRecorder.Attempt, x: Double)] {
     loop.attempts.compactMap { attempt in
-      position(of: attempt).flatMap {
+      position(of: attempt).map(WallTime.init(position:)).flatMap {
         chart.axis.window.contains($0) ? (attempt, min(chart.axis.x($0), Page.right - 5)) : nil
       }
     }
@@ -109,7 +111,9 @@ struct LoopTimeline {
   ) {
     guard let failure = loop.failure else { return }
     let says = LoopWords(failure: failure, words: words)
-    let cited = failure.lines.compactMap { clock.at($0, of: failure.server) }.map(chart.axis.x)
+    let cited = failure.lines.compactMap { clock.at($0, of: failure.server) }.map {
+      chart.axis.x(WallTime(position: $0))
+    }
     let xs = marks.isEmpty ? cited : marks.map(\.x)
     guard let left = xs.min(), let right = xs.max(), !marks.isEmpty || loop.pattern == .silence else {
       return
@@ -143,7 +147,9 @@ struct LoopTimeline {
     if marks.isEmpty, let failure = loop.failure,
       let y = chart.middle(of: words.name(failure.server), top: top)
     {
-      let xs = failure.lines.compactMap { clock.at($0, of: failure.server) }.map(chart.axis.x)
+      let xs = failure.lines.compactMap { clock.at($0, of: failure.server) }.map {
+        chart.axis.x(WallTime(position: $0))
+      }
       let (left, right) = (xs.min() ?? 0, xs.max() ?? 0)
       if !xs.isEmpty {
         canvas.frame(
@@ -204,7 +210,7 @@ struct LoopTimeline {
           x1: axis.x(time), y1: page.y - 4, x2: axis.x(time), y2: page.y + 1, stroke: Palette.grey)
         labels.append(
           (
-            time == axis.window.begin ? "0 s" : DurationWords.rough(time &- axis.window.begin), axis.x(time),
+            time == axis.window.begin ? "0 s" : DurationWords.rough(time - axis.window.begin), axis.x(time),
             .remark
           ))
       }

@@ -18,7 +18,7 @@ private struct SequenceDiagramMermaid {
 
   private static let titleMaximum = 120
   /// A shorter wait gets no note, because the notes have their times; in nanoseconds.
-  private static let waitMinimum = 5 * Interval.second
+  private static let waitMinimum = Duration.seconds(5).nanoseconds
 
   private let diagram: SequenceDiagram
   private let names: [String]

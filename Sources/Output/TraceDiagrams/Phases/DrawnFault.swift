@@ -18,7 +18,7 @@ struct DrawnFault {
   var isOpen = false
 
   /// Whether only a restart shows that the process had ended.
-  var isUndated: Bool { cause == Cause.killed && !isOpen && during.length <= 1 }
+  var isUndated: Bool { cause == Cause.killed && !isOpen && during.length <= .nanoseconds(1) }
   var isPlanned: Bool { tone == .absent }
 
   func bar(_ words: StatisticsSentences) -> Lane.Bar {
@@ -58,10 +58,10 @@ struct DrawnFaults {
   private(set) var all: [DrawnFault] = []
   @Indirect private var course: ClusterCourse
   private let words: StatisticsSentences
-  private let end: Int64
+  private let end: WallTime
 
   init(_ course: ClusterCourse, _ words: StatisticsSentences) {
-    (self.course, self.words, end) = (course, words, course.open.end)
+    (self.course, self.words, end) = (course, words, course.phases[course.phases.count - 1].during.end)
     let recurring = (course.open.incidents + course.open.pastIncidents).filter { $0.recurrence != nil }
     let episodes = recurring.flatMap(episodes)
     let others = course.faults.filter { $0.incident?.recurrence == nil }.flatMap(drawn).filter { fault in
@@ -87,7 +87,7 @@ struct DrawnFaults {
       guard !shared.contains(where: { $0.cause == fault.cause && $0.during.overlaps(fault.during) }) else {
         return nil
       }
-      let start = Interval(fault.during.begin, fault.during.begin)
+      let start = Interval(at: fault.during.begin)
       guard
         let down = downtimes.last(where: {
           $0.server == fault.server && $0.during.overlaps(start, slack: Thresholds.reaction)
@@ -104,7 +104,7 @@ struct DrawnFaults {
   }
 
   /// Gaps in the evidence do not split a fault.
-  private static func joined(_ faults: [DrawnFault], gap: Int64) -> [DrawnFault] {
+  private static func joined(_ faults: [DrawnFault], gap: Duration) -> [DrawnFault] {
     var (joined, latest): ([DrawnFault], [String?: Int]) = ([], [:])
     for fault in faults.sorted(by: { $0.during.begin < $1.during.begin }) {
       if let i = latest[fault.server], joined[i].cause == fault.cause, joined[i].tone == fault.tone,
@@ -128,8 +128,9 @@ struct DrawnFaults {
   private func drawn(_ fault: ClusterFault) -> [DrawnFault] {
     let group = group(fault.group)
     let ledger = group.ledger ?? course.ledger
+    let begin = fault.began ?? course.phases[0].during.begin
     var base = DrawnFault(
-      during: Interval(fault.began, fault.ended ?? max(end, fault.began)),
+      during: Interval(begin, fault.ended ?? max(end, begin)),
       tone: fault.effect == .impairs ? .impaired : .out,
       word: DrawnFault.vague, cause: fault.cause, incident: fault.incident, isOpen: fault.ended == nil)
     var claims: [Party?: Claim] = [:]
@@ -207,12 +208,12 @@ struct DrawnFaults {
   /// The periods in which the lines of an incident that set no condition were logged.
   private func traces(of incident: Incident) -> [DrawnFault] {
     var base = DrawnFault(
-      during: Interval(incident.period.lowerBound, incident.period.upperBound), tone: .impaired,
+      during: incident.interval, tone: .impaired,
       word: DrawnFault.vague,
       cause: incident.cause, isCauseGuess: incident.isGuess, line: IncidentSentences(incident, words).line,
       incident: incident)
     guard incident.cause != nil, incident.impact != .refusesWrites else { return [] }
-    if incident.cause == Cause.killed, incident.period.lowerBound == incident.period.upperBound {
+    if incident.cause == Cause.killed, incident.interval.begin == incident.interval.end {
       base.line = incident.effects.first?.lines.last
     }
     // An incident cites the lines of only some of its servers.
@@ -228,7 +229,7 @@ struct DrawnFaults {
             words.name(problem.culprit ?? problem.reporter), during, problem.cause
           )
           base.line = problem.lines.first {
-            $0.time.map { during.overlaps(Interval($0.nanoseconds, $0.nanoseconds), slack: Thresholds.retry) }
+            $0.time.map { during.overlaps(Interval(at: $0), slack: Thresholds.retry) }
               == true
           }
           base.isCauseGuess = false
@@ -246,15 +247,15 @@ struct DrawnFaults {
 /// The faults are in the order of their beginnings.
 extension [DrawnFault] {
   /// For each fault, the time since all earlier ones have ended.
-  private var gaps: [Int64] {
-    var end = first?.during.begin ?? 0
+  private var gaps: [Duration] {
+    guard var end = first?.during.begin else { return [] }
     return map { fault in
       defer { end = Swift.max(end, fault.during.end) }
-      return fault.during.begin > end ? Interval(end, fault.during.begin).length : 0
+      return fault.during.begin > end ? Interval(end, fault.during.begin).length : .zero
     }
   }
 
-  func episodes(apartBy least: Int64) -> [[DrawnFault]] {
+  func episodes(apartBy least: Duration) -> [[DrawnFault]] {
     zip(self, gaps).reduce(into: []) { episodes, next in
       if episodes.isEmpty || next.1 >= least { episodes.append([]) }
       episodes[episodes.count - 1].append(next.0)
@@ -263,7 +264,9 @@ extension [DrawnFault] {
 
   /// Divided at the longest gaps into as many episodes as the report counts.
   func episodes(count: Int) -> [[DrawnFault]] {
-    episodes(apartBy: Swift.max(gaps.sorted(by: >).prefix(Swift.max(count - 1, 0)).last ?? .max, 1))
+    episodes(
+      apartBy: Swift.max(
+        gaps.sorted(by: >).prefix(Swift.max(count - 1, 0)).last ?? .unbounded, .nanoseconds(1)))
   }
 }
 

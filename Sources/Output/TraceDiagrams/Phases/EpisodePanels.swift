@@ -95,7 +95,7 @@ struct EpisodePanels {
   private func number(of panel: Int) -> Int { episodes.count - shown.count + panel + 1 }
 
   private func period(_ during: Interval) -> String {
-    let date = clock.date(WallTime(nanoseconds: during.begin)).map { $0.prefix { $0 != " " } + " " } ?? ""
+    let date = clock.date(during.begin).map { $0.prefix { $0 != " " } + " " } ?? ""
     return date + [during.begin, during.end].map(clock.second).uniqued.joined(separator: "–")
   }
 
@@ -105,7 +105,7 @@ struct EpisodePanels {
       span(of: episode), episode.compactMap(\.server).uniqued.sorted(by: NaturalOrder.isBefore)
     )
     let length =
-      during.length < Interval.second
+      during.length < Duration.seconds(1)
       ? ""
       : ", for \(DurationWords.whole(during.length))" + (episode.contains(where: \.isOpen) ? " so far" : "")
     let reason =
@@ -128,7 +128,7 @@ struct EpisodePanels {
     let reason =
       first.cause.map { IncidentSentences.reason($0, isGuess: first.isCauseGuess, lanes.words) } ?? first.word
     let isDaily = zip(begins, begins.dropFirst()).allSatisfy {
-      abs(Interval($0, $1).length - Interval.day) < Thresholds.recurrence
+      (Interval($0, $1).length - .day).magnitude < Thresholds.recurrence
     }
     let when =
       isDaily

@@ -68,12 +68,12 @@ struct HistoryStrip {
 
   private func drawTimes(y: Double, into canvas: inout Canvas) {
     let clock = ClockWords(lanes.words.sentences.symbols)
-    let (step, times) = axis.roundTimes(from: 0, count: 7)
-    let labels = times.filter { $0 % Interval.second == 0 }.map { time -> (String, Double, TextStyle) in
+    let (step, times) = axis.roundTimes(from: WallTime(nanoseconds: 0), count: 7)
+    let labels = times.filter(\.isWholeSecond).map { time -> (String, Double, TextStyle) in
       canvas.line(x1: axis.x(time), y1: y, x2: axis.x(time), y2: y + 5, stroke: Palette.grey)
-      let date = clock.date(WallTime(nanoseconds: time)).map { String($0.prefix { $0 != " " }) }
-      let timeOfDay = String(clock.second(time).prefix(step < 60 * Interval.second ? 8 : 5))
-      return (time % Interval.day == 0 ? date ?? timeOfDay : timeOfDay, axis.x(time), .remark)
+      let date = clock.date(time).map { String($0.prefix { $0 != " " }) }
+      let timeOfDay = String(clock.second(time).prefix(step < .seconds(60) ? 8 : 5))
+      return (time == time.midnight ? date ?? timeOfDay : timeOfDay, axis.x(time), .remark)
     }
     canvas.labels(labels, y: y + 13)
   }

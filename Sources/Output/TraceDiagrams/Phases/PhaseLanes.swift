@@ -15,17 +15,18 @@ struct PhaseLanes {
   /// Nil if the logs have no timestamps.
   init?(_ course: ClusterCourse, _ words: StatisticsSentences) {
     guard let first = course.phases.first, case let last = course.phases[course.phases.count - 1],
-      last.during.end != 0,
+      last.isDated,
       course.group.timeline.lanes.isEmpty || TimelineClock(course.group, marked: []).scale == .time
     else { return nil }
     // A fault that begins with the last line still needs a bar.
-    let end = max(last.during.end, last.during.begin &+ 1)
+    let end = max(last.during.end, last.during.begin + .nanoseconds(1))
     (self.course, self.words, whole) = (course, words, Interval(first.during.begin, end))
     cluster = Lane(phasesOf: course)
     faults = DrawnFaults(course, words).all.map { fault in
       var fault = fault
       fault.during = Interval(
-        min(fault.during.begin, end &- 1), fault.isOpen ? end : max(fault.during.end, fault.during.begin &+ 1)
+        min(fault.during.begin, end - .nanoseconds(1)),
+        fault.isOpen ? end : max(fault.during.end, fault.during.begin + .nanoseconds(1))
       )
       return fault
     }
@@ -103,7 +104,7 @@ struct PhaseLanes {
         Lane.Bar(
           during: period.during, tone: .leader, labels: labels(ofLeaderIn: period.term),
           isGuess: period.isGuess)
-      case .candidate where period.during.length >= Interval.second:
+      case .candidate where period.during.length >= Duration.seconds(1):
         bar(.campaigning, "asks for votes", "candidate")
       case .candidate: bar(.idle)
       case .follower, .leaderless: bar(.idle, "follower")
@@ -141,7 +142,7 @@ struct PhaseLanes {
     guard let index = history.leaderships.lastIndex(where: { claim.lines.contains($0.start) }),
       let end = history.leaderships[index].predecessor.flatMap({ history.leaderships[$0].end }),
       end.reason != .unknown,
-      case let before = Interval(claim.during.begin &- Thresholds.retry, claim.during.begin),
+      case let before = Interval(claim.during.begin - Thresholds.retry, claim.during.begin),
       !faults.contains(where: {
         $0.server == words.name(end.server) && $0.during.overlaps(before, slack: Thresholds.staleReport)
       })
@@ -177,11 +178,12 @@ extension Lane {
       let shown =
         isElection && next?.state == .degraded && next?.outCount == phase.outCount ? next ?? phase : phase
       let during = Interval(
-        phase.during.begin, next == nil ? max(phase.during.end, phase.during.begin &+ 1) : phase.during.end)
+        phase.during.begin,
+        next == nil ? max(phase.during.end, phase.during.begin + .nanoseconds(1)) : phase.during.end)
       // The last servers of a cluster that is shut down lose their quorum, which is no outage.
       let isClosing =
         course.phases[course.phases.count - 1].isShutDown && !phase.faults.isEmpty
-        && Interval(phase.during.begin, course.open.end).length < Thresholds.shutdown
+        && course.open.end.isBefore(phase.during.begin + Thresholds.shutdown)
         && phase.faults.allSatisfy { $0.effect == .stopsCluster || $0.cause?.isRequestedStop == true }
       runs.cover(
         with: Bar(
@@ -192,7 +194,7 @@ extension Lane {
       var bar = run
       let isLast = i == runs.bars.count - 1
       // The edges of the logs begin and end nothing, and those of a paste not even a part of a phase.
-      let isTimed = run.during.length >= Interval.second / 10 && i > 0 && !(isLast && course.open.isPaste)
+      let isTimed = run.during.length >= .milliseconds(100) && i > 0 && !(isLast && course.open.isPaste)
       if isTimed, let label = run.labels.first {
         let length = DurationWords.whole(run.during.length)
         let lengths =

@@ -6,7 +6,7 @@ struct PhaseTimeline {
   private static let quotationMaximum = 110
   private static let groupMaximum = 3
   /// Changes that are closer than this share a column.
-  private static let resolution = Interval.second / 4
+  private static let resolution = Duration.milliseconds(250)
 
   private let lanes: PhaseLanes
   private let focus: Focus
@@ -32,12 +32,12 @@ struct PhaseTimeline {
   init?(_ lanes: PhaseLanes, focus: Focus, isWhole: Bool, servers: [String], marks: [UserMark]) {
     (self.lanes, self.focus, clock) = (lanes, focus, ClockWords(lanes.words.sentences.symbols))
     let bounds = lanes.course.bounds
-    let chosen = Interval(bounds.since?.nanoseconds ?? .min, bounds.until?.nanoseconds ?? .max)
+    let chosen = Interval(bounds.since ?? .distantPast, bounds.until ?? .distantFuture)
     guard chosen.overlaps(lanes.whole) else { return nil }
-    let times = marks.flatMap { [$0.time] + $0.end.asList }.map(\.nanoseconds)
+    let times = marks.flatMap { [$0.time] + $0.end.asList }
     let own = isWhole || !bounds.isUnbounded ? chosen : Self.window(of: lanes, focus)
-    let window = times.reduce(own) { $0.union(Interval($1, $1)) }.widened(
-      before: 0, after: 0, within: lanes.whole)
+    let window = times.reduce(own) { $0.union(Interval(at: $1)) }.widened(
+      before: .zero, after: .zero, within: lanes.whole)
     let groups = Self.otherGroups(of: lanes, in: window)
     let shown = lanes.servers(in: window).filter { servers.isEmpty || servers.contains($0.name) }
     let rows = [lanes.cluster] + shown + groups.suffering.prefix(Self.groupMaximum)
@@ -63,8 +63,8 @@ struct PhaseTimeline {
     if focus.isCurrent { periods += (lanes.cluster.bars.last?.during).asList }
     if periods.isEmpty, let past = focus.past {
       periods =
-        (past.incident.map { Interval($0.period.lowerBound, $0.period.upperBound) }
-        ?? past.line?.time.map { Interval($0.nanoseconds, $0.nanoseconds) }).asList
+        (past.incident.map { $0.interval }
+        ?? past.line?.time.map { Interval(at: $0) }).asList
     }
     // The time before the first leader is no outage.
     let start = lanes.cluster.bars.first.flatMap {
@@ -103,7 +103,7 @@ struct PhaseTimeline {
       group.timelines.cluster.leaders.overlapping(window).contains { period in
         period.condition == .nobody
           && (period.during.length >= Thresholds.settling || period.during.end >= lanes.whole.end)
-          && group.history.leaderships.first?.start.time?.nanoseconds ?? .min <= period.during.begin
+          && group.history.leaderships.first?.start.time ?? .distantPast <= period.during.begin
       }
     }
     let rows = suffering.prefix(groupMaximum).map { group in
@@ -129,7 +129,7 @@ struct PhaseTimeline {
   {
     let (words, places) = (lanes.words, LinePlaces(lanes.words.sentences.symbols))
     var ranked:
-      [(rank: Int, lanes: [String], at: Int64, text: String, line: SourcePosition?, isWrong: Bool)] = []
+      [(rank: Int, lanes: [String], at: WallTime, text: String, line: SourcePosition?, isWrong: Bool)] = []
     var rest = lanes.faults.filter {
       window.contains($0.during.begin) && names.contains($0.server ?? lanes.cluster.name)
     }
@@ -178,7 +178,7 @@ struct PhaseTimeline {
         ))
     }
     for (rank, fact, text, parties) in otherEvents(of: lanes, focus) {
-      guard let line = fact.mainLine, let time = line.time?.nanoseconds, window.contains(time) else {
+      guard let line = fact.mainLine, let time = line.time, window.contains(time) else {
         continue
       }
       let own = parties.map { words.name($0) }.filter(names.contains)

@@ -75,8 +75,10 @@ private struct Merge {
     let isOneFile = events.areFromOneFile && !(byTime && Self.areConcatenatedLogs(events))
     self.isOneFile = isOneFile
     let times = StrayTimes.repaired(
-      events.map(\.event.time.value?.nanoseconds), of: events.map(\.event.server))
-    precedences = zip(events, times).map { DisplayOrder.Precedence($0, time: $1, isOneFile: isOneFile) }
+      events.map(\.event.time.value), of: events.map(\.event.server))
+    precedences = zip(events, times).map {
+      DisplayOrder.Precedence($0, time: $1?.nanoseconds, isOneFile: isOneFile)
+    }
     isDone = Array(repeating: false, count: events.count)
     for (i, event) in events.enumerated() {
       if let queue = queueOfServer[event.event.server] {

@@ -56,7 +56,7 @@ struct ElectionRounds {
 
 extension TraceEvent {
   /// How far the timestamps of two servers may be out of order although their clocks agree, in nanoseconds.
-  var clockTolerance: Int64 { 50_000_000 + Stamp(self).delayMaximum }
+  var clockTolerance: Int64 { 50_000_000 + Stamp(self).delayMaximum.nanoseconds }
 
   /// Whether the timestamps show that the event happened after one of another server, if their clocks agree.
   func isLater(than other: TraceEvent) -> Bool {

@@ -17,14 +17,16 @@ struct Focus: Sendable {
     let unplanned = cluster.earlier.filter {
       !$0.isPlanned && $0.incident?.isRepair(among: group.incidents) != true
     }
-    func time(_ past: ClusterAccount.Past) -> Int64 { past.line?.time?.nanoseconds ?? 0 }
-    let latest = unplanned.map(time).max() ?? 0
-    let recent = unplanned.filter { time($0) >= latest &- Thresholds.recurrence }.min { $0.place < $1.place }
+    let since = unplanned.compactMap(\.line?.time).max().map { $0 - Thresholds.recurrence }
+    let recent = unplanned.filter { since.map(($0.line?.time).isAtOrAfter) ?? true }.min {
+      $0.place < $1.place
+    }
     past = cluster.current.isEmpty ? recent : nil
     incidents = cluster.current + (past?.incident).asList
     isCurrent = cluster.needsMore
     guard case let clock = TimelineClock(group, marked: []), clock.scale == .time else { return }
-    var times = incidents.flatMap { [$0.period.lowerBound] + $0.missingVoters.map(\.fault.during.begin) }
+    var times = incidents.flatMap { [$0.interval.begin] + $0.missingVoters.map(\.fault.during.begin) }.map(
+      \.nanoseconds)
     if cluster.current.isEmpty {
       times += (cluster.warnings.flatMap(\.evidence) + (past?.line).asList).compactMap(\.time?.nanoseconds)
     }
@@ -38,14 +40,15 @@ struct Focus: Sendable {
       isCurrent && $0.state.isFault && $0.state != .removed
     }
     guard let first = (times + faults.map(\.from)).min(),
-      first > clock.range.lowerBound &+ Thresholds.silence
+      first > clock.range.lowerBound &+ Thresholds.silence.nanoseconds
     else { return }
     // A fault is often noticed late, so the time since a server's last sign of life belongs to it.
     let doubts = servers.flatMap(\.all).filter { period in
-      (period.state.isUnknown || period.state == .silent) && period.to >= first &- Thresholds.reaction
-        && period.from >= first &- Thresholds.longestTimeout
+      (period.state.isUnknown || period.state == .silent)
+        && period.to >= first &- Thresholds.reaction.nanoseconds
+        && period.from >= first &- Thresholds.longestTimeout.nanoseconds
     }
-    begin = doubts.map(\.from).reduce(first, min) &- Thresholds.settling
+    begin = doubts.map(\.from).reduce(first, min) &- Thresholds.settling.nanoseconds
   }
 }
 
@@ -55,8 +58,8 @@ extension Incident {
     cause?.isEndOfProcess == true && !isOngoing
       && all.contains {
         $0.impact != .down && !$0.isOngoing && $0.victims == victims
-          && $0.period.lowerBound < period.lowerBound
-          && Interval($0.period.upperBound, period.lowerBound).length <= Thresholds.reaction
+          && $0.interval.begin < interval.begin
+          && Interval($0.interval.end, interval.begin).length <= Thresholds.reaction
       }
   }
 }

@@ -35,7 +35,7 @@ extension CheckResult {
       return nil
     }
     // A log may begin long before its first event.
-    let starts = groups.flatMap { $0.ledger?.all(.logShows) ?? [] }.map(\.during.begin).filter { $0 > 0 }
-    return WallTime(nanoseconds: starts.reduce(first, min))...WallTime(nanoseconds: last)
+    let starts = groups.flatMap(\.datedLogs).map(\.during.begin)
+    return starts.reduce(WallTime(nanoseconds: first), min)...WallTime(nanoseconds: last)
   }
 }

@@ -6,6 +6,7 @@ enum Wait {
   /// "1.5 s later" for two times in nanoseconds; nil if the wait is too short to draw.
   static func words(from start: Int64, to end: Int64, atLeast minimum: Int64 = minimum) -> String? {
     guard case let length = end &- start, length >= minimum else { return nil }
-    return (length < 10_000_000_000 ? DurationWords.text(length) : DurationWords.whole(length)) + " later"
+    let wait = Duration.nanoseconds(length)
+    return (wait < .seconds(10) ? DurationWords.text(wait) : DurationWords.whole(wait)) + " later"
   }
 }

@@ -75,7 +75,7 @@ struct IncidentBars {
     let length = period.upperBound &- period.lowerBound
     let since =
       incident.isOngoing && length > 0 && group.situation?.paste == nil
-      ? " (\(DurationWords.whole(length)), until the logs end)" : ""
+      ? " (\(DurationWords.whole(.nanoseconds(length))), until the logs end)" : ""
     let (headline, reason) = (incident.headline(words), IncidentSentences(incident, words).reason)
     return TimelineScene.Bar(
       style: .problem(isGuess: incident.isGuess || incident.isEffectGuess), from: period.lowerBound,
@@ -96,7 +96,7 @@ extension TimelineScene.Bar {
 extension TimelineClock {
   /// The axis positions of an incident's first and last sign; an ongoing one reaches the end of the axis.
   package func period(of incident: Incident, in history: ClusterHistory) -> ClosedRange<Int64> {
-    let period = incident.period.clamped(to: range)
+    let period = range(of: incident.interval)
     if incident.isOngoing { return period.lowerBound...range.upperBound }
     guard incident.impact == .down else { return period }
     // The errors that explain a downtime may begin before it and end after it.

@@ -31,7 +31,7 @@ package struct Lane {
 
   /// Cuts a bar out of those that it overlaps, and joins it with an equal one before it.
   mutating func cover(with bar: Bar) {
-    guard bar.during.length > 0 else { return }
+    guard bar.during.length > .zero else { return }
     let first = bars.partitioningIndex { $0.during.end >= bar.during.begin }
     let places = first..<max(first, bars.partitioningIndex { $0.during.begin >= bar.during.end })
     var (head, middle, tail) = (bars[places].first, bar, bars[places].last)
@@ -74,7 +74,7 @@ extension Lane {
         ? terms : isTest && word == "cut off" ? ["cut off by the test", word] : [word]
       cover(
         with: Bar(
-          during: Interval(bar.from, bar.to), tone: tone, labels: labels,
+          during: Interval(positions: bar.from, bar.to), tone: tone, labels: labels,
           isGuess: bar.style.isGuess && tone != .idle))
     }
   }

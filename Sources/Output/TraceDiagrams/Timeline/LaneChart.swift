@@ -6,7 +6,7 @@ struct LaneChart {
   /// A number on a lane.
   struct Pin {
     var lane: String
-    var at: Int64
+    var at: WallTime
     var note: Page.Note
   }
 
@@ -145,7 +145,7 @@ extension Page {
   ///
   /// - Parameter describe: the words for a position on the axis, in one or two lines.
   mutating func add(
-    _ chart: LaneChart, marks: UserMarkLayout, describe: (Int64) -> (above: String?, text: String)
+    _ chart: LaneChart, marks: UserMarkLayout, describe: (WallTime) -> (above: String?, text: String)
   ) {
     let anchors = chart.axis.anchors
     let words = anchors.map { describe($0.at) }
@@ -183,14 +183,13 @@ extension Page {
 
 extension ClockWords {
   /// The date and the time of day of an anchor, with milliseconds if another anchor lies in the same second.
-  func describe(_ time: Int64, on axis: TimelineAxis) -> (above: String?, text: String) {
-    let moment = WallTime(nanoseconds: time)
+  func describe(_ time: WallTime, on axis: TimelineAxis) -> (above: String?, text: String) {
     let isCrowded = axis.anchors.contains {
-      $0.at != time && $0.at / Interval.second == time / Interval.second
+      $0.at != time && $0.at.nanoseconds / 1_000_000_000 == time.nanoseconds / 1_000_000_000
     }
-    return (date(moment), isCrowded ? stamp(moment) : second(time))
+    return (date(time), isCrowded ? stamp(time) : second(time))
   }
 
   /// The time of day, to the second.
-  func second(_ nanoseconds: Int64) -> String { String(time(WallTime(nanoseconds: nanoseconds)).prefix(8)) }
+  func second(_ moment: WallTime) -> String { String(time(moment).prefix(8)) }
 }

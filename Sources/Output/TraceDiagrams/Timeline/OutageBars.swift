@@ -1,4 +1,5 @@
 import RaftTraceChecker
+import TraceFormat
 
 /// Draws the cluster's periods without a leader, and before each the time that the bounds of its outage leave open.
 struct OutageBars {
@@ -29,7 +30,9 @@ struct OutageBars {
     let leadership = history.leaderships[index]
     let outage = leadership.outageBefore
     guard let end = outage.end.flatMap({ clock.at($0, of: leadership.leader) }) else { return }
-    let none = cluster.leaders.overlapping(Interval(end &- 1, end)).first { $0.condition == .nobody }
+    let none = cluster.leaders.overlapping(Interval(positions: end &- 1, end)).first {
+      $0.condition == .nobody
+    }
     let certain = none.map { end &- clock.range(of: $0.during).lowerBound } ?? 0
     guard let previous = leadership.predecessor.map({ history.leaderships[$0] }) else {
       if isRoutineStart(until: end, length: certain) { return }
@@ -42,7 +45,7 @@ struct OutageBars {
       $0 < tenure &- tenure / 20 || $0 &- certain < Self.looseness ? $0 : nil
     }
     // A handover within a few milliseconds is no outage.
-    if certain == 0, let upper, upper > 0, upper < Thresholds.instant { return }
+    if certain == 0, let upper, upper > 0, upper < Thresholds.instant.nanoseconds { return }
     let length = Self.length(atLeast: certain > 0 ? certain : nil, atMost: upper)
     let effect =
       length.map { "\(certain > 0 ? (outage.isGuess ? "probably " : "") : "possibly ")no leader for \($0)" }
@@ -57,19 +60,19 @@ struct OutageBars {
   /// Whether the time before the first leader is only that of the first election, which is no outage.
   private func isRoutineStart(until end: Int64, length: Int64) -> Bool {
     let hasStart = history.servers.contains { $0.processes.first?.start != nil }
-    return length < (hasStart ? Thresholds.longestTimeout : Thresholds.reaction)
-      && !incidents.contains { $0.period.lowerBound < end }
+    return .nanoseconds(length) < (hasStart ? Thresholds.longestTimeout : Thresholds.reaction)
+      && !incidents.contains { $0.interval.begin < WallTime(position: end) }
   }
 
   /// The bounds, rounded as the report rounds them.
   private static func length(atLeast lower: Int64?, atMost upper: Int64?) -> String? {
-    switch (lower, upper) {
-    case (let lower?, let upper?) where upper &- lower <= lower / 10 && lower >= 2 * Interval.second:
+    switch (lower.map(Duration.nanoseconds), upper.map(Duration.nanoseconds)) {
+    case (let lower?, let upper?) where upper - lower <= lower / 10 && lower >= .seconds(2):
       DurationWords.about(lower)
     case (let lower?, let upper?) where upper <= lower: DurationWords.text(lower)
     case (let lower?, let upper?) where lower >= upper / 100:
       "\(DurationWords.text(lower)) to \(DurationWords.text(atMost: upper))"
-    case (_, let upper?): upper > 0 ? "at most \(DurationWords.text(atMost: upper))" : nil
+    case (_, let upper?): upper > .zero ? "at most \(DurationWords.text(atMost: upper))" : nil
     case (let lower?, nil): "at least \(DurationWords.whole(lower))"
     case (nil, nil): nil
     }
@@ -82,10 +85,10 @@ struct OutageBars {
     let end = clock.range.upperBound
     let certain = last.map { clock.range(of: $0.during).lowerBound } ?? end
     // The moment in which the last servers shut down is no outage.
-    if history.finalState.hasShutDown, end &- certain < Thresholds.shutdown { return }
+    if history.finalState.hasShutDown, end &- certain < Thresholds.shutdown.nanoseconds { return }
     let elected = history.leaderships.last.flatMap { clock.at($0.start, of: $0.leader) } ?? .min
     let possible = bounds?.earliest.flatMap { $0 > elected ? $0 : nil } ?? bounds?.latest ?? certain
-    let length = DurationWords.whole(end &- (certain < end ? certain : possible))
+    let length = DurationWords.whole(.nanoseconds(end &- (certain < end ? certain : possible)))
     let none = (last?.isGuess == true ? "probably " : "") + "no leader"
     let labels =
       certain < end

@@ -51,7 +51,7 @@ struct RoleTimeline {
         group, words: words, marked: own.map(\.position), userMarks: userMarks, period: report.period)
       let isUnnamed = symbols.isUnnamed(group.group) && (report.groups.count == 1 || group.isOneOfSeveral)
       let title =
-        symbols.lifetimes.number(of: group.group) != nil
+        symbols.run.lifetimes.number(of: group.group) != nil
         ? words.heading(of: group) : isUnnamed ? nil : "Group \(words.sentences.name(group.group))"
       add(scene, title: title, servers: filter.servers, marks: own, userMarks: userMarks, isTest: isTest)
     }
@@ -69,8 +69,8 @@ struct RoleTimeline {
   private static func home(
     of mark: StoryMark, among groups: [StatisticsReport.Group], _ story: GroupID?, _ symbols: TraceSymbols
   ) -> GroupID? {
-    guard let story, symbols.lifetimes.number(of: story) != nil,
-      symbols.lifetimes.beginning(of: story)?.beginnings.contains(where: { $0.position == mark.position })
+    guard let story, symbols.run.lifetimes.number(of: story) != nil,
+      symbols.run.lifetimes.beginning(of: story)?.beginnings.contains(where: { $0.position == mark.position })
         != true
     else { return story }
     return groups.filter { lifetime in
@@ -78,7 +78,9 @@ struct RoleTimeline {
         && lifetime.timeline.lanes.flatMap(\.stamps).contains {
           $0.position.file == mark.position.file && $0.position <= mark.position
         }
-    }.map(\.group).max { symbols.lifetimes.number(of: $0) ?? 0 < symbols.lifetimes.number(of: $1) ?? 0 }
+    }.map(\.group).max {
+      symbols.run.lifetimes.number(of: $0) ?? 0 < symbols.run.lifetimes.number(of: $1) ?? 0
+    }
       ?? story
   }
 
@@ -93,10 +95,10 @@ struct RoleTimeline {
     guard !rows.isEmpty else { return }
     let outages = Lane(scene.outages, isTest: isTest)
     let lanes = (outages.bars.isEmpty || isTest ? [] : [outages]) + rows.map { Lane($0, isTest: isTest) }
-    let window = Interval(scene.range.lowerBound, scene.range.upperBound)
+    let window = Interval(positions: scene.range.lowerBound, scene.range.upperBound)
     let pins = marks.compactMap { mark -> LaneChart.Pin? in
       guard let server = mark.server.map(symbols.canonical),
-        let at = scene.clock.at(mark.position, of: server), window.contains(at)
+        let at = scene.clock.at(mark.position, of: server).map(WallTime.init(position:)), window.contains(at)
       else { return nil }
       return LaneChart.Pin(lane: words.name(server), at: at, note: note(mark))
     }
@@ -105,8 +107,8 @@ struct RoleTimeline {
       $0.during.begin > $1.during.begin
     }
     let changes =
-      pins.map(\.at) + userMarks.map(\.time.nanoseconds) + turns.map(\.during.begin) + turns.map(\.during.end)
-    let resolution = scene.scale == .time ? min(window.length / 100, Interval.second / 1000) : 0
+      pins.map(\.at) + userMarks.map(\.time) + turns.map(\.during.begin) + turns.map(\.during.end)
+    let resolution = scene.scale == .time ? min(window.length / 100, .milliseconds(1)) : .zero
     let axis = TimelineAxis(
       window, changes: changes, resolution: resolution, lanes: lanes, left: LaneChart.left(of: lanes),
       right: Page.right)
@@ -140,10 +142,13 @@ struct RoleTimeline {
           (
             nil,
             at == section.chart.axis.window.end
-              ? "end" : "\(section.scale == .lines ? "line" : "state") \(at)"
+              ? "end" : "\(section.scale == .lines ? "line" : "state") \(at.position)"
           )
         case .terms(let terms):
-          (nil, terms.dropFirst(Int(at / TimelineScene.termWidth)).first.map { "term \($0)" } ?? "end")
+          (
+            nil,
+            terms.dropFirst(Int(at.position / TimelineScene.termWidth)).first.map { "term \($0)" } ?? "end"
+          )
         }
       }
     }

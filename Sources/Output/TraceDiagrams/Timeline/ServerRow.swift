@@ -77,7 +77,7 @@ struct ServerRow {
     let isPiece =
       periods.all.last.map { $0.state == .down && $0.from < downtime.to && $0.to > downtime.to } == true
     guard downtime.state == .down else {
-      let length = DurationWords.text(atMost: downtime.to &- downtime.from)
+      let length = DurationWords.text(atMost: .nanoseconds(downtime.to &- downtime.from))
       let at = ending.manner == .killed ? downtime.to : downtime.from
       // A server that is still out after its restart was away for longer.
       let staysOut = isPiece || periods.all.first { $0.from >= downtime.to }?.state.isFault == true

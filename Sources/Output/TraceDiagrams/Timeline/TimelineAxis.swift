@@ -9,7 +9,7 @@ struct TimelineAxis {
   private static let columnWidthMinimum = 58.0
 
   /// In order, from the beginning of the window to its end.
-  private(set) var anchors: [(at: Int64, x: Double)]
+  private(set) var anchors: [(at: WallTime, x: Double)]
 
   var window: Interval { Interval(anchors[0].at, anchors[anchors.count - 1].at) }
   var left: Double { anchors[0].x }
@@ -26,7 +26,8 @@ struct TimelineAxis {
   ///   - resolution: a change that is this close to an anchor gets none.
   ///   - lanes: their faults and leaderships get room for their labels.
   init(
-    _ window: Interval, changes: [Int64], last: Int64? = nil, resolution: Int64, lanes: [Lane], left: Double,
+    _ window: Interval, changes: [WallTime], last: WallTime? = nil, resolution: Duration, lanes: [Lane],
+    left: Double,
     right: Double
   ) {
     var times = [window.begin, window.end] + last.asList.filter { window.begin < $0 && $0 < window.end }
@@ -52,7 +53,7 @@ struct TimelineAxis {
       for i in own where lack > 0 { widths[i] += lack / Double(own.count) }
     }
     // A longer phase gets more of the spare room, but far less than in proportion.
-    let weights = columns.map { Double(max($0.length, 1)).squareRoot().squareRoot() }
+    let weights = columns.map { Double(max($0.length.nanoseconds, 1)).squareRoot().squareRoot() }
     let spare = right - left - widths.reduce(0, +)
     let shares = spare > 0 ? weights : widths
     var x = left
@@ -63,43 +64,44 @@ struct TimelineAxis {
     }
   }
 
-  func x(_ position: Int64) -> Double {
+  func x(_ position: WallTime) -> Double {
     let i = min(max(anchors.partitioningIndex { $0.at >= position }, 1), anchors.count - 1)
     let (from, to) = (anchors[i - 1], anchors[i])
-    let share = Double(Int128(position) - Int128(from.at)) / Double(max(Interval(from.at, to.at).length, 1))
+    let share = (position - from.at) / max(to.at - from.at, .nanoseconds(1))
     return from.x + (to.x - from.x) * min(max(share, 0), 1)
   }
 
   /// At most `count` round times in the window, counted from an origin, and the step between them.
-  func roundTimes(from origin: Int64, count: Int) -> (step: Int64, times: [Int64]) {
-    let seconds: [Int64] = [1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 10_800, 21_600, 43_200, 86_400]
-    let steps =
-      [1, 10, 50, 100, 200, 500].map { $0 * Interval.second / 1000 } + seconds.map { $0 * Interval.second }
-    let least = window.length / Int64(count)
-    let step = steps.first { $0 >= least } ?? (least / Interval.day + 1) * Interval.day
+  func roundTimes(from origin: WallTime, count: Int) -> (step: Duration, times: [WallTime]) {
+    let seconds = [1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 10_800, 21_600, 43_200, 86_400]
+    let steps = [1, 10, 50, 100, 200, 500].map(Duration.milliseconds) + seconds.map(Duration.seconds)
+    let least = window.length / count
+    let step = steps.first { $0 >= least } ?? Duration.day * (Int(least / .day) + 1)
     let (first, last) = (
-      (Int128(window.begin) - Int128(origin)) / Int128(step),
-      (Int128(window.end) - Int128(origin)) / Int128(step)
+      (window.begin - origin).nanoseconds / step.nanoseconds,
+      (window.end - origin).nanoseconds / step.nanoseconds
     )
-    return (
-      step,
-      (first...last).map { Int64(clamping: Int128(origin) + $0 * Int128(step)) }.filter { $0 >= window.begin }
-    )
+    return (step, (first...last).map { origin + step * $0 }.filter { $0 >= window.begin })
   }
 }
 
+extension WallTime {
+  /// A position of a `TimelineScene` on an axis; a line number, a state or a term is laid out like a time.
+  init(position: Int64) { self.init(nanoseconds: position) }
+
+  var position: Int64 { nanoseconds }
+}
+
 extension Interval {
-  func sharedLength(with other: Interval) -> Int64 {
-    overlaps(other) ? Interval(max(begin, other.begin), min(end, other.end)).length : 0
+  func sharedLength(with other: Interval) -> Duration {
+    overlaps(other) ? Interval(max(begin, other.begin), min(end, other.end)).length : .zero
   }
 
-  func contains(_ time: Int64) -> Bool { begin <= time && time <= end }
+  init(positions begin: Int64, _ end: Int64) { self.init(WallTime(position: begin), WallTime(position: end)) }
 
   /// The interval with margins, as far as another one reaches.
-  func widened(before: Int64, after: Int64, within limit: Interval) -> Interval {
-    Interval(
-      Int64(max(Int128(begin) - Int128(before), Int128(limit.begin))),
-      Int64(min(Int128(end) + Int128(after), Int128(limit.end))))
+  func widened(before: Duration, after: Duration, within limit: Interval) -> Interval {
+    Interval(max(begin - before, limit.begin), min(end + after, limit.end))
   }
 }
 

@@ -98,7 +98,7 @@ package struct TimelineClock {
 
   /// The part of the axis that a period of the common clock covers.
   func range(of period: Interval) -> ClosedRange<Int64> {
-    (period.begin...max(period.begin, period.end)).clamped(to: range)
+    (period.begin.nanoseconds...max(period.begin, period.end).nanoseconds).clamped(to: range)
   }
 
   package func bounds(of moment: ClusterHistory.Moment, of server: ServerID?) -> (
@@ -111,16 +111,18 @@ package struct TimelineClock {
   }
 
   /// Sets the range of times; a further line widens it unless its timestamp is a stray one.
-  private mutating func cover(_ lines: [SourcePosition], until end: Int64) {
+  private mutating func cover(_ lines: [SourcePosition], until end: WallTime?) {
     let all = stretches.values.joined().flatMap { [$0.from, $0.to] }
     var (first, last) = (all.min() ?? 0, all.max() ?? 0)
     let further = lines.filter { replacements[$0] == nil }.compactMap { line in
       line.time.map { $0.nanoseconds &+ (owners[line.file].map(shift) ?? 0) }
     }
-    for time in further + [max(end, last)] {
+    for time in further + [max(end?.nanoseconds ?? last, last)] {
       // `StrayTimes` needs three distinct times, so the nearer end of the range is given a neighbour.
       let times = time < first ? [time, first, first &+ 1] : [last &- 1, last, time]
-      if StrayTimes.places(in: times).isEmpty { (first, last) = (min(first, time), max(last, time)) }
+      if StrayTimes.places(in: times.map(WallTime.init(position:))).isEmpty {
+        (first, last) = (min(first, time), max(last, time))
+      }
     }
     range = first...last
   }
@@ -130,8 +132,8 @@ package struct TimelineClock {
     var places: [Int64]
     switch scale {
     case .time:
-      let times = stamps.map { $0.time.value?.nanoseconds }
-      places = StrayTimes.repaired(times).map { ($0 ?? 0) &+ shift(of: lane.server) }
+      let times = stamps.map(\.time.value)
+      places = StrayTimes.repaired(times).compactMap { $0.map { $0.nanoseconds &+ shift(of: lane.server) } }
       for i in StrayTimes.places(in: times).sorted()
       where replacements.updateValue(places[i], forKey: stamps[i].position) == nil {
         strays.append(stamps[i].position)

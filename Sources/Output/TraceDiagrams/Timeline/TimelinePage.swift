@@ -66,7 +66,7 @@ package struct TimelinePage {
     } else {
       let roles = RoleTimeline(
         report, words, filter: EventFilter(), marks: nil, userMarks: [],
-        isTest: context.symbols.runKind == .test)
+        isTest: context.symbols.run.kind == .test)
       self.init(roles, PictureHeading(title: "Roles and terms"))
     }
   }

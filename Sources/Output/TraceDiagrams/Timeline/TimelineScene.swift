@@ -91,7 +91,7 @@ package struct TimelineScene {
     }
     .sorted { NaturalOrder.isBefore($0.name, $1.name) }
     guard clock.scale == .time else { return }
-    let starts = group.ledger?.all(.logShows).map(\.during.begin).filter { $0 > 0 } ?? []
+    let starts = group.datedLogs.map(\.during.begin.nanoseconds)
     let earliest = userMarks.map(\.time.nanoseconds).filter { time in starts.contains { $0 <= time } }
     range = earliest.reduce(range.lowerBound, min)...range.upperBound
     let incidents = IncidentBars(group: group, clock: clock, words: words)

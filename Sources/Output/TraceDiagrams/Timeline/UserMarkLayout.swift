@@ -22,7 +22,7 @@ struct UserMarkLayout {
   init(_ marks: [UserMark] = [], on axis: TimelineAxis) {
     // From the right, so that the labels of close marks form steps, which no line crosses.
     for mark in marks.reversed() {
-      let (from, to) = (mark.time.nanoseconds, (mark.end ?? mark.time).nanoseconds)
+      let (from, to) = (mark.time, mark.end ?? mark.time)
       guard axis.window.overlaps(Interval(from, to)) else { continue }
       let text = Self.style.clipped(mark.label, width: Self.labelWidthMaximum)
       let (x, width) = (axis.x(from), Self.style.width(of: text))

@@ -102,7 +102,7 @@ package struct ViewerTrace {
       writeReport(to: &json)
       firstScreen.write(to: &json, runs: runs, DerivationJSON(symbols: context.symbols, lines: lines))
       json.member("isFromLogs", headline.behavior == nil && (context.isFromLogs || report.isGuess))
-      let isTest = context.symbols.runKind == .test || findings.contains { $0.finding.failedTest != nil }
+      let isTest = context.symbols.run.kind == .test || findings.contains { $0.finding.failedTest != nil }
       json.member("isTest", isTest)
       writeIDs(words.sentences, to: &json)
       if let key = words.sentences.shortenedNames { json.member("names", key) }

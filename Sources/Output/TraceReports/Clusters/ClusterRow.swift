@@ -72,7 +72,7 @@ package struct ClusterRow: Sendable {
       summary = Self.summary(of: headline, result, context)
       (word, state) = (headline.spans[0], headline.state)
     }
-    isModel = result.symbols.runKind == .model
+    isModel = result.symbols.run.kind == .model
     guard withJSON else { return }
     json = line(
       errors: result.readErrors, notes: result.omissions.map(\.description),

@@ -15,7 +15,7 @@ struct ClaimsJSON {
       }
     }
     let omitted = groups.reduce(0) { $0 + ($1.ledger?.omittedCount ?? $1.history.leaderships.count) }
-    if omitted > 0, symbols.runKind != .model { writer.member("omittedFromClaims", omitted) }
+    if omitted > 0, symbols.run.kind != .model { writer.member("omittedFromClaims", omitted) }
   }
 
   private func write(_ claim: Claim, of group: GroupID, to writer: inout JSONWriter) {
@@ -30,9 +30,9 @@ struct ClaimsJSON {
     if claim.kind != .leadershipEnded { writer.member("count", claim.says.count) }
     let outage = claim.fact as? ClusterHistory.Outage
     if claim.kind == .clockOffset {
-      writer.member("nanoseconds", claim.says.nanoseconds)
+      writer.member("nanoseconds", claim.says.duration?.nanoseconds)
     } else {
-      writer.member("atLeast", outage?.atLeast ?? claim.says.nanoseconds)
+      writer.member("atLeast", outage?.atLeast ?? claim.says.duration?.nanoseconds)
     }
     writer.member("atMost", outage?.atMost)
     writer.member("isCurrent", claim.isCurrent)

@@ -73,7 +73,7 @@ struct DiagnosisJSON {
     // A model's election needs no cause: the action was enabled.
     writer.member(
       "says",
-      symbols.runKind == .model ? "elected by a step of the model" : group.history.cause(of: index, words))
+      symbols.run.kind == .model ? "elected by a step of the model" : group.history.cause(of: index, words))
   }
 
   private func write(_ warnings: [ClusterWarning], to writer: inout JSONWriter) {

@@ -11,9 +11,9 @@ struct PhasesJSON {
 
   func write(_ phase: Phase, to writer: inout JSONWriter) {
     writer.member("state", phase.state?.word)
-    if phase.during.end != 0 {
-      writer.member("begin", WallTime(nanoseconds: phase.during.begin).iso8601)
-      writer.member("end", WallTime(nanoseconds: phase.during.end).iso8601)
+    if phase.isDated {
+      writer.member("begin", phase.during.begin.iso8601)
+      writer.member("end", phase.during.end.iso8601)
     }
     if phase.leader != .unknown { writer.member("hasLeader", phase.leader != .nobody) }
     if case .server(let leader, let term, let isGuess) = phase.leader {

@@ -55,7 +55,7 @@ public struct ReportJSON {
     if let reason = InconclusiveReason(report, context: context) {
       writer.object("inconclusive") { reason.write(to: &$0) }
     }
-    writer.member("kind", context.symbols.runKind?.rawValue)
+    writer.member("kind", context.symbols.run.kind?.rawValue)
     if report.isGuess { writer.member("guess", true) }
     writer.member("events", report.events)
     writer.member("servers", report.servers.map { names[$0] })

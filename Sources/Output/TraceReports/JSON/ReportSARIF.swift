@@ -86,7 +86,7 @@ public struct ReportSARIF {
       rules.append(
         SARIFRun.Rule(id: ConformanceDescription.name, summary: summary, why: ConformanceDescription.why))
     }
-    let isTest = context.symbols.runKind == .test
+    let isTest = context.symbols.run.kind == .test
     rules += warnings.map(\.kind).uniqued.map {
       SARIFRun.Rule(
         id: $0.name, summary: $0.summary,

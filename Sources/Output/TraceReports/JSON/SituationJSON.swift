@@ -9,7 +9,7 @@ struct SituationJSON {
   private var symbols: TraceSymbols { words.sentences.symbols }
 
   func write(_ clusters: [StatisticsReport.Group], _ course: ClusterCourse?, to writer: inout JSONWriter) {
-    guard !clusters.isEmpty || symbols.runKind == .model else { return }
+    guard !clusters.isEmpty || symbols.run.kind == .model else { return }
     writer.array("incidents") { list in
       for group in clusters {
         for incident in group.incidents { list.object { write(incident, of: group, to: &$0) } }
@@ -27,9 +27,9 @@ struct SituationJSON {
     writer.member("servers", incident.culprits.map(name))
     writer.member("reporters", incident.reporters.map(name))
     if let address = incident.address { writer.member("address", words.quotation(address)) }
-    writer.member("atLeast", incident.atLeast)
+    writer.member("atLeast", incident.atLeast?.nanoseconds)
     writer.member("end", incident.end?.iso8601)
-    writer.member("age", incident.age)
+    writer.member("age", incident.age?.nanoseconds)
     if !incident.missingVoters.isEmpty {
       writer.objects("missingVoters", incident.missingVoters) { element, voter in
         element.member("server", name(voter.party))
@@ -118,8 +118,8 @@ struct SituationJSON {
   private func write(_ operations: ErrorRates.SlowOperations, to writer: inout JSONWriter) {
     writer.member("count", operations.count)
     guard operations.durations.count > 0 else { return }
-    writer.member("median", Int(operations.durations.quantile(0.5)))
-    writer.member("maximum", Int(operations.durations.maximum))
+    writer.member("median", Int(operations.durations.quantile(0.5).nanoseconds))
+    writer.member("maximum", Int(operations.durations.maximum.nanoseconds))
   }
 
   func name(_ party: Party) -> String {

@@ -53,7 +53,7 @@ public struct MinimizationSummary {
 
   /// The behavior that was minimized.
   var original: BehaviorSentences? {
-    minimization.counterexample.flatMap { symbols.behaviors[$0.group] }.map {
+    minimization.counterexample.flatMap { symbols.run.behaviors[$0.group] }.map {
       BehaviorSentences($0, sentences: Sentences(symbols: symbols))
     }
   }

@@ -23,7 +23,7 @@ package struct BehaviorAccount {
     let diagnosis = context.diagnosis(of: report)
     violation = ReportedViolation.leading(in: report, diagnosis)
     let group = violation?.group ?? (behaviors.first { !$0.value.missingParts.isEmpty } ?? first).key
-    guard let behavior = context.symbols.behaviors[group] else { return nil }
+    guard let behavior = context.symbols.run.behaviors[group] else { return nil }
     (self.group, self.report, self.context) = (group, report, context)
     let story =
       (behaviors.count == 1 ? diagnosis.behaviorStory : nil) ?? BehaviorStory(behavior, report: report)
@@ -270,8 +270,8 @@ package struct BehaviorAccount {
 extension ReportContext {
   /// The behaviors in the order of their groups; none if the input is to be reported as a test or a cluster.
   var behaviors: [(key: GroupID, value: CheckedBehavior)] {
-    guard symbols.runKind ?? .model == .model else { return [] }
-    return symbols.behaviors.filter { !$0.value.states.isEmpty || !$0.value.missingParts.isEmpty }
+    guard symbols.run.kind ?? .model == .model else { return [] }
+    return symbols.run.behaviors.filter { !$0.value.states.isEmpty || !$0.value.missingParts.isEmpty }
       .sorted { $0.key < $1.key }
   }
 }

@@ -23,9 +23,9 @@ extension Claim {
     case .logShows: return "the log of \(who) " + (period(words).map { "runs \($0)" } ?? "has no timestamps")
     case .clocksAgree: return "the clocks of \(who) \(probably)agree"
     case .clockOffset:
-      let offset = says.nanoseconds ?? 0
-      return "the clock of \(who) is \(probably)about \(words.duration(Int64(clamping: offset.magnitude))) "
-        + "\(offset > 0 ? "ahead of" : "behind") that of \(others)"
+      let offset = says.duration ?? .zero
+      return "the clock of \(who) is \(probably)about \(words.duration(offset.magnitude)) "
+        + "\(offset > .zero ? "ahead of" : "behind") that of \(others)"
     case .reported where isCurrent: return "\(others) \(probably)still reports that when the logs end"
     case .reported where says.cause != nil && fact == nil:
       return "\(others) \(probably)still reported that when this lifetime of the cluster ended"

@@ -86,7 +86,7 @@ package struct ClusterAccount {
     let isPaste = open.isPaste && context.symbols.hasServerLogs
     paste = isPaste ? course.group.situation?.paste : nil
     let logs = course.clusters.flatMap(\.logs)
-    let begin = logs.map(\.during.begin).min() ?? 0
+    let begin = course.firstTime
     let times = TimeWords(
       clock: ClockWords(context.symbols), end: open.end,
       isBrief: isPaste || open.isRecent(begin, within: Thresholds.pause), isSample: isPaste)
@@ -101,8 +101,9 @@ package struct ClusterAccount {
     if course.chosenPhase != nil {
       text.describe(course.bounds)
     } else {
-      let quietSince = past.lastIncident ?? course.bounds.since.map { max($0.nanoseconds, begin) }
-      text.describeEnd(past, lastIncident: quietSince, end: end)
+      let quietSince =
+        past.hasIncident ? past.lastIncident : [course.bounds.since, begin].compactMap(\.self).max()
+      text.describeEnd(past, quietSince: quietSince, end: end)
       rows = ServerRows(course: course, words: words, times: times).rows
       rowsTitle =
         isPaste

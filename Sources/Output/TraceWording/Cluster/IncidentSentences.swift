@@ -27,10 +27,10 @@ package struct IncidentSentences {
     let voters = incident.missingVoters
     let others = voters.filter { !incident.culprits.contains($0.party) }
     let (names, isOne) = (words.names(others.map(\.party)), Set(others.map(\.party)).count == 1)
-    let begin = voters.first { incident.culprits.contains($0.party) }?.fault.during.begin ?? .min
+    let begin = voters.first { incident.culprits.contains($0.party) }?.fault.during.begin ?? .distantPast
     var sentences = [statement.opening + "."] + statement.remarks + repetition.asList
     if statement.cause.isEndOfProcess, !others.isEmpty,
-      others.allSatisfy({ $0.fault.during.begin &+ Interval.second < begin })
+      others.allSatisfy({ $0.fault.during.begin + .seconds(1) < begin })
     {
       sentences[0] = "\(statement.opening) while \(names) \(isOne ? "was" : "were") already out."
     }
@@ -104,7 +104,7 @@ package struct IncidentSentences {
       let because = incident.isGuess && !shortage.isGuess ? "probably because" : "because"
       return [
         "The cluster \(shortage.isGuess ? "probably " : "")had no quorum for at least "
-          + "\(DurationWords.whole(shortage.atLeast)), \(because) \(reason)."
+          + "\(DurationWords.whole(shortage.least)), \(because) \(reason)."
       ]
     }
     let end = incident.evidence.all(Failover.self).first?.end
@@ -247,9 +247,9 @@ package struct IncidentSentences {
 extension Incident {
   /// How long an incident that is over lasted: "about 6 s" if the logs show both of its ends closely enough.
   package var statedLength: String? {
-    guard let least = atLeast, least >= Interval.second else { return nil }
-    let most = Interval(period.lowerBound, period.upperBound).length
-    return isEndShown && most - least <= max(least / 4, Interval.second)
+    guard let least = atLeast, least >= .seconds(1) else { return nil }
+    let most = interval.length
+    return isEndShown && most - least <= max(least / 4, .seconds(1))
       ? DurationWords.about(least) : "at least \(DurationWords.whole(least))"
   }
 
@@ -273,15 +273,15 @@ extension Incident {
 
 extension DurationWords {
   /// A duration in one unit, rounded to the nearest: `about 6 s`, `about 25 min`.
-  package static func about(_ nanoseconds: Int64) -> String { "about \(whole(nanoseconds, isNearest: true))" }
+  package static func about(_ duration: Duration) -> String { "about \(whole(duration, isNearest: true))" }
 
   /// A duration in the largest unit of which it has two, rounded down unless `isNearest`.
-  package static func whole(_ nanoseconds: Int64, isNearest: Bool = false) -> String {
-    let units: [(seconds: Int64, name: String)] = [(86_400, "days"), (3600, "h"), (60, "min"), (1, "s")]
-    guard let unit = units.first(where: { nanoseconds / Interval.second >= 2 * $0.seconds }) else {
-      return rough(nanoseconds)
-    }
-    let halves = nanoseconds / (unit.seconds * Interval.second / 2)
+  package static func whole(_ duration: Duration, isNearest: Bool = false) -> String {
+    let units: [(length: Duration, name: String)] = [
+      (.day, "days"), (.seconds(3600), "h"), (.seconds(60), "min"), (.seconds(1), "s"),
+    ]
+    guard let unit = units.first(where: { duration >= $0.length * 2 }) else { return rough(duration) }
+    let halves = duration.nanoseconds / (unit.length / 2).nanoseconds
     return "\((halves + (isNearest ? 1 : 0)) / 2) \(unit.name)"
   }
 }

@@ -4,8 +4,8 @@ import TraceFormat
 /// What happened before the end of the logs, with repetitions folded into one line.
 struct PastEvents {
   private struct Event {
-    /// When it ended; 0 without timestamps.
-    let time: Int64
+    /// When it ended; nil without timestamps.
+    let time: WallTime?
     var sentences: [String]
     let line: SourcePosition?
     /// Lower for what cost more.
@@ -14,7 +14,10 @@ struct PastEvents {
     var incident: Incident?
 
     /// An age counts from the end of an event, but a time of day is that of its line.
-    func shownTime(_ times: TimeWords) -> Int64 { times.isBrief ? line?.time?.nanoseconds ?? time : time }
+    func shownTime(_ times: TimeWords) -> WallTime? { times.isBrief ? line?.time ?? time : time }
+
+    /// Sorts an event whose time is unknown before all others.
+    var order: WallTime { time ?? .distantPast }
   }
 
   @Indirect private var course: ClusterCourse
@@ -36,7 +39,7 @@ struct PastEvents {
     events +=
       outages(besides: loops.flatMap(\.culprits), all) + longElections(besides: shown) + planned(changes)
     let recent = events.filter { !$0.isPlanned && $0.impact != .none && course.open.isRecent($0.time) }
-    let worst = recent.min { ($0.impact, $1.time) < ($1.impact, $0.time) }
+    let worst = recent.min { ($0.impact, $1.order) < ($1.impact, $0.order) }
     justBefore = worst?.sentences.first
     if course.open.isPaste {
       // The errors of a paste are explained one by one, and its worst event may be its headline.
@@ -48,7 +51,10 @@ struct PastEvents {
       }
     }
     events += warnings + course.clusters.flatMap(leaderChanges)
-    events.sort { ($0.shownTime(times), $0.line?.line ?? 0) > ($1.shownTime(times), $1.line?.line ?? 0) }
+    func order(_ event: Event) -> (WallTime, UInt32) {
+      (event.shownTime(times) ?? .distantPast, event.line?.line ?? 0)
+    }
+    events.sort { order($0) > order($1) }
   }
 
   /// Newest first.
@@ -65,14 +71,17 @@ struct PastEvents {
     return list
   }
 
-  /// When the last event ended that no operator asked for.
-  var lastIncident: Int64? { events.filter { !$0.isPlanned }.map(\.time).max() }
+  /// Whether anything happened that no operator asked for.
+  var hasIncident: Bool { events.contains { !$0.isPlanned } }
+
+  /// When the last such event ended.
+  var lastIncident: WallTime? { events.filter { !$0.isPlanned }.compactMap(\.time).max() }
 
   /// Whether an operator asked for the latest event.
-  var endsWithPlanned: Bool { events.max { $0.time < $1.time }?.isPlanned == true }
+  var endsWithPlanned: Bool { events.max { $0.order < $1.order }?.isPlanned == true }
 
   /// The latest of several events, which stands for all.
-  private func folded(_ latest: Event, count: Int, since first: Int64, others: [Party] = []) -> Event {
+  private func folded(_ latest: Event, count: Int, since first: WallTime?, others: [Party] = []) -> Event {
     guard count > 1 else { return latest }
     let isPartial = course.clusters.contains { $0.ledger?.omittedCount ?? 0 > 0 }
     let often = (isPartial ? "at least " : "") + Numerals.times(count)
@@ -89,7 +98,8 @@ struct PastEvents {
   private func event(_ incident: Incident) -> Event {
     let sentences = IncidentSentences(incident.ended, words)
     return Event(
-      time: incident.lastTime, sentences: sentences.past, line: sentences.line, impact: incident.impact,
+      time: incident.isDated ? incident.lastTime : nil, sentences: sentences.past, line: sentences.line,
+      impact: incident.impact,
       isPlanned: incident.isPlanned, incident: incident)
   }
 
@@ -98,7 +108,7 @@ struct PastEvents {
       let (latest, parties) = (alike[alike.count - 1], alike.flatMap(\.victims).uniqued)
       let others = parties.filter { !latest.victims.contains($0) }
       guard others.isEmpty || alike.count >= Thresholds.repetitions else { return alike.map(event) }
-      return [folded(event(latest), count: alike.count, since: alike[0].period.lowerBound, others: others)]
+      return [folded(event(latest), count: alike.count, since: alike[0].interval.begin, others: others)]
     }
   }
 
@@ -115,7 +125,7 @@ struct PastEvents {
   private func restarts(_ stops: [Incident]) -> [Event] {
     var rounds: [[Incident]] = []
     for stop in stops {
-      if let last = rounds.last?.last, stop.period.lowerBound &- last.lastTime <= Thresholds.recurrence {
+      if let last = rounds.last?.last, stop.interval.begin - last.lastTime <= Thresholds.recurrence {
         rounds[rounds.count - 1].append(stop)
       } else {
         rounds.append([stop])
@@ -123,11 +133,11 @@ struct PastEvents {
     }
     return rounds.grouped { Set($0.flatMap(\.victims)) }.map { alike in
       let round = alike[alike.count - 1]
-      let (servers, begin) = (round.flatMap(\.victims).uniqued, alike[0][0].period.lowerBound)
+      let (servers, begin) = (round.flatMap(\.victims).uniqued, alike[0][0].interval.begin)
       var latest = event(round[round.count - 1])
       guard servers.count > 1, round.count > 1 else {
         if servers.count == 1,
-          round.allSatisfy({ $0.atLeast ?? 0 < Interval.second && $0.evidence.all(Failover.self).isEmpty })
+          round.allSatisfy({ !$0.atLeast.isAtLeast(.seconds(1)) && $0.evidence.all(Failover.self).isEmpty })
         {
           latest.sentences = ["\(words.names(servers)) was restarted."]
         }
@@ -138,7 +148,7 @@ struct PastEvents {
       }
       let isRolling =
         round.allSatisfy { $0.victims.count == 1 }
-        && zip(round, round.dropFirst()).allSatisfy { $0.lastTime <= $1.period.lowerBound }
+        && zip(round, round.dropFirst()).allSatisfy { $0.lastTime <= $1.interval.begin }
       let who = servers.count > 3 ? "\(servers.count) servers" : words.names(servers)
       latest.sentences = [isRolling ? "\(who) were restarted, one after another." : "\(who) were restarted."]
       return folded(latest, count: alike.count, since: begin)
@@ -156,13 +166,13 @@ struct PastEvents {
     }
     let all = course.clusters.flatMap { $0.facts(.quorumMargin, ClusterHistory.VoterShortage.self) }
     let claims = course.clusters.flatMap { $0.ledger?.all(.noQuorum) ?? [] }.compactMap {
-      claim -> (Claim, Int64)? in
+      claim -> (Claim, Duration)? in
       guard let fact = claim.fact as? ClusterHistory.VoterShortage, !fact.isOngoing,
-        fact.atLeast >= Thresholds.settling, !claim.says.subjects.allSatisfy(failing.contains),
+        fact.least >= Thresholds.settling, !claim.says.subjects.allSatisfy(failing.contains),
         claim.says.count != 1, all.contains(where: { $0.lines == fact.lines }),
         !told.contains(where: { $0.lines == fact.lines })
       else { return nil }
-      return (claim, fact.atLeast)
+      return (claim, fact.least)
     }
     guard let (claim, length) = claims.last else { return [] }
     let (who, isOne) = (words.names(claim.says.subjects), claim.says.subjects.count == 1)
@@ -170,7 +180,8 @@ struct PastEvents {
       "The cluster \(claim.isGuess ? "probably " : "")had no quorum for at least \(DurationWords.whole(length)), "
       + "because \(who) \(isOne ? "was" : "were") down."
     let latest = Event(
-      time: claim.during.end, sentences: [sentence], line: claim.fact?.mainLine, impact: .noLeader)
+      time: course.ledger.dated(claim.during.end), sentences: [sentence], line: claim.fact?.mainLine,
+      impact: .noLeader)
     return [folded(latest, count: claims.count, since: claims[0].0.during.begin)]
   }
 
@@ -180,9 +191,9 @@ struct PastEvents {
   private func longElections(besides shown: [Incident]) -> [Event] {
     let stated = shown.flatMap { $0.evidence.all(Failover.self) }.compactMap(\.outage?.end)
     let shortages = course.ledger.all(.noQuorum)
-    let all = course.ledger.all(.outage).compactMap { claim -> (Claim, Int64)? in
+    let all = course.ledger.all(.outage).compactMap { claim -> (Claim, Duration)? in
       guard let outage = claim.fact as? ClusterHistory.Outage, !outage.endsWithCommit,
-        let length = outage.atLeast, length >= 2 * Thresholds.settling,
+        let length = outage.least, length >= Thresholds.settling * 2,
         !stated.contains(where: { $0 == outage.end }),
         course.bounds.overlaps(claim.lines),
         !shortages.contains(where: { $0.during.overlaps(claim.during) })
@@ -193,7 +204,8 @@ struct PastEvents {
     let sentence =
       "The cluster \(claim.isGuess ? "probably " : "")had no leader for at least \(DurationWords.whole(length))."
     let latest = Event(
-      time: claim.during.end, sentences: [sentence], line: claim.fact?.mainLine, impact: .noLeader)
+      time: course.ledger.dated(claim.during.end), sentences: [sentence], line: claim.fact?.mainLine,
+      impact: .noLeader)
     return [folded(latest, count: all.count, since: all[0].0.during.begin)]
   }
 
@@ -201,7 +213,8 @@ struct PastEvents {
     changes.grouped { [AnyHashable($0.kind), Set($0.servers)] }.map { alike in
       let last = alike[alike.count - 1]
       let latest = Event(
-        time: last.during.end, sentences: [words.sentence(last)], line: last.mainLine, impact: .removed,
+        time: course.ledger.dated(last.during.end), sentences: [words.sentence(last)], line: last.mainLine,
+        impact: .removed,
         isPlanned: true)
       return folded(latest, count: alike.count, since: alike[0].during.begin)
     }
@@ -209,7 +222,11 @@ struct PastEvents {
 
   private var warnings: [Event] {
     course.open.pastWarnings.grouped(inOrderBy: \.kind).compactMap { alike in
-      guard let warning = alike.max(by: { $0.evidence.latest < $1.evidence.latest }) else { return nil }
+      guard
+        let warning = alike.max(by: {
+          $0.evidence.latest ?? .distantPast < $1.evidence.latest ?? .distantPast
+        })
+      else { return nil }
       let (time, category) = (warning.evidence.latest, warning.kind.category)
       // The incidents at that time say which servers were lost or removed, and why.
       if [.leaderChurn, .leaderCrashes, .notAMember, .noQuorum].contains(warning.kind),
@@ -259,7 +276,7 @@ struct PastEvents {
             && ($0.victims.isEmpty
               || $0.impact != .noLeader && ($0.victims + $0.culprits).contains { $0 == leader })
         }
-    }.sorted { $0.fact.datingLines.latest < $1.fact.datingLines.latest }
+    }.sorted(byTime: \.fact.datingLines.latest)
     return facts.grouped { $0.reason }.map { alike in
       let (fact, reason) = alike[alike.count - 1]
       let latest = Event(
@@ -276,7 +293,7 @@ struct PastEvents {
 
 extension Incident {
   /// A removal lasts, but is dated by its beginning.
-  fileprivate var lastTime: Int64 { impact == .removed ? period.lowerBound : period.upperBound }
+  fileprivate var lastTime: WallTime { impact == .removed ? interval.begin : interval.end }
 
   fileprivate var isPlannedStop: Bool { isPlanned && isRoutine && isEndShown && cause?.name == "ShutDown" }
 }
@@ -289,7 +306,7 @@ extension PlannedChange {
     case .upgrade:
       incident.isPlannedStop && incident.victims.allSatisfy(servers.contains)
         && during.overlaps(
-          Interval(incident.period.lowerBound, incident.period.upperBound), slack: Thresholds.retry)
+          incident.interval, slack: Thresholds.retry)
     default: false
     }
   }

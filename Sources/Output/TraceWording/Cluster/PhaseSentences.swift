@@ -38,8 +38,7 @@ package struct PhaseSentences {
 
   /// The time of day at which it began; empty without timestamps.
   package var time: String {
-    let begin = WallTime(nanoseconds: phase.during.begin)
-    return phase.during.end == 0 ? "" : String(ClockWords(words.sentences.symbols).time(begin).prefix(8))
+    phase.isDated ? String(ClockWords(words.sentences.symbols).time(phase.during.begin).prefix(8)) : ""
   }
 
   /// The word for the state, as wide as the longest.

@@ -13,7 +13,7 @@ extension Problem {
       isUniform ? "\(words.grouped(count)) such lines" : "and \(words.count(count - 1, "related line"))"
     let notes = [
       repetitions, isContinuous ? nil : "with pauses", longest.map { "up to \(words.duration($0))" },
-      count > 2 && interval.length > 0 && status == .ongoing && cause?.isLatched != true
+      count > 2 && interval.length > .zero && status == .ongoing && cause?.isLatched != true
         ? "until the end" : nil,
     ].compactMap { $0 }
     let label = isLabelled ? cause.map { "\(words.escaped($0.summary)): " } : nil

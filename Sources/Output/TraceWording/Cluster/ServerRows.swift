@@ -6,7 +6,7 @@ struct ServerRows {
   private struct Entry {
     let party: Party
     let condition: String
-    var since: Int64 = 0
+    var since: WallTime?
     /// Whether only its peers date the condition, and they notice it some seconds late.
     var isNoticedLate = false
     let reason: String
@@ -85,10 +85,10 @@ struct ServerRows {
     let loop = incident.flatMap {
       $0.evidence.all(Problem.self).first { $0.level == .fatal && $0.count > 1 && $0.status == .ongoing }
     }
-    let since = min(claim.during.begin, loop?.lines[0].time?.nanoseconds ?? .max)
+    let since = min(claim.during.begin, loop?.lines[0].time ?? .distantFuture)
     return Entry(
       party: party, condition: isGuess ? "probably \(condition)" : condition,
-      since: claim.kind == .keepsFailing ? 0 : since,
+      since: claim.kind == .keepsFailing ? nil : since,
       isNoticedLate: claim.kind == .unreachable
         || cause?.says.cause == Cause.killed && cause?.isGuess == true, reason: reason ?? "",
       line: incident.flatMap { IncidentSentences($0, words).decidingLine?.position }

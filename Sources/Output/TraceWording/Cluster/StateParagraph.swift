@@ -53,7 +53,7 @@ struct StateParagraph {
 
   mutating func describe(_ period: Period) {
     let when = period.since.map { "between \(times.full($0)) and " } ?? "up to "
-    let span = when + times.full(WallTime(nanoseconds: phase.during.end))
+    let span = when + times.full(phase.during.end)
     switch (phase.faults.first?.evidence, phase.blindness) {
     case (.incident(let worst)?, _):
       say(worst)
@@ -76,9 +76,9 @@ struct StateParagraph {
   // MARK: - The end of the logs
 
   /// - Parameters:
-  ///   - lastIncident: when the last unplanned incident ended.
+  ///   - quietSince: when the last unplanned incident ended, or else when the chosen period or the logs began.
   ///   - end: the time of the last line.
-  mutating func describeEnd(_ past: PastEvents, lastIncident: Int64?, end: String?) {
+  mutating func describeEnd(_ past: PastEvents, quietSince: WallTime?, end: String?) {
     // A paste without an open fault is about what it shows to have happened.
     if open.isPaste, phase.faults.isEmpty, let event = past.justBefore { say(event) }
     addFaults(besides: addOutage())
@@ -98,7 +98,7 @@ struct StateParagraph {
       say(warning[0].sentence(words))
       stated.warnings.append(warning[0].kind)
     }
-    if phase.faults.isEmpty { addAbsenceOfFaults(past, lastIncident: lastIncident, end: end) }
+    if phase.faults.isEmpty { addAbsenceOfFaults(past, quietSince: quietSince, end: end) }
     for claim in ledger.current(.lacksLeader) where !ledger.current(.removed, about: claim.subject).isEmpty {
       say(
         "\(words.names(claim.says.subjects)) is no longer a member, but \(claim.isGuess ? "probably " : "")still looks for a leader.",
@@ -160,7 +160,7 @@ struct StateParagraph {
   private mutating func addShutdown() {
     let downs = ledger.current(.down).filter { ledger.current(.removed, about: $0.subject).isEmpty }
     let stops = downs.map(\.during.begin).sorted()
-    let last = stops.last.flatMap { $0 == 0 ? nil : ", the last at \(times.full(WallTime(nanoseconds: $0)))" }
+    let last = stops.last.flatMap(ledger.dated).map { ", the last at \(times.full($0))" }
     say("All servers were shut down on request\(last ?? "").", downs)
   }
 
@@ -190,8 +190,8 @@ struct StateParagraph {
     // Without an earlier leader, the outage may be older than the logs.
     let isDated = !group.history.leaderships.isEmpty && times.span(since: claim.during.begin) != nil
     // A leader may stay in office for some time after it has lost its quorum.
-    let steppedDown = ledger.all(.leadershipEnded).last?.during.begin ?? .min
-    let isLeaderless = claim.kind == .noLeader && steppedDown <= claim.during.begin &+ Thresholds.present
+    let steppedDown = ledger.all(.leadershipEnded).last?.during.begin ?? .distantPast
+    let isLeaderless = claim.kind == .noLeader && steppedDown <= claim.during.begin + Thresholds.present
     let (probably, lacking) = (claim.isGuess ? "probably " : "", isLeaderless ? "leader" : "quorum")
     let effect =
       isDated
@@ -267,11 +267,11 @@ struct StateParagraph {
     {
       return say("\(leader) leads term \(term)\(name), according to the last lines.", [last])
     }
-    let election = ledger.all(.elected).last { $0.subject == last.subject && $0.during.begin != 0 }
+    let election = ledger.all(.elected).last { $0.subject == last.subject && ledger.isDated }
     let which =
       last.says.term.map { " (term \($0))" }
       ?? election.map {
-        " (first shown at \(times.clock.time(WallTime(nanoseconds: $0.during.begin)).prefix(8)))"
+        " (first shown at \(times.clock.time($0.during.begin).prefix(8)))"
       }
     say("The last known leader\(name) is \(leader)\(which ?? "").", [last])
   }
@@ -303,7 +303,7 @@ struct StateParagraph {
       let which = open.incidents.first?.isStray == true ? "the" : "another"
       say("\(words.few(servers)) \(servers.count == 1 ? "forms" : "form") \(which) cluster\(state).")
     }
-    guard let lifetime = words.sentences.symbols.lifetimes.beginning(of: group.group),
+    guard let lifetime = words.sentences.symbols.run.lifetimes.beginning(of: group.group),
       let split = lifetime.split,
       split.isOngoing, let earlier = course.groups.first(where: { $0.group == lifetime.predecessor })
     else { return open.incidents.first?.isStray == true }
@@ -383,12 +383,12 @@ struct StateParagraph {
 
   // MARK: - No fault
 
-  private mutating func addAbsenceOfFaults(_ past: PastEvents, lastIncident: Int64?, end: String?) {
+  private mutating func addAbsenceOfFaults(_ past: PastEvents, quietSince: WallTime?, end: String?) {
     guard phase.state != nil || phase.blindness != .unexplained else { return }
     if phase.state == nil, let blindness = phase.blindness {
       say(blindness.sentence)
     } else if !phase.isShutDown {
-      addQuiet(since: lastIncident, hasPlanned: past.endsWithPlanned, end: end)
+      addQuiet(since: quietSince, after: past, end: end)
     }
     guard !open.isPaste else { return }
     if let justBefore = past.justBefore { say("Shortly before, \(justBefore.asClause)") }
@@ -400,26 +400,27 @@ struct StateParagraph {
     addMissingLogs()
   }
 
-  private mutating func addQuiet(since lastIncident: Int64?, hasPlanned: Bool, end: String?) {
+  private mutating func addQuiet(since begin: WallTime?, after past: PastEvents, end: String?) {
+    let isWhole = !past.hasIncident && course.bounds.since == nil
     let logs = course.clusters.flatMap(\.logs)
     let voters = ledger.current(.voters).first?.says.subjects ?? []
     let hasAll = voters.count > 2 && voters.allSatisfy { voter in logs.contains { $0.subject == voter } }
     let subject =
       isOneLog ? "The log shows" : hasAll ? "The logs of all \(voters.count) voters show" : "The logs show"
     let (other, their) = (
-      !open.interventions.isEmpty ? "other " : hasPlanned ? "unplanned " : "", isOneLog ? "its" : "their"
+      !open.interventions.isEmpty ? "other " : past.endsWithPlanned ? "unplanned " : "",
+      isOneLog ? "its" : "their"
     )
     stated.hasEnd = end != nil
-    let begin = lastIncident ?? logs.map(\.during.begin).min() ?? 0
     guard let end, let span = times.span(since: begin, isSpelledOut: true), span != "1 second" else {
-      guard lastIncident != nil else {
+      guard !isWhole else {
         return say("\(subject) no \(other)incident\(end.map { " up to \($0)" } ?? "").")
       }
       return say(
         "\(subject) no fault when \(isOneLog ? "it ends" : "they end")\(end.map { " at \($0)" } ?? "").")
     }
     say(
-      lastIncident == nil
+      isWhole
         ? "\(subject) no \(other)incident in the \(span) up to \(end)."
         : "\(subject) no \(other)incident in \(their) last \(span), up to \(end).")
   }
@@ -429,7 +430,7 @@ struct StateParagraph {
     let (symbols, logs) = (words.sentences.symbols, group.logs)
     let missing = group.history.servers.filter { server in
       server.files.isEmpty && server.state != .removed && !symbols.isDoubtful(server.id)
-        && !symbols.lifetimes.formerServers.contains(server.id)
+        && !symbols.run.lifetimes.formerServers.contains(server.id)
         && !logs.contains { $0.subject == .server(server.id) }
     }.map(\.id)
     // A log that never names its server may be that of any of them.
@@ -460,9 +461,9 @@ extension Ledger {
   /// The servers whose logs end long before the others, and about which nothing later is known.
   fileprivate func logsThatEndEarly(_ history: ClusterHistory) -> [Claim] {
     let logs = all(.logShows)
-    let end = logs.map(\.during.end).max() ?? 0
+    guard let end = logs.map(\.during.end).max() else { return [] }
     return logs.filter { log in
-      !log.during.overlaps(Interval(end, end), slack: Thresholds.silence)
+      !log.during.contains(end, slack: Thresholds.silence)
         && log.subject?.server.flatMap(history.server)?.state == .unknown
     }
   }

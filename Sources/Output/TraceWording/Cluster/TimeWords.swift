@@ -4,8 +4,8 @@ import TraceFormat
 /// Times and ages as seen from the last line of the logs.
 struct TimeWords {
   let clock: ClockWords
-  /// In nanoseconds; 0 without timestamps.
-  let end: Int64
+  /// Nil without timestamps.
+  let end: WallTime?
   /// Whether the logs are so short that a time of day says more than an age.
   var isBrief = false
   /// Whether the lines are a paste, whose edges begin and end nothing.
@@ -19,16 +19,15 @@ struct TimeWords {
   }
 
   /// The time of day, with the date unless it is that of the last line.
-  func moment(_ nanoseconds: Int64) -> String {
-    let time = WallTime(nanoseconds: nanoseconds)
-    let isLastDay = clock.date(time) == clock.date(WallTime(nanoseconds: end))
+  func moment(_ time: WallTime) -> String {
+    let isLastDay = clock.date(time) == end.flatMap(clock.date)
     return String((isLastDay ? clock.time(time) : clock.moment(time)).prefix { $0 != "." })
   }
 
   /// The time from a moment to the last line in one unit, rounded down; nil if it is unknown or under a second.
-  func span(since time: Int64, isSpelledOut: Bool = false) -> String? {
-    let seconds = Int(Interval(min(time, end), end).length / Interval.second)
-    guard !isSample, time != 0, end != 0, seconds > 0, isComparable(time) else { return nil }
+  func span(since time: WallTime?, isSpelledOut: Bool = false) -> String? {
+    guard !isSample, let age = exactAge(of: time), age >= .seconds(1) else { return nil }
+    let seconds = Int(age.components.seconds)
     let units = [(86_400, "days", "day"), (3600, "h", "hour"), (60, "min", "minute")]
     let (size, symbol, noun) = units.first { seconds >= 2 * $0.0 } ?? (1, "s", "second")
     return isSpelledOut
@@ -36,14 +35,15 @@ struct TimeWords {
   }
 
   /// "31 h ago"; empty without timestamps.
-  func age(of time: Int64) -> String {
-    if isBrief, time != 0 { return moment(time) }
-    return span(since: time).map { "\($0) ago" }
-      ?? (time != 0 && end != 0 && isComparable(time) ? "<1 s ago" : "")
+  func age(of time: WallTime?) -> String {
+    if isBrief, let time { return moment(time) }
+    guard exactAge(of: time) != nil else { return "" }
+    return "\(span(since: time) ?? "<1 s") ago"
   }
 
-  /// False if only one of a time and the last line has a year.
-  private func isComparable(_ time: Int64) -> Bool {
-    clock.date(WallTime(nanoseconds: time))?.count == clock.date(WallTime(nanoseconds: end))?.count
+  /// Nil if either time is unknown, or only one of them has a year.
+  private func exactAge(of time: WallTime?) -> Duration? {
+    guard let time, let end, clock.date(time)?.count == clock.date(end)?.count else { return nil }
+    return end - time
   }
 }

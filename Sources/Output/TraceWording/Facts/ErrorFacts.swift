@@ -10,8 +10,8 @@ extension Precursor: WordedFact {
     let (name, ending) = (words.name(problem.server), words.ending(with: problem.detail))
     guard problem.trouble != .panic else { return "\(name) had panicked\(ending)" }
     let when =
-      distance ?? 0 == 0
-      ? "Until that leader change" : "\(words.duration(distance ?? 0)) before that leader change"
+      distance ?? .zero == .zero
+      ? "Until that leader change" : "\(words.duration(distance ?? .zero)) before that leader change"
     return
       "\(when), \(name) \(problem.complaint(words))\(problem.length(words).map { " (\($0))" } ?? "")\(ending)"
   }

@@ -13,7 +13,7 @@ extension OngoingElection: WordedFact {
       return
         "\(words.name(server)) was refused a vote \(words.times(attempts)) by \(words.name(Party.server(voter))), which had a leader."
     }
-    let time = duration.lower.value.map { "the last \(words.duration($0)) of its log" }
+    let time = duration.least.map { "the last \(words.duration($0)) of its log" }
     guard attempts > 1 else {
       return
         "\(words.name(server)) was waiting for votes \(time.map { "for \($0)" } ?? "at the end of its log")."
@@ -44,7 +44,7 @@ extension ClusterHistory.Outage: WordedFact {
     }
     guard assumesClocksAgree, let clock = subject,
       let assumed = words.duration(
-        DurationBounds(lower: Observed(assumedMinimum), upper: Observed(assumedMaximum), clock: clock))
+        DurationBounds(least: assumedMinimum, most: assumedMaximum, clock: clock))
     else { return certain }
     return (certain.map { "\($0), and " } ?? "") + "\(assumed) if the servers' clocks agree"
   }
@@ -70,7 +70,7 @@ extension ClusterHistory.Outage: WordedFact {
 
 extension ClusterHistory.VoterShortage: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
-    let length = atLeast > 0 ? " for at least \(words.duration(atLeast))" : ""
+    let length = least > .zero ? " for at least \(words.duration(least))" : ""
     let when = isOngoing ? "\(length.isEmpty ? "" : length + ",") until the logs end" : length
     let effect =
       hasQuorum

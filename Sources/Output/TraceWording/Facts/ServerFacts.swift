@@ -90,8 +90,8 @@ extension ClusterHistory.MembershipChange: WordedFact {
 
 extension ClockOffset: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
-    let least = Int64(clamping: min(bounds.lowerBound.magnitude, bounds.upperBound.magnitude))
-    let direction = bounds.lowerBound > 0 ? "ahead of" : "behind"
+    let least = min(bounds.lowerBound.magnitude, bounds.upperBound.magnitude)
+    let direction = bounds.lowerBound > .zero ? "ahead of" : "behind"
     guard !isInDoubt else {
       return
         "If the logs are from the same run of the cluster, \(words.name(server))'s clock is at least \(words.duration(least)) \(direction) \(words.name(reference))'s."

@@ -16,7 +16,7 @@ extension ElectionTimeouts: WordedFact {
 
 extension HeartbeatInterval: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
-    let interval = words.measured(DurationBounds(exactly: .known(median), clock: server))
+    let interval = words.measured(DurationBounds(exactly: median, clock: server))
     let risk = tooShortTimeout.map {
       " With the election timeout of \(words.duration($0)), one lost heartbeat can trigger an election."
     }
@@ -51,7 +51,7 @@ extension TimerSetting: WordedFact {
 
 extension VoteRoundTrip: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
-    let time = words.measured(DurationBounds(exactly: .known(median), clock: server))
+    let time = words.measured(DurationBounds(exactly: median, clock: server))
     let risk = tooShortTimeout.map {
       " That is more than a tenth of the election timeout of \(words.duration($0)) (Raft §5.6)."
     }

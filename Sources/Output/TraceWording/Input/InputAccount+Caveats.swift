@@ -71,7 +71,7 @@ extension InputAccount {
 
   private var emptyFiles: String? {
     guard !context.hasOnlyTestResults(report), !context.isLogWithoutEvents(report),
-      context.symbols.behaviors.isEmpty
+      context.symbols.run.behaviors.isEmpty
     else { return nil }
     let names = context.inputs.filter { input in
       // The events of a rotated log are attributed to an older file, so a later file may count none.
@@ -134,7 +134,7 @@ extension InputAccount {
 
   /// Says that a recorder has marked its trace as partial, unless the verdict gives its reason.
   private var partialRecording: String? {
-    guard context.symbols.testNotes.unrecorded.isEmpty,
+    guard context.symbols.run.testNotes.unrecorded.isEmpty,
       let line = groups.lazy.compactMap(\.firstPartialLine).first
     else { return nil }
     return

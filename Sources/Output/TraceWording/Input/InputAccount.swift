@@ -63,11 +63,11 @@ package struct InputAccount {
   /// How old the last line is, because a dead cluster is as silent as a healthy one; nil unless that was asked for.
   package var age: String? {
     let clock = ClockWords(context.symbols)
-    guard let now = context.now?.nanoseconds, let end = course?.open.end, end <= now,
-      clock.hasYear(WallTime(nanoseconds: end))
+    guard let now = context.now, let end = course?.open.end, end <= now,
+      clock.hasYear(end)
     else { return nil }
     let zone = context.symbols.hasLocalTimes ? ", if its time is UTC" : ""
-    return "The last line is \(DurationWords.whole(max(now - end, Interval.second))) old\(zone)."
+    return "The last line is \(DurationWords.whole(max(now - end, Duration.seconds(1)))) old\(zone)."
   }
 
   /// How many tests passed and failed; nil unless a guessed log or MIT's Raft lab reports any.
@@ -107,14 +107,14 @@ package struct InputAccount {
 
   /// The period of the longest log; different logs may be in different time zones.
   private var length: String? {
-    let periods = (diagnosis.statistics?.clusters ?? []).flatMap(\.logs).map(\.during).filter { $0.begin > 0 }
+    let periods = (diagnosis.statistics?.clusters ?? []).flatMap(\.datedLogs).map(\.during)
     guard period == nil, let longest = periods.max(by: { $0.length < $1.length }) else { return nil }
     // A timestamp without a year cannot be compared with one that has it.
     let dates = [longest.begin, longest.end].map {
-      ClockWords(context.symbols).date(WallTime(nanoseconds: $0))?.count
+      ClockWords(context.symbols).date($0)?.count
     }
     guard dates[0] == dates[1] else { return nil }
-    let seconds = Int(longest.length / Interval.second)
+    let seconds = Int(longest.length.components.seconds)
     let hours = seconds / 3600
     switch seconds {
     case ..<2: return nil

@@ -82,7 +82,7 @@ package struct EventLabels {
   private func words(_ report: TroubleReport) -> String {
     if report.trouble == .panic { return "panics" }
     let peer = report.peer.value.map { " (\(name($0)))" } ?? ""
-    let duration = report.duration.value.map { ", \(DurationWords.text(Int64(clamping: $0)))" } ?? ""
+    let duration = report.duration.value.map { ", \(DurationWords.text(.nanoseconds($0)))" } ?? ""
     return "reports \(TroubleWords.name(report.trouble))\(peer)\(duration)"
   }
 

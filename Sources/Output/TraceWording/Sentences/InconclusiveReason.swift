@@ -120,7 +120,8 @@ package struct InconclusiveReason {
     let violated = property.map { "\($0.name) is violated" } ?? "a rule of Raft is broken"
     let readings = "either \(violated), or the logs are from two lifetimes of the cluster"
     if case .unseen(let gap) = restart.kind {
-      let length = Int64(clamping: Int128(gap.later.times.lowerBound) - Int128(gap.earlier.times.upperBound))
+      let length =
+        Duration.nanoseconds(gap.later.times.lowerBound) - .nanoseconds(gap.earlier.times.upperBound)
       let earlier = words.name(gap.earlier.last.server)
       self.init(
         "undecidedLifetime", readings, at: place,

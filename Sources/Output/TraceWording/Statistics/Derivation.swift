@@ -133,9 +133,10 @@ package struct DerivationBuilder {
 
   private mutating func step(_ claim: Claim, _ ledger: Ledger, _ group: GroupID) -> Derivation.Step {
     let length =
-      [.down, .unreachable].contains(claim.kind) && !claim.isCurrent ? claim.says.nanoseconds : nil
+      [.down, .unreachable].contains(claim.kind) && !claim.isCurrent ? claim.says.duration : nil
     let text =
-      claim.clause(words) + (length.flatMap { $0 > 0 ? " for at least \(words.duration($0))" : nil } ?? "")
+      claim.clause(words)
+      + (length.flatMap { $0 > .zero ? " for at least \(words.duration($0))" : nil } ?? "")
     var step = Derivation.Step(text: text, basis: claim.basisName, rule: claim.rule, claim: claim.id)
     step.isRepeated =
       !used[group, default: []].insert(claim.id).inserted && (opened != nil || !claim.premises.isEmpty)

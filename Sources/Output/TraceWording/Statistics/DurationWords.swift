@@ -3,7 +3,9 @@ import TraceFormat
 
 /// Formats durations: `58 ms`, `1.05 s`, `3 min 20 s`.
 package enum DurationWords {
-  package static func text(_ nanoseconds: Int64) -> String {
+  package static func text(_ duration: Duration) -> String { text(nanoseconds: duration.nanoseconds) }
+
+  private static func text(nanoseconds: Int64) -> String {
     let sign = nanoseconds < 0 ? "-" : ""
     let size = nanoseconds.magnitude
     switch size {
@@ -19,7 +21,8 @@ package enum DurationWords {
   }
 
   /// The duration rounded up, for an upper bound.
-  package static func text(atMost nanoseconds: Int64) -> String {
+  package static func text(atMost duration: Duration) -> String {
+    let nanoseconds = duration.nanoseconds
     let step: Int64 =
       switch nanoseconds {
       case ..<1_000: 1
@@ -29,13 +32,14 @@ package enum DurationWords {
       case ..<3_600_000_000_000: 1_000_000_000
       default: 60_000_000_000
       }
-    return text(nanoseconds > 0 && nanoseconds < .max - step ? nanoseconds + step - 1 : nanoseconds)
+    return text(
+      nanoseconds: nanoseconds > 0 && nanoseconds < .max - step ? nanoseconds + step - 1 : nanoseconds)
   }
 
   /// A duration with two or three digits, for a diagram: `58 ms`, `1.7 s`, `3 min 20 s`, `2 d 3 h`.
-  package static func rough(_ nanoseconds: Int64) -> String {
-    let day: Int64 = 86_400_000_000_000
-    guard nanoseconds >= 1_000_000, nanoseconds < .max - day else { return text(nanoseconds) }
+  package static func rough(_ duration: Duration) -> String {
+    let (nanoseconds, day) = (duration.nanoseconds, Duration.day.nanoseconds)
+    guard nanoseconds >= 1_000_000, nanoseconds < .max - day else { return text(duration) }
     let step: Int64 =
       switch nanoseconds {
       case ..<1_000_000_000: 1_000_000
@@ -45,22 +49,23 @@ package enum DurationWords {
       default: day / 24
       }
     let rounded = nanoseconds / step * step
-    return rounded < 2 * day ? text(rounded) : "\(rounded / day) d \(rounded % day / (day / 24)) h"
+    return rounded < 2 * day
+      ? text(nanoseconds: rounded) : "\(rounded / day) d \(rounded % day / (day / 24)) h"
   }
 
   /// Both bounds: `60 ms to 1.05 s`; nil if neither is known.
   static func text(_ bounds: DurationBounds) -> String? {
-    switch (bounds.lower, bounds.upper) {
+    switch (bounds.least, bounds.most) {
     // Both bounds are 0 if the timestamps of the two lines are equal, which measures nothing.
-    case (.known(0), .known(0)): nil
-    case (.known(let lower), .known(let upper)) where lower >= upper || text(lower) == text(upper):
+    case (.zero?, .zero?): nil
+    case (let lower?, let upper?) where lower >= upper || text(lower) == text(upper):
       text(lower)
-    case (.known(0), .known(let upper)): "at most \(text(atMost: upper))"
-    case (.known(let lower), .known(let upper)): "\(text(lower)) to \(text(atMost: upper))"
-    case (.known(0), .unknown): nil
-    case (.known(let lower), .unknown): "at least \(text(lower))"
-    case (.unknown, .known(let upper)): "at most \(text(atMost: upper))"
-    case (.unknown, .unknown): nil
+    case (.zero?, let upper?): "at most \(text(atMost: upper))"
+    case (let lower?, let upper?): "\(text(lower)) to \(text(atMost: upper))"
+    case (.zero?, nil): nil
+    case (let lower?, nil): "at least \(text(lower))"
+    case (nil, let upper?): "at most \(text(atMost: upper))"
+    case (nil, nil): nil
     }
   }
 

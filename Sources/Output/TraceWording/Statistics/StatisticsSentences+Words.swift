@@ -49,9 +49,9 @@ extension StatisticsSentences {
   package func times(_ number: Int) -> String { Numerals.times(number) }
   package func list(_ items: [String], _ conjunction: String) -> String { Numerals.list(items, conjunction) }
 
-  package func duration(_ nanoseconds: Int64) -> String { DurationWords.text(nanoseconds) }
+  package func duration(_ length: Duration) -> String { DurationWords.text(length) }
   /// A duration that is rounded up.
-  package func duration(atMost nanoseconds: Int64) -> String { DurationWords.text(atMost: nanoseconds) }
+  package func duration(atMost length: Duration) -> String { DurationWords.text(atMost: length) }
   /// Nil if neither bound says anything.
   package func duration(_ bounds: DurationBounds) -> String? { DurationWords.text(bounds) }
 

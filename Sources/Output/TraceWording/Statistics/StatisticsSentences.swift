@@ -95,7 +95,7 @@ package struct StatisticsSentences {
     let (symbols, servers) = (sentences.symbols, names(group.servers))
     let whole =
       symbols.isUnnamed(group.group) ? nil : "Group \(sentences.name(symbols.source(of: group.group)))"
-    guard let number = symbols.lifetimes.number(of: group.group) else {
+    guard let number = symbols.run.lifetimes.number(of: group.group) else {
       return "\(whole ?? "Cluster") of \(servers)"
     }
     return "\(whole.map { "\($0), lifetime" } ?? "Lifetime") \(number) (\(servers))"

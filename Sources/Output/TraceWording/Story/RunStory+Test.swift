@@ -130,7 +130,7 @@ extension RunStory {
   }
 
   private static func testerFaults(among servers: [ServerID], _ words: StatisticsSentences) -> String? {
-    let notes = words.sentences.symbols.testNotes
+    let notes = words.sentences.symbols.run.testNotes
     let cutOff = servers.filter { !notes.reachesMajority($0, of: servers) }
     // A tester may cut all links as it cleans up.
     guard !cutOff.isEmpty, cutOff.count < servers.count else {

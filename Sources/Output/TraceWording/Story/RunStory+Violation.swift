@@ -39,7 +39,7 @@ extension RunStory {
       case .truncated? = violation.witnesses.last?.statement
     {
       remarks.append(
-        sentences.symbols.runKind == .test
+        sentences.symbols.run.kind == .test
           ? "\(words.name(server)) may just have followed a leader that lacks these entries. Check how that leader got its votes."
           : sentences.earlierCause(ofLossAt: server))
     }

@@ -61,7 +61,7 @@ package struct RunStory {
   /// Whether the reader is an implementer; a trace that does not declare its kind may show a recorder or a tester.
   private static func isTest(_ report: CheckReport, _ diagnosis: Diagnosis, _ context: ReportContext) -> Bool
   {
-    context.symbols.runKind == .test || diagnosis.cluster == nil && !report.deviations.isEmpty
+    context.symbols.run.kind == .test || diagnosis.cluster == nil && !report.deviations.isEmpty
       || diagnosis.statistics?.groups.contains { $0.isFromTest } == true
       || context.inputs.map(\.tally.tests).contains { $0.isLabOutput || report.isGuess && $0.passedCount > 0 }
   }

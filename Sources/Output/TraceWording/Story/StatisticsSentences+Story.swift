@@ -21,7 +21,7 @@ extension StatisticsSentences {
     case .restarts(let servers):
       let who = Numerals.list(servers.map { name($0) }.sorted(by: NaturalOrder.isBefore), "or")
       return CauseWords(
-        text: sentences.symbols.runKind == .test
+        text: sentences.symbols.run.kind == .test
           ? "\(who) restarted with another state than it had before, because some was not saved or not loaded correctly."
           : "\(who) restarted with less state than it had before, as after a wiped or restored disk.",
         isCertain: false)
@@ -67,7 +67,7 @@ extension StatisticsSentences {
       losses.all(TermLoss.self).allSatisfy { $0.after == .zero }
       && losses.all(LogLoss.self).allSatisfy { $0.after == .zero }
     // A test may lose the term and keep the log.
-    guard isEmpty, sentences.symbols.runKind != .test || !losses.all(LogLoss.self).isEmpty else {
+    guard isEmpty, sentences.symbols.run.kind != .test || !losses.all(LogLoss.self).isEmpty else {
       return servers.count == 1 && losses.count == 1
         ? sentence(losses[0]) : "\(names(servers)) restarted with older state."
     }

@@ -12,7 +12,7 @@ package struct Counterexample {
   /// The first behavior of a model that has a wrong step; nil for other inputs.
   package init?(_ trace: RecordedTrace, report: CheckReport, symbols: TraceSymbols) {
     guard let story = BehaviorStory(report, symbols: symbols), let step = story.wrongStep,
-      let behavior = symbols.behaviors[story.group]
+      let behavior = symbols.run.behaviors[story.group]
     else { return nil }
     (self.story, self.behavior, self.trace, self.report) = (story, behavior, trace, report)
     (group, wrongStep) = (story.group, step)
@@ -32,9 +32,9 @@ package struct Counterexample {
     events.lines = states.flatMap(\.events)
       .filter { $0.kind.message.map { showsMessages && $0.destination != .known($0.source) } ?? true }
       .map { RecordedTrace.Line($0) }
-    let all = symbols.behaviors
-    symbols.behaviors = [group: other]
-    defer { symbols.behaviors = all }
+    let all = symbols.run.behaviors
+    symbols.run.behaviors = [group: other]
+    defer { symbols.run.behaviors = all }
     return Self(events, report: events.check(symbols: symbols), symbols: symbols)
   }
 

@@ -31,7 +31,7 @@ struct EvidenceNeeds {
     causes = MessageSendings(trace).sendings
     if trace.isMessageRecording { Self.addRequests(of: trace, to: &causes) }
     for (fault, request) in FaultCauses(trace).requests { causes[fault] = request }
-    for survivor in symbols.lifetimes.survivors {
+    for survivor in symbols.run.lifetimes.survivors {
       let restart = trace.lines.firstIndex {
         $0.event.position == survivor.restart.position && $0.event.isStart
       }

@@ -80,7 +80,7 @@ package struct TLCShortening {
     }
     let report = RecordedTrace.read(&input).whole.check(symbols: symbols)
     guard let story = BehaviorStory(report, symbols: symbols), let step = story.wrongStep else { return nil }
-    let action = symbols.behaviors[story.group]?.states.first { $0.number == step.state }?.action
+    let action = symbols.run.behaviors[story.group]?.states.first { $0.number == step.state }?.action
     return [step.fault.kind, action?.name ?? ""]
   }
 }

@@ -13,7 +13,7 @@ package struct BehaviorStory: Sendable {
     package var evidence: [Int] = []
   }
 
-  /// The behavior's key in `TraceSymbols.behaviors`.
+  /// The behavior's key in `TraceSymbols.run.behaviors`.
   package private(set) var group = TraceSymbols.defaultGroup
   /// Nil if Raft's rules hold.
   package private(set) var wrongStep: WrongStep?
@@ -77,8 +77,8 @@ package struct BehaviorStory: Sendable {
   /// The story of the first behavior that has a wrong step, or else of the first; nil if the input is not a model's.
   package init?(_ report: CheckReport, symbols: TraceSymbols) {
     let faulty = report.conformance?.refutations.first?.group ?? report.violations.first?.group
-    guard symbols.runKind == .model, let group = faulty ?? symbols.behaviors.keys.min(),
-      let behavior = symbols.behaviors[group]
+    guard symbols.run.kind == .model, let group = faulty ?? symbols.run.behaviors.keys.min(),
+      let behavior = symbols.run.behaviors[group]
     else { return nil }
     self.init(behavior, report: report)
     self.group = group

@@ -7,11 +7,11 @@ extension CheckReport {
   ///
   /// - Parameter isStrict: whether odd steps without consequences stay violations.
   package mutating func addFindings(ofBehaviorsIn symbols: TraceSymbols, isStrict: Bool = false) {
-    lacksVariables = symbols.behaviors.values.contains { !$0.missingParts.isEmpty }
+    lacksVariables = symbols.run.behaviors.values.contains { !$0.missingParts.isEmpty }
     if lacksVariables, verdict == .conforms { verdict = .inconclusive }
-    guard symbols.runKind == .model else { return }
-    isAboutStates = !symbols.behaviors.isEmpty
-    for (group, behavior) in symbols.behaviors.sorted(by: { $0.key > $1.key }) {
+    guard symbols.run.kind == .model else { return }
+    isAboutStates = !symbols.run.behaviors.isEmpty
+    for (group, behavior) in symbols.run.behaviors.sorted(by: { $0.key > $1.key }) {
       for id in behavior.states.lazy.flatMap(\.servers).compactMap(\.observation.configuration.value) {
         configurations[id] = symbols[id]
       }

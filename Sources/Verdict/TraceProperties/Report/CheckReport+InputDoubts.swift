@@ -40,7 +40,7 @@ extension CheckReport {
     } else if reservation == nil, let first = doubts.unread.min(by: { $0.file < $1.file }) {
       let count = doubts.unread.reduce(0) { $0 + $1.lines.count }
       reservation = .unreadElectionLines(count: count, file: first.file, first: first.lines)
-    } else if reservation == nil, let reason = symbols.testNotes.unrecorded.first {
+    } else if reservation == nil, let reason = symbols.run.testNotes.unrecorded.first {
       reservation = .unrecorded(reason)
     }
     decide()

@@ -30,8 +30,8 @@ struct FollowerLosses {
   private let clock: CommonClock
   /// By leader, in the order of the common clock.
   private var changes: [ServerID: [Entry]] = [:]
-  /// The election timeout is no longer than this, in nanoseconds.
-  let timeoutMaximum: Int64?
+  /// The election timeout is no longer than this.
+  let timeoutMaximum: Duration?
 
   init(_ group: GroupRecord, _ clock: CommonClock) {
     self.clock = clock
@@ -78,37 +78,37 @@ struct FollowerLosses {
       }
     }
     for leader in Array(changes.keys) {
-      changes[leader]?.sort { Self.time(of: $0, clock) < Self.time(of: $1, clock) }
+      changes[leader] = changes[leader]?.sorted(byTime: { Self.time(of: $0, clock) })
     }
   }
 
-  private static func time(of entry: Entry, _ clock: CommonClock) -> Int64 {
-    clock.sighting(entry.stamp, of: entry.follower).time ?? 0
+  private static func time(of entry: Entry, _ clock: CommonClock) -> WallTime? {
+    clock.sighting(entry.stamp, of: entry.follower).time
   }
 
   /// The shortest time for which an election timer is shown to have run: from the start of a new cluster, or between two rounds.
-  private static func shortestWait(in group: GroupRecord) -> Int64? {
-    group.servers.flatMap { record -> [Int64] in
+  private static func shortestWait(in group: GroupRecord) -> Duration? {
+    group.servers.flatMap { record -> [Duration] in
       let campaigns = group.campaigns(of: record.server)
-      let first = campaigns.first.flatMap { record.clusterBegin(before: .zero)?.duration(to: $0.begin).value }
+      let first = campaigns.first.flatMap { record.clusterBegin(before: .zero)?.duration(to: $0.begin) }
       return first.asList
         + zip(campaigns, campaigns.dropFirst()).compactMap { one, next in
           guard case .again = one.outcome, next.transferredBy == nil else { return nil }
-          return one.begin.duration(to: next.begin).value
+          return one.begin.duration(to: next.begin)
         }
     }.filter { $0 >= Thresholds.shortestTimeout }.min()
   }
 
   /// The followers that were without a leader at the end of a period, with the moments at which they lost it, in order.
-  func losses(of leader: ServerID, from begin: Int64?, until end: Int64?) -> [Loss] {
+  func losses(of leader: ServerID, from begin: WallTime?, until end: WallTime?) -> [Loss] {
     guard let all = changes[leader], let begin else { return [] }
     var losses: [Loss] = []
-    for entry in all[all.partitioningIndex { Self.time(of: $0, clock) >= begin }...] {
+    for entry in all[all.partitioningIndex { Self.time(of: $0, clock).isAtOrAfter(begin) }...] {
       let sighting = clock.sighting(entry.stamp, of: entry.follower)
-      guard let time = sighting.time, time <= end ?? .max else { break }
+      guard let time = sighting.time, time <= end ?? .distantFuture else { break }
       let known = losses.firstIndex { $0.at.server == sighting.server }
       switch entry.change {
-      case .mayFollow where end.map({ $0 &- time <= Thresholds.usualTimeout }) ?? false: break
+      case .mayFollow where end.map({ $0 - time <= Thresholds.usualTimeout }) ?? false: break
       case .follows, .mayFollow: if let known { losses.remove(at: known) }
       case .loses(let timeouts, let sign, let isChange):
         guard let known else {
@@ -120,7 +120,7 @@ struct FollowerLosses {
           continue
         }
         // The line that names the lost leader may come just after the change of role.
-        if time &- (losses[known].at.time ?? 0) < Thresholds.shortestTimeout {
+        if losses[known].at.time.isAfter(time - Thresholds.shortestTimeout) {
           losses[known].timeouts = losses[known].timeouts ?? timeouts
           losses[known].isChangeOfLeader = losses[known].isChangeOfLeader && isChange
         }
@@ -136,12 +136,12 @@ struct FollowerLosses {
     guard let timeout = timeoutMaximum, let first = losses.first?.at.time else { return [] }
     return losses.compactMap { loss -> Sighting? in
       guard let count = loss.timeouts,
-        case let (wait, false) = timeout.multipliedReportingOverflow(by: Int64(count)),
-        (loss.at.time ?? 0) &- first <= wait &- timeout
+        Double(count) < .unbounded / timeout, case let wait = timeout * count,
+        loss.at.time.isAtOrBefore(first + wait - timeout)
       else { return nil }
       // A busy host fires its timers late.
-      return loss.at.earlier(by: wait &+ timeout / 10)
-    }.sorted { $0.time ?? 0 > $1.time ?? 0 }
+      return loss.at.earlier(by: wait + timeout / 10)
+    }.sorted { $1.time.map($0.time.isAfter) == true }
   }
 }
 

@@ -9,7 +9,7 @@ package final class GroupEvidence {
   package let membership: MembershipAnalysis
   let precursors: PrecursorSearch
   /// The processes of each server that has a log, in order.
-  package let lifetimes: [ServerID: [Lifetime]]
+  package let processes: [ServerID: [ServerProcess]]
   let restarts: [any Fact]
   /// The last line of each server that has a log.
   package let lastLines: [ServerID: Sighting]
@@ -21,7 +21,7 @@ package final class GroupEvidence {
   init(_ group: GroupRecord, _ hosts: HostEvidence) {
     let clock = CommonClock(group)
     let peers = PeerReports(group, hosts, clock)
-    let processes = group.servers.map {
+    let analyses = group.servers.map {
       ProcessAnalysis(
         $0, lastLine: hosts.lastLines[$0.server], exits: hosts.exits[$0.server] ?? [], clock, peers)
     }
@@ -30,8 +30,8 @@ package final class GroupEvidence {
     followers = FollowerLosses(group, clock)
     membership = MembershipAnalysis(group, clock)
     precursors = PrecursorSearch(group)
-    lifetimes = Dictionary(uniqueKeysWithValues: zip(group.servers.map(\.server), processes.map(\.lifetimes)))
-    restarts = processes.flatMap(\.restarts)
+    processes = Dictionary(uniqueKeysWithValues: zip(group.servers.map(\.server), analyses.map(\.processes)))
+    restarts = analyses.flatMap(\.restarts)
     lastLines = Dictionary(
       uniqueKeysWithValues: group.servers.compactMap { record in
         hosts.lastLines[record.server].map { (record.server, clock.sighting($0, of: record.server)) }
@@ -42,8 +42,8 @@ package final class GroupEvidence {
   }
 
   /// The process of a server that wrote one of its lines.
-  func lifetime(of server: ServerID, at line: Stamp) -> Lifetime? {
-    guard let all = lifetimes[server] else { return nil }
+  func process(of server: ServerID, at line: Stamp) -> ServerProcess? {
+    guard let all = processes[server] else { return nil }
     let next = all.partitioningIndex {
       ($0.start ?? ($0.manner == .fatalError ? $0.ended : nil)).map { line.isBeforeInLog($0.stamp) } ?? false
     }
@@ -51,10 +51,11 @@ package final class GroupEvidence {
   }
 
   /// The process of a server that had ended or stopped Raft by a time of the common clock, if no other had started since.
-  func endedLifetime(of server: ServerID, at time: Int64?) -> Lifetime? {
-    guard let all = lifetimes[server] else { return nil }
-    let next = time.map { time in all.partitioningIndex { $0.start?.time ?? .min > time } } ?? all.count
-    guard next > 0, let ended = all[next - 1].left?.time, ended <= time ?? .max else { return nil }
+  func endedProcess(of server: ServerID, at time: WallTime?) -> ServerProcess? {
+    guard let all = processes[server] else { return nil }
+    let next =
+      time.map { time in all.partitioningIndex { $0.start?.time ?? .distantPast > time } } ?? all.count
+    guard next > 0, let ended = all[next - 1].left?.time, ended <= time ?? .distantFuture else { return nil }
     return all[next - 1]
   }
 }

@@ -36,7 +36,7 @@ extension HistoryAnalysis {
     return zip(begins, begins.dropFirst() + [span.end]).flatMap { begin, end -> [Span] in
       var led = Span(state: .leader, term: span.term, begin: begin, end: end)
       guard let index = offices[begin.position], let sign = lastFollowed[index] else { return [led] }
-      var followed = sign.stamp.shifted(by: clock.shift(of: sign.server) &- clock.shift(of: record.server))
+      var followed = sign.stamp.shifted(by: clock.shift(of: sign.server) - clock.shift(of: record.server))
       guard let time = followed.time.value, let last = end.time.value, begin.isBefore(followed) else {
         return [led]
       }

@@ -70,6 +70,6 @@ package struct HistoryAnalysis {
   /// Terms do not order two leaders of one term, so their timestamps do.
   private static func inOrderOfTime(_ rivals: [LeaderTerm]) -> [LeaderTerm] {
     guard rivals.count > 1, rivals.allSatisfy(\.begin.time.isKnown) else { return rivals }
-    return rivals.sorted { $0.begin.time.value?.nanoseconds ?? 0 < $1.begin.time.value?.nanoseconds ?? 0 }
+    return rivals.sorted(byTime: \.begin.time.value)
   }
 }

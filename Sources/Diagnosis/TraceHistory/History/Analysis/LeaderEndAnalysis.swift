@@ -17,7 +17,7 @@ struct LeaderEndAnalysis {
   private let firstAttempt: Campaign?
   private let losses: [FollowerLosses.Loss]
   /// The leader's process, if it ended before the successor's election.
-  private var process: Lifetime?
+  private var process: ServerProcess?
   /// The line that shows the leader's removal or demotion during its leadership.
   private var removal: Sighting?
   /// When too few followers were left for a quorum.
@@ -139,7 +139,7 @@ struct LeaderEndAnalysis {
     return isFromCandidate || by.map({ $0 != next.leader }) ?? false ? .higherTerm : silence
   }
 
-  private static func reason(for process: Lifetime) -> EndReason {
+  private static func reason(for process: ServerProcess) -> EndReason {
     switch process.manner {
     case .shutdown?: .shutdown
     case .fatalError?: .fatalError
@@ -198,38 +198,39 @@ struct LeaderEndAnalysis {
 
   // MARK: - The evidence
 
-  private func findProcessEnd() -> Lifetime? {
-    let limit = election?.time.map { $0 &+ Thresholds.usualTimeout }
+  private func findProcessEnd() -> ServerProcess? {
+    let limit = election?.time.map { $0 + Thresholds.usualTimeout }
     guard led.witness == led.leader else {
       guard group.history(of: led.leader) == nil, begin.time != nil,
         let end = evidence.peers.end(of: led.leader, after: begin, until: limit)
       else { return nil }
-      return Lifetime(manner: .unknown, serving: end.earliest, ended: end.latest, isShownByPeers: true)
+      return ServerProcess(manner: .unknown, serving: end.earliest, ended: end.latest, isShownByPeers: true)
     }
     switch led.ending {
     case .steppedDown, .higherTerm, .overtaken:
       // A server steps down as part of its shutdown.
-      guard let lifetime = evidence.lifetime(of: led.leader, at: led.begin), lifetime.manner == .shutdown,
-        let request = lifetime.serving?.stamp, let end = led.end, request.isBeforeInLog(end),
-        !outlivesElection(lifetime)
+      guard let process = evidence.process(of: led.leader, at: led.begin), process.manner == .shutdown,
+        let request = process.serving?.stamp, let end = led.end, request.isBeforeInLog(end),
+        !outlivesElection(process)
       else { return nil }
-      return lifetime
+      return process
     case .notShown, .stopped, .died, .panicked:
-      if let stop = evidence.lifetime(of: led.leader, at: led.begin)?.raftStopped, stop.stamp == led.end {
-        let member = Lifetime(manner: .shutdown, serving: stop, ended: stop)
+      if let stop = evidence.process(of: led.leader, at: led.begin)?.raftStopped, stop.stamp == led.end {
+        let member = ServerProcess(manner: .shutdown, serving: stop, ended: stop)
         return outlivesElection(member) ? nil : member
       }
-      guard let lifetime = evidence.lifetime(of: led.leader, at: led.last ?? led.begin),
-        lifetime.manner != nil,
-        !outlivesElection(lifetime), led.end != nil || lifetime.ended?.time ?? .min <= limit ?? .max
+      guard let process = evidence.process(of: led.leader, at: led.last ?? led.begin),
+        process.manner != nil,
+        !outlivesElection(process),
+        led.end != nil || process.ended?.time ?? .distantPast <= limit ?? .distantFuture
       else { return nil }
-      return lifetime
+      return process
     }
   }
 
-  private func outlivesElection(_ lifetime: Lifetime) -> Bool {
+  private func outlivesElection(_ process: ServerProcess) -> Bool {
     guard let next, let election, next.leader != led.leader, led.isInSameEra(as: next),
-      let alive = lifetime.serving
+      let alive = process.serving
     else { return false }
     return isAfterElection(alive, election)
   }
@@ -282,7 +283,7 @@ struct LeaderEndAnalysis {
   }
 
   /// When the leader ended its leadership or was replaced, by the common clock.
-  private var endOfOffice: Int64? { [ownEnd?.time, election?.time].compactMap { $0 }.min() }
+  private var endOfOffice: WallTime? { [ownEnd?.time, election?.time].compactMap { $0 }.min() }
 
   /// The followers that had a vote when the leadership ended, and how many of them the leader could spare.
   private var electorate: (followers: [ServerID], spare: Int)? {
@@ -296,11 +297,11 @@ struct LeaderEndAnalysis {
     guard let (followers, spare) = electorate else { return nil }
     let gone = followers.compactMap { follower -> Sighting? in
       let lost = losses.first { $0.at.server == follower }?.at
-      return (lost.asList + (evidence.endedLifetime(of: follower, at: endOfOffice)?.left).asList).earliest
+      return (lost.asList + (evidence.endedProcess(of: follower, at: endOfOffice)?.left).asList).earliest
     }
     guard gone.count > spare else { return nil }
     // The quorum is lost with the first follower beyond those that the leader can spare.
-    let loss = gone.sorted { $0.time ?? 0 < $1.time ?? 0 }[spare]
+    let loss = gone.sorted(byTime: \.time)[spare]
     return clock.isLater(loss, than: begin) ? loss : nil
   }
 
@@ -321,7 +322,7 @@ struct LeaderEndAnalysis {
     case .transfer:
       serving.append(own([led.transfer?.at, led.lastSign].compactMap { $0 }.min { $0.isBefore($1) }))
       // The request to stop may have a more precise timestamp than the transfer that it caused.
-      if let request = process?.serving, let transfer = led.transfer, transfer.at.delayMaximum > 0,
+      if let request = process?.serving, let transfer = led.transfer, transfer.at.delayMaximum > .zero,
         request.stamp.isBeforeInLog(transfer.at)
       {
         serving.append(request)
@@ -331,7 +332,7 @@ struct LeaderEndAnalysis {
     case .killed, .fatalError: serving += [own(led.lastSign), process?.serving]
     case .quorumLost: serving += [own(led.last), lastQuorum]
     case .stalled:
-      let allowance = led.standstill?.isLateHeartbeat == true ? heartbeatAllowance : 0
+      let allowance = led.standstill?.isLateHeartbeat == true ? heartbeatAllowance : .zero
       serving.append(own(led.standstill?.begin)?.earlier(by: allowance))
     case .higherTerm, .steppedDown: serving.append(own(led.lastSign))
     default:
@@ -368,7 +369,7 @@ struct LeaderEndAnalysis {
   /// Two heartbeat intervals, which a report of a late heartbeat does not include in its delay.
   ///
   /// An interval is at most a fifth of the election timeout, which is taken as one second if unknown.
-  private var heartbeatAllowance: Int64 {
+  private var heartbeatAllowance: Duration {
     (evidence.followers.timeoutMaximum ?? Thresholds.usualTimeout) / 5 * 2
   }
 
@@ -377,15 +378,15 @@ struct LeaderEndAnalysis {
     var candidates: [Sighting] = []
     // A leader checks its quorum once per election timeout, so noticing a loss can take two timeouts.
     if led.lostQuorum, let timeout = group.electionTimeout, let ownEnd {
-      candidates.append(ownEnd.earlier(by: timeout &* 2 &+ timeout / 5))
+      candidates.append(ownEnd.earlier(by: timeout * 2 + timeout / 5))
     }
     guard let (followers, spare) = electorate else { return candidates.latest }
     let until = ownEnd?.time ?? election?.time
     let contacts = followers.map { follower in
       evidence.peers.lastContact(of: led.leader, with: follower, from: begin.time, until: until)
-        ?? evidence.endedLifetime(of: follower, at: until)?.serving
+        ?? evidence.endedProcess(of: follower, at: until)?.serving
     }
-    candidates += contacts.sorted { $0?.time ?? .min < $1?.time ?? .min }[spare].asList
+    candidates += contacts.sorted { $0?.time ?? .distantPast < $1?.time ?? .distantPast }[spare].asList
     return candidates.latest
   }
 }

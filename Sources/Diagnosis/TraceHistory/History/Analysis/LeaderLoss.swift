@@ -56,7 +56,7 @@ extension ServerRecord {
     if segment.leaderlessSince == segment.begin { return true }
     let next = segments[(place + 1)...].first { $0.role != .follower || $0.leader != nil }
     guard let next, next.isCampaigning else { return false }
-    return segment.begin.duration(to: next.begin).value ?? 0 <= Thresholds.longestTimeout / 2
+    return !segment.begin.duration(to: next.begin).isOver(Thresholds.longestTimeout / 2)
   }
 
   /// The last loss of a leader that the server reports between two lines; nil if it is that of `known`.
@@ -89,7 +89,7 @@ extension ServerRecord {
   }
 
   /// The time from a line to the server's last line, if it shows no leader in between.
-  func leaderless(after stamp: Stamp) -> (lower: Observed<Int64>, upper: Observed<Int64>)? {
+  func leaderless(after stamp: Stamp) -> (least: Duration?, most: Duration?)? {
     guard let i = firstSegment(at: stamp.position), let last = segments.last,
       segments[i...].allSatisfy({ $0.leader == nil })
     else { return nil }

@@ -84,7 +84,7 @@ extension LeaderTerm {
         return last
       }
       // The next process may log diagnostics before it logs its start.
-      return end.flatMap { trouble.duration(to: $0).value } ?? .max < Thresholds.step ? last : trouble
+      return (end.flatMap { trouble.duration(to: $0) }).isUnder(Thresholds.step) ? last : trouble
     }
   }
 
@@ -112,7 +112,7 @@ extension LeaderTerm {
 
   /// Whether it ended by leadership transfer: soon after TimeoutNow, the leader stepped down or saw the target's higher term.
   var isLeadershipTransfer: Bool {
-    guard let transfer, let end, transfer.at.bounds(to: end).lower.value ?? 0 < Thresholds.settling
+    guard let transfer, let end, !transfer.at.bounds(to: end).least.isAtLeast(Thresholds.settling)
     else {
       return false
     }

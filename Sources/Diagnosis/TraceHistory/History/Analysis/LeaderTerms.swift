@@ -60,19 +60,21 @@ struct LeaderTerms {
         return [LeaderTerm(leader: leader, term: .zero, begin: seen.stamp, witness: seen.witness)]
       }
     }
-    guard all.allSatisfy(\.begin.time.isKnown) else { return [] }
-    func time(_ led: LeaderTerm) -> Int64 { clocks.time(of: led.begin, by: led.witness) }
-    var ordered: [LeaderTerm] = []
-    for var led in all.sorted(by: { time($0) < time($1) }) {
-      if let last = ordered.last, last.leader == led.leader {
+    let dated = all.compactMap { led in
+      clocks.time(of: led.begin, by: led.witness).map { (led: led, time: $0) }
+    }
+    guard dated.count == all.count else { return [] }
+    var ordered: [(led: LeaderTerm, time: WallTime)] = []
+    for (var led, time) in dated.sorted(byTime: \.time) {
+      if let last = ordered.last, last.led.leader == led.leader {
         // Several followers name one leader, and a leader may announce itself twice.
         if led.witness != led.leader { continue }
-        if time(led) &- time(last) < Thresholds.usualTimeout, last.end == led.end { continue }
+        if time - last.time < Thresholds.usualTimeout, last.led.end == led.end { continue }
       }
       (led.hasTerm, led.turn) = (false, ordered.count)
-      ordered.append(led)
+      ordered.append((led, time))
     }
-    return ordered
+    return ordered.map(\.led)
   }
 
   private mutating func addOwn(_ sightings: [LeaderSighting], of history: ServerRecord, _ falls: [Int]) {
@@ -196,7 +198,7 @@ extension ServerRecord {
     }
     let begins = ([segments[place].begin] + announcements.map(\.stamp)).uniqued
     return begins.map { begin in
-      let isLast = begin.duration(to: begins[begins.count - 1]).value ?? 0 < Thresholds.usualTimeout
+      let isLast = !begin.duration(to: begins[begins.count - 1]).isAtLeast(Thresholds.usualTimeout)
       var led = LeaderTerm(leader: server, term: .zero, begin: begin, witness: server, last: begin)
       if isLast { led = LeaderTerm(self, segment: place) }
       (led.begin, led.lastLed) = (begin, begin)

@@ -41,7 +41,7 @@ package struct MembershipAnalysis {
       lists = lists.max { $0.count < $1.count }.asList
     }
     for (entry, sighting) in lists.count > 1
-      ? lists.joined().sorted(by: { $0.at.time ?? 0 < $1.at.time ?? 0 }) : Array(lists.joined())
+      ? lists.joined().sorted(byTime: \.at.time) : Array(lists.joined())
     {
       switch entry {
       case .configuration(let configuration): take(configuration, sighting)
@@ -65,12 +65,12 @@ package struct MembershipAnalysis {
   package func isKnown(_ server: ServerID) -> Bool { statuses[server] != nil }
 
   /// The voters at a time of the common clock, or at the end; nil if the logs show too few servers to know them.
-  package func voters(at time: Int64? = nil) -> [ServerID]? {
+  package func voters(at time: WallTime? = nil) -> [ServerID]? {
     var voters = Set(
       current == nil
         ? group.participants.filter { !isRemoved($0) } : statuses.keys.filter { statuses[$0] == .voter })
     for (change, sighting) in changes.reversed() {
-      guard let time, sighting.time ?? .min > time else { break }
+      guard let time, sighting.time ?? .distantPast > time else { break }
       switch change.kind {
       case .added, .promoted: voters.remove(change.server)
       case .demoted: voters.insert(change.server)
@@ -121,8 +121,8 @@ package struct MembershipAnalysis {
     let starts = reports.isEmpty ? [] : record.milestones.filter(\.isStart).map(\.stamp)
     let fromReports = reports.map { report -> (entry: Entry, stamp: Stamp) in
       let leads = record.segments.last { !report.first.isBeforeInLog($0.begin) }?.leads ?? false
-      let sinceStart = starts.last { !report.first.isBeforeInLog($0) }?.duration(to: report.first).value
-      let isReplay = !leads && report.peer != nil && sinceStart ?? .max <= Thresholds.reaction
+      let sinceStart = starts.last { !report.first.isBeforeInLog($0) }?.duration(to: report.first)
+      let isReplay = !leads && report.peer != nil && sinceStart ?? .unbounded <= Thresholds.reaction
       let isAdded = report.trouble == .memberAdded
       return (
         .report(report.peer ?? record.server, isAdded: isAdded, isFromLeader: leads, isReplay: isReplay),

@@ -60,14 +60,14 @@ package struct OutageAnalysis {
 
     let lost = loss.map { clock.sighting($0.lost, of: led.witness) }
     let first = limitBelow(&outage, led, earlier, lost: lost, end)
-    if let lost, outage.atLeast == nil, !isContested(led, earlier?.led),
-      let time = lost.stamp.bounds(to: end.stamp).lower.value,
+    if let lost, outage.least == nil, !isContested(led, earlier?.led),
+      let time = lost.stamp.bounds(to: end.stamp).least,
       time >= Thresholds.drift
     {
-      outage.unaware = DurationBounds(lower: .known(time), clock: led.witness)
+      outage.unaware = DurationBounds(least: time, clock: led.witness)
     }
-    if let time = first?.time, let line = first?.stamp.position, outage.atLeast ?? 0 > 0 {
-      let own = WallTime(nanoseconds: time &- clock.shift(of: led.witness))
+    if let time = first?.time, let line = first?.stamp.position, outage.least.isOver(.zero) {
+      let own = time - clock.shift(of: led.witness)
       gaps.append(
         StatisticsTimeline.Gap(
           from: Stamp(position: line, time: .known(own)), to: led.begin, server: led.witness))
@@ -86,18 +86,18 @@ package struct OutageAnalysis {
   ) -> Sighting? {
     var best: Sighting?
     for sighting in serving {
-      guard let upper = clock.provenDuration(from: sighting, to: end).upper.value,
-        upper < outage.atMost ?? .max
+      guard let upper = clock.provenDuration(from: sighting, to: end).most,
+        !outage.most.isAtMost(upper)
       else { continue }
-      outage.proven?.upper = .known(upper)
+      outage.proven?.most = upper
       best = sighting
     }
     // Messages with timestamps in whole seconds relate two clocks too loosely to be the only bound.
     for sighting in serving
     where sighting.server != end.server
-      && (end.stamp.delayMaximum > 0 || !clock.provenDuration(from: sighting, to: end).upper.isKnown)
+      && (end.stamp.delayMaximum > .zero || !clock.provenDuration(from: sighting, to: end).upper.isKnown)
     {
-      guard let upper = clock.assumedDuration(from: sighting, to: end)?.upper, upper < outage.atMost ?? .max
+      guard let upper = clock.assumedDuration(from: sighting, to: end)?.upper, !outage.most.isAtMost(upper)
       else { continue }
       (outage.assumedMaximum, best) = (upper, sighting)
     }
@@ -123,22 +123,22 @@ package struct OutageAnalysis {
       stopped += lost.asList
     }
     // Another server may have led in between, until the new leader certainly had none.
-    var limit = Int64.max
+    var limit = Duration.unbounded
     if let earlier, !isDirectSuccessor(led, of: earlier.led) {
-      guard let time = lost?.stamp.bounds(to: end.stamp).lower.value else { return nil }
+      guard let time = lost?.stamp.bounds(to: end.stamp).least else { return nil }
       limit = time
     }
     var best: Sighting?
     // Proven bounds come first; one that assumes that the clocks agree is used only if it is tighter.
     for isProven in [true, false] {
       for sighting in stopped {
-        let proven = clock.provenDuration(from: sighting, to: end).lower.value
+        let proven = clock.provenDuration(from: sighting, to: end).least
         guard isProven == (proven != nil),
           let lower = (proven ?? clock.assumedDuration(from: sighting, to: end)?.lower).map({ min($0, limit) }
           ),
-          lower > outage.atLeast ?? (isProven ? -1 : 0), lower <= outage.atMost ?? .max
+          !outage.least.isAtLeast(lower), isProven || lower > .zero, !outage.most.isUnder(lower)
         else { continue }
-        if isProven { outage.proven?.lower = .known(lower) } else { outage.assumedMinimum = lower }
+        if isProven { outage.proven?.least = lower } else { outage.assumedMinimum = lower }
         best = lower == limit ? lost : sighting
       }
     }
@@ -178,24 +178,26 @@ package struct OutageAnalysis {
     outage.start = ClusterHistory.Moment(earliest: analysis.serving.latest, latest: analysis.stopped.earliest)
     outage.lines = last.compactMap { ($0.led.end ?? $0.end.stopped.earliest?.stamp)?.position }
     let rests = group.servers.compactMap { record -> DurationBounds? in
-      guard let shortest = last.map({ rest(after: $0.led, in: record) ?? 0 }).min(), shortest > 0 else {
+      guard let shortest = last.map({ rest(after: $0.led, in: record) ?? .zero }).min(), shortest > .zero
+      else {
         return nil
       }
-      return DurationBounds(lower: .known(shortest), clock: record.server)
+      return DurationBounds(least: shortest, clock: record.server)
     }
-    outage.proven = rests.max { $0.lower.value ?? 0 < $1.lower.value ?? 0 }
+    outage.proven = rests.max { $0.least ?? .zero < $1.least ?? .zero }
     return outage
   }
 
   /// How long a server's lines continue without a leader after the end of a leadership, by its own clock.
-  private func rest(after led: LeaderTerm, in record: ServerRecord) -> Int64? {
+  private func rest(after led: LeaderTerm, in record: ServerRecord) -> Duration? {
     guard let end = led.end, let last = record.segments.last, last.isUp else { return nil }
-    if led.leader == record.server { return record.leaderless(after: end)?.lower.value }
+    if led.leader == record.server { return record.leaderless(after: end)?.least }
     guard let lost = record.segments.last(where: { $0.leader == led.leader })?.end,
-      let own = record.leaderless(after: lost)?.lower.value
+      let own = record.leaderless(after: lost)?.least
     else { return nil }
     if led.endsWithRestart { return own }
-    return group.offsets.duration(from: end, of: led.leader, to: last.last, of: record.server).lower.value.map
-    { min($0, own) }
+    return group.offsets.duration(from: end, of: led.leader, to: last.last, of: record.server).least.map {
+      min($0, own)
+    }
   }
 }

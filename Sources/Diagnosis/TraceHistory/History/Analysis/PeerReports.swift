@@ -10,8 +10,19 @@ struct PeerReports {
     var failure: Sign
     var first: Sighting
     var last: Sighting
+    /// The time of the first line; a failure without a timestamp is no report.
+    var begin: WallTime
 
     var reporter: ServerID { first.server }
+
+    /// When a connection was probably last open, if its closing is logged as it happens.
+    var lastMomentOpen: Sighting? {
+      guard failure.symptom == .closed, failure.isPrompt else { return nil }
+      return first.earlier(by: Thresholds.closing)
+    }
+
+    /// True if the time is nil.
+    func begins(after time: WallTime?) -> Bool { !time.isAtOrAfter(begin) }
   }
 
   private let group: GroupRecord
@@ -29,70 +40,73 @@ struct PeerReports {
     let subjects =
       group.symbols.isUnnamed(group.group) ? [] : hosts.hosts.union(group.participants).sorted()
     for (reporter, failure) in own + subjects.flatMap({ hosts.linkFailures[$0] ?? [] })
-    where failure.first.time.isKnown && reporter != failure.peer {
-      guard let peer = failure.peer else { continue }
+    where reporter != failure.peer {
+      let first = clock.sighting(failure.first, of: reporter)
+      guard let peer = failure.peer, let begin = first.time else { continue }
       if failure.symptom == .closed {
         departures[reporter] = departures[reporter] ?? group.history(of: reporter).map(Departures.init)
         if departures[reporter]?.explain(.closed, during: failure.period) == true { continue }
       }
       reports[peer, default: []].append(
-        Report(
-          failure: failure, first: clock.sighting(failure.first, of: reporter),
-          last: clock.sighting(failure.last, of: reporter)))
+        Report(failure: failure, first: first, last: clock.sighting(failure.last, of: reporter), begin: begin)
+      )
     }
-    reports = reports.mapValues { $0.sorted { $0.first.time ?? 0 < $1.first.time ?? 0 } }
+    reports = reports.mapValues { $0.sorted(byTime: \.begin) }
   }
 
-  /// The reports about a server that overlap a period of the common clock.
-  func about(_ server: ServerID, from begin: Int64?, until end: Int64?) -> [Report] {
+  /// The reports about a server that overlap a period of the common clock, whose ends are open if they are nil.
+  func about(_ server: ServerID, from begin: WallTime?, until end: WallTime?) -> [Report] {
     guard let all = reports[server] else { return [] }
-    let count = end.map { end in all.partitioningIndex { $0.first.time ?? 0 > end } } ?? all.count
-    return all[..<count].filter { $0.last.time ?? 0 > begin ?? .min }
+    let begun = all[..<all.partitioningIndex { end.isBefore($0.begin) }]
+    guard let begin else { return Array(begun) }
+    return begun.filter { $0.last.time.isAfter(begin) }
   }
 
   /// When peers saw a server's process end, between a line that shows it alive and a later time.
   ///
   /// - Returns: nil if they did not; `earliest` is nil if they only found it gone.
-  func end(of server: ServerID, after alive: Sighting?, until limit: Int64?) -> (
+  func end(of server: ServerID, after alive: Sighting?, until limit: WallTime?) -> (
     earliest: Sighting?, latest: Sighting
   )? {
-    let since = max(alive?.time ?? .min, lastContact(with: server, until: limit) ?? .min)
+    let since = lastSign(of: server, besides: alive?.time, until: limit)
     let all = about(server, from: since, until: limit)
-    let refusal = all.filter { $0.failure.symptom == .refused && !isFromUnreliableLink($0, among: all) }.map {
-      $0.first.time ?? 0 > since ? $0.first : $0.last
+    let refusal = all.filter { isRefusal($0, among: all) }.map {
+      $0.begins(after: since) ? $0.first : $0.last
     }
-    .filter { $0.time ?? 0 <= limit ?? .max }.earliest
-    let closings = all.filter {
-      $0.failure.symptom == .closed && $0.first.time ?? 0 > since
-        && $0.first.time ?? 0 <= refusal?.time ?? .max && !isMutual($0)
+    .filter { $0.time.map(limit.isBefore) != true }.earliest
+    let closings = all.filter { report in
+      guard report.failure.symptom == .closed, report.begins(after: since) else { return false }
+      return !(refusal?.time).isBefore(report.begin) && !isMutual(report)
     }
-    let lastBurst = closings.filter {
-      (closings.last?.first.time ?? 0) &- ($0.first.time ?? 0) <= Thresholds.reaction
-    }
-    guard let closing = lastBurst.first else { return refusal.map { (nil, $0) } }
+    guard let latest = closings.last else { return refusal.map { (nil, $0) } }
+    let lastBurst = closings.filter { latest.begin - $0.begin <= Thresholds.reaction }
+    let closing = lastBurst[0]
     // Something still listens if connections are closed again and again.
     if refusal == nil, lastBurst.count < closings.count || !closing.failure.isPrompt { return nil }
-    return (closing.failure.isPrompt ? closing.first.earlier(by: Thresholds.closing) : nil, closing.first)
+    return (closing.lastMomentOpen, closing.first)
   }
 
   /// The last moment at which a leader shows that it was still in contact with a follower that it then lost.
-  func lastContact(of leader: ServerID, with follower: ServerID, from begin: Int64?, until end: Int64?)
+  func lastContact(of leader: ServerID, with follower: ServerID, from begin: WallTime?, until end: WallTime?)
     -> Sighting?
   {
-    let since = max(begin ?? .min, lastContact(with: follower, until: end) ?? .min)
+    let since = lastSign(of: follower, besides: begin, until: end)
     let own = about(follower, from: since, until: end).filter {
-      $0.reporter == leader && $0.first.time ?? 0 > since
+      $0.reporter == leader && $0.begins(after: since)
     }
     if let report = own.last(where: { $0.failure.silence != nil }), let silence = report.failure.silence {
       return report.first.earlier(by: silence)
     }
-    return own.first.flatMap {
-      $0.failure.symptom == .closed && $0.failure.isPrompt ? $0.first.earlier(by: Thresholds.closing) : nil
-    }
+    return own.first?.lastMomentOpen
+  }
+
+  /// The later of a known time and the last contact with a server.
+  private func lastSign(of server: ServerID, besides known: WallTime?, until limit: WallTime?) -> WallTime? {
+    [known, lastContact(with: server, until: limit)].compactMap(\.self).max()
   }
 
   /// The time of the last line that shows a message from the server or a connection to it, if that is before a limit.
-  private func lastContact(with server: ServerID, until limit: Int64?) -> Int64? {
+  private func lastContact(with server: ServerID, until limit: WallTime?) -> WallTime? {
     guard reports[server] != nil else { return nil }
     let messages = group.servers.compactMap { record in
       record.contacts.received[server].flatMap { clock.sighting($0.last, of: record.server).time }
@@ -101,24 +115,23 @@ struct PeerReports {
     let connected = (limit == nil ? connections[server] ?? [] : []).compactMap {
       clock.sighting($0.stamp, of: $0.reporter).time
     }
-    return (messages + connected).filter { $0 <= limit ?? .max }.max()
+    return (messages + connected).filter { !limit.isBefore($0) }.max()
   }
 
-  /// Whether the reporter also had timeouts around a refusal; a live host refuses instead of timing out.
-  private func isFromUnreliableLink(_ refusal: Report, among all: [Report]) -> Bool {
-    all.contains { other in
-      other.reporter == refusal.reporter && other.failure.symptom == .silent && other.failure.silence == nil
-        && (other.last.time ?? 0) > (refusal.first.time ?? 0)
-        && (other.first.time ?? 0) &- (refusal.last.time ?? 0) <= Thresholds.reaction
+  /// Whether a connection was refused over a link that works; a live host refuses instead of timing out.
+  private func isRefusal(_ refusal: Report, among all: [Report]) -> Bool {
+    guard refusal.failure.symptom == .refused else { return false }
+    return !all.contains { other in
+      guard other.reporter == refusal.reporter, other.failure.symptom == .silent, other.failure.silence == nil
+      else { return false }
+      return other.last.time.isAfter(refusal.begin)
+        && refusal.last.time.isAtOrAfter(other.begin - Thresholds.reaction)
     }
   }
 
   /// Whether the peer reported the same connection as lost, so that it was running.
   private func isMutual(_ report: Report) -> Bool {
-    let time = report.first.time ?? 0
-    return about(report.reporter, from: time &- Thresholds.closing, until: time &+ Thresholds.closing)
-      .contains {
-        $0.reporter == report.failure.peer
-      }
+    about(report.reporter, from: report.begin - Thresholds.closing, until: report.begin + Thresholds.closing)
+      .contains { $0.reporter == report.failure.peer }
   }
 }

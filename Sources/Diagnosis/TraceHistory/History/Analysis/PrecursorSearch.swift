@@ -19,10 +19,10 @@ struct PrecursorSearch {
       periods[history.server] = IntervalIndex(history.troubles.indices) { number in
         // A reported duration may put the beginning before the first line.
         let sign = history.troubles[number]
-        guard let period = sign.period, let logged = sign.longestAt.time.value?.nanoseconds else {
+        guard let period = sign.period, let logged = sign.longestAt.time.value else {
           return nil
         }
-        return Interval(min(period.begin, logged &- (sign.longest ?? 0)), period.end)
+        return Interval(min(period.begin, logged - (sign.longest ?? .zero)), period.end)
       }
     }
   }
@@ -71,12 +71,12 @@ struct PrecursorSearch {
   private func precursor(
     of history: ServerRecord, before end: Stamp, where isRelevant: (Sign) -> Bool
   ) -> Precursor? {
-    guard let time = end.time.value?.nanoseconds, let periods = periods[history.server] else { return nil }
-    let near = periods.numbers(overlapping: Interval(time &- Thresholds.settling, time), slack: 0)
+    guard let time = end.time.value, let periods = periods[history.server] else { return nil }
+    let near = periods.numbers(overlapping: Interval(time - Thresholds.settling, time), slack: .zero)
       .map { history.troubles[$0] }.filter(isRelevant)
     guard let last = near.map(\.last).max(by: { $0.isBefore($1) }) else { return nil }
     return Precursor(
-      problem: ReportedProblem(near, of: history.server), distance: last.duration(to: end).value ?? 0,
+      problem: ReportedProblem(near, of: history.server), distance: last.duration(to: end) ?? .zero,
       lines: [last.position, end.position])
   }
 }

@@ -1,31 +1,5 @@
 import TraceCore
 
-/// One process of a server, with the lines that date it.
-package struct Lifetime {
-  package var start: Sighting?
-  /// Nil if nothing shows that it ended.
-  package var manner: ClusterHistory.ProcessEnd.Manner?
-  /// The last line at which the process is known to have served; for a shutdown, the request to stop.
-  package var serving: Sighting?
-  /// It had ended by this line.
-  package var ended: Sighting?
-  /// Whether only its peers show that it ended.
-  package var isShownByPeers = false
-  /// The line at which it stopped Raft after a failure, and kept running.
-  package var raftStopped: Sighting?
-  /// What systemd or the kernel logged about its end, unless its own lines show that.
-  package var exit: ProcessExit?
-
-  /// It no longer took part in its group by this line.
-  var left: Sighting? { raftStopped ?? ended }
-
-  package var process: ClusterHistory.Process {
-    let moment = ClusterHistory.Moment(earliest: serving, latest: ended)
-    return ClusterHistory.Process(
-      start: start?.stamp.position, end: manner.map { ClusterHistory.ProcessEnd(manner: $0, moment: moment) })
-  }
-}
-
 /// Divides one server's lines into its processes, and finds how each ended and what the next one recovered.
 ///
 /// Raft Figure 2 (persistent state). A term or an entry that a line showed need not have been on disk, so a loss is not a
@@ -36,7 +10,7 @@ struct ProcessAnalysis {
   private let peers: PeerReports
   private let panics: [Stamp]
   private let exits: [ProcessExit]
-  private(set) var lifetimes: [Lifetime] = []
+  private(set) var processes: [ServerProcess] = []
   /// The restarts, each after the losses of state that it shows.
   private(set) var restarts: [any Fact] = []
 
@@ -50,7 +24,7 @@ struct ProcessAnalysis {
       record.milestones.lazy.filter { if case .stop = $0.kind { true } else { false } }.map(\.stamp.position))
     let failures = record.troubles.filter { $0.trouble == .panic }.map(\.first)
     panics = failures.filter { !stops.contains($0.position) }
-    var current = Lifetime()
+    var current = ServerProcess()
     // `twin` is the first of several milestones that report the same start.
     var twin: Int?
     // Whether the last stop was caused by the server's removal from the group.
@@ -59,14 +33,14 @@ struct ProcessAnalysis {
       let stamp = record.milestones[i].stamp
       switch record.milestones[i].kind {
       case .start where record.memberRestarts.contains(stamp.position):
-        current = Lifetime(start: current.start)
+        current = ServerProcess(start: current.start)
       case .start(let recovered):
         let first = twin ?? i
         twin = record.hasDuplicateStart(i) ? first : nil
         guard twin == nil else { continue }
         let start = record.milestones[first].stamp
         if start != record.first { restart(current, at: start, place: i, recovered) }
-        (current, hasLeft) = (Lifetime(start: sighting(start)), false)
+        (current, hasLeft) = (ServerProcess(start: sighting(start)), false)
       case .stop
       where current.manner == nil && (failures.contains(stamp) || followsDiskFailure(stamp, of: current)):
         current.raftStopped = current.raftStopped ?? sighting(stamp)
@@ -81,7 +55,7 @@ struct ProcessAnalysis {
     }
     // A removed server may stop Raft and keep running.
     guard !hasLeft else {
-      lifetimes.append(Lifetime(start: current.start, serving: current.serving))
+      processes.append(ServerProcess(start: current.start, serving: current.serving))
       return
     }
     finish(current, lastRaftLine: record.last, alive: lastLine ?? record.segments.last?.lastAlive, next: nil)
@@ -90,61 +64,61 @@ struct ProcessAnalysis {
   private func sighting(_ stamp: Stamp) -> Sighting { clock.sighting(stamp, of: record.server) }
 
   /// Adds a process, with what its panics and its peers show of its end.
-  private mutating func finish(_ lifetime: Lifetime, lastRaftLine: Stamp?, alive: Stamp?, next: Stamp?) {
-    var lifetime = lifetime
+  private mutating func finish(_ process: ServerProcess, lastRaftLine: Stamp?, alive: Stamp?, next: Stamp?) {
+    var process = process
     let own = panics.filter { panic in
-      lifetime.start.map { !panic.isBeforeInLog($0.stamp) } ?? true
+      process.start.map { !panic.isBeforeInLog($0.stamp) } ?? true
         && next.map { panic.isBeforeInLog($0) } ?? true
     }
     // A panic long after the end is that of a process that failed before it could start Raft.
     // The last event of a process may be one that preceded its start line.
-    let lines: [Stamp?] = [lifetime.start?.stamp, lastRaftLine ?? alive]
+    let lines: [Stamp?] = [process.start?.stamp, lastRaftLine ?? alive]
     let lastLine = lines.compactMap { $0 }.max { $0.isBeforeInLog($1) }
     let logged = loggedExit(ofProcessAt: lastLine, before: next)
-    let end = lifetime.ended?.stamp ?? logged?.stamp
-    let failedStarts = own.filter { end?.duration(to: $0).value ?? 0 > Thresholds.step }
+    let end = process.ended?.stamp ?? logged?.stamp
+    let failedStarts = own.filter { (end?.duration(to: $0)).isOver(Thresholds.step) }
     // A process that is asked to stop much later has outlived the panic, which was that of a second process.
-    let request = lifetime.manner == .shutdown ? lifetime.serving?.stamp : nil
+    let request = process.manner == .shutdown ? process.serving?.stamp : nil
     let fatal = own.first { panic in
       !failedStarts.contains(panic)
-        && request.flatMap { panic.duration(to: $0).value } ?? 0 <= Thresholds.shutdown
-        && (next != nil || lastRaftLine.flatMap { panic.duration(to: $0).value } ?? 0 <= Thresholds.step)
+        && !(request.flatMap { panic.duration(to: $0) }).isOver(Thresholds.shutdown)
+        && (next != nil || !(lastRaftLine.flatMap { panic.duration(to: $0) }).isOver(Thresholds.step))
     }
     if let fatal {
-      (lifetime.manner, lifetime.serving, lifetime.ended) = (.fatalError, sighting(fatal), sighting(fatal))
+      (process.manner, process.serving, process.ended) = (.fatalError, sighting(fatal), sighting(fatal))
       // A runtime's message has no timestamp of its own, so the end may have come later.
       if let end = peers.end(
-        of: record.server, after: lifetime.serving, until: next.flatMap { sighting($0).time })
+        of: record.server, after: process.serving, until: next.flatMap { sighting($0).time })
       {
-        (lifetime.serving, lifetime.ended) = (
+        (process.serving, process.ended) = (
           [sighting(fatal), end.earliest ?? sighting(fatal)].latest, end.latest
         )
       } else if record.undatedPanics.contains(fatal.position) {
-        lifetime.ended = next.map(sighting)
+        process.ended = next.map(sighting)
       }
-    } else if lifetime.manner == nil {
-      lifetime.serving = alive.map(sighting)
+    } else if process.manner == nil {
+      process.serving = alive.map(sighting)
       var seen =
-        lifetime.serving?.time == nil
+        process.serving?.time == nil
         ? nil
-        : peers.end(of: record.server, after: lifetime.serving, until: next.flatMap { sighting($0).time })
-      if next == nil, seen?.earliest == nil, isOnlyRefusedAtStart(lifetime) || hasNeverListened(lifetime) {
+        : peers.end(of: record.server, after: process.serving, until: next.flatMap { sighting($0).time })
+      if next == nil, seen?.earliest == nil, isOnlyRefusedAtStart(process) || hasNeverListened(process) {
         seen = nil
       }
-      lifetime.ended = seen?.latest ?? next.map(sighting)
-      lifetime.serving = [lifetime.serving, seen?.earliest].compactMap { $0 }.latest ?? lifetime.serving
-      lifetime.manner = lifetime.ended == nil ? nil : .killed
-      lifetime.isShownByPeers = next == nil
-      if let logged { take(logged, into: &lifetime, isDatedByPeers: seen?.latest != nil) }
+      process.ended = seen?.latest ?? next.map(sighting)
+      process.serving = [process.serving, seen?.earliest].compactMap { $0 }.latest ?? process.serving
+      process.manner = process.ended == nil ? nil : .killed
+      process.isShownByPeers = next == nil
+      if let logged { take(logged, into: &process, isDatedByPeers: seen?.latest != nil) }
       // A process that was asked to stop has shut down, also if it hung or its log lacks the last line.
-      if lifetime.manner != nil, let request = requestToStop(of: lifetime, before: next) {
-        (lifetime.manner, lifetime.serving, lifetime.isShownByPeers) = (.shutdown, sighting(request), false)
+      if process.manner != nil, let request = requestToStop(of: process, before: next) {
+        (process.manner, process.serving, process.isShownByPeers) = (.shutdown, sighting(request), false)
       }
     }
-    lifetimes.append(lifetime)
+    processes.append(process)
     for panic in failedStarts
-    where lifetimes.last?.ended?.stamp.duration(to: panic).value ?? .max > Thresholds.step {
-      lifetimes.append(Lifetime(manner: .fatalError, serving: sighting(panic), ended: sighting(panic)))
+    where !(processes.last?.ended?.stamp.duration(to: panic)).isAtMost(Thresholds.step) {
+      processes.append(ServerProcess(manner: .fatalError, serving: sighting(panic), ended: sighting(panic)))
     }
   }
 
@@ -157,34 +131,37 @@ struct ProcessAnalysis {
   }
 
   /// Ends a process at its exit; peers often date that more exactly than the journal's whole seconds.
-  private func take(_ exit: ProcessExit, into lifetime: inout Lifetime, isDatedByPeers: Bool) {
-    lifetime.manner = exit.isKill ? .killed : exit.manner == .stopped ? .shutdown : .fatalError
-    (lifetime.exit, lifetime.isShownByPeers) = (exit, false)
+  private func take(_ exit: ProcessExit, into process: inout ServerProcess, isDatedByPeers: Bool) {
+    process.manner = exit.isKill ? .killed : exit.manner == .stopped ? .shutdown : .fatalError
+    (process.exit, process.isShownByPeers) = (exit, false)
     let logged = sighting(exit.stamp)
-    let lead = lifetime.ended?.time.map { (logged.time ?? $0) &- $0 } ?? -1
-    if isDatedByPeers, 0...Thresholds.shutdown ~= lead { return }
+    let lead = process.ended?.time.flatMap { ended in logged.time.map { $0 - ended } }
+    if isDatedByPeers, lead.isAtLeast(.zero), lead.isAtMost(Thresholds.shutdown) { return }
     // The next start may be within the same second.
-    let time = exit.latestTime &- (isDatedByPeers ? 0 : max(lead, 0))
-    lifetime.ended = sighting(Stamp(position: exit.position, time: .known(WallTime(nanoseconds: time))))
-    if lifetime.serving?.time ?? .max > lifetime.ended?.time ?? .max { lifetime.serving = lifetime.ended }
+    var time = exit.latestTime
+    if !isDatedByPeers, let lead, lead > .zero { time = time - lead }
+    process.ended = sighting(Stamp(position: exit.position, time: .known(time)))
+    if process.serving?.time ?? .distantFuture > process.ended?.time ?? .distantFuture {
+      process.serving = process.ended
+    }
   }
 
-  private func requestToStop(of lifetime: Lifetime, before next: Stamp?) -> Stamp? {
+  private func requestToStop(of process: ServerProcess, before next: Stamp?) -> Stamp? {
     let requests = record.requestsToStop
     let count = next.map { next in requests.partitioningIndex { !$0.isBeforeInLog(next) } } ?? requests.count
     return requests[..<count].last.flatMap { request in
-      lifetime.start.map { request.isBeforeInLog($0.stamp) } == true ? nil : request
+      process.start.map { request.isBeforeInLog($0.stamp) } == true ? nil : request
     }
   }
 
   /// Whether a stop closely follows a disk failure and was not requested, so that only Raft stopped.
   ///
   /// An excerpt without the start of the process cannot show that its groups stop apart from it.
-  private func followsDiskFailure(_ stop: Stamp, of process: Lifetime) -> Bool {
+  private func followsDiskFailure(_ stop: Stamp, of process: ServerProcess) -> Bool {
     (record.logsProcessesApart || process.start == nil) && record.stopRequests[stop.position] == nil
       && record.troubles.contains {
         $0.trouble == .diskFailed && !stop.isBeforeInLog($0.first)
-          && $0.last.duration(to: stop).value ?? 0 < Thresholds.shutdown
+          && !$0.last.duration(to: stop).isAtLeast(Thresholds.shutdown)
       }
   }
 
@@ -193,30 +170,32 @@ struct ProcessAnalysis {
     record.stopRequests[stop.position] == nil
       && record.votelessReports.contains {
         $0.peer == nil && !stop.isBeforeInLog($0.first)
-          && $0.first.duration(to: stop).value ?? .max < Thresholds.step
+          && $0.first.duration(to: stop).isUnder(Thresholds.step)
       }
   }
 
   /// Whether peers have been refused since the start of a process that went on working, so that refusals do not show its end.
-  private func hasNeverListened(_ lifetime: Lifetime) -> Bool {
-    guard let begin = lifetime.start?.time else { return false }
-    let follows = !lifetimes.isEmpty && record.segments.last?.leader != nil
-    let outlivesStartup = (lifetime.serving?.time ?? begin) &- begin > 2 * Thresholds.startup
+  private func hasNeverListened(_ process: ServerProcess) -> Bool {
+    guard let begin = process.start?.time else { return false }
+    let follows = !processes.isEmpty && record.segments.last?.leader != nil
+    let outlivesStartup = (process.serving?.time ?? begin) - begin > Thresholds.startup * 2
     guard follows || outlivesStartup && record.segments.last?.isCampaigning == true else { return false }
     let reports = peers.about(record.server, from: begin, until: nil)
     let refusals = reports.filter { $0.failure.symptom == .refused }
-    let started = begin &+ 2 * Thresholds.startup
-    return refusals.contains { $0.first.time ?? 0 <= started && (follows || $0.last.time ?? 0 > started) }
-      && !reports.contains { $0.failure.symptom == .closed && $0.first.time ?? 0 > begin }
+    let started = begin + Thresholds.startup * 2
+    return refusals.contains { $0.begin <= started && (follows || $0.last.time.isAfter(started)) }
+      && !reports.contains { $0.failure.symptom == .closed && $0.begin > begin }
   }
 
   /// Whether peers failed to reach a process only while it may not have been listening yet.
-  private func isOnlyRefusedAtStart(_ lifetime: Lifetime) -> Bool {
-    guard let begin = (lifetime.start ?? record.first.map(sighting))?.time else { return false }
-    return peers.about(record.server, from: begin &+ Thresholds.startup, until: nil).isEmpty
+  private func isOnlyRefusedAtStart(_ process: ServerProcess) -> Bool {
+    guard let begin = (process.start ?? record.first.map(sighting))?.time else { return false }
+    return peers.about(record.server, from: begin + Thresholds.startup, until: nil).isEmpty
   }
 
-  private mutating func restart(_ earlier: Lifetime, at start: Stamp, place: Int, _ recovered: Observation) {
+  private mutating func restart(
+    _ earlier: ServerProcess, at start: Stamp, place: Int, _ recovered: Observation
+  ) {
     let segments = record.segments
     let first = record.firstSegment(at: start.position) ?? 0
     let sameLine = (first..<segments.count).prefix { segments[$0].begin == start }.count
@@ -225,14 +204,14 @@ struct ProcessAnalysis {
       .map { segments[$0] }
     // A diagnostic just before the start may already come from the new process.
     let alive = before.map {
-      $0.lastAlive.duration(to: start).value ?? .max < Thresholds.step ? $0.last : $0.lastAlive
+      $0.lastAlive.duration(to: start).isUnder(Thresholds.step) ? $0.last : $0.lastAlive
     }
     finish(earlier, lastRaftLine: before?.last, alive: alive, next: start)
 
     var restart = ServerRestart(
       server: record.server, earlierTerm: before?.term, term: recovered.currentTerm.value,
       lastIndex: recovered.lastLogIndex.value,
-      earlierEnd: before == nil ? nil : lifetimes.last?.manner,
+      earlierEnd: before == nil ? nil : processes.last?.manner,
       lines: [start.position, before?.last.position].compactMap { $0 }.uniqued)
     let next = record.milestones[(place + 1)...].first { $0.isStart }?.stamp
     let back = (first..<segments.count).lazy.prefix { i in
@@ -259,7 +238,7 @@ struct ProcessAnalysis {
 
 extension ProcessExit {
   /// The process had ended by the time of this stamp.
-  fileprivate var stamp: Stamp { Stamp(position: position, time: .known(WallTime(nanoseconds: latestTime))) }
+  fileprivate var stamp: Stamp { Stamp(position: position, time: .known(latestTime)) }
 }
 
 extension Stamp {
@@ -283,6 +262,6 @@ extension ServerRecord {
       }),
       segment.last == segment.begin, segment.end == milestones[place + 1].stamp
     else { return false }
-    return segment.begin.duration(to: milestones[place + 1].stamp).value ?? .max < Thresholds.step
+    return segment.begin.duration(to: milestones[place + 1].stamp).isUnder(Thresholds.step)
   }
 }

@@ -19,7 +19,7 @@ struct UnplacedLeaders {
     }
     // For display only: the timestamps of different servers prove no order.
     guard all.allSatisfy({ $0.lines[0].time != nil }) else { return }
-    all.sort { $0.lines[0].time?.nanoseconds ?? 0 < $1.lines[0].time?.nanoseconds ?? 0 }
+    all = all.sorted(byTime: \.lines[0].time)
   }
 
   /// The leader that each server's last refusal shows without a name, at most one per term.
@@ -179,9 +179,9 @@ struct UnplacedLeaders {
     // Silence is no evidence: a follower may have a leader that it does not log.
     let led = later.first { !witness.isWithoutLeader(in: $0) }
     guard !mayHaveLed, let end = led.map({ segments[$0].begin }) ?? later.last.map({ segments[$0].last }),
-      let lower = stamp.bounds(to: end).lower.value, lower > 0
+      let lower = stamp.bounds(to: end).least, lower > .zero
     else { return DurationBounds(clock: witness.server) }
-    return DurationBounds(lower: .known(lower), clock: witness.server)
+    return DurationBounds(least: lower, clock: witness.server)
   }
 }
 
@@ -192,10 +192,10 @@ extension ServerRecord {
   }
 
   /// The shortest time without contact that the server reported just before a line; that peer was the last of its quorum.
-  fileprivate func silence(before end: Stamp) -> Int64? {
+  fileprivate func silence(before end: Stamp) -> Duration? {
     troubles.filter { spell in
       spell.trouble == .peerUnreachable && spell.longestAt.position < end.position
-        && spell.longestAt.duration(to: end).value ?? .max < Thresholds.step
+        && spell.longestAt.duration(to: end).isUnder(Thresholds.step)
     }.compactMap(\.longest).min()
   }
 
@@ -236,7 +236,7 @@ extension ServerRecord {
     }
     if let grown = Array(zip(ends, ends.dropFirst())).last(where: { $0.index < $1.index })?.1.stamp {
       let (lower, upper) = grown.bounds(to: next.stamp)
-      leader.sinceLastEntry = DurationBounds(lower: lower, upper: upper, clock: server)
+      leader.sinceLastEntry = DurationBounds(least: lower, most: upper, clock: server)
       leader.lines.append(grown.position)
     }
     return leader

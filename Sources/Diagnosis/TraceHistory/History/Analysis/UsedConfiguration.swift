@@ -30,12 +30,12 @@ package struct UsedConfiguration {
       switch milestone.kind {
       case .configuration(let id, let index):
         // Drop a configuration that was only replayed; one that the server had shown before gets more time.
-        let step = used.last?.stamp.bounds(to: milestone.stamp).upper.value ?? .max
+        let step = used.last?.stamp.bounds(to: milestone.stamp).most ?? .unbounded
         if takesPart, !leads, step <= (wasShown ? Thresholds.drift : Thresholds.loggerDelay) {
           used.removeLast()
         }
         wasShown = !shown.insert(id).inserted
-        let isEarly = start?.duration(to: milestone.stamp).value ?? .max <= Thresholds.reaction
+        let isEarly = (start?.duration(to: milestone.stamp)).isAtMost(Thresholds.reaction)
         let configuration = UsedConfiguration(
           id: id, index: index, term: milestone.term, stamp: milestone.stamp, previous: previous,
           isFromLeader: leads,

@@ -8,8 +8,8 @@ package struct InputFlaw: Fact {
     /// Lines about Raft name no server, in a file that several servers share.
     case unattributed(FileID, count: Int)
     case split(files: Int)
-    /// Lines are dated before the preceding line; the step is in nanoseconds.
-    case backwardTimes(count: Int, largestStep: Int64)
+    /// Lines are dated before the preceding line; the step is.
+    case backwardTimes(count: Int, largestStep: Duration)
     case wholeSeconds
     case withoutTimes
   }

@@ -1,12 +1,12 @@
 package import TraceCore
 
-/// How long entries took from a leader's log to their commit, in nanoseconds.
+/// How long entries took from a leader's log to their commit.
 package struct CommitTimes: ServerFact {
   package var server: ServerID
   package var count: Int
-  package var median: Int64
-  package var quantile99: Int64
-  package var maximum: Int64
+  package var median: Duration
+  package var quantile99: Duration
+  package var maximum: Duration
   package var slowestIndex: LogIndex
   package var lines: [SourcePosition] = []
 }

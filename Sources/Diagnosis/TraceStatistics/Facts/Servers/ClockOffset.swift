@@ -5,7 +5,7 @@ package struct ClockOffset: ServerFact {
   package var server: ServerID
   package var reference: ServerID
   /// In nanoseconds, and negative if the clock is behind.
-  package var bounds: ClosedRange<Int64>
+  package var bounds: ClosedRange<Duration>
   package var lines: [SourcePosition] = []
   /// Whether the logs are of separate periods, so that their messages may only look alike.
   package var isInDoubt = false

@@ -5,7 +5,7 @@ package struct LongDelay: ServerFact {
   package var server: ServerID
   package var trouble: TroubleReport.Trouble
   /// In nanoseconds.
-  package var length: Int64
-  package var timeout: Int64
+  package var length: Duration
+  package var timeout: Duration
   package var lines: [SourcePosition] = []
 }

@@ -4,7 +4,7 @@ package import TraceCore
 package struct TimerSetting: ServerFact {
   package var server: ServerID
   /// In nanoseconds.
-  package var timeout: Int64
+  package var timeout: Duration
   package var lines: [SourcePosition] = []
 
   package var isNotable: Bool { false }

@@ -19,7 +19,7 @@ extension WarningKind {
       // A leader that had been in office for a second was not merely the loser of a close race.
       let established = Set(
         evidence.group.leaderTerms.lazy.filter { led in
-          led.end.flatMap { led.begin.duration(to: $0).value } ?? 0 >= Thresholds.usualTimeout
+          (led.end.flatMap { led.begin.duration(to: $0) }).isAtLeast(Thresholds.usualTimeout)
         }.map(\.reference))
       return [any Fact](
         joining: ends.filter { ends.count + unplaced.count > 2 || established.contains($0.leadership) },

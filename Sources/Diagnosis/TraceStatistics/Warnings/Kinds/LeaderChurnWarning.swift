@@ -8,9 +8,9 @@ extension WarningKind {
     rule: { evidence in
       let unplanned = evidence.ends(.silent, .stalled, .steppedDown, .unknown)
         .compactMap { $0.isReelectionOfOnlyVoter ? nil : Churn.Change($0) }
-        .sorted { $0.election.time?.nanoseconds ?? 0 < $1.election.time?.nanoseconds ?? 0 }
-      let times = unplanned.compactMap(\.election.time?.nanoseconds)
-      let isDense = zip(times, times.dropFirst(2)).contains { $1 &- $0 <= Thresholds.churn }
+        .sorted(byTime: \.election.time)
+      let times = unplanned.compactMap(\.election.time)
+      let isDense = zip(times, times.dropFirst(2)).contains { $1 - $0 <= Thresholds.churn }
       return isDense || unplanned.count >= 10 ? Churn.counts(of: unplanned) : []
     })
 }

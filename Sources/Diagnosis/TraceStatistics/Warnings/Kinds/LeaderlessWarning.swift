@@ -17,7 +17,7 @@ extension WarningKind {
       guard !lacking.isEmpty else {
         // Clients of a starting server see no leader while it starts, and again while it joins.
         return evidence.all(LeaderlessReports.self).filter {
-          $0.duration.lower.value ?? 0 >= 2 * Thresholds.settling
+          $0.duration.least.isAtLeast(Thresholds.settling * 2)
         }
       }
       let campaigns = evidence.all(FailedCampaign.self).filter {

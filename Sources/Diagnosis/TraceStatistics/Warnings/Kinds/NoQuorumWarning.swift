@@ -14,7 +14,7 @@ extension WarningKind {
     rule: { evidence in
       // A cluster that is shut down or restarted as a whole passes through a short time without a quorum.
       let shortages = evidence.all(ClusterHistory.VoterShortage.self).filter {
-        $0.isNotable && ($0.atLeast >= Thresholds.settling || $0.isOngoing && !$0.isPlanned)
+        $0.isNotable && ($0.least >= Thresholds.settling || $0.isOngoing && !$0.isPlanned)
       }
       return [any Fact](joining: evidence.all(Isolation.self), evidence.reports(.quorumMissing), shortages)
         .filter { !evidence.diagnosis.isNoise($0) }

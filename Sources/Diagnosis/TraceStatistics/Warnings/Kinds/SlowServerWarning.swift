@@ -15,7 +15,7 @@ extension WarningKind {
       let history = evidence.history
       let late = evidence.reports(.lateHeartbeat).filter { report in
         let own = history.leaderships.filter { $0.leader == report.server }
-        return report.longest ?? .max >= evidence.group.electionTimeout ?? Thresholds.usualTimeout
+        return report.longest ?? .unbounded >= evidence.group.electionTimeout ?? Thresholds.usualTimeout
           || own.isEmpty
           || own.contains {
             $0.end?.precursor?.problem.trouble == .lateHeartbeat && $0.end?.reason != .killed

@@ -97,7 +97,8 @@ struct SupervisedProcess {
     }
     guard let manner else { return }
     let latest = received % Self.second == 0 ? (time / Self.second + 1) &* Self.second &- 1 : time
-    var exit = ProcessExit(manner, text: message.text, at: position, latestTime: latest)
+    var exit = ProcessExit(
+      manner, text: message.text, at: position, latestTime: WallTime(nanoseconds: latest))
     (exit.firstLine, exit.server, exit.restartCount) = (firstLine, server, restartCount)
     (firstLine, endTime, isStopping, restartCount) = (nil, received, false, nil)
     if exits.count == Self.exitMaximum { exits.removeFirst(Self.exitMaximum / 2) }

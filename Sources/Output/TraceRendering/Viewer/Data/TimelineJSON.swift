@@ -24,9 +24,12 @@ struct TimelineJSON {
         json.value(style.word)
       }
       json.objects("rows", rows) { json, row in write(row, to: &json, texts: &texts) }
-      json.rows("phases", run.phases.filter { $0.during.end > first && $0.during.begin < last }) {
+      json.rows(
+        "phases",
+        run.phases.filter { $0.during.end.nanoseconds > first && $0.during.begin.nanoseconds < last }
+      ) {
         json, bar in
-        for time in [max(bar.during.begin, first), min(bar.during.end, last)] {
+        for time in [max(bar.during.begin.nanoseconds, first), min(bar.during.end.nanoseconds, last)] {
           json.value(run.clock.time(time))
         }
         json.value(bar.tone.rawValue)

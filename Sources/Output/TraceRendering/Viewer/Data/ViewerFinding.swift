@@ -62,7 +62,7 @@ struct ViewerFinding {
     return [story]
       + result.report.violations.filter { seen.insert($0.kind).inserted }.map { violation in
         var finding = ViewerFinding(.property(violation), sentences)
-        let states = result.symbols.behaviors[violation.group]?.states ?? []
+        let states = result.symbols.run.behaviors[violation.group]?.states ?? []
         for (i, mark) in finding.marks.enumerated() {
           finding.marks[i].number = states.first { $0.position == mark.position }?.number
         }
@@ -130,7 +130,7 @@ struct ViewerFinding {
     (name, group, headline) = (warning.kind.name, warning.group, words.title(warning))
     details = [
       ("Evidence:", words.sentence(warning.facts[0])),
-      ("Background:", warning.kind.background(isTest: words.sentences.symbols.runKind == .test)),
+      ("Background:", warning.kind.background(isTest: words.sentences.symbols.run.kind == .test)),
     ]
     marks = []
     let shown = warning.facts.prefix(Self.evidenceMaximum)

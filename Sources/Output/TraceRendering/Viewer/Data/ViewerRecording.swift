@@ -105,7 +105,7 @@ package struct ViewerRecording {
       findings.isEmpty || !selectsStory || behavior != nil
       ? nil : StorySelector(for: .sequenceDiagram, of: result, filter: filter)
     // A comparison, which gives its own anchors, aligns events and not states.
-    for group in result.symbols.behaviors.keys.sorted() where anchors == nil && behavior != nil {
+    for group in result.symbols.run.behaviors.keys.sorted() where anchors == nil && behavior != nil {
       if let own = group == behavior?.group ? behavior : DrawnBehavior(group, result.symbols) { add(own) }
     }
   }

@@ -35,7 +35,7 @@ struct ViewerReport {
       add(behavior)
     } else if let story = headline.story {
       add(story, values: values)
-      if diagnosis.story != nil, symbols.runKind != .test { addRepair(diagnosis.cluster?.incidents ?? []) }
+      if diagnosis.story != nil, symbols.run.kind != .test { addRepair(diagnosis.cluster?.incidents ?? []) }
     } else if let cluster = headline.cluster {
       add(cluster)
     }

@@ -81,7 +81,8 @@ struct ViewerRun {
     let firstSeen = clusters.flatMap(\.history.leaderships).map { steps(at: $0.start) }
       .compactMap { line in line.contains { steps[$0].isElection } ? nil : line.last }
     elections = (steps.indices.filter { steps[$0].isElection } + firstSeen).uniqued.sorted()
-    times = StrayTimes.repaired(steps.map(\.event.time.value?.nanoseconds), of: steps.map(\.event.server))
+    times = StrayTimes.repaired(steps.map(\.event.time.value), of: steps.map(\.event.server)).map(
+      \.?.nanoseconds)
     clock = ViewerClock(first: times.compactMap { $0 }.min())
     scenes = clusters.map { TimelineScene($0, words: words, period: period) }.filter { $0.scale == .time }
     if let course = account?.course, course.group.group == group, symbols.hasServerLogs, !scenes.isEmpty {

@@ -30,7 +30,8 @@ struct FileLinesJSON {
     json.array("time") { json in
       var latest: Int64 = 0
       // A timestamp that contradicts its neighbours is ignored, as on the timeline.
-      for (time, line) in zip(StrayTimes.repaired(lines.map(\.time), of: streams), lines) {
+      let times = StrayTimes.repaired(lines.map { $0.time.map(WallTime.init(nanoseconds:)) }, of: streams)
+      for (time, line) in zip(times.lazy.map(\.?.nanoseconds), lines) {
         guard let time, time == line.time else {
           json.null()
           continue

@@ -10,7 +10,7 @@ struct StoryList {
 
   func write(_ steps: [RunStory.Step], to page: inout TextPage) {
     // An operator looks a line up by its time, and an implementer by its number.
-    let showsTimes = symbols.runKind != .test && steps.contains { $0.line?.time != nil }
+    let showsTimes = symbols.run.kind != .test && steps.contains { $0.line?.time != nil }
     let timeWidth = showsTimes ? ClockWords.timeWidth + 2 : 0
     let widths = steps.compactMap(\.line).map { timeWidth + rows.place($0).text.count + 4 }
     let column = widths.filter { $0 + EventRows.sentenceWidthMinimum <= page.width }.max() ?? 4

@@ -38,7 +38,7 @@ struct StoryScreen {
     }
     let (lines, conclusion) = ([failures, steps(of: story, limits)], conclusion(of: story, limits))
     guard !isViolation else {
-      return lines + [conclusion] + (frame.context.symbols.runKind == .test ? [] : [frame.repair(limits)])
+      return lines + [conclusion] + (frame.context.symbols.run.kind == .test ? [] : [frame.repair(limits)])
     }
     // The leaders are the story of a run in which no step is to blame.
     let showsLeaders =

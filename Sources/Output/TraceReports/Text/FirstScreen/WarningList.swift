@@ -10,7 +10,7 @@ struct WarningList {
   /// Whether each warning has its name in brackets.
   var showsNames = true
 
-  private var isTest: Bool { words.sentences.symbols.runKind == .test }
+  private var isTest: Bool { words.sentences.symbols.run.kind == .test }
 
   /// The findings that `write` shows.
   func shownFacts(of warnings: [ClusterWarning]) -> [any Fact] {
@@ -26,7 +26,7 @@ struct WarningList {
       let isNamed =
         namesGroups && !words.sentences.symbols.isUnnamed(warning.group) && warning.kind != .testFailed
       let more = others > 0 ? " and \(Numerals.grouped(others)) more" : ""
-      let lifetimes = words.sentences.symbols.lifetimes
+      let lifetimes = words.sentences.symbols.run.lifetimes
       let former = lifetimes.isReplaced(warning.group) ? lifetimes.number(of: warning.group) : nil
       let group =
         isNamed
@@ -74,7 +74,7 @@ struct WarningList {
     guard limits.groups != .max else { return warnings }
     var seen: Set<WarningKind> = []
     let current = warnings.filter {
-      $0.kind.category == .guaranteesSuspended || !words.sentences.symbols.lifetimes.isReplaced($0.group)
+      $0.kind.category == .guaranteesSuspended || !words.sentences.symbols.run.lifetimes.isReplaced($0.group)
     }
     // The first missing step is in the headline.
     return current.filter { seen.insert($0.kind).inserted || $0.kind == .testFailed }.enumerated()

@@ -73,10 +73,11 @@ struct RateTable {
     let durations = operations.durations
     guard durations.count > 0 else { return Numerals.grouped(operations.count) }
     // The histogram's median is accurate only to an eighth, so two digits are shown.
-    func rounded(_ nanoseconds: Int64) -> String {
+    func rounded(_ duration: Duration) -> String {
+      let nanoseconds = duration.nanoseconds
       var unit: Int64 = 1
       while nanoseconds / unit >= 100 { unit *= 10 }
-      return DurationWords.text(nanoseconds / unit * unit)
+      return DurationWords.text(.nanoseconds(nanoseconds / unit * unit))
     }
     return
       "\(Numerals.grouped(operations.count)), \(rounded(durations.quantile(0.5))), \(DurationWords.text(durations.maximum))"

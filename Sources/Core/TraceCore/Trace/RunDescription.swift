@@ -1,0 +1,27 @@
+/// What an input shows of its run besides the events: its kind, a test's notes, a model's behaviors and a cluster's lifetimes.
+///
+/// Readers and the owner stage fill it, and analyses and reports read it.
+package final class RunDescription {
+  private let gate: ChangeGate
+
+  // An analysis may read these two while the reader continues on another thread, so a change passes the gate.
+
+  /// Nil until an input is opened.
+  package var kind: RunKind? { willSet { gate.waitForAnalyses() } }
+  package var testNotes: TestNotes {
+    _read { yield storedTestNotes }
+    _modify {
+      gate.waitForAnalyses()
+      yield &storedTestNotes
+    }
+  }
+  private var storedTestNotes = TestNotes()
+
+  // Analyses use these two only at the end of the input, or while no other thread reads it.
+
+  /// The behavior from which the events of each group were derived, if the input holds the states of a model.
+  package var behaviors: [GroupID: CheckedBehavior] = [:]
+  package var lifetimes = ClusterLifetimes()
+
+  init(gate: ChangeGate) { self.gate = gate }
+}
