@@ -102,7 +102,7 @@ go-tools:
 test-tlc: tools $(PROGRAM)
 	jar=$$(Tests/TLC/install) && TLA2TOOLS=$$jar $(PYTOOL)/pytest -q Tests/TLC
 
-# The tables of Documentation/Performance.md. Run it on an idle machine.
+# The tables of Documentation/Contributing/Performance.md. Run it on an idle machine.
 benchmark: release
 	@Benchmarks/Speed/install
 	.build-benchmark/bin/python Benchmarks/Speed/speed.py $(RELEASE) $(BENCHMARK_FLAGS)

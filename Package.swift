@@ -10,7 +10,7 @@ let strict: [SwiftSetting] = [
 
 /// Whether the Makefile is building the program that is shipped.
 ///
-/// No other build gets any of the flags below. Documentation/Performance.md gives the reason for each flag.
+/// No other build gets any of the flags below. Documentation/Contributing/Performance.md gives their reasons.
 let isTuned = Context.environment["RAFT_TRACE_TUNED"] != nil
 
 /// The one test target that `make quick` builds, as a library of a small runner.
@@ -121,7 +121,7 @@ let package = Package(
     .package(url: "https://github.com/apple/swift-protobuf", from: "1.39.0"),
     .package(url: "https://github.com/swhitty/FlyingFox", from: "0.27.0"),
   ],
-  // A target depends only on those before it. Documentation/Architecture.md describes the stages.
+  // A target depends only on those before it. See Documentation/Contributing/Architecture.md for the stages.
   targets: [
     .systemLibrary(name: "CAllocator", path: "Sources/Support/CAllocator"),
     .systemLibrary(name: "CArchive", path: "Sources/Support/CArchive", providers: [.apt(["libarchive-dev"])]),

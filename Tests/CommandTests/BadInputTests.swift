@@ -86,7 +86,7 @@ struct BadInputTests {
       ),
       ("raft-trace check missing.log", 66, "missing.log: no such file"),
       (
-        "raft-trace check Documentation/Decisions", 66,
+        "raft-trace check Documentation/Contributing/Decisions", 66,
         "Decisions: cannot be read: the directory contains no file in a known format"
       ),
       ("raft-trace check \(log) missing.log", 66, "missing.log: no such file"),

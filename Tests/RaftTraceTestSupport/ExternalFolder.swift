@@ -7,7 +7,7 @@
 /// A folder of other people's data, which is not part of the repository.
 ///
 /// An environment variable names it. Tests that read one are enabled only if `isGiven`.
-/// Documentation/Testing.md lists the contents of each folder.
+/// Documentation/Contributing/Testing.md lists the contents of each folder.
 public enum ExternalFolder: String, Sendable {
   /// Traces of etcd's raft library and of CCF, and counterexamples of model checkers.
   case traces = "EXTERNAL_TRACES"

@@ -3,7 +3,7 @@ public import TraceFormat
 /// Reduces an observed trace to the fewest lines that prove the violation.
 ///
 /// A trace of a real cluster has no schedule to re-execute, so lines are removed and the rest is checked again. The result is
-/// sound in three ways (`Documentation/Decisions/0009`):
+/// sound in three ways (`Documentation/Contributing/Decisions/0009`):
 ///
 /// - It shows the violation, and none that the whole trace does not show.
 /// - It keeps what its lines depend on (`EvidenceNeeds`), above all every start between two lines of a server.
