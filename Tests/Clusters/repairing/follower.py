@@ -37,7 +37,7 @@ def confirm_again(advice: Advice, site: Site) -> None:
 
 
 def left_out(advice: Advice) -> list[str]:
-    """The programs of the printed commands that the lab does not run."""
+    """The programs of the printed commands that the rig does not run."""
     return [command.strip() for command in LEFT_OUT if any(f"`{command}" in step.text for step in advice.steps)]
 
 

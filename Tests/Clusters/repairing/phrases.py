@@ -1,4 +1,4 @@
-"""The words of the advice that the lab understands, and what each makes it do. No phrase does more than it says."""
+"""The words of the advice that the rig understands, and what each makes it do. No phrase does more than it says."""
 
 import re
 from collections.abc import Callable
@@ -42,7 +42,7 @@ REMARKS = [
     r"rebuild all members with a snapshot restore, which loses the writes after the snapshot",
     rf"replace {SERVER} with an empty member, which gets its data from the others",
     r"these steps are not for members with a `--wal-dir`",
-    r"copy the same FILE to each host",  # the lab's hosts share a folder
+    r"copy the same FILE to each host",  # the rig's hosts share a folder
     # What the site fills in.
     rf"it shows the ID, NAME and peer URL of {SERVER}",
     r"FILE, NEW_DIR and all backups must be outside (?:DATA_DIR|/var/lib/etcd)",
@@ -158,10 +158,10 @@ ACTIONS: dict[str, Callable[[Session, Match], None]] = {
     rf"start {WHO} with the printed settings": start_with_printed_settings,
     rf"start {WHO} with `--initial-cluster-state[ =]existing` "
     r"and the `--initial-cluster` that `etcdctl member add` printed": start_as_added,
-    # The lab's client holds no state, so it keeps running.
+    # The rig's client holds no state, so it keeps running.
     rf"stop the clients and {WHO}": stop,
     rf"start {WHO} together, and then the clients": start,
-    # The lab does what a kubelet does when a manifest goes or returns.
+    # The rig does what a kubelet does when a manifest goes or returns.
     rf"on {WHO}, move (?:etcd.yaml|all files) out of /etc/kubernetes/manifests, "
     r"and wait until `crictl ps` shows no etcd(?: or API server)?": stop,
     rf"on {WHO}, move the manifests back": start,
@@ -186,7 +186,7 @@ ACTIONS: dict[str, Callable[[Session, Match], None]] = {
     rf"empty (?:its data directory|the data directory of {SERVER}|its `path`|DATA_DIR(?:/(?P<subfolder>\w+))?)": empty_data,
     r"free space outside the data directory, or enlarge the volume": free_space,
     r"enlarge the volume, or free space outside (?:DATA_DIR[\w/]*|that path, such as old audit logs)": free_space,
-    # The lab's servers have no `max_file_store`, and the default is below the volume's size.
+    # The rig's servers have no `max_file_store`, and the default is below the volume's size.
     r"enlarge the volume or free space outside `store_dir`, and keep `max_file_store` below the volume's size": free_space,
     r"raise the limit \(`LimitNOFILE` in systemd, or `ulimit -n`\)": raise_file_limit,
     r"raise `LimitNOFILE` in the unit of \w+, or `ulimit -n` where it is started": raise_file_limit,
@@ -195,7 +195,7 @@ ACTIONS: dict[str, Callable[[Session, Match], None]] = {
     rf"run {COMMAND} on {WHO}": run_on,
     rf"for the `store_dir`, run {COMMAND}": run,
     rf"look in {COMMAND} and the supervisor's log for [^,;`]+": run,
-    # The lab's clusters have one key share.
+    # The rig's clusters have one key share.
     rf"run {COMMAND} once for each of the cluster's key shares, until Sealed is false": run,
     rf"(?:run )?{COMMAND}(?:{ELSEWHERE})?": run,
 }

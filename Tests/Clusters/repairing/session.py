@@ -11,7 +11,7 @@ SERVER = r"\bn\d+(?:\.global)?\b"
 EVERY = r"all members|all hosts|each (?:control plane )?host"
 PLACEHOLDER = re.compile(r"(?P<prefix>(?P<option>(?<!\S)--?[\w-]+)[= ])?\b(?P<word>[A-Z][A-Z_]+)\b")
 USAGE_ERROR = re.compile(r"(?im)unknown (flag|shorthand|command)|not defined|(invalid|unrecognized) option|^usage:")
-# The lab's servers have no kernel and no supervisor of their own, so these commands would reach the machine's own.
+# The rig's servers have no kernel and no supervisor of their own, so these commands would reach the machine's own.
 LEFT_OUT = ("dmesg ", "journalctl ", "kubectl describe ", "systemctl ", "crictl ")
 
 

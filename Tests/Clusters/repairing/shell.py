@@ -1,4 +1,4 @@
-"""Runs a printed command, which may use only known programs and the lab's own files."""
+"""Runs a printed command, which may use only known programs and the rig's own files."""
 
 import os
 import shlex
@@ -18,11 +18,11 @@ def pipeline(command: str, folder: Path) -> list[list[str]]:
     stages = [list(words) for is_pipe, words in groupby(shlex.split(command), lambda word: word == "|") if not is_pipe]
     for program, *arguments in stages:
         if program not in PROGRAMS:
-            raise Failure(f"the lab does not run {program}")
+            raise Failure(f"the rig does not run {program}")
         for argument in arguments:
             path = Path(os.path.normpath(folder / argument.rpartition("=")[2]))
             if not path.is_relative_to(folder) and not (program in ("ls", "grep") and path.is_relative_to("/proc")):
-                raise Failure(f"{argument} is not one of the lab's files")
+                raise Failure(f"{argument} is not one of the rig's files")
     return stages
 
 

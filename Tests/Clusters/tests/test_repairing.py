@@ -194,7 +194,7 @@ def test_a_write_is_lost_if_any_server_lacks_or_changed_it():
 
 
 @pytest.mark.parametrize("command", ["reboot now", "ls . | sh", "chown -R 0 /var/lib/etcd", "ls ..", "etcdutl --data-dir=/var"])
-def test_commands_are_confined_to_known_programs_and_the_labs_files(tmp_path, command):
+def test_commands_are_confined_to_known_programs_and_the_rigs_files(tmp_path, command):
     with pytest.raises(Failure):
         pipeline(command, tmp_path)
 

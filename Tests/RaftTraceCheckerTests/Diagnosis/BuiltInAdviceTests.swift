@@ -61,7 +61,7 @@ import Testing
         // A trial skips the sentences for other variants, but it does nothing else, and keeps the order.
         let fitting = own.filter { trial in sentences.filter { trial.contains($0) } == trial }
         let untried = Set(sentences).subtracting(fitting.joined())
-        #expect(untried.isEmpty, "\(program): follow it in the lab, or print only its link")
+        #expect(untried.isEmpty, "\(program): follow it in the rig, or print only its link")
       }
     }
   }

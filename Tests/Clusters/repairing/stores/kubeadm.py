@@ -7,7 +7,7 @@ from recording.server import Server
 from repairing.stores.etcd import EtcdStore, OldEtcdStore, client_url
 
 PKI = "etc/kubernetes/pki/etcd"
-# The printed commands get this port, which needs a certificate. The lab's own client keeps the plain one.
+# The printed commands get this port, which needs a certificate. The rig's own client keeps the plain one.
 SECURE_PORT = 2382
 
 

@@ -17,7 +17,7 @@ class Store(System):
     def __init__(self, settings: Settings) -> None:
         super().__init__(settings)
         self.acknowledged: list[tuple[str, str]] = []  # keys and their values
-        self.is_handed_over = False  # from then on, the lab itself does nothing to keep the servers going
+        self.is_handed_over = False  # from then on, the rig itself does nothing to keep the servers going
         self._numbers = itertools.count()
 
     def write(self, leader: Server, size: int) -> None:
@@ -49,7 +49,7 @@ class Store(System):
         return {}
 
     def on_host(self, text: str, server: Server) -> str:
-        """Replaces the fixed paths and addresses of a real host with those that the server has in the lab."""
+        """Replaces the fixed paths and addresses of a real host with those that the server has in the rig."""
         return text
 
     def typed(self) -> str:
