@@ -1,7 +1,6 @@
 /// A known difference between an implementation and Figure 2 of the Raft paper.
 ///
 /// A source declares those of its implementation, and the replay accepts exactly these as legal steps.
-/// `Documentation/Divergences.md` gives their reasons.
 public enum Divergence: String, CaseIterable, Sendable {
   /// Pre-votes, TimeoutNow and ReadIndex are not logged, so terms rise and campaigns begin without a cause (etcd's trace hook).
   case untracedMessages
