@@ -1,7 +1,7 @@
 /// Finds tokens, passwords and keys in a piece of input, and replaces them with `[masked]`.
 ///
 /// Only text that is shown is masked. Readers match and digest the original, so no verdict depends on this type.
-/// Documentation/Privacy.md lists what is recognized.
+/// Documentation/Privacy.md lists the kinds of secrets, and what is not caught.
 package struct SecretMask {
   package static let mark = Array("[masked]".utf8)
 

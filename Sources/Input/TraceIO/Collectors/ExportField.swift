@@ -43,7 +43,7 @@ struct ExportField {
   /// Whether the field names the source of a line or its cluster.
   var isName: Bool { role == .place || role == .container || Role.scopes.contains(role) }
 
-  /// Documentation/Inputs.md says which collector writes which keys.
+  /// The keys of the collectors that Documentation/Inputs.md lists.
   private static let names: [(Role, [String])] = [
     (.collectedText, ["MESSAGE", "textPayload", "textpayload", "_raw"]),
     (.collectedText, ["body.stringValue", "LogMessage", "LogEntry", "SyslogMessage"]),

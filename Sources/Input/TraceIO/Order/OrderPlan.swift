@@ -1,7 +1,8 @@
 /// Decides from their timestamps in which order the lines of an input were written.
 ///
 /// Only lines of the same log are compared. Small steps back are left as they are, because threads do not log in the order of
-/// their clock readings. Documentation/Order.md lists the arrangements that are restored.
+/// their clock readings. Logs that are newest first, unsorted, or in misplaced or overlapping pieces
+/// are restored.
 ///
 /// Pieces are left where they are in these cases:
 ///

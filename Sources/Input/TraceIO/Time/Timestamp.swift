@@ -1,7 +1,8 @@
 /// A point in time, read from any of the spellings that loggers and exports commonly use.
 ///
-/// Documentation/Inputs.md lists the spellings. A time without a zone is treated as UTC. One without a year is dated in 2000, a leap
-/// year, and one without a date on 1970-01-01; reports omit those parts. Compare two timestamps with `distance(to:)`.
+/// Documentation/Inputs.md has examples. A time without a zone is treated as UTC. One without a year is dated
+/// in 2000, a leap year, and one without a date on 1970-01-01; reports omit those parts. Compare two
+/// timestamps with `distance(to:)`.
 package struct Timestamp: Equatable, Sendable {
   /// How a timestamp was written.
   package enum Spelling: Equatable, Sendable {

@@ -1,6 +1,6 @@
 /// The limits that keep a damaged or hostile container from exhausting time or memory.
 ///
-/// Documentation/Inputs.md states them.
+/// Documentation/Inputs.md states those that a user is likely to meet.
 package struct InputLimits: Sendable {
   /// The most layers of compression and archives around a file.
   package var nesting = 8
