@@ -1,3 +1,8 @@
+// RaftTraceChecker takes files or events, and hands on a `CheckResult`: the `CheckReport`, which holds what
+// is proven, and the `Diagnosis`, which explains it. Start with `TraceChecker.check(paths:options:)`. Its
+// `CheckPass` gives the same events to the checker and the statistics, and `LiveCheck` serves
+// `check --follow`. The target re-exports the analyses.
+
 public import TraceFormat
 
 /// Checks a trace, either from files or event by event.

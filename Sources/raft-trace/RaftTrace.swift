@@ -1,3 +1,7 @@
+// The command line takes arguments, calls the libraries, writes their results, and chooses the exit status.
+// It decides no verdict. `RaftTrace` lists the commands, each of which has a file in Subcommands; start with
+// `Check`. `CommandInput` opens the files, `Console` writes the text, and `ExitStatus` lists the statuses.
+
 import ArgumentParser
 import TraceFormat
 

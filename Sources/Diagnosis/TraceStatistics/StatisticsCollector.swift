@@ -1,3 +1,8 @@
+// TraceStatistics takes events and hands on a `StatisticsReport`. Start with `StatisticsCollector`, which
+// records the events. At the end, `GroupAnalysis` runs the history and the diagnosis of each group, answers
+// each `StatisticsQuestion`, and raises the warnings of `WarningKind`. From the report, `ClusterCourse`
+// decides which faults are open, and with them the cluster's state at every moment.
+
 package import LoggedErrors
 public import TraceCore
 

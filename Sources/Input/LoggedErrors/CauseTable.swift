@@ -1,3 +1,8 @@
+// LoggedErrors holds what raft-trace knows about error messages, loaded from the YAML files of
+// BuiltInMappings. `CauseTable` takes the text of an error and finds its `Cause`; start here. The readers of
+// server logs collect similar lines in an `ErrorGroup`, and the diagnosis reads those groups and the `Advice`
+// for each cause.
+
 import BuiltInMappings
 package import MappingSyntax
 

@@ -1,3 +1,9 @@
+// ServerLogs takes the lines of a server's log, and hands on events and groups of error lines. A
+// `LogMapping`, compiled from YAML, says what the lines mean. Start with `TextLogReader`, which chooses the
+// lines; `LineInterpreter` finds the format, owner, time and rule of each, and `EventBuilder` creates the
+// events. For a log without a mapping, `GuessingLogReader` guesses the events and `MappingDraft` drafts a
+// mapping.
+
 /// Reads a log through a mapping.
 ///
 /// Lines that have none of the mapping's shapes or match no rule yield no events. A line that begins like a JSON object but is

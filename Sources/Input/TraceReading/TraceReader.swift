@@ -1,3 +1,7 @@
+// TraceReading is the contract between the readers and `TraceInput`, which drives them. A `TraceReader` turns
+// one file into batches of `TraceEvent`, declares its `SourceDialect`, and counts what it could not use in a
+// `ReadingTally`. Start with that protocol. `TesterOutput` follows a test runner's lines in a log.
+
 /// Reads the events of one file, one batch at a time.
 ///
 /// A reader holds a window of its input, never the file. It stamps each event with the line it came from.

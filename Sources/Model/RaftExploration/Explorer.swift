@@ -1,3 +1,7 @@
+// RaftExploration takes a model and hands on runs of it. Start with `Explorer`, which visits every state and
+// returns an `Exploration`. `Hunt` searches by random walks, and `Simulator` takes one long walk with faults.
+// `BehaviorTrace` turns a run into events for the checker, and `Reduction` shortens a failing sequence.
+
 public import RaftModel
 
 /// Visits every state of a model within its bounds, nearest first, and judges every step.

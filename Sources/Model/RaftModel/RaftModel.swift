@@ -1,3 +1,8 @@
+// RaftModel is Figure 2 of the Raft paper as a `TransitionSystem`, without I/O, randomness or a clock. It
+// takes a `ClusterState` and an `Action`, and gives the next state or a `DisabledAction`. Start with
+// `RaftModel`, then read `RaftRules` and its defaults in the folder Actions. `InvariantCatalogue` lists the
+// invariants, and `MutationCatalogue` the mutants. `TutorialModel` is a separate model of FizzBee's tutorial.
+
 import TraceCore
 
 /// A cluster that follows a set of rules within bounds.

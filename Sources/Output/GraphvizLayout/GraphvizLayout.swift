@@ -1,3 +1,7 @@
+// GraphvizLayout takes DOT text and hands on a `Picture`, through libgraphviz. It knows nothing of Raft, and
+// is empty without the trait Graphviz. Start with `GraphvizLayout`; `GraphvizSession` makes the calls of the
+// C library, and `ChildLayout` lays out a large graph in a process that can be stopped.
+
 #if Graphviz
 
   /// DOT text in, picture out, by the libgraphviz in this process.

@@ -1,3 +1,8 @@
+// TraceWording takes the results of a check, and hands on the sentences and labels that reports and diagrams
+// share. Start with `ReportContext`, which holds what they need besides the findings, and `Headline`, the
+// title of every output. The kind of run selects an account: `ClusterAccount` for a cluster's logs,
+// `RunStory` for a test or a violation, and `BehaviorAccount` for a model checker's states.
+
 public import RaftTraceChecker
 public import TraceFormat
 

@@ -1,3 +1,7 @@
+// MappingSyntax takes YAML text, and hands the loaders of mappings, causes and advice a tree of `MappingNode`
+// values. Each node knows its file and line, which a `MappingError` cites. Start with `MappingNode.root`;
+// `YAMLParser` wraps libyaml.
+
 /// A node of a mapping's YAML, with the file and line that errors cite.
 package struct MappingNode {
   package typealias Pair = (key: MappingNode, value: MappingNode)

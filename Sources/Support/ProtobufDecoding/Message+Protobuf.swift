@@ -1,3 +1,6 @@
+// ProtobufDecoding takes bytes, and hands the readers of etcd's data and FizzBee's paths a message of
+// SwiftProtobuf. This initializer is the whole target; the schemas are beside those readers.
+
 package import SwiftProtobuf
 
 extension SwiftProtobuf.Message {

@@ -1,3 +1,8 @@
+// ExplorerServer serves the whiteboard of `explore --serve`. A request holds a `BoardAddress`, which names a
+// model and its steps. The server executes them again and answers with a `Board` as JSON, so it keeps no
+// state except running searches, and the page knows no rule of Raft. Start with `WhiteboardServer`, then read
+// `Router`, which lists the requests, and `SteppableModel`.
+
 import Dispatch
 import FlyingSocks
 

@@ -1,3 +1,7 @@
+// TraceComparison is the analysis of `diff`. It takes the events of two traces, each as a `ComparedTrace`,
+// and hands on a `ComparisonReport`. Start with `TraceComparison`; `ServerPairing` matches the servers of the
+// two sides, and `ServerAlignment` aligns the events of each pair.
+
 import TraceCore
 
 /// Compares two traces server by server, in terms of Raft's state and events.

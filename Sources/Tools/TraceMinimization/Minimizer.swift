@@ -1,3 +1,8 @@
+// TraceMinimization takes a `RecordedTrace` and a `ViolationTarget`, and hands on a `Minimization`: a small
+// trace with the same violation. Start with `Minimizer`, which chooses the method. The folders Schedule and
+// Rerun re-execute the run in the model with fewer steps, Evidence removes lines of a log, and Behavior
+// shortens a model checker's counterexample. `TLCShortening` does that with TLC, for `minimize --spec`.
+
 import RaftModel
 public import TraceFormat
 

@@ -1,3 +1,8 @@
+// TraceEvidence takes events and says what they prove, so that the properties, the replay and the diagnosis
+// agree on it. It gives no verdict. Start with this file, which reads evidence such as a `Leadership` from
+// one event. A `Witness` cites a line, `ShownState` is what is known of a server at an event, and
+// `LifetimeStage` assigns each event to a lifetime of its cluster before any analysis sees it.
+
 public import TraceCore
 
 /// One line's evidence that a server leads a term.

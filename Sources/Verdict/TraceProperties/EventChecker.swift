@@ -1,3 +1,8 @@
+// TraceProperties takes events and hands on the `CheckReport`, which holds the verdict. Start with
+// `EventChecker`. Its `LayerChecker` passes each event to the replay and to every `FactProperty` listed in
+// PropertyCatalogue.swift. A property looks for lines that contradict each other, and reports a `Violation`
+// that cites them. `CommitLeLastProperty` is a short example.
+
 package import TraceCore
 
 /// Checks the events of each lifetime of a cluster, and combines the results into a report.

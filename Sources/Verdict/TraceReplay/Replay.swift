@@ -1,3 +1,8 @@
+// TraceReplay takes events and checks each against Raft's rules. It hands on a `ConformanceResult`, with a
+// `Refutation` for a step that can break safety and a `ReplayDeviation` for one that cannot. Start with
+// `Replay`, which checks complete traces, and `RuleTable`, which lists the rules. `PartialReplay` checks
+// server logs, and `MessageReplay` recordings of messages.
+
 package import TraceCore
 
 /// Replays a trace against Raft's rules, server by server and line by line.

@@ -1,3 +1,8 @@
+// TraceCore is the vocabulary that the other targets share, and it depends on nothing. Readers create
+// `TraceEvent` values, and every analysis consumes them. Start with that type, then read `EventKind` (what
+// happened), `Observation` (what the line shows of its server), `SourceDialect` (what a source promises about
+// its lines) and `TraceSymbols` (the names behind an event's numbers).
+
 /// One event of a trace: its server, its line, what happened, and what it shows of the server's state.
 public struct TraceEvent: Hashable, Sendable {
   public var group: GroupID

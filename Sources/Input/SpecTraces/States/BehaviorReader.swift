@@ -1,3 +1,8 @@
+// SpecTraces takes the counterexamples of TLC, Apalache, Quint and FizzBee, and hands on events and the
+// states themselves. The folders TLA and FizzBee parse each format into states of `SpecValue`. `SpecLayout`
+// finds the variables that hold Raft's state, `SpecReading` reads them, and events come from the differences
+// between consecutive states. Start with `BehaviorReader`, the simplest reader that joins these steps.
+
 /// Finds the states of one behavior in a file of one format.
 protocol StateSource {
   /// Positions the source before the first state.

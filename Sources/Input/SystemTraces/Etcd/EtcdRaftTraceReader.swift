@@ -1,3 +1,8 @@
+// SystemTraces takes the structured records of other systems, and hands on events. These are the traces of
+// instrumented libraries, data directories (the folder Durable) and client histories (`ClientHistoryReader`).
+// Each format has a folder with its own `TraceReader`. Start with `EtcdRaftTraceReader`, which is typical:
+// `EtcdRaftLineScanner` parses a line, and `EtcdRaftInterpreter` turns it into events.
+
 /// Reads the NDJSON traces of etcd's raft library, built with its tag `with_tla`.
 ///
 /// Only lines with `"tag":"trace"` are events. `github.com/etcd-io/raft`: `state_trace.go`, `tla/Traceetcdraft.tla`.

@@ -1,3 +1,8 @@
+// TraceIO takes paths and pipes, and hands the readers numbered lines of clean text. `InputTree` lists
+// folders and archives, `ByteSource` decompresses a file, and `LineReader` splits it into lines; start here.
+// The folder Collectors removes the wrappers of log collectors, and Order arranges a log's lines. The target
+// also has `JSONScanner`, `TimestampScanner`, and `OutputFile`, through which files are written.
+
 /// The lines of a source, numbered from 1, in bounded memory.
 ///
 /// A line ends with `\n` or `\r\n`; what follows the last of them is a line too. The source's text is cleaned first: byte

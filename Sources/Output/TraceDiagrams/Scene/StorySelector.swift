@@ -1,3 +1,9 @@
+// TraceDiagrams takes the result of a check and a second pass over its events, and hands on SVG, DOT and
+// Mermaid. Start with `StorySelector`, which keeps the events that explain the result in an `EventSelection`.
+// `Beats` are the few steps among them that make the argument. Diagrams such as `Storyboard`,
+// `SpaceTimeDiagram` and `PhaseTimeline` place their own shapes; the graphs of the folder DOT are laid out by
+// Graphviz.
+
 package import RaftTraceChecker
 package import TraceFormat
 

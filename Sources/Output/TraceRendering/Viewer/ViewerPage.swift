@@ -1,3 +1,8 @@
+// TraceRendering takes a checked trace, and hands on the outputs that combine a report with diagrams: the
+// HTML viewer and `ReportMarkdown`. Start with `ViewerPage`, which joins the JSON of a `ViewerTrace` with the
+// scripts of ViewerAssets. For other packages, the target re-exports TraceWording, TraceReports and
+// TraceDiagrams.
+
 package import RaftTraceChecker
 import TraceFormat
 

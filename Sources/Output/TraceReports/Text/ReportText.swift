@@ -1,3 +1,8 @@
+// TraceReports takes the results of the analyses with the sentences of TraceWording, and lays them out as
+// text, JSON, SARIF and JUnit. Start with `ReportText`. Its first screen is a `ClusterScreen` for a cluster's
+// logs, a `StoryScreen` for a test or a violation, or a `BehaviorScreen` for a model checker's states.
+// `ReportJSON`, `ReportSARIF` and `ReportJUnit` write the same report for programs.
+
 public import RaftTraceChecker
 import TraceFormat
 

@@ -1,3 +1,8 @@
+// TraceHistory takes events and hands on a `ClusterHistory`: the processes, membership, leaders and outages
+// of a group. While the trace is read, `TrackRecorder` keeps a bounded `ServerTrack` of each server's lines.
+// Afterwards a `GroupRecord` joins the tracks, and `HistoryAnalysis` derives the history from it; start here.
+// It uses timestamps, so no verdict depends on it.
+
 import TraceCore
 
 /// Builds the history of a group from what was kept of its servers' lines.
