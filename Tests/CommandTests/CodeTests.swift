@@ -28,13 +28,15 @@ struct CodeTests {
     let text = try PackageFile.text(description.sourceFile)
     #expect(text.contains("struct \(kind.name)Property: FactProperty"))
     #expect(text.contains("\n/// Raft "), "names the section of the paper")
-    #expect(try PackageFile.text("Documentation/Properties.md").contains("### \(kind.name)\n"))
+    #expect(try PackageFile.text("Documentation/Properties.md").contains("\n| `\(kind.name)`"))
   }
 
-  @Test("The manual quotes each warning", arguments: WarningKind.all)
+  @Test("The manual lists each warning, and explain describes it", arguments: WarningKind.all)
   func warningPage(_ kind: WarningKind) throws {
-    #expect(
-      try PackageFile.text("Documentation/Warnings.md").contains("**`\(kind.name)`** “\(kind.summary)”"))
+    #expect(try PackageFile.text("Documentation/Warnings.md").contains("`\(kind.name)`"))
+    let outcome = try Sandbox().run("raft-trace explain \(kind.name)")
+    let page = outcome.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    #expect(page.contains("\(kind.name) – \(kind.summary)"), "\(outcome)")
   }
 
   @Test(

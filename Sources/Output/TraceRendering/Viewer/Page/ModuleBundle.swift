@@ -2,6 +2,9 @@
 ///
 /// Each module keeps its own scope. It may use only `import { a, b } from './name.js';` on one line, and `export` before a
 /// `class`, `function` or `const` at the start of a line. Imports must not form a cycle.
+///
+/// The modules are in `Sources/Support/ViewerAssets/Page`, and a new one must be listed in `ViewerAssets.c`.
+/// They only draw: Swift computes all facts and sentences, and `data.js` defines the data.
 struct ModuleBundle {
   private(set) var text = "\nconst modules = {};\n"
   private var included: Set<String> = []
