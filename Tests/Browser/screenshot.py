@@ -1,4 +1,7 @@
-"""Takes a screenshot of an HTML file or a URL in headless Chromium, for the README and the manual."""
+"""Takes a screenshot of an HTML file or a URL in headless Chromium, for the README and the manual.
+
+For whiteboard.png, pass a served whiteboard's URL with `#scenario=figure-8-broken&at=82`.
+"""
 
 import argparse
 import os
