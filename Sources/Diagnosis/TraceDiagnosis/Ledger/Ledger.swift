@@ -2,7 +2,7 @@ package import TraceCore
 
 /// Everything that the diagnosis states about one group, each statement with its basis.
 ///
-/// Rules only append claims. Reports, JSON, warnings and pictures query them, and infer nothing themselves.
+/// Rules only append claims. The timelines, incidents and phases are derived from them, and reports, JSON and pictures word these.
 package struct Ledger: Sendable {
   /// By ID, including those that the last pass withdrew.
   package private(set) var claims: [Claim] = []

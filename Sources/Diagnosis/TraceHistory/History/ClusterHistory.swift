@@ -2,7 +2,7 @@ public import TraceCore
 
 /// What happened to one Raft group: its servers and their processes, its membership, its leaders, and when it had none.
 ///
-/// Reports, JSON and the timeline read this history and infer nothing themselves. Its final state and its marks on guesses
+/// Reports, JSON and the timeline read this history. Its final state and its marks on guesses
 /// come from the ledger of the diagnosis. No verdict depends on it. It compares the
 /// timestamps of different servers, corrected as far as messages show that their clocks differ.
 public struct ClusterHistory: Sendable {
