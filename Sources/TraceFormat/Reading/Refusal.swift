@@ -80,7 +80,8 @@ struct Refusal {
     }
     return (
       "a log without any line about Raft\(extent), beginning with \(first)",
-      "pass a log that covers a start or an election, at level info or lower"
+      "pass a log that covers a start or an election, at level info or lower; "
+        + "if the program uses words of its own, draft a mapping with `raft-trace formats --draft LOG`"
     )
   }
 }
