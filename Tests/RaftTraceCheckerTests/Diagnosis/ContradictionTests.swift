@@ -10,7 +10,7 @@ import Testing
   }
 
   private func add(_ says: Proposition, to ledger: inout Ledger) {
-    ledger.observe(says, during: Interval(ledger.timelines.end, ledger.timelines.end), .current, lines: [])
+    ledger.observe(says, during: Interval(at: ledger.timelines.end!), .current, lines: [])
     ledger.withdrawContradictedGuesses()
   }
 

@@ -34,7 +34,7 @@ struct PhaseTests {
 
   /// The state at a number of seconds after the first line.
   private func state(at seconds: Int64, in phases: [Phase]) -> Phase.State? {
-    phases.last { $0.during.begin <= phases[0].during.begin + seconds * 1_000_000_000 }?.state
+    phases.last { $0.during.begin <= phases[0].during.begin + .seconds(seconds) }?.state
   }
 
   @Test func theLastPhaseFollowsTheFaultsThatAreOpen() throws {

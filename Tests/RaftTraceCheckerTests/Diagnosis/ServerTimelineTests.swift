@@ -18,7 +18,7 @@ import TraceFormat
   @Test func periodsReachTheLastLineWithoutOverlaps() throws {
     let timelines = try #require(try Self.failover.check().diagnosis.cluster).timelines
     #expect(Set(timelines.servers.map(\.atEnd.condition)) == [.down, .leader, .follower])
-    let second = timelines.end / Interval.second
+    let second = try #require(timelines.end).nanoseconds / 1_000_000_000
     #expect(second % 3600 == 302)
     for server in timelines.servers {
       let times = server.periods.flatMap { [$0.during.begin, $0.during.end] }

@@ -1,19 +1,21 @@
 import Testing
+import TraceCore
 import TraceHistory
 
 @Suite struct IntervalIndexTests {
-  /// Out of order, with one interval that contains others and one that begins before all times.
-  private static let intervals = [
-    Interval(40, 42), Interval(10, 10), Interval(20, 35), Interval(22, 23), Interval(30, 31),
-    Interval(.min, 2),
-    Interval(10, 14),
-  ]
+  private static func interval(_ begin: Int64, _ end: Int64) -> Interval {
+    Interval(WallTime(nanoseconds: begin), WallTime(nanoseconds: end))
+  }
 
-  @Test(arguments: [0, 2] as [Int64])
-  func agreesWithALinearSearch(slack: Int64) {
+  /// Out of order, with one interval that contains others and one that begins before all times.
+  private static let intervals = [(40, 42), (10, 10), (20, 35), (22, 23), (30, 31), (.min, 2), (10, 14)].map(
+    interval)
+
+  @Test(arguments: [Duration.zero, .nanoseconds(2)])
+  func agreesWithALinearSearch(slack: Duration) {
     let index = IntervalIndex(Self.intervals.indices) { Self.intervals[$0] }
     for begin: Int64 in 0...50 {
-      for period in (begin...50).map({ Interval(begin, $0) }) {
+      for period in (begin...50).map({ Self.interval(begin, $0) }) {
         let expected = Self.intervals.indices.filter { Self.intervals[$0].overlaps(period, slack: slack) }
         #expect(index.numbers(overlapping: period, slack: slack) == expected, "\(period)")
       }

@@ -83,10 +83,11 @@ struct PhaseTimelineTests {
   @Test("A phase of centuries, after a wrong year, is drawn")
   func centuries() {
     var lane = Lane(name: "n1")
-    lane.cover(with: Lane.Bar(during: Interval(.min / 2, .max / 2), tone: .out, labels: ["down"]))
+    let window = Interval(positions: .min / 2, .max / 2)
+    lane.cover(with: Lane.Bar(during: window, tone: .out, labels: ["down"]))
     let axis = TimelineAxis(
-      Interval(.min / 2, .max / 2), changes: [], resolution: 1, lanes: [lane], left: 0, right: 100)
-    #expect(abs(axis.x(0) - 50) < 1)
+      window, changes: [], resolution: .nanoseconds(1), lanes: [lane], left: 0, right: 100)
+    #expect(abs(axis.x(WallTime(position: 0)) - 50) < 1)
   }
 
   @Test("A disk that is slow each morning is drawn as episodes")

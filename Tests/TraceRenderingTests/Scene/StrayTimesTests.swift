@@ -18,6 +18,6 @@ struct StrayTimesTests {
       ([1, 2, 3, year / 12], []), ([3_600, 3_601, 2, 3], []), ([1, 3, 2, 4], []),
     ] as [([Int64], Set<Int>)])
   func strays(_ seconds: [Int64], _ places: Set<Int>) {
-    #expect(StrayTimes.places(in: seconds.map { $0 * 1_000_000_000 }) == places)
+    #expect(StrayTimes.places(in: seconds.map { WallTime(nanoseconds: $0 * 1_000_000_000) }) == places)
   }
 }

@@ -58,8 +58,8 @@ struct FactWordsTests {
     try #require(servers.count > 1)
     let name = words.name(servers[0])
     let delays = [
-      LongDelay(server: servers[0], trouble: .slowDisk, length: 2, timeout: 1),
-      LongDelay(server: servers[1], trouble: .stalled, length: 2, timeout: 1),
+      LongDelay(server: servers[0], trouble: .slowDisk, length: .nanoseconds(2), timeout: .nanoseconds(1)),
+      LongDelay(server: servers[1], trouble: .stalled, length: .nanoseconds(2), timeout: .nanoseconds(1)),
     ]
     func sentence(_ kind: WarningKind) -> String {
       ClusterWarning(kind, group: TraceSymbols.defaultGroup, facts: delays).sentence(words)
