@@ -7,14 +7,14 @@ extension Rule {
     for down in ledger.all(.down) {
       guard let party = down.subject else { continue }
       let moment = Interval(at: down.during.begin)
-      let near = (reports[party] ?? []).filter { $0.during.overlaps(moment, slack: Thresholds.reaction) }
+      let near = reports[party, default: []].filter { $0.during.overlaps(moment, slack: Thresholds.reaction) }
       let causes = ledger.all(.suffers, about: party, during: moment)
       let manner =
         ledger.premises(of: down).first { $0.kind == .suffers }
         ?? causes.first { $0.premises.first == down.id }
       // A journal may drop the level of the line with which the process ended.
       let last = manner?.says.cause == Cause.fatalError ? manner?.lines.last : nil
-      let fatal = near.filter { $0.problem.level == .fatal || $0.problem.lines.contains { $0 == last } }
+      let fatal = near.filter { $0.problem.isFatal || $0.problem.lines.contains { $0 == last } }
       let wasAsked = manner?.says.cause?.isRequestedStop == true
 
       if down.isCurrent, fatal.isEmpty, let exit = seen.exits[party]?.last, exit.manner == .failed,
@@ -44,9 +44,7 @@ extension Rule {
         ledger.explain(down, by: ledger.concludeCause(of: errors.mostSpecific), assuming: .lastErrorIsFatal)
       } else if let manner {
         // A program that fails to start cleans up with the same lines as one that is told to stop, but logs no request.
-        let mayHaveFailed =
-          wasAsked && manner.fact == nil && manner.lines.count == 1 && !seen.showsLeaderOrFollower
-          && seen.errors.problems.contains { $0.reporter == party && $0.level > .routine && $0.cause != nil }
+        let mayHaveFailed = wasAsked && seen.mayBeFailedStart(manner, of: party)
         ledger.explain(
           down, by: causes.first { wasAsked && $0.says.cause == Cause.stoppedAfterStart } ?? manner,
           assuming: mayHaveFailed ? .wasAsked : nil)
@@ -57,16 +55,27 @@ extension Rule {
   }
 }
 
+extension Observations {
+  /// Whether a shutdown shows only as its last line, in a log that has a known error and nothing about Raft's roles.
+  fileprivate func mayBeFailedStart(_ shutdown: Claim, of party: Party) -> Bool {
+    guard shutdown.fact == nil, shutdown.lines.count == 1, !showsLeaderOrFollower else { return false }
+    return errors.problems.contains { $0.reporter == party && $0.level > .routine && $0.cause != nil }
+  }
+}
+
 extension Report {
   /// Whether the error may have ended its reporter's process.
   ///
   /// A server that is asked to stop has often had its error for long.
   fileprivate func mayEndProcess(at time: WallTime, wasAsked: Bool) -> Bool {
     guard problem.level > .routine, problem.culprit == problem.reporter, problem.cause != Cause.fatalError,
-      problem.effect == .stops || problem.effect == .excludes && !wasAsked && problem.level > .warning
+      during.begin <= time + Thresholds.jitter
     else { return false }
-    return during.begin <= time + Thresholds.jitter
-      && (!wasAsked || during.begin >= time - Thresholds.reaction)
+    switch problem.effect {
+    case .stops: return !wasAsked || during.begin >= time - Thresholds.reaction
+    case .excludes: return !wasAsked && problem.level > .warning
+    default: return false
+    }
   }
 }
 
@@ -76,7 +85,7 @@ extension Problem {
 
   /// Whether the process ended with a line that names why, and not only what it failed to do.
   fileprivate var namesFatalCause: Bool {
-    cause != Cause.fatalError && cause != Cause.joinFailed && effect != .noLeader && effect != .slows
+    ![Cause.fatalError, Cause.joinFailed].contains(cause) && ![.noLeader, .slows].contains(effect)
   }
 }
 

@@ -3,16 +3,15 @@ import TraceCore
 extension Rule {
   /// A server that starts sealed stays so until it logs the start of Raft.
   static let leftSealed = Rule(name: "LeftSealed") { seen, ledger in
+    guard !seen.isReplaced else { return }
     let reports = ledger.reports
-    for party in seen.coverage.writers
-    where seen.coverage.logs[party]?.startsSealed == true && !seen.isReplaced {
+    for party in seen.coverage.writers where seen.coverage.logs[party]?.startsSealed == true {
       guard let start = seen.errors.lastStart(of: party) else { continue }
       let last = seen.record(of: party)?.last.flatMap { seen.evidence.clock.time(of: $0.position) }
       let hasOwnError = (seen.errors.problems + seen.errors.otherErrors).contains {
-        $0.reporter == party && $0.interval.end >= start.time && $0.cause != Cause.peerSealed
-          && ($0.level > .warning || $0.effect == .empty)
+        $0.reporter == party && $0.interval.end >= start.time && $0.speaksAgainstSeal
       }
-      guard last ?? .distantPast < start.time, !hasOwnError,
+      guard !last.isAtOrAfter(start.time), !hasOwnError,
         !seen.errors.hadLeader(party, in: (start.time + .nanoseconds(1))...)
       else {
         continue
@@ -28,5 +27,13 @@ extension Rule {
           party: party, kind: .startedSealed,
           lines: [start.line]))
     }
+  }
+}
+
+extension Problem {
+  /// Whether it is an error or an empty state that the seal does not account for.
+  fileprivate var speaksAgainstSeal: Bool {
+    guard cause != Cause.peerSealed else { return false }
+    return level > .warning || effect == .empty
   }
 }

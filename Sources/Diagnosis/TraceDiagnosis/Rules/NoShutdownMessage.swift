@@ -9,18 +9,15 @@ extension Rule {
       $0.lines.last
     }
     for (server, process, next) in seen.detailedProcesses
-    where process.manner == .killed && !process.isCrashLogged && process.exit == nil {
+    where process.endedSilently && process.exit == nil {
       let party = Party.server(server)
-      let line = (next.flatMap { $0.start ?? $0.serving } ?? process.ended)?.stamp.position
+      let line = (next?.firstSighting ?? process.ended)?.stamp.position
       guard let down = downs[line]?.first(where: { $0.subject == party }),
         let log = seen.coverage.logs[party],
-        log.hasRoutineLines || seen.errors.isEmpty && seen.seesErrors
+        seen.wouldShowRoutineEvents(log)
       else { continue }
-      // A log that begins just before the restart may begin in the middle of a shutdown.
-      guard
-        process.start != nil || next == nil || log.isComplete || !seen.hasTimestamps
-          || Interval(log.first.time, down.during.begin).length > Thresholds.shutdown
-      else { continue }
+      let mayBeginInShutdown = process.start == nil && log.beginsJust(before: down.during.begin)
+      if mayBeginInShutdown, next != nil, !log.isComplete, seen.hasTimestamps { continue }
       ledger.conclude(
         Proposition(.suffers, [party], others: [party], cause: .killed),
         during: Interval(at: down.during.begin),
@@ -30,21 +27,35 @@ extension Rule {
   }
 }
 
+extension Coverage.Log {
+  /// Whether it begins so shortly before the end of a process that it may begin in the middle of a shutdown.
+  fileprivate func beginsJust(before end: WallTime) -> Bool {
+    Interval(first.time, end).length <= Thresholds.shutdown
+  }
+}
+
 extension Observations {
+  /// Whether a log would show routine events: it has such lines, or has no errors at all, as a trace of events.
+  func wouldShowRoutineEvents(_ log: Coverage.Log) -> Bool {
+    log.hasRoutineLines || errors.isEmpty && seesErrors
+  }
+
   /// What must be assumed to call a process killed; nil if its log proves it.
   func doubtAboutKill(of process: ServerProcess, _ server: ServerID) -> Assumption? {
     guard let log = coverage.logs[.server(server)], !process.isShownByPeers else { return .logIsWhole }
     if process.isCrashLogged || process.exit != nil || log.isComplete { return nil }
-    // A log that begins just before the end may begin in the middle of a shutdown.
-    let isCovered =
-      process.start != nil
-      || Interval(log.first.time, process.ended?.time ?? log.first.time).length > Thresholds.shutdown
-        && process.ended?.server != server
-    let last = process.serving?.server == server ? process.serving?.stamp.position.file : nil
-    let isInOneFile =
-      isCovered
-      && (group.history(of: server)?.files.count == 1
-        || last != nil && process.start?.stamp.position.file == last)
-    return isInOneFile && log.hasRoutineLines && log.habits.logsShutdowns ? nil : .logIsWhole
+    guard log.hasRoutineLines, log.habits.logsShutdowns, isInOneFile(process, of: server) else {
+      return .logIsWhole
+    }
+    if process.start != nil { return nil }
+    guard let ended = process.ended, ended.server != server, let time = ended.time else { return .logIsWhole }
+    return log.beginsJust(before: time) ? .logIsWhole : nil
+  }
+
+  /// Whether all lines of a process are in one file.
+  private func isInOneFile(_ process: ServerProcess, of server: ServerID) -> Bool {
+    if group.history(of: server)?.files.count == 1 { return true }
+    guard let last = process.serving, last.server == server else { return false }
+    return process.start?.stamp.position.file == last.stamp.position.file
   }
 }

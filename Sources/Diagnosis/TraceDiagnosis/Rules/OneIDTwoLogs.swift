@@ -6,7 +6,7 @@ extension Rule {
     for (server, process, next) in seen.detailedProcesses where seen.mayBeTwoServers(server, process, next) {
       guard let start = next?.start else { continue }
       let (party, time) = (Party.server(server), seen.time(start))
-      let lines = [start.stamp.position] + (process.serving ?? process.start).map(\.stamp.position).asList
+      let lines = [start.stamp.position] + process.lastSightingAlive.map(\.stamp.position).asList
       ledger.conclude(
         Proposition(.suffers, [party], others: [party], cause: .duplicateIdentity),
         during: Interval(time, seen.end),
@@ -23,20 +23,16 @@ extension Rule {
 extension Observations {
   /// Whether two successive processes of a server may be those of two servers that share its ID.
   func mayBeTwoServers(_ server: ServerID, _ process: ServerProcess, _ next: ServerProcess?) -> Bool {
-    guard process.manner == .killed, !process.isShownByPeers, !process.isCrashLogged,
-      let later = next?.start, process.ended?.stamp == later.stamp,
-      let earlier = process.serving ?? process.start
+    guard process.endedSilently, !process.isShownByPeers, let later = next?.start,
+      process.ended?.stamp == later.stamp,
+      let earlier = process.lastSightingAlive, earlier.server == server,
+      case let file = earlier.stamp.position.file, file != later.stamp.position.file
     else { return false }
-    let file = earlier.stamp.position.file
-    let continues =
-      process.start?.stamp.position.file == file
-      && coverage.fileEnds[file] ?? .distantPast > later.stamp.position.time ?? .distantFuture
-    return (continues || hasSeveralAddresses(server)) && earlier.server == server
-      && file != later.stamp.position.file
-      && !errors.problems.contains {
-        $0.culprit == .server(server) && $0.effect.isNetworkFailure
-          && $0.interval.overlaps(Interval(time(earlier) + Thresholds.startup, time(later)), slack: .zero)
-      }
+    let isLoggedLater = later.stamp.position.time.map(coverage.fileEnds[file].isAfter) == true
+    let continues = process.start?.stamp.position.file == file && isLoggedLater
+    guard continues || hasSeveralAddresses(server) else { return false }
+    let between = Interval(time(earlier) + Thresholds.startup, time(later))
+    return !errors.problems.contains { $0.misses(.server(server)) && $0.interval.overlaps(between) }
   }
 
   /// The first lines of the processes that may be those of a second server with the ID of another.
@@ -49,7 +45,7 @@ extension Observations {
   /// Whether a server has more logs than the ends of its processes account for, so that they may be those of two servers.
   func hasSurplusLog(_ party: Party) -> Bool {
     guard let record = record(of: party), !record.isFromDisk else { return false }
-    let processes = evidence.processes[record.server] ?? []
+    let processes = processes(of: party)
     // Files that do not overlap are read as one log.
     let files =
       record.files + processes.compactMap(\.start).map { group.symbols.inOwnFile($0.stamp.position).file }
@@ -58,7 +54,7 @@ extension Observations {
     let refusals = errors.problems.filter { $0.culprit == party && $0.effect == .refused }
     let ends = processes.dropLast().count { process in
       let ready = process.start.map { time($0) + Thresholds.startup } ?? .distantPast
-      return process.manner != .killed || process.isCrashLogged
+      return !process.endedSilently
         || refusals.contains { $0.interval.end > ready }
     }
     return logs.count > ends + 1

@@ -12,7 +12,7 @@ extension Rule {
         rule.addStopOfRaft(stop, until: process.ended, to: &ledger)
       }
       guard let manner = process.manner, let ended = process.ended ?? process.serving,
-        !process.isShownByPeers || manner != .killed, !seen.mayBeTwoServers(server, process, next)
+        !process.isLostToPeers, !seen.mayBeTwoServers(server, process, next)
       else { continue }
       if next == nil, rule.affectsOneGroup(process) {
         rule.addStopOfRaft(ended, until: nil, to: &ledger)
@@ -20,11 +20,9 @@ extension Rule {
         rule.add(process, manner, ended, next, to: &ledger)
       }
     }
-    for report in reports
-    where report.problem.level == .fatal
-      && !duplicates.contains(where: { $0.line.file == report.problem.lines[0].file })
-      && !seen.isOutlived(report)
-    {
+    for report in reports where report.problem.isFatal {
+      let isOfDuplicate = duplicates.contains { $0.line.file == report.problem.lines[0].file }
+      guard !isOfDuplicate, !seen.isOutlived(report) else { continue }
       ProcessEnded(party: report.problem.reporter, seen: seen, reports: reports).add(
         fatal: report, to: &ledger)
     }
@@ -47,7 +45,7 @@ private struct ProcessEnded {
     to ledger: inout Ledger
   ) {
     guard let server = party.server else { return }
-    let restart = next.flatMap { $0.start ?? $0.serving }
+    let restart = next?.firstSighting
     // A peer's line dates the end only if the two clocks can be compared.
     let clocks = [party, .server(ended.server)]
     let isDated = ended.stamp != restart?.stamp && seen.areClocksRelated(clocks)
@@ -58,23 +56,21 @@ private struct ProcessEnded {
     var premises: [Claim] = []
     if let exit = process.exit, manner != .shutdown || [.stopped, .timedOut].contains(exit.manner) {
       premises.append(observe(exit, since: min(seen.time(ended), seen.end), in: &ledger))
-    } else if manner != .killed || process.isCrashLogged {
+    } else if !process.endedSilently {
       stop.isSeal = seen.mayOnlyBeSealed(server, at: seen.time(ended))
-      let request = stop.isSeal ? Cause.sealedOnRequest : .shutDown
-      let cause = manner == .shutdown ? request : manner == .killed ? .killed : .fatalError
       let own = [process.serving, ended].compactMap { $0 }.filter {
         $0.server == server && $0.stamp != restart?.stamp
       }
+      let period = Interval(spanning: own.map(seen.time)) ?? Interval(at: seen.time(ended))
       premises.append(
         ledger.observe(
-          Proposition(.suffers, [party], others: [party], cause: cause),
-          during: Interval(seen.time(own.first ?? ended), seen.time(own.last ?? ended)),
+          Proposition(.suffers, [party], others: [party], cause: stop.loggedCause), during: period,
           lines: own.map(\.stamp.position)))
     }
     guard let restart else {
       // Peers may notice the end long after the fatal line.
       let fatal = reports.last {
-        $0.problem.level == .fatal && $0.problem.lines.last == process.serving?.stamp.position
+        $0.problem.isFatal && $0.problem.lines.last == process.serving?.stamp.position
       }
       if let line = fatal?.problem.lines.last { stop.lines = [line] }
       return addLast(
@@ -83,19 +79,11 @@ private struct ProcessEnded {
         stop,
         to: &ledger)
     }
-    // Without routine lines, a whole process may lie between two fatal errors.
-    // So may it between two files that are not known to continue each other.
-    let isInOneLog =
-      process.serving.map { $0.server != server || $0.stamp.position.file == restart.stamp.position.file }
-      ?? true
-    // An election in its own log shows such a process.
-    let wasElected = ledger.all(
-      .elected, about: party, during: Interval(seen.time(shown), seen.time(restart)), slack: .nanoseconds(-1)
-    )
-    .contains { $0.lines.first?.file == restart.stamp.position.file }
-    guard isInOneLog, !(isDated && wasElected),
-      next?.start != nil || seen.coverage.logs[party]?.hasRoutineLines == true
-    else {
+    let gap = Interval(seen.time(shown), seen.time(restart))
+    // An election in its own log shows a process between the two.
+    let wasElected = ledger.all(.elected, about: party, during: gap, slack: .nanoseconds(-1))
+      .contains { $0.lines.first?.file == restart.stamp.position.file }
+    guard wouldShowProcess(between: process, and: next, at: restart), !(isDated && wasElected) else {
       let moment = Interval(at: seen.time(shown))
       ledger.conclude(
         Proposition(.down, [party]), during: moment, from: premises, lines: [shown.stamp.position], fact: stop
@@ -107,13 +95,30 @@ private struct ProcessEnded {
       lines: [restart.stamp.position])
     let begun = min(
       seen.time(restart), seen.errors.start(of: party, after: seen.time(shown))?.time ?? .distantFuture)
-    let period = Interval(
-      isDated || manner == .fatalError || process.isCrashLogged ? seen.time(shown) : begun, begun)
+    let isEndTimed = isDated || process.endsAtItsLastLine
+    let period = Interval(isEndTimed ? seen.time(shown) : begun, begun)
+    var says = Proposition(.down, [party])
+    premises.append(start)
+    if isDated {
+      premises += ledger.clocks(of: clocks, seen)
+      if next?.start != nil { says.duration = period.length }
+    }
     ledger.conclude(
-      Proposition(.down, [party], duration: isDated && next?.start != nil ? period.length : nil),
-      during: period,
-      from: premises + [start] + (isDated ? ledger.clocks(of: clocks, seen) : []),
-      lines: [shown.stamp.position, restart.stamp.position], fact: stop)
+      says, during: period, from: premises, lines: [shown.stamp.position, restart.stamp.position], fact: stop)
+  }
+
+  /// Whether the log would show a further process between one and the restart that it shows next.
+  private func wouldShowProcess(
+    between process: ServerProcess, and next: ServerProcess?, at restart: Sighting
+  ) -> Bool {
+    // A whole process may lie between two files that are not known to continue each other.
+    if let last = process.serving, last.server == party.server,
+      last.stamp.position.file != restart.stamp.position.file
+    {
+      return false
+    }
+    // Without routine lines, it may also lie between two fatal errors.
+    return next?.start != nil || seen.coverage.logs[party]?.hasRoutineLines == true
   }
 
   /// Adds the end of a process that only its fatal error shows, as in a log without Raft's lines.
@@ -122,12 +127,10 @@ private struct ProcessEnded {
     guard !ledger.has(.down, about: party, during: last), let line = report.problem.lines.last else {
       return
     }
-    let later = reports.filter {
-      $0.problem.level == .fatal && $0.problem.reporter == party && $0.during.end > last.end
-    }
+    let later = reports.filter { $0.problem.isFatal(for: party) && $0.during.end > last.end }
     // Of several fatal messages of one process, the last stands for its end.
     guard later.allSatisfy({ $0.during.end > last.end + Thresholds.reaction }) else { return }
-    guard later.isEmpty, report.problem.status != .ended else {
+    guard later.isEmpty, !report.problem.hasEnded else {
       ledger.conclude(Proposition(.down, [party]), during: last, from: [report.observed], lines: [line])
       return
     }
@@ -174,11 +177,11 @@ private struct ProcessEnded {
     let refusals = reports.refusals(of: party).filter { $0.current != nil }
     // A journal that has the exit would also have the next start.
     let exit = seen.exits[party]?.last.flatMap { $0.restart == nil ? seen.time($0.position) : nil }
-    let isAtEnd = seen.coverage.isNearEnd(
-      max(time, exit ?? time, seen.coverage.logs[party]?.last.time ?? time))
+    let lastLines = [exit, seen.coverage.logs[party]?.last.time].compactMap { $0 }
+    let isAtEnd = seen.coverage.isNearEnd(lastLines.reduce(time, max))
     let isRefused = !refusals.isEmpty && (exit != nil || isRefusedWithoutBreak(since: time))
     let isCertain = isRefused || isAtEnd || seen.coverage.logs[party]?.isComplete == true
-    let support = refusals.isEmpty ? (isAtEnd ? ledger.clocksAtEnd(of: party, seen) : []) : refusals.support
+    let support = refusals.isEmpty && isAtEnd ? ledger.clocksAtEnd(of: party, seen) : refusals.support
     ledger.conclude(
       says, during: Interval(time, seen.end), .current, from: premises + support,
       assuming: isCertain ? nil : .notRestarted,
@@ -209,17 +212,49 @@ private struct ProcessEnded {
 
   /// Whether only one of a server's Raft groups ended with an error, and no line shows that its process did.
   func affectsOneGroup(_ process: ServerProcess) -> Bool {
-    process.manner == .fatalError && process.exit == nil && !seen.group.symbols.isUnnamed(seen.group.group)
-      && reports.refusals(of: party).isEmpty
-      && !reports.contains { $0.problem.level == .fatal && $0.problem.reporter == party }
+    guard process.manner == .fatalError, !seen.group.symbols.isUnnamed(seen.group.group) else { return false }
+    let isEndShown =
+      process.exit != nil || !reports.refusals(of: party).isEmpty
+      || reports.contains { $0.problem.isFatal(for: party) }
+    return !isEndShown
+  }
+}
+
+extension ProcessStop {
+  /// The cause that the server's own last lines state.
+  fileprivate var loggedCause: Cause? {
+    switch manner {
+    case .shutdown: isSeal ? Cause.sealedOnRequest : Cause.shutDown
+    case .killed: Cause.killed
+    default: Cause.fatalError
+    }
   }
 }
 
 extension ServerProcess {
   /// Whether the trace has an event for the crash itself, as the trace of a test does.
   var isCrashLogged: Bool {
-    manner == .killed && !isShownByPeers && ended != nil && ended?.stamp == serving?.stamp
+    guard manner == .killed, !isShownByPeers, let ended else { return false }
+    return ended.stamp == serving?.stamp
   }
+
+  /// Whether it ended without a last line of its own that says so.
+  var endedSilently: Bool { manner == .killed && !isCrashLogged }
+
+  /// Whether its last line is a fatal error or the crash itself.
+  fileprivate var endsAtItsLastLine: Bool { manner == .fatalError || isCrashLogged }
+
+  /// Whether it counts as killed only because its peers lost it.
+  var isLostToPeers: Bool { manner == .killed && isShownByPeers }
+
+  /// Whether nothing but its peers' lines suggests that it ended.
+  var mayStillRun: Bool { manner == nil || isShownByPeers }
+
+  /// Its start, or else the line that shows it serving.
+  var firstSighting: Sighting? { start ?? serving }
+
+  /// The last line that shows it running.
+  var lastSightingAlive: Sighting? { serving ?? start }
 }
 
 extension [Report] {
@@ -232,14 +267,15 @@ extension Observations {
   /// A program with a seal logs the same last lines whether or not it also ends, which only an exit or a start shows.
   func mayOnlyBeSealed(_ server: ServerID, at time: WallTime) -> Bool {
     guard coverage.logs[.server(server)]?.startsSealed == true else { return false }
-    return evidence.processes[server]?.last?.start?.time ?? .distantPast <= time
-      && errors.start(of: .server(server), after: time) == nil
-      && exits[.server(server)]?.last.map { $0.restart != nil } != false
+    let lastStart = evidence.processes[server]?.last?.start?.time
+    if lastStart.isAfter(time) || errors.start(of: .server(server), after: time) != nil { return false }
+    guard let exit = exits[.server(server)]?.last else { return true }
+    return exit.restart != nil
   }
 
   /// A server's processes as the claims leave them, without those that may belong to another server with its ID.
   func diagnosedProcesses(of server: ServerID, _ ledger: Ledger) -> [ClusterHistory.Process] {
-    let logged = evidence.processes[server] ?? []
+    let logged = processes(of: .server(server))
     var all: [ClusterHistory.Process] = []
     for (i, process) in logged.enumerated() {
       all.append(process.process)
@@ -272,19 +308,20 @@ extension Observations {
     let contact = errors.contacts(with: party).first { $0.time > time + Thresholds.reaction }
     // A process logs for a while after its stop, but takes no steps of Raft, which are all that a side group sees.
     let lastWords = seesErrors ? Thresholds.shutdown : Thresholds.step
-    let own = coverage.logs[party].flatMap { $0.last.time > time + lastWords ? $0.last : nil }
-    let elected = history.leaderships.last.flatMap { last in
-      last.leader == party.server && self.time(last.start) > time + Thresholds.reaction
-        ? Coverage.Mark(time: self.time(last.start), line: last.start) : nil
+    let own = (coverage.logs[party]?.last).asList.filter { $0.time > time + lastWords }
+    let elected = history.leaderships.suffix(1).filter { $0.leader == party.server }
+      .map { Coverage.Mark(time: self.time($0.start), line: $0.start) }
+      .filter { $0.time > time + Thresholds.reaction }
+    let starts = [startBySystemd(of: party, after: time), errors.start(of: party, after: time)].compactMap {
+      $0
     }
-    // systemd's start counts only if no later end is known.
-    let started = exits[party]?.last?.restart.flatMap { line in
-      evidence.clock.time(of: line).flatMap {
-        $0 > time ? Coverage.Mark(time: min($0, end), line: line) : nil
-      }
-    }
-    return [contact, own, elected, started, errors.start(of: party, after: time)].compactMap { $0 }.min {
-      $0.time < $1.time
-    }
+    return (contact.asList + own + elected + starts).min { $0.time < $1.time }
+  }
+
+  /// The start that systemd logged after a time; it counts only if no later end is known.
+  private func startBySystemd(of party: Party, after time: WallTime) -> Coverage.Mark? {
+    guard let line = exits[party]?.last?.restart, let start = evidence.clock.time(of: line), start > time
+    else { return nil }
+    return Coverage.Mark(time: min(start, end), line: line)
   }
 }

@@ -5,7 +5,7 @@ extension Rule {
   static let refusedAfterLastLine = Rule(name: "RefusedAfterLastLine") { seen, ledger in
     let reports = ledger.reports
     for (server, process, _) in seen.detailedProcesses
-    where process.isShownByPeers && process.manner == .killed {
+    where process.isLostToPeers {
       let party = Party.server(server)
       if let start = seen.startBeforeRaft(of: party) {
         ledger.addKill(of: party, before: start, seen)
@@ -25,7 +25,7 @@ extension Rule {
         return !isLoggedOnce
           && log.last.time > report.during.end + seen.coverage.retry(of: report.problem.reporter)
       }
-      guard !current.isEmpty || refusals.isEmpty || !haveCeased else { continue }
+      if current.isEmpty, !refusals.isEmpty, haveCeased { continue }
       let loss = ledger.observe(
         Proposition(.reported, [party], others: [.server(ended.server)]), during: Interval(at: time),
         lines: [ended.stamp.position])

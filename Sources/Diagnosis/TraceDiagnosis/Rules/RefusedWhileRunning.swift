@@ -9,13 +9,13 @@ extension Rule {
       guard let log = seen.coverage.logs[party], case let refusals = reports.refusals(of: party),
         !refusals.isEmpty
       else { continue }
-      let isOpen = next == nil && (process.manner == nil || process.isShownByPeers)
+      let isOpen = next == nil && process.mayStillRun
       // A process that has yet to start Raft is not expected to listen.
       guard !isOpen || seen.startBeforeRaft(of: party) == nil else { continue }
       guard let alive = isOpen ? log.last.time : process.serving?.time else { continue }
       // A fatal line may be that of a later process, which failed before it could log its start.
       let endsFatally = reports.contains {
-        $0.problem.reporter == party && $0.problem.level == .fatal
+        $0.problem.isFatal(for: party)
           && $0.during.contains(alive, slack: Thresholds.reaction)
       }
       guard process.manner != .fatalError, !endsFatally else { continue }
@@ -24,10 +24,8 @@ extension Rule {
         $0.problem.isContinuous && $0.during.length >= Thresholds.failure && $0.during.end > ready
       }
       let proven = lasting.filter { max($0.during.begin, ready) < alive - Thresholds.jitter }
-      let sinceStart = lasting.filter {
-        isOpen && process.start != nil && $0.during.begin <= ready
-          && !ledger.holds(.down, about: party)
-      }
+      let runsSinceStart = isOpen && process.start != nil && !ledger.holds(.down, about: party)
+      let sinceStart = lasting.filter { runsSinceStart && $0.during.begin <= ready }
       guard case let own = proven.isEmpty ? sinceStart : proven, !own.isEmpty else { continue }
       let reporters = own.map(\.problem.reporter).uniqued
       ledger.conclude(

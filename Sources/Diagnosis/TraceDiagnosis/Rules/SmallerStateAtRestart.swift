@@ -14,21 +14,26 @@ extension Rule {
       let (party, time) = (Party.server(server), seen.time(start))
       let following = i + 1 < processes.count ? processes[i + 1].next?.start.map(seen.time) : nil
       let loss = losses[start.stamp.position]?.first
+      let since = process.loggedEnd(of: server) ?? time - Thresholds.reaction
+      let until = [following, next?.ended?.time].compactMap { $0 }.reduce(.distantFuture, min)
       // A process may log its empty state before it logs its start.
-      let since = process.ended?.server == server && process.manner != .killed ? process.ended?.time : nil
       let signs = empty.filter {
-        $0.problem.reporter == party && $0.during.begin >= since ?? time - Thresholds.reaction
-          && $0.during.begin < min(following ?? .distantFuture, next?.ended?.time ?? .distantFuture)
+        $0.problem.reporter == party && $0.during.begin >= since && $0.during.begin < until
       }
       guard let record = seen.group.history(of: server) else { continue }
       let followed =
         record.segments.first { $0.leader != nil }.map { seen.time($0.begin, of: server) < time } == true
-      // Some followers never name their leader, so an earlier election has to stand in.
-      let elected = ledger.all(.elected).first { $0.during.begin < time }
-      guard loss != nil || !signs.isEmpty && (followed || elected != nil && seen.evidence.hasAllLogs) else {
-        continue
+      var election: [Claim] = []
+      if loss == nil {
+        guard !signs.isEmpty else { continue }
+        if !followed {
+          // Some followers never name their leader, so an earlier election has to stand in.
+          guard seen.evidence.hasAllLogs,
+            let elected = ledger.all(.elected).first(where: { $0.during.begin < time })
+          else { continue }
+          election = [elected]
+        }
       }
-      let election = loss != nil || followed ? [] : elected.asList
       let lost = ledger.conclude(
         Proposition(.lostState, [party]), during: Interval(at: time),
         from: signs.map(\.observed) + election
@@ -40,5 +45,13 @@ extension Rule {
         Proposition(.suffers, [party], others: [party], cause: .emptyDataDirectory),
         during: Interval(time, rejoined ?? seen.end), rejoined == nil ? .open : .ended, from: [lost])
     }
+  }
+}
+
+extension ServerProcess {
+  /// When its server logged its end; nil if it was killed.
+  fileprivate func loggedEnd(of server: ServerID) -> WallTime? {
+    guard manner != .killed, let ended, ended.server == server else { return nil }
+    return ended.time
   }
 }
