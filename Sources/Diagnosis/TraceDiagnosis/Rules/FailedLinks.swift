@@ -3,9 +3,8 @@ import TraceCore
 extension Rule {
   /// The server that is in every failed link is the suspect.
   static let failedLinks = Rule(name: "FailedLinks") { seen, ledger in
-    let links = ledger.reports.filter {
-      $0.problem.effect.isAboutLink && $0.problem.isContinuous && $0.problem.level != .fatal
-        && !ledger.isWhileDown($0, seen) && !ledger.explainsStepDown($0)
+    let links = ledger.reports.filter(\.problem.isEvidenceAboutLink).filter {
+      !ledger.isWhileDown($0, seen) && !ledger.explainsStepDown($0)
     }
     let graph = FailedLinks(seen: seen, links: links, ledger: ledger)
     for (suspect, reports) in links.episodes(by: graph.suspect) {
@@ -13,17 +12,44 @@ extension Rule {
       let inbound = reports.filter { $0.problem.culprit == suspect }
       let relevant = inbound.contains { $0.problem.effect != .closed } ? inbound : reports
       let cause = ledger.concludeCause(of: relevant.mostSpecific)
+      guard let suspect else { continue }
       // The address from which a rejected connection came is not one that anybody tries to reach.
-      let failures = reports.filter {
-        $0.problem.effect != .closed && $0.problem.isWithinCluster
-          && ($0.problem.effect != .cuts || $0.problem.culprit?.isBareIP != true
-            || suspect?.server != nil && suspect != $0.problem.reporter)
-      }
-      guard let suspect, !suspect.isBareIP || cause.says.cause?.effect != .cuts, !failures.isEmpty else {
-        continue
-      }
+      if suspect.isBareIP, cause.says.cause?.effect == .cuts { continue }
+      let failures = reports.filter { $0.problem.counts(against: suspect) }
+      guard !failures.isEmpty else { continue }
       graph.addEffect(on: suspect, failures, cause, to: &ledger)
     }
+  }
+}
+
+extension Problem {
+  /// Whether it is about a link during the whole of its period, and did not end its reporter's process.
+  fileprivate var isEvidenceAboutLink: Bool { effect.isAboutLink && isContinuous && !isFatal }
+
+  /// Whether a link between two servers times out or is rejected.
+  fileprivate var breaksLinkInCluster: Bool { isWithinCluster && [.silent, .cuts].contains(effect) }
+
+  /// Whether the error itself shows that the fault is at the peer.
+  fileprivate var blamesPeer: Bool {
+    switch effect {
+    case .refused: true
+    case .cuts: cause?.blamesSubject == true
+    default: false
+    }
+  }
+
+  /// Whether it is a failure of one of a suspect's links within the cluster.
+  fileprivate func counts(against suspect: Party) -> Bool {
+    guard isFailedLink, isWithinCluster else { return false }
+    guard effect == .cuts, let culprit, culprit.isBareIP else { return true }
+    // A connection that was rejected from a bare address counts only if that stands for another, named server.
+    return suspect.server != nil && suspect != reporter
+  }
+
+  /// The other end of the link; nil unless the party is one end.
+  fileprivate func counterpart(of party: Party) -> Party? {
+    if reporter == party { return culprit }
+    return culprit == party ? reporter : nil
   }
 }
 
@@ -34,12 +60,11 @@ extension Ledger {
     let downs = all(.down, about: peer, during: report.during, slack: Thresholds.staleReport)
     // Only a restart may show that a process ended, and then it may have ended at any time since its last line.
     func begin(of down: Claim) -> WallTime {
-      let isUndated = (down.fact as? ProcessStop)?.isLastLine == true && report.problem.effect != .cuts
-      return isUndated
-        ? seen.time(down.lines.first)
-        : premises(of: down).map(\.during.begin).filter {
-          $0 < down.during.begin && down.during.begin - $0 <= Thresholds.shutdown
-        }.min() ?? down.during.begin
+      if let stop = down.fact as? ProcessStop, stop.isLastLine, report.problem.effect != .cuts {
+        return seen.time(down.lines.first)
+      }
+      return premises(of: down).map(\.during.begin).filter { down.during.begin - $0 <= Thresholds.shutdown }
+        .reduce(down.during.begin, min)
     }
     guard let first = downs.lastIndex(where: { report.during.begin >= begin(of: $0) - Thresholds.reaction })
     else {
@@ -50,10 +75,15 @@ extension Ledger {
       down.during.begin <= end + Thresholds.jitter ? max(end, down.during.end) : end
     }
     guard report.problem.effect != .cuts else { return report.during.end <= end }
-    let isAboutRunningProcess = all(.suffers, about: peer, during: report.during).contains {
-      $0.says.cause == Cause.notListening && $0.premises.contains(report.observed.id)
+    return report.during.end <= end + Thresholds.staleReport
+      && !isEvidence(report, of: .notListening, at: peer)
+  }
+
+  /// Whether a report is a premise of the claim that a party suffers from a cause.
+  func isEvidence(_ report: Report, of cause: Cause?, at party: Party) -> Bool {
+    all(.suffers, about: party, during: report.during).contains {
+      $0.says.cause == cause && $0.premises.contains(report.observed.id)
     }
-    return report.during.end <= end + Thresholds.staleReport && !isAboutRunningProcess
   }
 }
 
@@ -69,11 +99,9 @@ private struct FailedLinks {
   init(seen: Observations, links: [Report], ledger: Ledger) {
     (self.seen, self.links, self.ledger) = (seen, links, ledger)
     leaderless = Set(
-      seen.errors.problems.filter { $0.effect == .noLeader && $0.status == .ongoing }.map(\.reporter))
+      seen.errors.problems.filter { $0.effect == .noLeader && $0.isOngoing }.map(\.reporter))
     broken = IntervalIndex(links.indices) {
-      let problem = links[$0].problem
-      return problem.isWithinCluster && (problem.effect == .silent || problem.effect == .cuts)
-        ? problem.interval : nil
+      links[$0].problem.breaksLinkInCluster ? links[$0].during : nil
     }
   }
 
@@ -85,10 +113,7 @@ private struct FailedLinks {
   ///
   /// An address may be that of a named server, so names count first.
   private func counterparts(of party: Party, in problems: [Problem]) -> Int {
-    let all = Set(
-      problems.compactMap { $0.reporter == party ? $0.culprit : $0.culprit == party ? $0.reporter : nil }
-    )
-    .subtracting([party])
+    let all = Set(problems.compactMap { $0.counterpart(of: party) }).subtracting([party])
     let named = all.count { $0.server != nil }
     return max(named, all.count - named)
   }
@@ -113,52 +138,69 @@ private struct FailedLinks {
       return isReported || !leads(problem.reporter, through: report.during, losing: own)
         ? problem.reporter : peer
     }
-    let involvesLeader = own == other && problem.effect != .cuts && seen.record(of: peer) != nil
-    return involvesLeader && leads(peer, through: report.during, losing: other) ? problem.reporter : peer
+    guard own == other, problem.effect != .cuts, seen.record(of: peer) != nil else { return peer }
+    // In a tie, a leader that stays in office is not the one at fault.
+    return leads(peer, through: report.during, losing: other) ? problem.reporter : peer
   }
 
   /// Whether a server was the leader at the end of a period, and could spare the peers that it had lost.
   private func leads(_ party: Party, through period: Interval, losing count: Int) -> Bool {
     guard party.server != nil, seen.leader(at: period.end) == party.server else { return false }
-    return count <= 1
-      || seen.voters(at: period.end).map { $0.count - count >= Quorum.majority(of: $0.count) } == true
+    guard count > 1 else { return true }
+    guard let voters = seen.voters(at: period.end) else { return false }
+    return voters.count - count >= Quorum.majority(of: voters.count)
   }
 
   /// Whether a failure is more than the brief one that any restart causes.
   func isWorthShowing(_ report: Report, among episode: [Report]) -> Bool {
     let problem = report.problem
-    // An error about a client or another service matters only if it gives a reason, and the logs show nothing about Raft.
-    guard problem.isWithinCluster else {
-      return problem.effect == .cuts && problem.status != .ended && !seen.showsLeaderOrFollower
-        && seen.coverage.isNearEnd(problem.interval.end, within: Thresholds.silence)
-    }
-    if seen.incumbent == nil,
-      problem.status == .ongoing || problem.status == .lapsed && endsWithoutLeader(problem.reporter)
-    {
-      return true
-    }
+    guard problem.isWithinCluster else { return isOnlyClue(problem) }
+    if seen.incumbent == nil, mayPreventElection(problem) { return true }
     let involvesMember = problem.culprit?.server != nil || !seen.evidence.hasAllLogs
+    let isLong = problem.interval.length >= Thresholds.failure
     switch problem.effect {
-    // A stray client may cause such an error, so an unnamed peer counts only at the end, or if nobody leads.
-    case .cuts
-    where problem.isUnrepaired && involvesMember
-      && (problem.culprit?.server != nil || problem.status == .ongoing || seen.incumbent == nil):
-      return true
+    case .cuts where isLastingRejection(problem): return true
     case .cuts:
       return problem.count >= (involvesMember ? Thresholds.repetitions : Thresholds.manyRepetitions)
         && problem.interval.length >= Thresholds.jitter
     case .silent where involvesMember:
-      let isConfirmed =
-        episode.contains { $0.problem.effect == .silent && $0.problem.reporter != problem.reporter }
-        || problem.culprit.map {
-          !ledger.all(.leadershipEnded, about: $0, during: problem.interval, slack: Thresholds.staleReport)
-            .isEmpty
-        } == true
-      return isConfirmed || problem.count >= Thresholds.repetitions
-        || problem.interval.length >= Thresholds.failure
-    case .refused: return involvesMember && problem.interval.length >= Thresholds.failure
+      return isLong || problem.count >= Thresholds.repetitions || isConfirmed(problem, among: episode)
+    case .refused where involvesMember: return isLong
     default: return false
     }
+  }
+
+  /// An error about a client or another service matters only if it gives a reason, and the logs show nothing about Raft.
+  private func isOnlyClue(_ problem: Problem) -> Bool {
+    guard problem.effect == .cuts, !problem.hasEnded else { return false }
+    return !seen.showsLeaderOrFollower
+      && seen.coverage.isNearEnd(problem.interval.end, within: Thresholds.silence)
+  }
+
+  /// Whether a failure may be why nobody leads when the logs end.
+  private func mayPreventElection(_ problem: Problem) -> Bool {
+    switch problem.status {
+    case .ongoing: true
+    case .lapsed: endsWithoutLeader(problem.reporter)
+    case .ended: false
+    }
+  }
+
+  /// Whether a member is rejected for a reason that cannot pass by itself.
+  private func isLastingRejection(_ problem: Problem) -> Bool {
+    guard problem.isUnrepaired else { return false }
+    if problem.culprit?.server != nil { return true }
+    // A stray client may cause such an error, so an unnamed peer counts only at the end, or if nobody leads.
+    return !seen.evidence.hasAllLogs && (problem.isOngoing || seen.incumbent == nil)
+  }
+
+  /// Whether a second server reports a silence too, or the silent peer lost its leadership.
+  private func isConfirmed(_ silence: Problem, among episode: [Report]) -> Bool {
+    if episode.contains(where: { $0.problem.effect == .silent && $0.problem.reporter != silence.reporter }) {
+      return true
+    }
+    guard let peer = silence.culprit else { return false }
+    return ledger.has(.leadershipEnded, about: peer, during: silence.interval, slack: Thresholds.staleReport)
   }
 
   /// Whether a log ends with attempts to be elected or reports of no leader, or has nothing but errors.
@@ -173,8 +215,8 @@ private struct FailedLinks {
     let isCorroborated =
       reporters.count { counterparts(of: $0, in: near) < counterparts(of: suspect, in: near) } > 1
       || inbound.contains { report in
-        let (reporter, problem) = (report.problem.reporter, report.problem)
-        return problem.effect == .refused || problem.effect == .cuts && problem.cause?.blamesSubject == true
+        let reporter = report.problem.reporter
+        return report.problem.blamesPeer
           || leads(reporter, through: report.during, losing: counterparts(of: reporter, in: near))
       }
     if isCorroborated {
@@ -207,20 +249,27 @@ private struct FailedLinks {
     if !isDown, ledger.has(.started, about: says.subjects[0], during: later) {
       extent = .ended
     }
-    // The last lines may report probes that failed before the recovery.
-    says.duration =
-      extent == .current ? nil : reports.map { max($0.during.length - Thresholds.staleReport, .zero) }.max()
+    let isCurrent = extent == .current
+    if !isCurrent {
+      // The last lines may report probes that failed before the recovery.
+      says.duration = reports.map { max($0.during.length - Thresholds.staleReport, .zero) }.max()
+    }
     // Some programs use a connection in both directions, whichever end opened it.
     let connects =
       cause.says.cause?.effect == .refused
-      && says.subjects.flatMap(seen.errors.contacts).contains { sign in
-        reports.period.contains(sign.time, slack: Thresholds.jitter)
-          && (extent == .current || sign.time < reports.period.end - Thresholds.staleReport)
-      }
+      && hasContact(says.subjects, during: reports.period, isCurrent: isCurrent)
     ledger.conclude(
-      says, during: Interval(reports.period.begin, extent == .current ? seen.end : reports.period.end),
-      extent, from: [cause] + (extent == .current ? reports.support : reports.map(\.observed)),
+      says, during: seen.period(of: reports, lasting: extent), extent,
+      from: [cause] + (isCurrent ? reports.support : reports.map(\.observed)),
       assuming: connects ? .needsItsPort : nil)
+  }
+
+  /// Whether one of some parties was in contact during a failure, apart from its last lines if it is over.
+  private func hasContact(_ parties: [Party], during failure: Interval, isCurrent: Bool) -> Bool {
+    let times = parties.flatMap(seen.errors.contacts).map(\.time).filter {
+      failure.contains($0, slack: Thresholds.jitter)
+    }
+    return times.contains { isCurrent || $0 < failure.end - Thresholds.staleReport }
   }
 }
 
@@ -236,6 +285,11 @@ extension Cause {
 }
 
 extension Observations {
+  /// The period of a conclusion from some reports, which reaches the end of the logs if it is current.
+  func period(of reports: [Report], lasting extent: Claim.Extent) -> Interval {
+    Interval(reports.period.begin, extent == .current ? end : reports.period.end)
+  }
+
   /// Whether any line shows a server in a role.
   var showsLeaderOrFollower: Bool {
     group.servers.contains { $0.segments.contains { $0.leader != nil || $0.role == .follower } }

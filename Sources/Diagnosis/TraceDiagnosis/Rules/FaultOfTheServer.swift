@@ -14,23 +14,12 @@ extension Rule {
         ledger.explain(effect, by: own)
         continue
       }
-      let others = causes.filter { cause in
-        guard let row = cause.says.cause, !row.isEndOfProcess else { return false }
-        // A server stays unreachable if it is restarted sealed, however long after it stopped.
-        guard row == Cause.sealed ? effect.isCurrent : cause.comesFirst(for: effect) else { return false }
-        // Any failed connection keeps a server from joining.
-        if effect.kind == .cannotJoin, row.effect.isAboutLink { return cause.says.others.contains(party) }
-        guard cause.says.subjects.contains(party) else { return false }
-        return [Cause.partition, .notListening, .paused, .sealed, .neverStarted].contains(row)
-          || row.measure == .disk
-          || row.effect == .stops || effect.kind == .cannotJoin && row.effect == .excludes
-      }
+      let others = causes.filter { $0.mayExplain(effect, of: party) }
       var best = ([own] + others).mostSpecific ?? own
       if effect.kind == .cannotJoin, best.id == own.id {
         // A single failed request is no fault of a link, but it is enough to fail a join.
-        let failures = ledger.reports.filter {
-          $0.problem.reporter == party && $0.problem.effect.isAboutLink && $0.problem.cause?.role == .reason
-            && $0.during.overlaps(effect.during, slack: Thresholds.retry)
+        let failures = ledger.reports.filter(\.problem.givesReasonOfFailedLink).filter {
+          $0.problem.reporter == party && $0.during.overlaps(effect.during, slack: Thresholds.retry)
         }
         if !failures.isEmpty { best = ledger.concludeCause(of: failures.mostSpecific) }
       }
@@ -41,7 +30,18 @@ extension Rule {
   }
 }
 
+extension Problem {
+  /// Whether it says why a link failed, and not only that it did.
+  fileprivate var givesReasonOfFailedLink: Bool { effect.isAboutLink && cause?.role == .reason }
+}
+
 extension Cause {
+  /// Whether it keeps a server from answering its peers.
+  fileprivate var silencesServer: Bool {
+    [Cause.partition, .notListening, .paused, .sealed, .neverStarted].contains(self) || measure == .disk
+      || effect == .stops
+  }
+
   /// Whether it is that row, in any of its variants.
   var isFailedJoin: Bool { name == Cause.joinFailed?.name }
 
@@ -52,23 +52,36 @@ extension Cause {
 }
 
 extension Claim {
+  /// Whether a `suffers` claim may be the reason for what happened to a party.
+  fileprivate func mayExplain(_ effect: Claim, of party: Party) -> Bool {
+    guard let row = says.cause, !row.isEndOfProcess else { return false }
+    // A server stays unreachable if it is restarted sealed, however long after it stopped.
+    guard row == Cause.sealed ? effect.isCurrent : comesFirst(for: effect) else { return false }
+    if effect.kind == .cannotJoin {
+      // Any failed connection keeps a server from joining.
+      if row.effect.isAboutLink { return says.others.contains(party) }
+      if row.effect == .excludes { return says.subjects.contains(party) }
+    }
+    return says.subjects.contains(party) && row.silencesServer
+  }
+
   /// Whether a cause overlaps an effect and was there when it began.
   ///
   /// Errors are often logged some time after their effects.
   func comesFirst(for effect: Claim) -> Bool {
-    during.overlaps(effect.during, slack: Thresholds.reaction)
-      && during.begin <= effect.during.begin + Thresholds.retry
-      && during.end >= effect.during.begin + min(effect.during.length, Thresholds.reaction)
-        - Thresholds.staleReport
-      && (extent != .ended || !effect.isCurrent)
+    guard during.overlaps(effect.during, slack: Thresholds.reaction) else { return false }
+    // A cause that has ended does not explain an effect that lasts.
+    if extent == .ended, effect.isCurrent { return false }
+    let established = effect.during.begin + min(effect.during.length, Thresholds.reaction)
+    return during.begin <= effect.during.begin + Thresholds.retry
+      && during.end >= established - Thresholds.staleReport
   }
 }
 
 extension [Claim] {
   /// The `suffers` claim whose cause comes first in the table.
   var mostSpecific: Claim? {
-    self.min { a, b in
-      (a.says.cause.map(CauseTable.rank) ?? .max) < (b.says.cause.map(CauseTable.rank) ?? .max)
-    }
+    func rank(_ claim: Claim) -> Int { claim.says.cause.map(CauseTable.rank) ?? .max }
+    return self.min { rank($0) < rank($1) }
   }
 }

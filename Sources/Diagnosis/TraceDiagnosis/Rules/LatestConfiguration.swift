@@ -30,24 +30,25 @@ extension Observations {
     guard evidence.membership.configurationLine != nil else {
       return group.withoutLog.isEmpty && group.servers.allSatisfy(\.isComplete)
     }
-    // A configuration that omits a server which takes part is older than that server's lines.
-    let isOutdated = group.servers.contains {
-      !evidence.membership.isKnown($0.server) && !group.symbols.isNamedByFile($0.server)
-        && !$0.segments.isEmpty
+    return !omitsParticipant && !hasMoreLogsThanMembers && !isContradicted
+  }
+
+  /// Whether the configuration omits a server that takes part, and so is older than that server's lines.
+  private var omitsParticipant: Bool {
+    group.servers.filter { !$0.segments.isEmpty }.map(\.server).contains {
+      !evidence.membership.isKnown($0) && !group.symbols.isNamedByFile($0)
     }
-    // Each log needs a member as its writer, which is not one that it fails to reach.
+  }
+
+  /// Whether some log lacks a member as its writer, which cannot be one that it fails to reach.
+  private var hasMoreLogsThanMembers: Bool {
     let members = group.participants.filter(evidence.membership.isKnown).map(Party.server)
     let unnamed = coverage.writers.filter { !members.contains($0) }
-    let possible = members.filter { member in
-      !coverage.writers.contains(member)
-        && unnamed.contains { writer in
-          !errors.problems.contains {
-            $0.reporter == writer && $0.culprit == member && $0.effect.isNetworkFailure
-          }
-        }
+    let withoutLog = members.filter { !coverage.writers.contains($0) }
+    let possible = withoutLog.count { member in
+      unnamed.contains { writer in !errors.problems.contains { $0.reporter == writer && $0.misses(member) } }
     }
-    let isTooSmall = unnamed.count > possible.count
-    return !isOutdated && !isTooSmall && !isContradicted
+    return unnamed.count > possible
   }
 
   /// Whether, after the configuration that counts, one of its learners campaigned or was elected, or a member logged other voters.
@@ -56,9 +57,8 @@ extension Observations {
     let since = evidence.membership.changes.compactMap(\.at.time).reduce(
       evidence.membership.configurationLine?.time ?? .distantFuture, max)
     func isLearner(_ server: ServerID, at time: WallTime) -> Bool {
-      !voters.contains(server) && evidence.membership.isKnown(server)
-        && !evidence.membership.isRemoved(server)
-        && time >= min(since, end)
+      guard time >= min(since, end), !voters.contains(server) else { return false }
+      return evidence.membership.isKnown(server) && !evidence.membership.isRemoved(server)
     }
     return history.leaderships.contains { isLearner($0.leader, at: time($0.start)) }
       || group.campaigns.contains { isLearner($0.server, at: time($0.begin, of: $0.server)) }
@@ -71,32 +71,36 @@ extension Observations {
       }
   }
 
+  /// Whether some log would show a change of membership after the last logged configuration.
   fileprivate var wouldShowMembershipChange: Bool {
     let since = evidence.membership.configurationLine.map(time) ?? end
-    func covers(_ server: ServerID, from begin: WallTime, to end: WallTime?) -> Bool {
-      coverage.logs[.server(server)].map {
-        !$0.hasUnreadLines && $0.first.time <= begin && $0.last.time >= end ?? .distantPast
-      } == true
+    let watched = electionOfWatchedIncumbent(since: since)
+    let hasWitness = group.servers.filter(\.logsEveryConfiguration).contains {
+      isFullyRead($0.server, from: since, to: watched ?? end - Thresholds.present)
     }
-    let watched = incumbent.flatMap {
-      covers($0.leader, from: max(since, time($0.start)), to: nil) ? time($0.start) : nil
-    }
-    let hasWitness = group.servers.contains { record in
-      record.logsEveryConfiguration
-        && covers(record.server, from: since, to: watched ?? end - Thresholds.present)
-    }
-    let leaders = history.leaderships.reversed().prefix {
-      $0.end?.moment.commonLatest ?? .distantFuture >= since
-    }
+    if hasWitness { return true }
+    let leaders = history.leaderships.reversed().prefix { !($0.end?.moment.commonLatest).isBefore(since) }
     let hasEveryLeader = leaders.allSatisfy { leadership in
       // The log of a leader that crashed ends before its leadership does.
       let until = leadership.end.flatMap { $0.isReportedByLeader ? nil : $0.moment.commonLatest }
-      return covers(leadership.leader, from: max(since, time(leadership.start)), to: until)
+      return isFullyRead(leadership.leader, from: max(since, time(leadership.start)), to: until)
     }
-    let isUnbroken =
-      history.unplacedLeaders.isEmpty
-      && (evidence.hasAllLogs || leaders.count == 1 && watched.map { $0 <= since } == true)
-    return hasWitness || !leaders.isEmpty && hasEveryLeader && isUnbroken
+    guard !leaders.isEmpty, hasEveryLeader, history.unplacedLeaders.isEmpty else { return false }
+    let hasLedThroughout = leaders.count == 1 && watched.isAtOrBefore(since)
+    return evidence.hasAllLogs || hasLedThroughout
+  }
+
+  /// When the current leader was elected, if its log shows all of its leadership since a time.
+  private func electionOfWatchedIncumbent(since: WallTime) -> WallTime? {
+    guard let incumbent else { return nil }
+    let elected = time(incumbent.start)
+    return isFullyRead(incumbent.leader, from: max(since, elected), to: nil) ? elected : nil
+  }
+
+  /// Whether a server's log has no unread lines, and reaches from one time to another, if that is given.
+  private func isFullyRead(_ server: ServerID, from begin: WallTime, to end: WallTime?) -> Bool {
+    guard let log = coverage.logs[.server(server)], !log.hasUnreadLines else { return false }
+    return log.first.time <= begin && !end.isAfter(log.last.time)
   }
 }
 

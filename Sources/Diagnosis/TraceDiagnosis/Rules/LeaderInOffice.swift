@@ -18,10 +18,9 @@ extension Rule {
       let (leader, isWatched) = (office.leader, office.isWatched)
       let logs = ledger.all(.logShows).filter { isWatched || $0.subject == leader }
       let clocks = isWatched && incumbent.term != nil ? [] : ledger.clocksAtEnd(of: leader, seen)
-      let isCertain = office.isClaimed && (office.isLoggedToEnd || isWatched) && !office.isInDoubt
       ledger.conclude(
         Proposition(.leads, [leader], term: incumbent.term), during: Interval(elected.during.begin, seen.end),
-        .current, from: [elected] + logs + clocks, assuming: isCertain ? nil : .noLaterElection)
+        .current, from: [elected] + logs + clocks, assuming: office.isProven ? nil : .noLaterElection)
     } else if let last = seen.lastNamedLeader, let server = last.leader,
       !Office(server: server, term: nil, seen: seen, ledger: ledger).isVacated
     {
@@ -51,37 +50,49 @@ private struct Office {
   }
 
   /// Whether its own log ends with it as the leader.
-  var isClaimed: Bool { own?.leads == true }
+  private var isClaimed: Bool { own?.leads == true }
+
+  /// Whether it claims the office, the logs would show a change, and nothing speaks against it.
+  var isProven: Bool {
+    guard isClaimed, hasQuorum, !isMissed, !isOvertaken else { return false }
+    return isLoggedToEnd || isWatched
+  }
 
   /// Whether it is gone, has another role, or has been given up.
   var isVacated: Bool {
-    let isGone = ledger.holds(.down, .unreachable, .removed, about: leader)
-    // A leader does not step down at once when a majority is gone, but the majority's candidates have replaced it.
-    let isAbandoned =
-      !lastStates.contains { $0.leader == server } || !hasQuorum && ledger.holds(.lacksLeader)
-    return isGone || isAbandoned || own?.role != nil && !isClaimed
+    let hasOtherRole = own?.role != nil && !isClaimed
+    return hasOtherRole || isAbandoned || ledger.holds(.down, .unreachable, .removed, about: leader)
   }
 
-  /// Whether it lacks a quorum, a peer fails to reach it, or a follower is in a later term.
-  var isInDoubt: Bool {
-    let isMissed = ledger.reports.contains {
-      $0.problem.culprit == leader && $0.problem.effect.isNetworkFailure && $0.problem.status != .ended
-        && $0.during.end >= lastLine
-    }
-    let isOvertaken = lastStates.contains { !$0.isCampaigning && $0.term ?? .zero > term ?? Term(.max) }
-    return !hasQuorum || isMissed || isOvertaken
+  /// Whether the other servers have given it up.
+  private var isAbandoned: Bool {
+    guard lastStates.contains(where: { $0.leader == server }) else { return true }
+    // A leader does not step down at once when a majority is gone, but the majority's candidates have replaced it.
+    return !hasQuorum && ledger.holds(.lacksLeader)
+  }
+
+  /// Whether a peer fails to reach it after its last line.
+  private var isMissed: Bool {
+    ledger.reports.contains { $0.problem.stillMisses(leader) && $0.during.end >= lastLine }
+  }
+
+  /// Whether a server that does not campaign is in a later term.
+  private var isOvertaken: Bool {
+    guard let term else { return false }
+    return lastStates.filter { !$0.isCampaigning }.compactMap(\.term).contains { $0 > term }
   }
 
   /// Whether its own log would show a step-down, which some programs report only as an error.
-  var isLoggedToEnd: Bool {
-    seen.seesErrors
-      && seen.coverage.logs[leader].map { $0.isComplete || seen.coverage.isNearEnd(lastLine) } == true
+  private var isLoggedToEnd: Bool {
+    guard seen.seesErrors, let log = seen.coverage.logs[leader] else { return false }
+    return log.isComplete || seen.coverage.isNearEnd(log.last.time)
   }
 
   /// Whether the other logs would show a successor after its own has ended.
   var isWatched: Bool {
-    let hasAllLines =
-      seen.evidence.hasAllLogs && voters.allSatisfy { seen.coverage.logs[$0]?.hasRoutineLines == true }
+    guard seen.seesErrors, seen.evidence.hasAllLogs,
+      voters.allSatisfy({ seen.coverage.logs[$0]?.hasRoutineLines == true })
+    else { return false }
     // After a later campaign it may lead another term, which not every program's followers log.
     let isChallenged = seen.group.servers.contains { record in
       record.segments.last(where: \.isCampaigning).map { seen.time($0.begin, of: record.server) > lastLine }
@@ -89,7 +100,7 @@ private struct Office {
     }
     // A leader that was left without a majority may have stepped down.
     let keptQuorum = hasMajority(without: ledger.all(.down).filter { $0.during.end > lastLine })
-    return seen.seesErrors && hasAllLines && !isChallenged && keptQuorum
+    return !isChallenged && keptQuorum
   }
 
   private var hasQuorum: Bool { hasMajority(without: ledger.current(.lacksLeader, .down)) }
@@ -103,8 +114,9 @@ extension Observations {
   /// Whether the witness has the role, the term and the leader of a sighting until its log ends.
   func stands(_ sighting: LeaderSighting) -> Bool {
     guard let last = group.history(of: sighting.witness)?.segments.last else { return true }
-    return last.isUp && !last.isCampaigning && last.leader == sighting.leader ?? last.leader
-      && last.begin.position.file == sighting.stamp.position.file && !sighting.stamp.isAbove(last.begin)
+    guard last.isUp, !last.isCampaigning else { return false }
+    if let leader = sighting.leader, leader != last.leader { return false }
+    return last.begin.position.file == sighting.stamp.position.file && !sighting.stamp.isAbove(last.begin)
   }
 
   /// The latest sighting without a term, if it shows a leader in office after all leaderships of the history.

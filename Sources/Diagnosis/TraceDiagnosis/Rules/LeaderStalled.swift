@@ -4,10 +4,7 @@ extension Rule {
   /// A leader that stalls is replaced.
   static let leaderStalled = Rule(name: "LeaderStalled") { seen, ledger in
     let delays = ledger.reports.filter(\.problem.mayCostLeadership)
-    var changes = ledger.all(.leadershipEnded).filter { claim in
-      claim.endReason.map { !$0.isPlanned && $0 != .killed && $0 != .fatalError } != false
-        && (claim.fact as? ClusterHistory.LeadershipEnd)?.isReelectionOfOnlyVoter != true
-    }
+    var changes = ledger.all(.leadershipEnded).filter(\.mayFollowStall)
     for lost in seen.history.unplacedLeaders where lost.isLost && lost.witness != nil {
       let (party, moment) = (Party.server(lost.server), seen.moment(lost.lines.first))
       guard delays.contains(where: { $0.problem.reporter == party }),
@@ -18,46 +15,62 @@ extension Rule {
     }
     for change in changes {
       guard let party = change.subject else { continue }
-      let own = delays.filter { report in
-        report.problem.reporter == party
-          && report.problem.delays.contains {
-            $0.begin <= change.during.end && $0.overlaps(change.during, slack: Thresholds.staleReport)
-          }
-      }
-      let end = (change.fact as? ClusterHistory.LeadershipEnd).flatMap { $0.reason == .stalled ? $0 : nil }
-      guard end != nil || !own.isEmpty else {
+      let own = delays.filter { $0.problem.reporter == party && $0.problem.hasDelay(before: change.during) }
+      if let end = change.fact as? ClusterHistory.LeadershipEnd, end.reason == .stalled {
+        // The leader's own stall is a pause, unless its disk accounts for it.
+        let disk = own.aboutDisk
+        let (shown, cause) = disk.isEmpty ? (own, Cause.paused) : (disk, disk[0].problem.cause)
+        ledger.explain(
+          change, by: ledger.concludeStall(of: party, cause, shown, before: change, lasting: end.stall))
+      } else if !own.isEmpty {
+        let shown = own.aboutDisk.isEmpty ? own.mostSpecific : own.aboutDisk
+        let stall = ledger.concludeStall(
+          of: party, shown[0].problem.cause, shown, before: change, lasting: nil)
+        ledger.explain(change, by: stall, assuming: .delayedHeartbeats)
+      } else {
         ledger.explainBriefSilence(before: change, of: party, seen)
-        continue
       }
-      let disk = own.filter { $0.problem.cause?.measure == .disk }
-      let shown = !disk.isEmpty ? disk : end != nil ? own : own.mostSpecific
-      let length = end?.stall ?? shown.compactMap(\.problem.longest).max() ?? .zero
-      let cause = ledger.conclude(
-        Proposition(
-          .suffers, [party], others: [party],
-          cause: disk.isEmpty && end != nil ? .paused : shown[0].problem.cause),
-        during: shown.isEmpty
-          ? Interval(change.during.begin, change.during.begin + length)
-          : Interval(shown.period.begin - length, shown.period.end),
-        from: shown.isEmpty ? [change] : shown.map(\.observed))
-      ledger.explain(change, by: cause, assuming: end == nil ? .delayedHeartbeats : nil)
     }
   }
 }
 
 extension Claim {
+  /// Whether a leadership ended neither by plan nor with its process.
+  fileprivate var mayFollowStall: Bool {
+    if let end = fact as? ClusterHistory.LeadershipEnd, end.isReelectionOfOnlyVoter { return false }
+    guard let endReason else { return true }
+    return !endReason.isPlanned && ![.killed, .fatalError].contains(endReason)
+  }
+
   /// Why a leadership ended.
   fileprivate var endReason: EndReason? {
     (fact as? ClusterHistory.LeadershipEnd)?.reason ?? (fact as? UnplacedLeader)?.reason
   }
 }
 
+extension [Report] {
+  fileprivate var aboutDisk: [Report] { filter { $0.problem.cause?.measure == .disk } }
+}
+
 extension Ledger {
+  /// Adds the delay before the end of a leadership, which lasted as long as the leader or else its reports state.
+  fileprivate mutating func concludeStall(
+    of leader: Party, _ cause: Cause?, _ reports: [Report], before change: Claim, lasting stated: Duration?
+  ) -> Claim {
+    let says = Proposition(.suffers, [leader], others: [leader], cause: cause)
+    let length = stated ?? reports.compactMap(\.problem.longest).max() ?? .zero
+    guard !reports.isEmpty else {
+      return conclude(
+        says, during: Interval(change.during.begin, change.during.begin + length), from: [change])
+    }
+    return conclude(
+      says, during: Interval(reports.period.begin - length, reports.period.end), from: reports.map(\.observed)
+    )
+  }
+
   /// Whether a report is only the brief silence for which a leader stepped down, and no failure of a link.
   func explainsStepDown(_ report: Report) -> Bool {
-    all(.suffers, about: report.problem.reporter, during: report.during).contains {
-      $0.says.cause == Cause.followersSilent && $0.premises.contains(report.observed.id)
-    }
+    isEvidence(report, of: .followersSilent, at: report.problem.reporter)
   }
 
   /// Blames a leader that lost its quorum, if several followers stopped answering just then and nothing else failed.
@@ -83,7 +96,12 @@ extension Ledger {
 extension Problem {
   /// Whether its lines state a delay of the process that is long enough to hold up heartbeats.
   var mayCostLeadership: Bool {
-    effect == .slows && longest.isAtLeast(Thresholds.stall) && cause?.measure != .request
-      && cause?.warnings.contains("ClockSkew") != true
+    guard effect == .slows, longest.isAtLeast(Thresholds.stall), let cause else { return false }
+    return cause.measure != .request && !cause.warnings.contains("ClockSkew")
+  }
+
+  /// Whether one of its delays lies in a period or shortly before it.
+  fileprivate func hasDelay(before period: Interval) -> Bool {
+    delays.contains { $0.begin <= period.end && $0.overlaps(period, slack: Thresholds.staleReport) }
   }
 }

@@ -4,9 +4,8 @@ extension Rule {
     for effect in ledger.current(.lacksLeader) where ledger.explanation(of: effect) == nil {
       let refusals = ledger.current(.hasLeader).filter { $0.fact?.subject == effect.subject?.server }
       guard !refusals.isEmpty else { continue }
-      let errors = ledger.reports.filter {
-        $0.problem.culprit == effect.subject && $0.problem.effect.isAboutLink && $0.problem.effect != .closed
-          && $0.problem.status != .ended && $0.during.overlaps(effect.during)
+      let errors = ledger.reports.filter(\.problem.isUnrecoveredLinkFailure).filter {
+        $0.problem.culprit == effect.subject && $0.during.overlaps(effect.during)
       }
       let says = Proposition(
         .suffers, effect.says.subjects, others: refusals.compactMap(\.subject), cause: .leftOut)

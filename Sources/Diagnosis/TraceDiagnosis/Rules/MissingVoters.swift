@@ -23,6 +23,9 @@ private struct MissingVoters {
     var assumption: Assumption?
   }
 
+  /// A claim that some servers are down or cannot be reached, with the peers that it takes away.
+  typealias Fault = (claim: Claim, lost: [Party])
+
   let effect: Claim
   let seen: Observations
   let ledger: Ledger
@@ -37,50 +40,51 @@ private struct MissingVoters {
     leaderless.compactMap(seen.record).contains { $0.troubles.contains { $0.trouble == .quorumLost } }
   }
 
-  /// The faults that have not ended and that came first, each with the peers that it takes away.
-  private var faults: [(claim: Claim, lost: [Party])] {
-    let since = min(ledger.outageBegin, effect.kind == .lacksLeader ? effect.during.begin : .distantFuture)
-    return ledger.all(.down, .unreachable, .cutOff).filter { $0.extent != .ended && $0.says.count == nil }
-      .compactMap { claim in
-        guard let subject = claim.subject else { return nil }
-        if claim.kind == .cutOff { return leaderless.contains(subject) ? (claim, claim.says.others) : nil }
-        // A log of a server that is down does not end with its lack of a leader, so its own earlier attempts count too.
-        let attempts = min(since, seen.leaderlessSince(subject) ?? .distantFuture)
-        let isLate =
-          claim.kind == .down && effect.kind != .noQuorum
-          && claim.during.begin - Thresholds.staleReport > attempts && !repeatsFailure(claim, at: attempts)
-        return isLate || effect.kind == .lacksLeader && leaderless.contains(subject)
-          ? nil : (claim, [subject])
-      }
+  /// The faults that have not ended and that came first.
+  private var faults: [Fault] {
+    var since = ledger.outageBegin
+    if effect.kind == .lacksLeader { since = min(since, effect.during.begin) }
+    return ledger.all(.down, .unreachable, .cutOff).compactMap { claim -> Fault? in
+      guard claim.extent != .ended, claim.says.count == nil, let subject = claim.subject else { return nil }
+      if claim.kind == .cutOff { return leaderless.contains(subject) ? (claim, claim.says.others) : nil }
+      if effect.kind == .lacksLeader, leaderless.contains(subject) { return nil }
+      return wentDownLater(subject, claim, than: since) ? nil : (claim, [subject])
+    }
+  }
+
+  /// Whether a server went down only after the leader was missing, so that its downtime is not the cause.
+  private func wentDownLater(_ party: Party, _ claim: Claim, than outageBegin: WallTime) -> Bool {
+    guard claim.kind == .down, effect.kind != .noQuorum else { return false }
+    // A log of a server that is down does not end with its lack of a leader, so its own earlier attempts count too.
+    let attempts = min(outageBegin, seen.leaderlessSince(party) ?? outageBegin)
+    return claim.during.begin - Thresholds.staleReport > attempts && !repeatsFailure(claim, at: attempts)
   }
 
   /// Whether the server was already down at an earlier time for the same fault, as in a crash loop.
   private func repeatsFailure(_ down: Claim, at time: WallTime) -> Bool {
     guard let cause = ledger.cause(of: down)?.says.cause, !cause.isEndOfProcess else { return false }
-    return ledger.all(.down).contains {
-      $0.subject == down.subject && $0.during.contains(time, slack: Thresholds.staleReport)
-        && ledger.cause(of: $0)?.says.cause == cause
+    return ledger.all(.down).filter { $0.subject == down.subject }.contains {
+      $0.during.contains(time, slack: Thresholds.staleReport) && ledger.cause(of: $0)?.says.cause == cause
     }
   }
 
   /// The cause of the faults of peers, if they leave no majority.
   var faultsOfPeers: Candidate? {
-    guard
-      effect.kind != .lacksLeader || !ledger.holds(.leads)
-        || faults.contains(where: { $0.claim.kind == .cutOff })
-    else { return nil }
+    // While another server leads, only a server that is cut off can lack a majority.
+    let isLeftOut = effect.kind == .lacksLeader && ledger.holds(.leads)
+    if isLeftOut, !faults.contains(where: { $0.claim.kind == .cutOff }) { return nil }
     let voters = ledger.current(.voters).first
     var faults = faults.sorted { $0.claim.during.begin < $1.claim.during.begin }
     let named = (seen.group.participants.map(Party.server) + leaderless + faults.flatMap(\.lost)).uniqued
     let members = voters?.says.subjects ?? named
-    func isEnough(_ faults: [(claim: Claim, lost: [Party])]) -> Bool {
-      let lost = Set(faults.flatMap(\.lost))
-      // An address stands for a voter that no fault names.
-      let count = lost.count { members.contains($0) || $0.server == nil }
+    // An address stands for a voter that no fault names.
+    func mayVote(_ party: Party) -> Bool { members.contains(party) || party.server == nil }
+    func isEnough(_ faults: [Fault]) -> Bool {
+      let count = Set(faults.flatMap(\.lost)).count(where: mayVote)
       let size = voters == nil && !hasLostQuorum ? max(members.count, Thresholds.usualVoters) : members.count
       return size - count < Quorum.majority(of: size)
     }
-    faults.removeAll { !$0.lost.contains { members.contains($0) || $0.server == nil } }
+    faults.removeAll { !$0.lost.contains(where: mayVote) }
     let causes = faults.compactMap { ledger.cause(of: $0.claim) }
     let sufficient = causes.filter { cause in
       isEnough(faults.filter { ledger.cause(of: $0.claim)?.says.cause == cause.says.cause })
@@ -94,33 +98,42 @@ private struct MissingVoters {
     else { return nil }
     let own = faults.filter { ledger.cause(of: $0.claim)?.says.cause == cause.says.cause }
     let used = sufficient.isEmpty ? faults : own
-    let isNamed = voters != nil && used.allSatisfy { $0.lost.allSatisfy { $0.server != nil } }
     return Candidate(
       cause: cause,
       support: used.map(\.claim) + own.compactMap { ledger.explanation(of: $0.claim) } + voters.asList,
-      assumption: !isNamed ? .noOtherVoters : used.allSatisfy(\.claim.isCurrent) ? nil : .noRecovery)
+      assumption: doubt(about: used, voters: voters))
+  }
+
+  /// What must be assumed for some faults to take the majority away; nil if the logs prove it.
+  private func doubt(about faults: [Fault], voters: Claim?) -> Assumption? {
+    guard voters != nil, faults.flatMap(\.lost).allSatisfy({ $0.server != nil }) else {
+      return .noOtherVoters
+    }
+    return faults.allSatisfy(\.claim.isCurrent) ? nil : .noRecovery
   }
 
   /// The faults that keep all leaderless servers from taking part.
   var ownFaults: [Candidate] {
     guard effect.kind != .noQuorum else { return [] }
-    let own = leaderless.map { party -> [Candidate] in
-      let conditions = ledger.all(.removed, .unreachable, .failing, .cannotJoin, .lostState).filter {
-        $0.subject == party && ($0.extent != .ended || $0.kind == .lostState || setsOff($0))
-      }
-      return conditions.compactMap { condition in
-        guard let cause = ledger.cause(of: condition), let explanation = ledger.explanation(of: condition),
-          cause.extent != .ended || setsOff(condition), condition.kind != .failing || mayStopRaft(cause)
-        else { return nil }
-        let isDirect = condition.isCurrent && (condition.kind == .removed || condition.kind == .unreachable)
-        return Candidate(
-          cause: cause, support: [condition, explanation],
-          assumption: isDirect && effect.kind == .lacksLeader ? nil : .sameFault)
-      }
-    }
+    let conditions = ledger.all(.removed, .unreachable, .failing, .cannotJoin, .lostState)
+    let own = leaderless.map { party in conditions.filter { $0.subject == party }.compactMap(candidate) }
     return (own.first ?? []).filter { candidate in
       own.allSatisfy { $0.contains { $0.cause.says.cause == candidate.cause.says.cause } }
     }
+  }
+
+  /// The cause of a server's condition, if it may keep that server from taking part.
+  private func candidate(for condition: Claim) -> Candidate? {
+    guard let cause = ledger.cause(of: condition), let explanation = ledger.explanation(of: condition) else {
+      return nil
+    }
+    let isOver = cause.extent == .ended || condition.extent == .ended && condition.kind != .lostState
+    if isOver, !setsOff(condition) { return nil }
+    if condition.kind == .failing, !mayStopRaft(cause) { return nil }
+    let isDirect = condition.isCurrent && [.removed, .unreachable].contains(condition.kind)
+    return Candidate(
+      cause: cause, support: [condition, explanation],
+      assumption: isDirect && effect.kind == .lacksLeader ? nil : .sameFault)
   }
 
   /// Whether a server's own error came just before it lost its leader or its leadership.
@@ -132,8 +145,8 @@ private struct MissingVoters {
   /// Whether a server's own fault is at the time of the effect, and grave; one that it only warns of is often repaired.
   private func mayStopRaft(_ cause: Claim) -> Bool {
     let levels = ledger.premises(of: cause).compactMap { ($0.fact as? Problem)?.level }
-    return (cause.says.cause?.effect != .stops || levels.max() != .warning)
-      && (cause.isCurrent || cause.during.overlaps(effect.during, slack: Thresholds.staleReport))
+    if cause.says.cause?.effect == .stops, levels.max() == .warning { return false }
+    return cause.isCurrent || cause.during.overlaps(effect.during, slack: Thresholds.staleReport)
   }
 
   /// A lasting fault whose servers are not identified, or one of the leader that a server cannot follow.
@@ -144,13 +157,21 @@ private struct MissingVoters {
       guard let row = cause.says.cause, cause.extent != .ended else { return false }
       if row == Cause.partition, cause.premises.contains(effect.id) { return true }
       if let leader { return row.effect == .stops && cause.says.subjects == [leader] }
-      return row.effect == .cuts && cause.says.subjects.allSatisfy { $0.server == nil }
-        && cause.says.others.contains(where: leaderless.contains)
-        && !seen.hasContact(leaderless, since: effect.during.begin)
+      guard cause.isRejectionOfUnnamedPeers, cause.says.others.contains(where: leaderless.contains) else {
+        return false
+      }
+      return !seen.hasContact(leaderless, since: effect.during.begin)
     }
     return causes.mostSpecific.map {
       Candidate(cause: $0, assumption: $0.assumption ?? (leader == nil ? .onlyVisibleFault : .sameFault))
     }
+  }
+}
+
+extension Claim {
+  /// Whether its cause cuts links to peers that the lines identify only by address.
+  fileprivate var isRejectionOfUnnamedPeers: Bool {
+    says.cause?.effect == .cuts && says.subjects.allSatisfy { $0.server == nil }
   }
 }
 
@@ -160,7 +181,7 @@ extension Ledger {
     let lastLed = self.all(.leadershipEnded).last?.during.begin
     let (all, absent) = (current(.lacksLeader), current(.unreachable, .removed).map(\.subject))
     let others = all.filter {
-      !absent.contains($0.subject) && $0.during.begin + Thresholds.retry >= lastLed ?? .distantPast
+      !absent.contains($0.subject) && !lastLed.isAfter($0.during.begin + Thresholds.retry)
     }
     return (others.isEmpty ? all : others).map(\.during.begin).min() ?? .distantFuture
   }

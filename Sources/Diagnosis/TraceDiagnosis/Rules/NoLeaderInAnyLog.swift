@@ -47,7 +47,7 @@ private struct Census {
     let leaderless = ledger.current(.lacksLeader)
     guard let since = leaderless.map(\.during.begin).min() else { return nil }
     let missed = ledger.reports.filter { report in
-      guard report.problem.effect.isNetworkFailure, report.problem.status != .ended,
+      guard report.problem.effect.isNetworkFailure, !report.problem.hasEnded,
         report.during.end >= since - seen.coverage.retry(of: report.problem.reporter),
         let log = report.problem.culprit.flatMap({ seen.coverage.logs[$0] })
       else { return false }
@@ -64,12 +64,17 @@ private struct Census {
       [.killed, .shutdown, .fatalError].contains(end.reason)
     else { return nil }
     let running = members.filter { !ledger.holds(.down, about: $0) }
-    let areWatching = running.allSatisfy { member in
-      guard let log = seen.coverage.logs[member] else { return false }
-      return log.hasRoutineLines && !log.hasUnreadLines && seen.coverage.isNearEnd(log.last.time)
-        && log.last.time > left.during.begin + Thresholds.usualTimeout
-        && !seen.errors.hadLeader(member, in: (left.during.begin + Thresholds.jitter)...)
+    guard !running.isEmpty, running.allSatisfy({ showsNoLeader($0, since: left.during.begin) }) else {
+      return nil
     }
-    return areWatching && !running.isEmpty ? ([left] + running.flatMap(ledger.log), left.during.begin) : nil
+    return ([left] + running.flatMap(ledger.log), left.during.begin)
+  }
+
+  /// Whether a member's log would show a leader, goes on for longer than an election after a time, and shows none.
+  private func showsNoLeader(_ member: Party, since time: WallTime) -> Bool {
+    guard let log = seen.coverage.logs[member], log.hasRoutineLines, !log.hasUnreadLines else { return false }
+    let outlastsElection =
+      seen.coverage.isNearEnd(log.last.time) && log.last.time > time + Thresholds.usualTimeout
+    return outlastsElection && !seen.errors.hadLeader(member, in: (time + Thresholds.jitter)...)
   }
 }

@@ -81,16 +81,18 @@ extension Ledger {
 extension Observations {
   /// Whether a server started well after a time, and so may have restored the majority.
   fileprivate func hasStart(after time: WallTime) -> Bool {
-    evidence.processes.values.contains { $0.last?.start?.time ?? .distantPast > time + Thresholds.reaction }
+    evidence.processes.values.contains { ($0.last?.start?.time).isAfter(time + Thresholds.reaction) }
   }
 
   /// Whether a leader stepped down, and no log of any server shows a successor.
   fileprivate func isLastLeadership(_ claim: Claim) -> Bool {
-    guard let end = claim.fact as? ClusterHistory.LeadershipEnd else { return false }
+    guard let end = claim.fact as? ClusterHistory.LeadershipEnd, end.isReportedByLeader,
+      end.reason != .removed,
+      end.successor == nil
+    else { return false }
     let showsEveryLeader = evidence.hasAllLogs && history.unplacedLeaders.isEmpty
-    let isVacant =
-      end.successor == nil && history.finalOutage != nil && !coverage.isNearEnd(claim.during.begin)
-    return showsEveryLeader && isVacant && end.isReportedByLeader && end.reason != .removed
+    let isLongVacant = history.finalOutage != nil && !coverage.isNearEnd(claim.during.begin)
+    return showsEveryLeader && isLongVacant
   }
 
   /// Whether reports of no leader belong to the election of the current leader, or to the reporter's start.

@@ -7,9 +7,9 @@ extension Rule {
     for record in seen.group.servers {
       for milestone in record.milestones {
         guard let (candidate, asked, log) = milestone.candidacy(loggedBy: record.server),
-          let term = asked ?? milestone.term, let entry = log.term.value,
-          term >= requests[candidate]?.term ?? term
+          let term = asked ?? milestone.term, let entry = log.term.value
         else { continue }
+        if let known = requests[candidate], known.term > term { continue }
         requests[candidate] = (term, entry, milestone.stamp.position)
       }
     }

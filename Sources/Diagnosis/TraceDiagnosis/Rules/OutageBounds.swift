@@ -29,6 +29,7 @@ extension Observations {
     if logs.allSatisfy({ $0?.isComplete == true }) { return nil }
     // A leader that steps down or meets a higher term may have been without a quorum for long.
     let isDated = [.transfer, .shutdown, .fatalError, .killed].contains(end.reason)
-    return isDated && logs.allSatisfy { $0 != nil } && evidence.hasAllLogs ? doubt(about: end) : .timelyLines
+    guard isDated, evidence.hasAllLogs, logs.allSatisfy({ $0 != nil }) else { return .timelyLines }
+    return doubt(about: end)
   }
 }

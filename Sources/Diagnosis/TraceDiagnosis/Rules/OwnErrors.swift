@@ -3,10 +3,8 @@ import TraceCore
 extension Rule {
   /// An error about a server's own state holds for that server.
   static let ownErrors = Rule(name: "OwnErrors") { seen, ledger in
-    let reports = ledger.reports.filter {
-      [.stops, .excludes, .empty, .blocksWrites].contains($0.problem.effect) && $0.problem.level != .fatal
-        && $0.problem.cause != Cause.fatalError
-        && OwnErrors(seen: seen, ledger: ledger).isWorthShowing($0.problem)
+    let reports = ledger.reports.filter(\.problem.isAboutStateOfRunningServer).filter {
+      OwnErrors(seen: seen, ledger: ledger).isWorthShowing($0.problem)
     }
     let reasons = reports.filter { $0.problem.cause?.role == .reason && $0.problem.effect == .stops }
     let episodes = reports.filter { report in !reasons.contains(where: report.follows) }.episodes { report in
@@ -16,26 +14,9 @@ extension Rule {
     }
     for (key, own) in episodes where !OwnErrors(seen: seen, ledger: ledger).isReplayedAlarm(own) {
       let cause = ledger.concludeCause(of: own)
+      guard let kind = OwnErrors(seen: seen, ledger: ledger).kindOfEffect(key, own) else { continue }
       let isDown = key.party.map { ledger.holds(.down, about: $0) } == true
-      let extent = isDown && key.cause != Cause.memberRemoved ? min(own.extent, .open) : own.extent
-      var says = Proposition(
-        .failing, key.party.asList, duration: extent == .current ? nil : own.period.length)
-      if key.cause?.effect == .blocksWrites {
-        says.kind = .refusesWrites
-      } else if key.cause?.isFailedJoin == true {
-        says.kind = .cannotJoin
-      } else if key.cause == Cause.duplicateIdentity {
-        // Sound members log this about others.
-        continue
-      } else if key.party == nil
-        || own.allSatisfy({ $0.problem.reporter != key.party }) && key.cause != Cause.memberRemoved
-      {
-        continue
-      } else if key.cause == Cause.memberRemoved {
-        guard key.party.map({ !ledger.holds(.removed, about: $0) }) == true else { continue }
-        (says.kind, says.duration) = (.removed, nil)
-      }
-      if says.kind == .failing, !isDown, let party = key.party,
+      if kind == .failing, !isDown, let party = key.party,
         let stop = seen.lastingStopOfRaft(of: party, after: own.period)
       {
         let isAtEnd = seen.coverage.logs[party].map { seen.coverage.isNearEnd($0.last.time) } == true
@@ -47,8 +28,11 @@ extension Rule {
             party: party, kind: .stoppedRaft, lines: [stop]))
         continue
       }
+      let extent = isDown && key.cause != Cause.memberRemoved ? min(own.extent, .open) : own.extent
+      var says = Proposition(kind, key.party.asList)
+      if extent != .current, kind != .removed { says.duration = own.period.length }
       ledger.conclude(
-        says, during: Interval(own.period.begin, extent == .current ? seen.end : own.period.end), extent,
+        says, during: seen.period(of: own, lasting: extent), extent,
         from: [cause] + (extent == .current ? own.support : []))
     }
   }
@@ -56,15 +40,21 @@ extension Rule {
 
 extension Problem {
   /// Whether it cannot pass by itself, and no line shows that it has ended.
-  var isUnrepaired: Bool { cause?.isPermanent == true && status != .ended }
+  var isUnrepaired: Bool { cause?.isPermanent == true && !hasEnded }
+
+  /// Whether it is about a server's own state, and is not the error with which a process ended.
+  fileprivate var isAboutStateOfRunningServer: Bool {
+    guard !isFatal, cause != Cause.fatalError else { return false }
+    return [.stops, .excludes, .empty, .blocksWrites].contains(effect)
+  }
 }
 
 extension Report {
   /// Whether it says only what failed, while its server logged the reason in other lines.
   fileprivate func follows(_ reason: Report) -> Bool {
-    problem.cause?.role != .reason && problem.effect == .stops && problem.culprit == reason.problem.culprit
-      && during.begin >= reason.during.begin - Thresholds.reaction
-      && during.end <= reason.during.end + Thresholds.reaction
+    guard problem.effect == .stops, problem.cause?.role != .reason else { return false }
+    return problem.culprit == reason.problem.culprit
+      && reason.during.contains(during, slack: Thresholds.reaction)
   }
 }
 
@@ -88,37 +78,49 @@ private struct OwnErrors {
   let seen: Observations
   let ledger: Ledger
 
+  /// What the reports of one episode show about their server; nil if they show nothing new.
+  func kindOfEffect(_ key: Key, _ reports: [Report]) -> Proposition.Kind? {
+    if key.cause?.effect == .blocksWrites { return .refusesWrites }
+    if key.cause?.isFailedJoin == true { return .cannotJoin }
+    // Sound members log a duplicate identity about others.
+    guard key.cause != Cause.duplicateIdentity, let party = key.party else { return nil }
+    if key.cause == Cause.memberRemoved { return ledger.holds(.removed, about: party) ? nil : .removed }
+    return reports.contains { $0.problem.reporter == party } ? .failing : nil
+  }
+
   func isWorthShowing(_ problem: Problem) -> Bool {
-    let lacksLeader = problem.culprit.map { ledger.holds(.lacksLeader, about: $0) } == true
     switch problem.effect {
-    case .stops: return (problem.level > .routine || seen.incumbent == nil) && !isSurvived(problem)
-    case .excludes where problem.cause == Cause.memberRemoved: return problem.status != .ended
+    case .stops: (problem.level > .routine || seen.incumbent == nil) && !isSurvived(problem)
+    case .excludes where problem.cause == Cause.memberRemoved: !problem.hasEnded
     case .excludes where problem.cause == Cause.duplicateIdentity && problem.count >= Thresholds.repetitions:
-      return true
-    case .excludes where problem.isUnrepaired && problem.status == .ongoing: return true
-    case .empty
-    where ledger.all(.suffers).contains {
-      $0.says.cause == Cause.duplicateIdentity && $0.subject == problem.culprit
-    }:
-      // The lines may be those of either server.
-      return false
-    case .empty where hasJoined(problem): return false
-    case .excludes, .empty:
-      // Every server logs such lines while a new cluster forms, and need not log that it has found the leader.
-      guard problem.status != .ended,
-        problem.culprit.map({ !ledger.holds(.removed, about: $0) }) != false
-      else {
-        return false
-      }
-      if lacksLeader && (seen.incumbent == nil || problem.status == .ongoing) || !seen.showsLeaderOrFollower {
-        return true
-      }
-      let isRepeated = problem.status == .ongoing && problem.interval.length >= Thresholds.failure
-      let hasLeader = problem.culprit.flatMap(seen.record)?.segments.last?.leader != nil
-      return !hasLeader
-        && (isRepeated || problem.effect == .excludes && problem.status == .ongoing && seen.incumbent == nil)
-    default: return true
+      true
+    case .excludes where problem.isUnrepaired && problem.isOngoing: true
+    // The lines may be those of either server.
+    case .empty where isDuplicate(problem.culprit): false
+    case .empty where hasJoined(problem): false
+    case .excludes, .empty: outlastsFormation(problem)
+    default: true
     }
+  }
+
+  private func isDuplicate(_ party: Party?) -> Bool {
+    ledger.all(.suffers).contains { $0.says.cause == Cause.duplicateIdentity && $0.subject == party }
+  }
+
+  /// Whether an error keeps its server out of the cluster.
+  ///
+  /// Every server logs such lines while a new cluster forms, and need not log that it has found the leader.
+  private func outlastsFormation(_ problem: Problem) -> Bool {
+    guard !problem.hasEnded else { return false }
+    let isVacant = seen.incumbent == nil
+    if let party = problem.culprit {
+      if ledger.holds(.removed, about: party) { return false }
+      if ledger.holds(.lacksLeader, about: party), isVacant || problem.isOngoing { return true }
+    }
+    guard seen.showsLeaderOrFollower else { return true }
+    let hasLeader = problem.culprit.flatMap(seen.record)?.segments.last?.leader != nil
+    guard problem.isOngoing, !hasLeader else { return false }
+    return problem.interval.length >= Thresholds.failure || problem.effect == .excludes && isVacant
   }
 
   /// Whether a server that catches up applies an earlier alarm and its end again; the leader would log a new one too.
@@ -127,7 +129,8 @@ private struct OwnErrors {
       ledger.all(.refusesWrites).contains(where: { $0.during.end < reports.period.begin }),
       let leader = seen.leader(at: reports.period.begin).map(Party.server)
     else { return false }
-    return seen.coverage.logs[leader]?.last.time ?? .distantPast >= reports.period.begin
+    let lastLine = seen.coverage.logs[leader]?.last.time
+    return lastLine.isAtOrAfter(reports.period.begin)
       && !reports.contains { $0.problem.reporter == leader }
   }
 
@@ -140,11 +143,12 @@ private struct OwnErrors {
 
   /// Whether a server logged an error once or twice and went on with its work.
   private func isSurvived(_ problem: Problem) -> Bool {
-    guard problem.count < Thresholds.repetitions, problem.status != .ongoing,
+    guard problem.count < Thresholds.repetitions, !problem.isOngoing,
       problem.cause?.warnings.isEmpty == true,
       !ledger.has(.down, about: problem.reporter, during: problem.interval),
       !ledger.has(.leadershipEnded, about: problem.reporter, during: problem.interval)
     else { return false }
-    return seen.coverage.logs[problem.reporter]?.last.time ?? .distantPast > problem.interval.end
+    let lastLine = seen.coverage.logs[problem.reporter]?.last.time
+    return lastLine.isAfter(problem.interval.end)
   }
 }

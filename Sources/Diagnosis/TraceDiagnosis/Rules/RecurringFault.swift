@@ -11,7 +11,7 @@ extension Rule {
     let counted = Set(losses.flatMap(\.claims).map(\.id))
     let faults = ledger.all(.down, .unreachable).filter { !counted.contains($0.id) }
       .map { Occurrence(claims: [$0], during: $0.during, cause: ledger.cause(of: $0)?.says.cause) }
-      .filter { $0.cause != nil && $0.cause?.isRequestedStop != true }
+      .filter(\.isKnownFault)
     let searches = ledger.searchesForLeader
     for party in (faults + searches).map(\.party).uniqued where !ledger.holds(.removed, about: party) {
       // A server's own lines count its faults better than its peers' probes, which miss the short ones.
@@ -29,6 +29,9 @@ private struct Occurrence {
   var cause: Cause?
 
   var party: Party? { claims[0].subject }
+
+  /// Whether its cause is known, and is not a request to stop.
+  var isKnownFault: Bool { cause?.isRequestedStop == false }
 }
 
 extension [Occurrence] {
@@ -66,9 +69,10 @@ extension Ledger {
       else { return nil }
       let claims = [claim] + all(.unreachable, about: party, during: claim.during)
       let row = claims.lazy.compactMap { cause(of: $0)?.says.cause }.first
-      let hasStalled =
-        areInTurn && reason == .silent && row == Cause.noAnswer && seen.record(of: party) != nil
-      return Occurrence(claims: claims, during: claim.during, cause: hasStalled ? .paused : row)
+      var occurrence = Occurrence(claims: claims, during: claim.during, cause: row)
+      let fellSilent = reason == .silent && row == Cause.noAnswer
+      if fellSilent, areInTurn, seen.record(of: party) != nil { occurrence.cause = Cause.paused }
+      return occurrence
     }
   }
 
@@ -86,8 +90,9 @@ extension Ledger {
   /// The times at which a follower gave up a leader that reports a delay, even if that leader stayed in office.
   fileprivate func stalledLeaders(_ seen: Observations) -> [Occurrence] {
     let slow = reports.filter(\.problem.mayCostLeadership)
+    guard !slow.isEmpty else { return [] }
     return seen.group.servers.flatMap { record in
-      let segments = record.segments.suffix(slow.isEmpty ? 0 : Thresholds.detail)
+      let segments = record.segments.suffix(Thresholds.detail)
       return zip(segments, segments.dropFirst()).compactMap { before, after -> Occurrence? in
         guard let leader = before.leader, after.isCampaigning else { return nil }
         let during = Interval(
@@ -116,12 +121,18 @@ extension Ledger {
       return
     }
     let shown = most.flatMap(\.claims).compactMap { $0.kind == .reported ? $0 : cause(of: $0) }
+    let assumption: Assumption? =
+      switch kind {
+      case .keepsFailing where row == Cause.partition: .networkAtFault
+      case .keepsFailing: nil
+      default: .sameFault
+      }
     let common = conclude(
       Proposition(
         .suffers, most.compactMap(\.party).uniqued, others: shown.flatMap(\.says.others).uniqued, cause: row),
       during: period, .open,
       from: shown + most.flatMap(\.claims).compactMap(explanation) + (isAlone ? [effect] : []),
-      assuming: kind != .keepsFailing ? .sameFault : row == Cause.partition ? .networkAtFault : nil)
+      assuming: assumption)
     explain(effect, by: common)
   }
 }

@@ -41,9 +41,9 @@ extension Observations {
   /// Whether the timestamps of the parties that have logs can be compared.
   func areClocksRelated(_ parties: [Party]) -> Bool {
     let writers = Set(parties.filter { coverage.logs[$0] != nil })
-    return writers.count <= 1
-      || Set(writers.map(clock)).count == 1
-        && writers.allSatisfy { $0.server.flatMap { group.clocks[$0] }?.isGuess != true }
+    guard writers.count > 1 else { return true }
+    let isGuess = writers.compactMap(\.server).contains { group.clocks[$0]?.isGuess == true }
+    return !isGuess && Set(writers.map(clock)).count == 1
   }
 }
 

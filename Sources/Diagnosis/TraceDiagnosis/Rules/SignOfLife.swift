@@ -5,17 +5,15 @@ extension Rule {
   static let signOfLife = Rule(name: "SignOfLife") { seen, ledger in
     let leads = ledger.current(.leads).first
     let suspects = Set(
-      ledger.reports.filter {
-        $0.problem.effect.isAboutLink && $0.problem.status != .ended && $0.problem.effect != .closed
-      }
-      .filter { report in
-        // A server that is cut off fails to reach peers that are sound.
-        !ledger.holds(.cutOff, .unreachable, about: report.problem.reporter)
-      }.compactMap(\.problem.culprit))
+      ledger.reports.filter(\.problem.isUnrecoveredLinkFailure)
+        .filter { report in
+          // A server that is cut off fails to reach peers that are sound.
+          !ledger.holds(.cutOff, .unreachable, about: report.problem.reporter)
+        }.compactMap(\.problem.culprit))
     for claim in ledger.all(.logShows) {
       guard let party = claim.subject, let record = seen.record(of: party), !record.isFromDisk,
         let log = seen.coverage.logs[party], !ledger.holds(.down, about: party),
-        seen.evidence.processes[record.server]?.last.map({ $0.manner == nil || $0.isShownByPeers }) != false
+        seen.processes(of: party).suffix(1).allSatisfy(\.mayStillRun)
       else { continue }
       let (says, period) = (Proposition(.runs, [party]), Interval(log.last.time, seen.end))
       if log.isComplete || seen.seesAllLogs && seen.coverage.isNearEnd(log.last.time) {
@@ -27,10 +25,10 @@ extension Rule {
         ?? ledger.current(.lacksLeader).map(\.during.begin).min()
       let wouldLogElection =
         record.segments.last?.leader != nil && record.segments.last?.leader != leads?.subject?.server
-      let missedElection = wouldLogElection && election ?? .distantPast > log.last.time
+      let missedElection = wouldLogElection && election.isAfter(log.last.time)
       guard leads?.subject == party || seen.coverage.isNearEnd(log.last.time, within: Thresholds.silence),
         !missedElection, !suspects.contains(party),
-        log.hasRoutineLines || seen.errors.isEmpty && seen.seesErrors,
+        seen.wouldShowRoutineEvents(log),
         !ledger.holds(.unreachable, .cutOff, .removed, about: party)
       else { continue }
       let watcher = leads?.subject.flatMap { seen.coverage.logs[$0] }
@@ -39,4 +37,9 @@ extension Rule {
         assuming: watcher?.habits.logsLostFollowers == true ? .leaderWouldComplain : .quietIsNormal)
     }
   }
+}
+
+extension Problem {
+  /// Whether a link fails, and no line shows a recovery.
+  var isUnrecoveredLinkFailure: Bool { isFailedLink && !hasEnded }
 }

@@ -15,9 +15,7 @@ private struct VotersLeft {
 
   /// Adds each period in which the voters that were down left at most a bare majority.
   func addShortages(to ledger: inout Ledger) {
-    let downs = ledger.all(.down).filter {
-      $0.subject?.server != nil && ($0.during.length > .zero || $0.isCurrent)
-    }
+    let downs = ledger.all(.down).filter { $0.subject?.server != nil && $0.lasts(beyond: $0.during.begin) }
     guard !downs.isEmpty, seen.hasTimestamps else { return }
     let index = IntervalIndex(downs.indices) { downs[$0].during }
     let changes = seen.evidence.membership.changes.compactMap(\.at.time)
@@ -28,7 +26,7 @@ private struct VotersLeft {
     for time in times {
       let members = seen.voters(at: time) ?? []
       let absent = index.numbers(overlapping: Interval(at: time), slack: .zero).map { downs[$0] }.filter {
-        ($0.isCurrent || $0.during.end > time) && $0.subject?.server.map(members.contains) == true
+        $0.lasts(beyond: time) && $0.subject?.server.map(members.contains) == true
       }
       if let known = open {
         if known.downs.map(\.id) == absent.map(\.id), known.voters == members.count { continue }
@@ -90,9 +88,9 @@ private struct VotersLeft {
     let isRestLeaderless =
       suspects.count < majority && !rest.isEmpty && rest.allSatisfy(leaderless.compactMap(\.subject).contains)
     let lost = ledger.current(.unreachable).filter { claim in
-      leads?.subject.map(claim.says.others.contains)
-        ?? (isRestLeaderless && rest.allSatisfy(claim.says.others.contains))
-        || ledger.premises(of: claim).first?.says.cause?.effect == .refused
+      if ledger.premises(of: claim).first?.says.cause?.effect == .refused { return true }
+      if let leader = leads?.subject { return claim.says.others.contains(leader) }
+      return isRestLeaderless && rest.allSatisfy(claim.says.others.contains)
     }
     let blocking = members.count - majority + 1
     if leads == nil, !leaderless.isEmpty || each(down).count == members.count {
@@ -124,4 +122,9 @@ private struct VotersLeft {
       from: [leads, voters] + running,
       assuming: .leaderCommits)
   }
+}
+
+extension Claim {
+  /// Whether it still holds after a time that is not before its beginning.
+  fileprivate func lasts(beyond time: WallTime) -> Bool { isCurrent || during.end > time }
 }
