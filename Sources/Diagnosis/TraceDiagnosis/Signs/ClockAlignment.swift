@@ -34,10 +34,13 @@ package struct ClockAlignment {
 
   // MARK: - The events
 
+  /// Whether a further kind of event of a server can be kept.
+  private func hasCapacity(for server: ServerID) -> Bool {
+    events[server, default: [:]].count < Thresholds.clockKeys
+  }
+
   private mutating func add(_ key: Key, _ line: SourcePosition, of server: ServerID) {
-    guard let time = line.time,
-      events[server]?[key] != nil || events[server]?.count ?? 0 < Thresholds.clockKeys
-    else { return }
+    guard let time = line.time, events[server]?[key] != nil || hasCapacity(for: server) else { return }
     events[server, default: [:]][key, default: []].append(Line(time: time, position: line))
   }
 
@@ -81,7 +84,7 @@ package struct ClockAlignment {
 
   private mutating func add(_ track: ServerTrack, _ symbols: TraceSymbols) {
     let server = symbols.canonical(track.server)
-    guard events[server]?.count ?? 0 < Thresholds.clockKeys else { return }
+    guard hasCapacity(for: server) else { return }
     for failure in track.troubles.linkFailures where failure.symptom == .closed {
       if let peer = failure.peer {
         add(.departure(symbols.canonical(peer)), failure.first.position, of: server)
@@ -160,13 +163,12 @@ package struct ClockAlignment {
   private static func clocks(from relations: [ClockRelation]) -> HostClocks {
     var clocks: [ServerID: HostClocks.Clock] = [:]
     var doubtful: [ClockRelation] = []
-    for relation in relations.sorted(by: { ($0.isGuess ? 0 : 1, $0.score) > ($1.isGuess ? 0 : 1, $1.score) })
-    {
-      let lines = relation.lines
-      let first =
-        clocks[relation.first] ?? HostClocks.Clock(reference: relation.first, shift: .zero, lines: lines)
-      let second =
-        clocks[relation.second] ?? HostClocks.Clock(reference: relation.second, shift: .zero, lines: lines)
+    let ranked = relations.sorted { $0.score > $1.score }
+    for relation in ranked.filter({ !$0.isGuess }) + ranked.filter(\.isGuess) {
+      func clock(of server: ServerID) -> HostClocks.Clock {
+        clocks[server, default: HostClocks.Clock(reference: server, shift: .zero, lines: relation.lines)]
+      }
+      let (first, second) = (clock(of: relation.first), clock(of: relation.second))
       (clocks[relation.first], clocks[relation.second]) = (first, second)
       guard first.reference != second.reference else { continue }
       if relation.isGuess { doubtful.append(relation) }

@@ -33,6 +33,15 @@ struct ClockRelation {
     let isFromFirstStart: Bool
     /// Whether it began the cluster alone, so that it saw each other server arrive.
     let isFounder: Bool
+
+    /// Whether it logs an event as it happens: a connection, or, as the founder, the arrival of another server.
+    fileprivate func logsPromptly(_ key: Key, with other: Events) -> Bool {
+      switch key {
+      case .connection: true
+      case .arrival(let server): isFounder && server == other.server
+      default: false
+      }
+    }
   }
 
   private struct Pairing {
@@ -84,6 +93,11 @@ struct ClockRelation {
         ? zone : nil
     }
 
+    func isApart(from other: Candidate) -> Bool { (offset - other.offset).magnitude > Thresholds.reaction }
+
+    /// Whether it is a different offset that fits at least as well.
+    func rivals(_ other: Candidate) -> Bool { isApart(from: other) && score >= other.score }
+
     var hasVote: Bool { exact.contains { if case .vote = $0.key { true } else { false } } }
 
     /// Whether the lines are certainly about the same events: the first of their kind, or elections, which their terms identify.
@@ -111,35 +125,34 @@ struct ClockRelation {
   init?(_ first: Events, _ second: Events) {
     let pairings = Self.pairings(first, second)
     var tried: [Duration] = []
-    for pairing in pairings
-    where tried.last.map({ pairing.offset - $0 > Thresholds.coincidence / 2 }) ?? true {
+    for pairing in pairings {
+      if let last = tried.last, pairing.offset - last <= Thresholds.coincidence / 2 { continue }
       tried.append(pairing.offset)
     }
     let candidates = tried.map { Candidate(at: $0, among: pairings) }
-    let usual = candidates.filter { $0.zone != nil }.max { $0.score < $1.score }
-    let others = candidates.filter { $0.zone == nil && $0.isUnmistakable }
-    let unusual = others.max { ($0.score, $0.exact.count) < ($1.score, $1.exact.count) }
-    func isApart(_ a: Candidate, _ b: Candidate) -> Bool {
-      (a.offset - b.offset).magnitude > Thresholds.reaction
-    }
-    let best: Candidate
-    if let usual, !others.contains(where: { isApart($0, usual) && $0.score > usual.score }) {
-      best = usual
-    } else if let unusual, usual.map({ unusual.score > $0.score + 1 }) ?? true,
-      !others.contains(where: { isApart($0, unusual) && $0.score >= unusual.score })
-    {
-      best = unusual
-    } else {
-      return nil
-    }
+    guard let best = Self.best(of: candidates) else { return nil }
     (self.first, self.second, offset, score) = (
       first.server, second.server, best.zone ?? best.offset, best.score
     )
     let times = best.exact.map(\.first.time)
-    let hasRival = !best.isUnmistakable && candidates.contains { isApart($0, best) && $0.score >= best.score }
+    let hasRival = !best.isUnmistakable && candidates.contains { $0.rivals(best) }
     let isSingle = best.zone == nil && !(Interval(spanning: times)?.length).isOver(Thresholds.coincidence)
     isGuess = !best.hasVote && (hasRival || isSingle)
     lines = best.exact.prefix(1).flatMap { [$0.first.position, $0.second.position] }
+  }
+
+  /// The usual offset unless another fits better, or else an unusual one that fits clearly best.
+  private static func best(of candidates: [Candidate]) -> Candidate? {
+    let usual = candidates.filter { $0.zone != nil }.max { $0.score < $1.score }
+    let others = candidates.filter { $0.zone == nil && $0.isUnmistakable }
+    if let usual, !others.contains(where: { $0.isApart(from: usual) && $0.score > usual.score }) {
+      return usual
+    }
+    guard let unusual = others.max(by: { ($0.score, $0.exact.count) < ($1.score, $1.exact.count) }) else {
+      return nil
+    }
+    if let usual, unusual.score <= usual.score + 1 { return nil }
+    return others.contains { $0.rivals(unusual) } ? nil : unusual
   }
 
   /// In the order of their offsets.
@@ -148,22 +161,18 @@ struct ClockRelation {
     func isFirst(_ line: Line, of lines: [Line]) -> Bool {
       line.time - lines[0].time <= Thresholds.startup
     }
+    let areFromFirstStarts = first.isFromFirstStart && second.isFromFirstStart
     var pairings: [Pairing] = []
     for (key, lines) in first.lines {
       guard let others = second.lines[key] else { continue }
-      let isPrompt =
-        switch key {
-        case .connection: true
-        case .arrival(let server):
-          server == first.server && second.isFounder || server == second.server && first.isFounder
-        default: false
-        }
+      let isPrompt = first.logsPromptly(key, with: second) || second.logsPromptly(key, with: first)
+      let showsFirstEvent = isPrompt && areFromFirstStarts
       for other in others {
         pairings += lines.map { line in
           Pairing(
             key: key, first: line, second: other,
             offset: other.time - line.time,
-            isAboutFirstEvent: isPrompt && first.isFromFirstStart && second.isFromFirstStart
+            isAboutFirstEvent: showsFirstEvent
               && isFirst(line, of: lines)
               && isFirst(other, of: others))
         }

@@ -11,7 +11,9 @@ package struct ClusterErrors {
     _ files: [FileID: FileErrors], groups: [[Int]], of tracks: [ServerTrack], _ symbols: TraceSymbols
   ) {
     let lifetimes = Self.lifetimes(of: groups.map { tracks[$0[0]].group }, symbols)
-    func own(_ i: Int) -> [ServerTrack] { (lifetimes[i] ?? []).flatMap { groups[$0] }.map { tracks[$0] } }
+    func own(_ i: Int) -> [ServerTrack] {
+      lifetimes[i, default: []].flatMap { groups[$0] }.map { tracks[$0] }
+    }
     let servers = groups.indices.map { Set(own($0).map { symbols.canonical($0.server) }) }
     func weight(_ i: Int) -> (Int, Int, Int, Int) {
       let isMetadata = symbols[tracks[groups[i][0]].group].lowercased().contains("meta")
@@ -25,11 +27,8 @@ package struct ClusterErrors {
       for server in servers[i] where ofServers[server] == nil { ofServers[server] = main }
       for track in own(i) where ofFiles[symbols[track.file]] == nil { ofFiles[symbols[track.file]] = main }
       // A main group gets a situation even without errors if it comes from disks or from timestamped logs.
-      if main == i,
-        own(i).contains(where: { $0.isFromDisk || !$0.isComplete && $0.first?.time.isKnown == true })
-          || !files.isEmpty
-      {
-        for lifetime in lifetimes[i] ?? [] { errors[lifetime] = [] }
+      if main == i, !files.isEmpty || own(i).contains(where: \.isFromRealServer) {
+        for lifetime in lifetimes[i, default: []] { errors[lifetime] = [] }
       }
     }
     var starts: [Int: [String: [(place: Int, line: UInt32)]]] = [:]
@@ -80,4 +79,9 @@ package struct ClusterErrors {
 
   /// Nil if the group is not the main one of a cluster of real servers.
   package subscript(group: Int) -> [FileErrors]? { errors[group] }
+}
+
+extension ServerTrack {
+  /// Whether it comes from a disk or from a timestamped log, and not from a trace that omits no event.
+  fileprivate var isFromRealServer: Bool { isFromDisk || !isComplete && first?.time.isKnown == true }
 }

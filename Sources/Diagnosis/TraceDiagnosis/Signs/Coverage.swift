@@ -49,7 +49,7 @@ struct Coverage {
     func add(_ line: ErrorGroup.Line?, of writer: Party) {
       guard let line else { return }
       lines.append(
-        (writer, line.time.map { $0 + (writer.server.map(evidence.clock.shift) ?? .zero) }, line.position))
+        (writer, evidence.clock.commonTime(of: line, loggedBy: writer), line.position))
     }
     for record in evidence.group.servers {
       for stamp in [record.first, record.segments.last?.lastAlive, evidence.lastLines[record.server]?.stamp] {
@@ -67,8 +67,9 @@ struct Coverage {
       guard let name = file.first?.position.file, !isReplaced, case let writers = directory.writers(of: name),
         writers.count <= 1
       else { continue }
-      add(file.first, of: writers.first.map(Party.server) ?? .file(name))
-      add(file.last, of: writers.first.map(Party.server) ?? .file(name))
+      let writer = writers.first.map(Party.server) ?? .file(name)
+      add(file.first, of: writer)
+      add(file.last, of: writer)
     }
     let dated = lines.compactMap { line in line.time.map { (line.writer, Mark(time: $0, line: line.line)) } }
     var ends = dated.map(\.1.time)
@@ -119,4 +120,12 @@ struct Coverage {
 
   /// The longest pause between a server's reports of a lasting failure.
   func retry(of reporter: Party) -> Duration { logs[reporter]?.habits.retry ?? Thresholds.retry }
+}
+
+extension CommonClock {
+  /// The time of a line on the common clock; a log that names no server keeps its own time.
+  func commonTime(of line: ErrorGroup.Line, loggedBy writer: Party) -> WallTime? {
+    guard let time = line.time, let server = writer.server else { return line.time }
+    return time + shift(of: server)
+  }
 }

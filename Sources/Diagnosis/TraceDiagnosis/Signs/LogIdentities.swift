@@ -54,11 +54,16 @@ package struct LogIdentities {
     let byPath = Dictionary(grouping: tracks) { symbols[$0.file] }
     for (file, errors) in files.sorted(by: { $0.key < $1.key })
     where (files.count > 1 || errors.host != nil) && !symbols.filesOfSeveralSources.contains(file) {
-      joinAcrossRestart(byPath[symbols[file]] ?? [], errors)
+      joinAcrossRestart(byPath[symbols[file], default: []], errors)
     }
     matchFailedPeers(tracks, byPath, files)
     joinLeaders(tracks, byPath, files)
     presumed = Set(presumed.map(symbols.canonical))
+  }
+
+  /// Whether a server has only the name of its file, and no guess has named it.
+  private func isUnidentified(_ server: ServerID) -> Bool {
+    symbols.isNamedByFile(server) && !symbols.isNamedByGuess(server)
   }
 
   /// A leader that other logs call exactly like a log's host or file is the server of that log.
@@ -75,7 +80,7 @@ package struct LogIdentities {
         let stem = symbols[file].split(separator: "/").last?.prefix { $0 != "." }
         return errors.host == symbols[leader] || stem == symbols[leader][...]
       }
-      let own = namesakes.keys.flatMap { byPath[symbols[$0]] ?? [] }
+      let own = namesakes.keys.flatMap { byPath[symbols[$0], default: []] }
       let servers = own.map { symbols.canonical($0.server) }.uniqued
       // A start line would have given the server's name.
       guard servers.count == 1, !leaders(own).contains(leader),
@@ -100,14 +105,14 @@ package struct LogIdentities {
   /// The lines before a log's first start are those of the server that then starts with stored state.
   private func joinAcrossRestart(_ tracks: [ServerTrack], _ errors: FileErrors) {
     let servers = tracks.map { symbols.canonical($0.server) }.uniqued
-    guard servers.count == 2, symbols.isNamedByFile(servers[0]), !symbols.isNamedByGuess(servers[0]),
+    guard servers.count == 2, isUnidentified(servers[0]),
       !symbols.isNamedByFile(servers[1]),
       !errors.groups.contains(where: { $0.match?.cause.effect == .empty }),
       let named = tracks.first(where: { symbols.canonical($0.server) == servers[1] }),
       case .start(let state)? = named.milestones.first(where: \.isStart)?.kind,
       state.currentTerm != .known(.zero), state.lastLogIndex != .known(.zero),
       let start = named.first?.time.value,
-      tracks[0].last?.time.value ?? errors.first?.time ?? .distantFuture <= start
+      (tracks[0].last?.time.value ?? errors.first?.time).isAtOrBefore(start)
     else { return }
     symbols.unite(servers[0], servers[1])
   }
@@ -146,7 +151,7 @@ package struct LogIdentities {
     peers = strangers.map { server in
       Peer(
         server: server, hosts: Set(PeerDirectory.hosts(of: server, in: errors, symbols)),
-        failures: failures[server] ?? [],
+        failures: failures[server, default: []],
         reporters: Set(zip(logs, mentions).filter { $0.1.contains(server) }.map(\.0.server)))
     }
   }
@@ -156,7 +161,7 @@ package struct LogIdentities {
     let pairs = logs.flatMap { log in
       peers.filter { !$0.reporters.contains(log.server) && fits(log, $0) }.map { (log: log, peer: $0) }
     }
-    for (log, peer) in pairs where symbols.isNamedByFile(log.server) && !symbols.isNamedByGuess(log.server) {
+    for (log, peer) in pairs where isUnidentified(log.server) {
       guard pairs.count(where: { $0.log.server == log.server || $0.peer.server == peer.server }) == 1 else {
         continue
       }
@@ -201,8 +206,8 @@ package struct LogIdentities {
     let losses = peer.failures.filter { $0.symptom == .closed }.compactMap(\.first.time.value)
     let exits = log.exits.sorted()
     return losses.contains { loss in
-      exits[exits.partitioningIndex { $0 >= loss - Thresholds.reaction }...].first
-        .map { $0 <= loss + Thresholds.reaction } == true
+      exits[exits.partitioningIndex { $0 >= loss - Thresholds.reaction }...].first.isAtOrBefore(
+        loss + Thresholds.reaction)
     }
   }
 
@@ -211,11 +216,10 @@ package struct LogIdentities {
     let others = logs.filter { $0.server != log.server }
     guard peer.reporters.count > 1, others.allSatisfy({ peer.reporters.contains($0.server) }),
       let last = log.lastTime,
-      others.flatMap(\.files).contains(where: { $0.first?.time ?? .distantFuture <= last })
+      others.flatMap(\.files).contains(where: { ($0.first?.time).isAtOrBefore(last) })
     else { return false }
+    let refusals = peer.failures.filter { $0.symptom == .refused }
     return !log.exits.isEmpty
-      || peer.failures.allSatisfy {
-        $0.symptom != .refused || $0.first.time.value ?? .distantPast >= last - Thresholds.reaction
-      }
+      || refusals.allSatisfy { $0.first.time.value.isAtOrAfter(last - Thresholds.reaction) }
   }
 }

@@ -6,7 +6,7 @@ struct Noise {
 
   func contains(_ problem: Problem) -> Bool {
     if isFromUnknownProcess(problem) || isCausedByEarlierSession(problem) { return true }
-    guard problem.level != .fatal, problem.cause != Cause.memberRemoved else { return false }
+    guard !problem.isFatal, problem.cause != Cause.memberRemoved else { return false }
     if problem.cause?.measure == .request, isDuringDefragmentation(problem) { return true }
     if problem.isUnrepaired { return involvesFormerMember(problem) }
     if problem.cause == nil {
@@ -25,8 +25,8 @@ struct Noise {
   func contains(fact: any Fact) -> Bool {
     guard let first = fact.lines.first, let last = fact.lines.last else { return false }
     let record = fact.subject.flatMap(seen.group.history)
-    return record.map { awaitsPeers($0, from: first, to: last) } == true
-      || endsWithCluster(record, from: first)
+    if let record, awaitsPeers(record, from: first, to: last) { return true }
+    return endsWithCluster(record, from: first)
   }
 
   /// A server's signs without its noise.
@@ -35,7 +35,7 @@ struct Noise {
   func removed(from signs: [Sign], of record: ServerRecord, like problems: [Problem]) -> [Sign] {
     let start = seen.evidence.processes[record.server]?.first?.start?.stamp
     return signs.filter { sign in
-      if sign.trouble == .leaderUnknown || sign.trouble == .noVoters || sign.symptom == .closed,
+      if sign.mayAwaitPeers,
         (start?.duration(to: sign.last)).isAtMost(Thresholds.retry),
         awaitsPeers(record, from: sign.first.position, to: sign.last.position)
       {
@@ -43,13 +43,17 @@ struct Noise {
       }
       guard sign.trouble == .peerUnreachable else { return true }
       let (begin, end) = (seen.time(sign.first, of: record.server), seen.time(sign.last, of: record.server))
-      return sign.symptom != .harmless
-        && seen.departures[record.server]?.explain(sign.symptom, during: sign.period) != true
-        && !problems.contains {
-          $0.effect.isAboutLink && $0.culprit?.server == sign.peer
-            && begin >= $0.interval.begin - Thresholds.jitter
-            && end <= $0.interval.end + Thresholds.jitter
-        }
+      if sign.symptom == .harmless { return false }
+      if let departures = seen.departures[record.server],
+        departures.explain(sign.symptom, during: sign.period)
+      {
+        return false
+      }
+      return !problems.contains { noise in
+        guard noise.effect.isAboutLink, noise.culprit?.server == sign.peer else { return false }
+        return begin >= noise.interval.begin - Thresholds.jitter
+          && end <= noise.interval.end + Thresholds.jitter
+      }
     }
   }
 
@@ -72,8 +76,7 @@ struct Noise {
     let processes = seen.processes(of: problem.reporter)
     return processes.contains { process in
       guard let start = process.start, let time = start.time, start.stamp.position.file == line.file,
-        problem.interval.begin >= time - Thresholds.startup,
-        problem.interval.end <= time + Thresholds.startup
+        problem.lies(between: time - Thresholds.startup, and: time + Thresholds.startup)
       else { return false }
       let startup = Interval(time, min(time + Thresholds.settling, process.ended?.time ?? .distantFuture))
       guard line < start.stamp.position else {
@@ -81,8 +84,9 @@ struct Noise {
           && seen.errors.hadLeader(problem.reporter, in: startup.begin...startup.end)
       }
       // The last words of the previous process may be as close to the start.
-      return !processes.contains {
-        $0.start?.time != time && $0.ended?.time.map { $0 >= problem.interval.begin && $0 <= time } == true
+      return !processes.contains { other in
+        guard other.start?.time != time, let end = other.ended?.time else { return false }
+        return end >= problem.interval.begin && end <= time
       }
     }
   }
@@ -98,10 +102,9 @@ struct Noise {
     let joined = record.segments.first { $0.leader != nil }?.begin.position
     if let joined, joined.file == last.file, last <= joined {
       // A follower need not name its leader, so it may have had one since the first election.
-      guard let founded, record.clusterBegin(before: .zero)?.time.value ?? .distantFuture < founded else {
-        return true
-      }
-      return first.time ?? .distantPast <= founded
+      let begin = record.clusterBegin(before: .zero)?.time.value
+      guard let founded, begin.isBefore(founded) else { return true }
+      return !first.time.isAfter(founded)
     }
     guard let founded, let end = last.time else { return false }
     return first <= joined ?? first && end - founded <= Thresholds.step
@@ -109,7 +112,7 @@ struct Noise {
 
   /// Whether a process that never named itself failed long before the end; it may have been any of the named servers.
   private func isFromUnknownProcess(_ problem: Problem) -> Bool {
-    guard case .file = problem.reporter, problem.level == .fatal, !seen.group.servers.isEmpty else {
+    guard case .file = problem.reporter, problem.isFatal, !seen.group.servers.isEmpty else {
       return false
     }
     return !seen.coverage.isNearEnd(problem.interval.end, within: Thresholds.silence)
@@ -117,17 +120,17 @@ struct Noise {
 
   /// Whether a restarted server was taken for a duplicate only until the session of its earlier process expired.
   private func isCausedByEarlierSession(_ problem: Problem) -> Bool {
-    guard problem.cause == Cause.duplicateIdentity, problem.status == .ended, problem.level != .fatal else {
+    guard problem.cause == Cause.duplicateIdentity, problem.hasEnded, !problem.isFatal else {
       return false
     }
     return seen.startTimes(of: problem.reporter).contains {
-      problem.interval.begin >= $0 - Thresholds.startup && problem.interval.end <= $0 + Thresholds.pause
+      problem.lies(between: $0 - Thresholds.startup, and: $0 + Thresholds.pause)
     }
   }
 
   /// Whether a link failed only until its peer was started for the first time, or joined.
   private func isDuringStartup(_ problem: Problem) -> Bool {
-    guard problem.status != .ongoing else { return false }
+    guard !problem.isOngoing else { return false }
     // Without the peer's log, the reporter's own start is used instead.
     let peer = problem.culprit.flatMap(seen.record)
     guard let record = peer ?? seen.record(of: problem.reporter),
@@ -136,11 +139,12 @@ struct Noise {
     let joined = record.segments.first { $0.leader != nil }.map { seen.time($0.begin, of: record.server) }
     if peer != nil {
       let ready = problem.effect == .refused ? max(start, joined ?? start) : start
-      return problem.status == .ended && problem.interval.begin <= ready + Thresholds.jitter
+      return problem.hasEnded && problem.interval.begin <= ready + Thresholds.jitter
     }
-    let isEarly = problem.interval.begin <= min(joined ?? .distantFuture, start + Thresholds.startup)
-    return isEarly && problem.interval.end - (joined ?? start) <= Thresholds.startup + Thresholds.staleReport
-      && (joined != nil || problem.status == .ended)
+    guard problem.interval.begin <= start + Thresholds.startup else { return false }
+    let allowance = Thresholds.startup + Thresholds.staleReport
+    guard let joined else { return problem.hasEnded && problem.interval.end - start <= allowance }
+    return problem.interval.begin <= joined && problem.interval.end - joined <= allowance
   }
 
   /// Whether a server without stored state was refused only until it joined or first connected, which needs no second clock.
@@ -151,7 +155,7 @@ struct Noise {
       let empty = errors.problems.first(where: { $0.effect == .empty && $0.reporter == reporter })
     else { return false }
     let contact = problem.culprit.map(errors.contacts)?.first { $0.line.file == line.file }
-    if let contact, empty.lines[0] < line, line < contact.line, problem.status != .ongoing { return true }
+    if let contact, empty.lines[0] < line, line < contact.line, !problem.isOngoing { return true }
     return problem.culprit.flatMap(seen.record) == nil
       && !errors.hadLeader(reporter, in: ..<problem.interval.end)
       && errors.hadLeader(reporter, in: problem.interval.end...)
@@ -179,10 +183,20 @@ struct Noise {
   /// Whether a link failed only after one of its ends had been removed from the cluster.
   private func involvesFormerMember(_ problem: Problem) -> Bool {
     [problem.reporter.server, problem.culprit?.server].contains { server in
-      guard let server, seen.evidence.membership.isRemoved(server), !seen.group.symbols.isDoubtful(server),
-        let removal = seen.evidence.membership.changes.last(where: { $0.change.server == server })
-      else { return false }
+      guard let server, let removal = seen.certainRemoval(of: server) else { return false }
       return problem.interval.begin >= seen.time(removal.at) - Thresholds.reaction
     }
+  }
+}
+
+extension Sign {
+  /// Whether a new server logs it while its peers are not up yet: no leader, no voters, or a closed connection.
+  fileprivate var mayAwaitPeers: Bool { [.leaderUnknown, .noVoters].contains(trouble) || symptom == .closed }
+}
+
+extension Problem {
+  /// Whether its first line is not before one time, and its last line is not after another.
+  fileprivate func lies(between begin: WallTime, and end: WallTime) -> Bool {
+    interval.begin >= begin && interval.end <= end
   }
 }

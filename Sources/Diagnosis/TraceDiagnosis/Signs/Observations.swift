@@ -45,8 +45,9 @@ final class Observations {
     for exit in files.flatMap(\.exits).sorted(by: { $0.latestTime < $1.latestTime }) where !isReplaced {
       let named = exit.server.map(group.symbols.canonical)
       let writers =
-        named.flatMap { coverage.logs[.server($0)] == nil ? nil : [$0] }
-        ?? directory.writers(of: exit.position.file)
+        if let named, coverage.logs[.server(named)] != nil { [named] } else {
+          directory.writers(of: exit.position.file)
+        }
       guard writers.count <= 1 else { continue }
       let turned = exit.relocated(LineNumbers(symbols: group.symbols).turned)
       exits[writers.first.map(Party.server) ?? .file(exit.position.file), default: []].append(turned)
@@ -79,9 +80,9 @@ final class Observations {
   /// A disk does not record how a process ended.
   var detailedProcesses: [(server: ServerID, process: ServerProcess, next: ServerProcess?)] {
     group.servers.filter { !$0.isFromDisk }.flatMap { record in
-      let all = evidence.processes[record.server] ?? []
+      let all = processes(of: .server(record.server))
       return all.indices.suffix(Thresholds.detail).map {
-        (server: record.server, process: all[$0], next: $0 + 1 < all.count ? all[$0 + 1] : nil)
+        (server: record.server, process: all[$0], next: all.dropFirst($0 + 1).first)
       }
     }
   }
@@ -89,10 +90,15 @@ final class Observations {
   /// The server that held the latest leadership at a time, unless that had ended.
   func leader(at time: WallTime) -> ServerID? {
     let place = history.leaderships.partitioningIndex { self.time($0.start) > time } - 1
-    guard place >= 0, history.leaderships[place].end?.moment.commonLatest ?? .distantFuture > time else {
-      return nil
-    }
+    guard place >= 0, !history.leaderships[place].hasCertainlyEnded(by: time) else { return nil }
     return history.leaderships[place].leader
+  }
+
+  /// The change that removed a server, if it is no longer a member.
+  func certainRemoval(of server: ServerID) -> (change: ClusterHistory.MembershipChange, at: Sighting)? {
+    // A host that rejoined under a new ID is ambiguous, and its later lines may be those of the new member.
+    guard evidence.membership.isRemoved(server), !group.symbols.isDoubtful(server) else { return nil }
+    return evidence.membership.changes.last { $0.change.server == server }
   }
 
   // MARK: - Observed claims
@@ -110,7 +116,7 @@ final class Observations {
     for problem in errors.problems where !problem.isNoise {
       ledger.observe(
         Proposition(.reported, problem.culprit.asList, others: [problem.reporter], cause: problem.cause),
-        during: problem.interval, problem.status == .ended ? .ended : .open, lines: problem.lines,
+        during: problem.interval, problem.hasEnded ? .ended : .open, lines: problem.lines,
         fact: problem)
     }
     ledger.omittedCount = evidence.processes.values.reduce(
@@ -130,16 +136,17 @@ final class Observations {
   }
 
   private func enterRemovals(into ledger: inout Ledger) {
-    // A host that rejoined under a new ID is ambiguous, and its later lines may be those of the new member.
-    for server in group.participants
-    where evidence.membership.isRemoved(server) && !group.symbols.isDoubtful(server) {
-      guard let (change, at) = evidence.membership.changes.last(where: { $0.change.server == server }) else {
-        continue
-      }
+    for server in group.participants {
+      guard let (change, at) = certainRemoval(of: server) else { continue }
       ledger.observe(
         Proposition(.removed, [.server(server)]), during: Interval(time(at), end), .current,
         lines: change.lines,
         fact: change)
     }
   }
+}
+
+extension ClusterHistory.Leadership {
+  /// Whether lines show that it was over at a time on the common clock.
+  func hasCertainlyEnded(by time: WallTime) -> Bool { end?.moment.commonLatest ?? .distantFuture <= time }
 }

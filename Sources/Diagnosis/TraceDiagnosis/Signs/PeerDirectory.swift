@@ -47,14 +47,7 @@ struct PeerDirectory {
       addresses.compactMap(Self.port) + programs.flatMap(\.peerPorts))
     var hosts: [String: Set<ServerID>] = [:]
     for server in members {
-      // A file's name counts only if another log calls a peer exactly so.
-      let isCalled =
-        symbols.isNamedByFile(server)
-        && errors.contains {
-          $0.address == symbols.displayName(server) && $0.server.map(symbols.canonical) != server
-        }
-      let display = symbols.isNamedByFile(server) && !isCalled ? [] : [symbols.displayName(server)]
-      for name in symbols.everyName(of: server) + display {
+      for name in Self.names(of: server, in: errors, symbols) {
         servers[name] = server
         hosts[Self.host(of: name), default: []].insert(server)
         if Self.isIP(Self.host(of: name)), !Self.isLoopback(name) { hasRemoteAddress = true }
@@ -67,14 +60,23 @@ struct PeerDirectory {
     for error in errors {
       guard let address = error.address,
         case let named = named(in: error, besides: reporter(of: error).server),
-        named.count == 1, error.match?.cause.effect.isAboutLink == true
+        named.count == 1, error.showsLinkError
       else { continue }
       hosts[Self.host(of: address), default: []].insert(named[0])
     }
     for (host, owners) in hosts where servers[host] == nil {
       servers[host] = owners.count == 1 ? owners.first : .some(nil)
     }
-    joinStrangers(errors.filter { $0.match?.cause.effect.isAboutLink == true && !isAboutOtherService($0) })
+    joinStrangers(errors.filter { $0.showsLinkError && !isAboutOtherService($0) })
+  }
+
+  /// The names by which errors may call a server; a file's name counts only if another log calls a peer exactly so.
+  private static func names(of server: ServerID, in errors: [ErrorGroup], _ symbols: TraceSymbols) -> [String]
+  {
+    let (names, display) = (symbols.everyName(of: server), symbols.displayName(server))
+    guard symbols.isNamedByFile(server) else { return names + [display] }
+    let isCalled = errors.contains { $0.address == display && $0.server.map(symbols.canonical) != server }
+    return isCalled ? names + [display] : names
   }
 
   /// Gives one name to a peer that some lines call by its ID, and others by its address with or without a port.
@@ -83,18 +85,18 @@ struct PeerDirectory {
     for address in addresses.filter({ $0.contains(":") }) + addresses where !Self.isOwnHost(address) {
       if strangers[Self.host(of: address)] == nil { strangers[Self.host(of: address)] = address }
     }
-    let identities = Set(addresses.filter { !$0.contains(".") && !$0.contains(":") })
+    let identities = Set(addresses.filter(Self.isBareID))
     for error in errors {
       guard let address = error.address, !identities.contains(address),
         case let named = error.names.filter(identities.contains),
         named.count == 1
       else { continue }
-      strangers[named[0]] = strangers[Self.host(of: address)] ?? address
+      strangers[named[0]] = strangers[Self.host(of: address), default: address]
     }
   }
 
   /// The servers whose lines a file holds.
-  func writers(of file: FileID) -> [ServerID] { serversOfFiles[symbols[file]] ?? [] }
+  func writers(of file: FileID) -> [ServerID] { serversOfFiles[symbols[file], default: []] }
 
   func reporter(of error: ErrorGroup) -> Party {
     if let server = error.server.map(symbols.canonical) { return .server(server) }
@@ -108,12 +110,10 @@ struct PeerDirectory {
     if isAboutOtherService(error) { return error.address.map(Party.address) }
     let own = reporter(of: error).server
     let byAddress = error.address.flatMap(server(named:))
-    if let server = byAddress == own
-      ? named(in: error, besides: own).first : byAddress ?? named(in: error, besides: own).first
-    {
-      return .server(server)
-    }
-    return byAddress == nil ? error.address.map { .address(strangers[Self.host(of: $0)] ?? $0) } : nil
+    if let byAddress, byAddress != own { return .server(byAddress) }
+    if let server = named(in: error, besides: own).first { return .server(server) }
+    guard byAddress == nil, let address = error.address else { return nil }
+    return .address(strangers[Self.host(of: address), default: address])
   }
 
   /// The first server that an error names, which may be its reporter, or an Erlang node that is not known otherwise.
@@ -125,9 +125,9 @@ struct PeerDirectory {
   /// Whether something shows that a link's other end is a peer: its name, its port, or the words of the error.
   func isWithinCluster(_ error: ErrorGroup, peer: Party?) -> Bool {
     guard !error.text.contains("client endpoint") else { return false }
-    return peer?.server != nil || Self.isAboutCluster(error)
-      || error.match?.cause.effect.isNetworkFailure == true
-        && error.address.flatMap(Self.port).map(peerPorts.contains) == true
+    if peer?.server != nil || Self.isAboutCluster(error) { return true }
+    guard error.showsNetworkFailure, let port = error.address.flatMap(Self.port) else { return false }
+    return peerPorts.contains(port)
   }
 
   private static func isAboutCluster(_ error: ErrorGroup) -> Bool {
@@ -138,7 +138,7 @@ struct PeerDirectory {
 
   /// Whether an attempt to connect failed at a port that no peer uses, even if a server runs on that host.
   private func isAboutOtherService(_ error: ErrorGroup) -> Bool {
-    guard let effect = error.match?.cause.effect, effect == .refused || effect == .silent,
+    guard let effect = error.match?.cause.effect, [.refused, .silent].contains(effect),
       let port = error.address.flatMap(Self.port)
     else { return false }
     return !peerPorts.contains(port) && !error.names.contains { servers[$0] != nil }
@@ -148,7 +148,7 @@ struct PeerDirectory {
   static func hosts(of server: ServerID, in errors: [ErrorGroup], _ symbols: TraceSymbols) -> [String] {
     let names = symbols.everyName(of: server)
     let naming = errors.filter {
-      $0.match?.cause.effect.isNetworkFailure == true && $0.server.map(symbols.canonical) != server
+      $0.showsNetworkFailure && $0.server.map(symbols.canonical) != server
         && $0.names.contains(where: names.contains)
     }
     return (names + naming.compactMap(\.address)).compactMap(remoteHost).uniqued
@@ -156,12 +156,15 @@ struct PeerDirectory {
 
   /// The host of `host:port`; nil for another name, and if only the port tells servers apart.
   static func remoteHost(of address: String) -> String? {
-    port(of: address) == nil || isOwnHost(address) ? nil : host(of: address)
+    guard port(of: address) != nil, !isOwnHost(address) else { return nil }
+    return host(of: address)
   }
 
   private static func port(of address: String) -> String? {
-    let parts = (address.split(separator: "/").last ?? "").split(separator: ":")
-    return parts.count == 2 && UInt16(parts[1]) != nil ? String(parts[1]) : nil
+    guard let parts = address.split(separator: "/").last?.split(separator: ":"), parts.count == 2,
+      UInt16(parts[1]) != nil
+    else { return nil }
+    return String(parts[1])
   }
 
   /// Whether an address leads to the reporter's own host, although other servers have addresses that do not.
@@ -181,6 +184,9 @@ struct PeerDirectory {
     return String(rest.prefix { $0 != ":" })
   }
 
+  /// Whether an address has neither a domain nor a port, so that it may be a peer's ID.
+  static func isBareID(_ address: String) -> Bool { !address.contains(".") && !address.contains(":") }
+
   static func isIP(_ host: String) -> Bool {
     host.split(separator: ".").count == 4 && host.allSatisfy { $0.isNumber || $0 == "." }
   }
@@ -194,4 +200,9 @@ struct PeerDirectory {
     let host = host(of: name)
     return host == "localhost" || host.hasPrefix("127.") && isIP(host)
   }
+}
+
+extension ErrorGroup {
+  fileprivate var showsLinkError: Bool { match?.cause.effect.isAboutLink == true }
+  fileprivate var showsNetworkFailure: Bool { match?.cause.effect.isNetworkFailure == true }
 }

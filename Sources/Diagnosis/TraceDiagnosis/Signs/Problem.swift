@@ -61,7 +61,7 @@ package struct Problem: Hashable, Sendable {
     if other.interval.end >= interval.end { lines = [lines[0], other.lines[other.lines.count - 1]].uniqued }
     longestPause = max(longestPause, other.longestPause, other.interval.begin - interval.end)
     isContinuous = isContinuous && other.isContinuous
-    let takesText = other.level == .fatal && level < .fatal
+    let takesText = other.isFatal && level < .fatal
     isUniform = isUniform && other.isUniform && Self.form(of: text) == Self.form(of: other.text)
     (count, level, interval) = (count + other.count, max(level, other.level), interval.union(other.interval))
     if takesText { (text, hasEarlierText, lines[0]) = (other.text, other.hasEarlierText, other.lines[0]) }
@@ -96,4 +96,16 @@ extension Problem {
 
   /// Whether a party logged it as its process ended.
   func isFatal(for party: Party) -> Bool { isFatal && reporter == party }
+
+  /// Whether a process ended with it, and for a cause.
+  func isFatal(becauseOf cause: Cause?) -> Bool { isFatal && self.cause == cause }
+
+  /// Whether its culprit is known, and is one of some parties.
+  func hasCulprit(among parties: [Party]) -> Bool { culprit.map(parties.contains) == true }
+
+  /// Whether it holds until a line ends it, as an alarm does.
+  var hasLatchedCause: Bool { cause?.isLatched == true }
+
+  /// Whether it shows only what a missing leader brings about, and no line shows a recovery.
+  var isOpenSymptom: Bool { [.noLeader, .symptom].contains(effect) && !hasEnded }
 }

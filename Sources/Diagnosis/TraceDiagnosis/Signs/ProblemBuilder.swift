@@ -56,7 +56,7 @@ struct ProblemBuilder {
     var bursts: [Key: [Problem]] = [:]
     var keys: [Key] = []
     let troubles = SignKinds.troubles(ofWordings: errors, in: evidence.group)
-    for error in errors where error.match?.side != .ending && error.match?.cause.isProblem != false {
+    for error in errors where !error.isMark {
       let trouble = troubles[Problem.form(of: error.text)]
       let parts = error.bursts.map { problem($0, of: error, mappedTo: trouble) }
       wordings += Self.whole(parts, of: error).asList
@@ -83,7 +83,7 @@ struct ProblemBuilder {
       signsOfRecovery +=
         Self.whole(error.bursts.map { problem($0, of: error, mappedTo: nil) }, of: error).asList
     }
-    problems = keys.flatMap { fold(bursts[$0] ?? []) }.sorted { $0.interval.begin < $1.interval.begin }
+    problems = keys.flatMap { fold(bursts[$0, default: []]) }.sorted { $0.interval.begin < $1.interval.begin }
   }
 
   /// Marks the noise, and sums the errors without a cause by their reporters and wordings.
@@ -100,7 +100,7 @@ struct ProblemBuilder {
 
   /// The lines of other servers that show a party running and answering, in order.
   func contacts(with party: Party) -> [Coverage.Mark] {
-    (connections[Self.withoutPort(party)] ?? []).sorted { $0.time < $1.time }
+    connections[Self.withoutPort(party), default: []].sorted { $0.time < $1.time }
   }
 
   /// The first line of a party's next process after a time, if that line comes before the start of Raft.
@@ -132,9 +132,8 @@ struct ProblemBuilder {
   private func time(of line: ErrorGroup.Line, _ reporter: Party) -> WallTime {
     if let time = exitTimes[line.position] { return time }
     // A line has no time only if it precedes the first timestamp of its log.
-    return line.time.map { $0 + (reporter.server.map(evidence.clock.shift) ?? .zero) } ?? coverage.logs[
-      reporter]?.first
-      .time ?? end
+    return evidence.clock.commonTime(of: line, loggedBy: reporter) ?? coverage.logs[reporter]?.first.time
+      ?? end
   }
 
   private mutating func readMarks(_ errors: [ErrorGroup]) {
@@ -145,7 +144,7 @@ struct ProblemBuilder {
           Mark(time: time(of: $0.first, reporter), line: $0.first.position)
         }
       }
-      guard let match = error.match, match.side == .ending || !match.cause.isProblem else { continue }
+      guard error.isMark, let match = error.match else { continue }
       let reporter = directory.reporter(of: error)
       let marks = error.bursts.flatMap { [$0.first, $0.last] }.map {
         Mark(time: time(of: $0, reporter), line: $0.position)
@@ -193,7 +192,7 @@ struct ProblemBuilder {
     for error in errors where error.level == .fatal && error.match?.endsProcess == true {
       let reporter = directory.reporter(of: error)
       for line in error.bursts.flatMap({ [$0.first.position, $0.last.position] }) {
-        let buffered = (starts[reporter] ?? []).filter {
+        let buffered = starts[reporter, default: []].filter {
           $0.line.file == line.file && $0.line > line && $0.line.line - line.line <= Thresholds.bufferedLines
         }
         guard let first = buffered.map(\.time).min() else { continue }
@@ -226,15 +225,17 @@ struct ProblemBuilder {
     // A link error is about the peer and any other about the reporter; a mirrored line reverses that.
     let isAboutPeer = problem.effect.isAboutLink != (error.match?.side == .mirrored)
     problem.culprit =
-      isAboutPeer
-      ? peer : problem.effect == .blocksWrites ? directory.firstServer(in: error) ?? reporter : reporter
+      if isAboutPeer { peer } else if problem.effect == .blocksWrites {
+        directory.firstServer(in: error) ?? reporter
+      } else { reporter }
     guard problem.effect.isAboutLink else { return problem }
     // Any client may reject a server's certificate.
     problem.isWithinCluster =
       directory.isWithinCluster(error, peer: peer)
       && (isAboutPeer || peer?.server != nil || !evidence.hasAllLogs)
-    problem.address =
-      isAboutPeer && error.address?.contains { $0 == "." || $0 == ":" } == true ? error.address : nil
+    if isAboutPeer, let address = error.address, !PeerDirectory.isBareID(address) {
+      problem.address = address
+    }
     if problem.effect.isNetworkFailure, problem.isWithinCluster, error.text.lowercased().contains("raft"),
       error.address.map(directory.isMisplacedLoopback) == true
     {
@@ -246,19 +247,23 @@ struct ProblemBuilder {
   /// The lines that would end a problem, in order.
   private func marks(for problem: Problem) -> [Mark] {
     guard let cause = problem.cause else { return [] }
-    if cause.isLatched { return (endings[cause] ?? []).sorted { $0.time < $1.time } }
+    if cause.isLatched { return endings[cause, default: []].sorted { $0.time < $1.time } }
     var marks: [Mark] = []
     switch cause.effect {
     case .cuts, .refused, .silent, .closed:
-      guard let culprit = problem.culprit else { return leaderMarks[problem.reporter] ?? [] }
-      marks = (connections[Self.withoutPort(culprit)] ?? []) + (leaderMarks[culprit] ?? [])
-    case .stops, .excludes, .empty, .symptom: marks = problem.culprit.flatMap { leaderMarks[$0] } ?? []
-    case .noLeader: marks = (leaderMarks[problem.reporter] ?? []) + (connections[problem.reporter] ?? [])
+      guard let culprit = problem.culprit else { return leaderMarks[problem.reporter, default: []] }
+      marks = connections[Self.withoutPort(culprit), default: []] + leaderMarks[culprit, default: []]
+    case .stops, .excludes, .empty, .symptom:
+      if let culprit = problem.culprit { marks = leaderMarks[culprit, default: []] }
+    case .noLeader:
+      marks = leaderMarks[problem.reporter, default: []] + connections[problem.reporter, default: []]
     default: return []
     }
     // A restart ends a problem; if it is still there, the new process has one of its own.
-    let starts = problem.culprit?.server.flatMap { evidence.processes[$0] }?.compactMap(\.start) ?? []
-    if cause.effect != .stops { marks += starts.map { Mark(time: $0.time ?? end, line: $0.stamp.position) } }
+    if cause.effect != .stops, let server = problem.culprit?.server {
+      let starts = evidence.processes[server, default: []].compactMap(\.start)
+      marks += starts.map { Mark(time: $0.time ?? end, line: $0.stamp.position) }
+    }
     return marks.sorted { $0.time < $1.time }
   }
 
@@ -267,7 +272,8 @@ struct ProblemBuilder {
     let ordered = bursts.sorted { ($0.interval.begin, $0.lines[0]) < ($1.interval.begin, $1.lines[0]) }
     let marks = marks(for: ordered[0])
     // Refusals before a lost connection and after it have different causes.
-    let losses = ordered[0].effect == .refused ? ordered[0].culprit.flatMap { closings[$0] } ?? [] : []
+    var losses: [Mark] = []
+    if ordered[0].effect == .refused, let peer = ordered[0].culprit { losses = closings[peer, default: []] }
     func recovery(of problem: Problem) -> Mark? {
       let last = problem.lines[problem.lines.count - 1]
       return marks[marks.partitioningIndex { $0.time >= problem.interval.end }...].first { sign in
@@ -276,19 +282,22 @@ struct ProblemBuilder {
     }
     let pause =
       ordered[0].effect.isNetworkFailure ? coverage.retry(of: ordered[0].reporter) : Thresholds.pause
+    func continues(_ last: Problem, with burst: Problem) -> Bool {
+      guard last.isContinuous == burst.isContinuous else { return false }
+      if let recovery = recovery(of: last), recovery.time <= burst.interval.begin { return false }
+      guard last.hasLatchedCause || last.interval.overlaps(burst.interval, slack: pause) else { return false }
+      if last.interval.length > Thresholds.failure { return true }
+      return !losses.contains { $0.time > last.interval.end && $0.time <= burst.interval.begin }
+    }
     var result: [Problem] = []
     for var burst in ordered {
       // The limit on memory joins old bursts, which may hide a recovery.
-      if burst.longestPause > ErrorGroup.pause, burst.cause?.isLatched != true {
+      if burst.longestPause > ErrorGroup.pause, !burst.hasLatchedCause {
         let next = marks[marks.partitioningIndex { $0.time > burst.interval.begin }...].first
-        burst.isContinuous = burst.longestPause <= pause && next?.time ?? .distantFuture >= burst.interval.end
+        let hidesRecovery = (next?.time).isBefore(burst.interval.end)
+        burst.isContinuous = burst.longestPause <= pause && !hidesRecovery
       }
-      if let last = result.last, last.isContinuous == burst.isContinuous,
-        recovery(of: last).map({ $0.time > burst.interval.begin }) ?? true,
-        last.cause?.isLatched == true || last.interval.overlaps(burst.interval, slack: pause),
-        last.interval.length > Thresholds.failure
-          || !losses.contains(where: { $0.time > last.interval.end && $0.time <= burst.interval.begin })
-      {
+      if let last = result.last, continues(last, with: burst) {
         result[result.count - 1].absorb(burst)
       } else {
         result.append(burst)
@@ -297,10 +306,10 @@ struct ProblemBuilder {
     for i in result.indices {
       if let sign = recovery(of: result[i]) {
         (result[i].status, result[i].recovery) = (.ended, sign.line)
-        if result[i].cause?.isLatched == true { result[i].interval.end = sign.time }
+        if result[i].hasLatchedCause { result[i].interval.end = sign.time }
       } else if i > 0, isStale(result[i], after: recovery(of: result[i - 1])) {
         (result[i].status, result[i].recovery) = (.ended, result[i - 1].recovery)
-      } else if result[i].cause?.isLatched == true
+      } else if result[i].hasLatchedCause
         || i == result.count - 1 && isRepeatedToTheEnd(result[i])
       {
         result[i].status = .ongoing
@@ -311,7 +320,7 @@ struct ProblemBuilder {
 
   /// Whether the lines may report requests or probes that failed before the peer recovered.
   private func isStale(_ problem: Problem, after recovery: Mark?) -> Bool {
-    guard let recovery, problem.effect.isAboutLink, problem.effect != .closed else { return false }
+    guard let recovery, problem.isFailedLink else { return false }
     return problem.interval.end - recovery.time <= Thresholds.staleReport
       && problem.interval.length <= problem.longestPause * 2 + Thresholds.jitter
   }
@@ -321,5 +330,13 @@ struct ProblemBuilder {
     let usual = max(min(problem.longestPause, Thresholds.pause) * 2, Thresholds.present)
     return coverage.isNearEnd(
       problem.interval.end, within: problem.count == 1 ? Thresholds.singleReport : usual)
+  }
+}
+
+extension ErrorGroup {
+  /// Whether its lines are no problem, but show an event such as a start, a connection or the end of an alarm.
+  fileprivate var isMark: Bool {
+    guard let match else { return false }
+    return match.side == .ending || !match.cause.isProblem
   }
 }

@@ -21,9 +21,9 @@ enum SignKinds {
     if let cause = error.match?.cause { return cause }
     if error.level == .fatal { return Cause.fatalError }
     // The mapping knows that `failed to heartbeat to: peer=…` is a failed link, whatever the reason that follows.
-    let name =
-      trouble == .peerUnreachable && error.level == .error ? "Unreachable" : trouble.flatMap { causes[$0] }
-    return name.flatMap { CauseTable.builtIn[$0] }
+    if trouble == .peerUnreachable, error.level == .error { return CauseTable.builtIn["Unreachable"] }
+    guard let trouble, let name = causes[trouble] else { return nil }
+    return CauseTable.builtIn[name]
   }
 
   /// How the mapping reads each wording, which is the same in every group of a process.
@@ -45,7 +45,8 @@ enum SignKinds {
 
   static func trouble(of problem: Problem) -> TroubleReport.Trouble? {
     guard problem.effect.isNetworkFailure else { return problem.cause.flatMap { troubles[$0.name] } }
-    return problem.isWithinCluster && problem.culprit?.server != nil ? .peerUnreachable : nil
+    guard problem.isWithinCluster, problem.culprit?.server != nil else { return nil }
+    return .peerUnreachable
   }
 }
 
@@ -54,7 +55,7 @@ extension Observations {
     var group = group
     let (noise, problems) = (Noise(seen: self), Dictionary(grouping: errors.problems, by: \.reporter.server))
     for (i, record) in self.group.servers.enumerated() {
-      let own = problems[record.server] ?? []
+      let own = problems[record.server, default: []]
       var signs = record.troubles
       for problem in own where !problem.isNoise && problem.level > .routine {
         guard let sign = Sign(problem, group.symbols) else { continue }
