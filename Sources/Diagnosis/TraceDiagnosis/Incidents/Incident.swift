@@ -24,9 +24,9 @@ package struct Incident: Sendable {
     case leaderChange
     case none
 
-    package static func < (a: Self, b: Self) -> Bool {
-      allCases.firstIndex(of: a) ?? 0 < allCases.firstIndex(of: b) ?? 0
-    }
+    package static func < (a: Self, b: Self) -> Bool { a.place < b.place }
+
+    fileprivate var place: Int { Self.allCases.firstIndex(of: self) ?? 0 }
   }
 
   package typealias MissingVoter = (party: Party, fault: Claim, explanation: Claim?)
@@ -84,7 +84,8 @@ package struct Incident: Sendable {
 
   /// The time from its end to that of the logs; nil in a lifetime that was replaced.
   package var age: Duration? {
-    end == nil ? nil : endOfLogs.map { Interval(min(interval.end, $0), $0).length }
+    guard let end, let endOfLogs else { return nil }
+    return Interval(min(end, endOfLogs), endOfLogs).length
   }
 
   /// Whether the cause is only probable.
@@ -99,7 +100,7 @@ package struct Incident: Sendable {
   /// Whether it only shows that something is wrong, as slow requests and timeouts do, and so sets no state.
   package var isSymptom: Bool {
     guard let cause, impact == .none else { return false }
-    return cause.role == .consequence && (cause.effect == .symptom || cause.effect == .slows)
+    return cause.role == .consequence && [.symptom, .slows].contains(cause.effect)
   }
 
   /// Whether its cause is mere slowness, a failed connection or a symptom, all of which other faults bring about.
@@ -109,6 +110,15 @@ package struct Incident: Sendable {
   package var isIrrelevantOnceOver: Bool {
     impact == .none && cause?.role == .consequence || cause?.effect == .empty
   }
+
+  /// Whether the cluster has no leader, and the logs show no cause.
+  var isOutageWithoutCause: Bool { impact == .noLeader && cause == nil }
+
+  /// Whether an operator shut the server down or sealed it.
+  var isCausedByRequestedStop: Bool { cause?.isRequestedStop == true }
+
+  /// Whether no error names the cause: it is unknown, or the server was killed or stopped on request.
+  var hasCauseWithoutError: Bool { cause == nil || cause == Cause.killed || isCausedByRequestedStop }
 
   /// A copy that is marked as ended, for a cluster that a later lifetime has replaced.
   package var ended: Incident {
@@ -132,8 +142,13 @@ package struct Incident: Sendable {
 
   /// Whether the cause would only repeat the effect.
   package var restatesEffect: Bool {
-    cause == Cause.memberRemoved && impact == .removed || cause == Cause.noLeader && impact == .noLeader
-      || cause == Cause.joinFailed && impact == .cannotJoin || impact == .split
+    switch impact {
+    case .split: true
+    case .removed: cause == Cause.memberRemoved
+    case .noLeader: cause == Cause.noLeader
+    case .cannotJoin: cause == Cause.joinFailed
+    case .refusesWrites, .down, .cutOff, .failing, .intermittent, .lostState, .leaderChange, .none: false
+    }
   }
 
   /// Lays a mismatch of cluster IDs on its reporter, if that began without data and `majority` have a leader.
@@ -183,12 +198,19 @@ package struct Incident: Sendable {
   package var rank: Int {
     // A cluster that keeps losing its leader fails writes, which one absent server does not.
     let failsWrites = impact == .leaderChange && isOngoing && cause != nil
-    let place = Impact.allCases.firstIndex(of: failsWrites ? .refusesWrites : impact) ?? 0
-    let isMinor = isVague || cause?.effect == .slows || cause?.effect.isNetworkFailure == true
-    let tier =
-      isRoutine
-      ? 5 : impact == .none ? (isMinor ? 4 : 2) : isLastAct ? 3 : isOngoing && impact != .removed ? 0 : 1
-    return tier * 100_000 + place * 2000 + min(cause.map { CauseTable.rank(of: $0) + 1 } ?? 1999, 1999)
+    let place = (failsWrites ? .refusesWrites : impact).place
+    return tier.rawValue * 100_000 + place * 2000
+      + min(cause.map { CauseTable.rank(of: $0) + 1 } ?? 1999, 1999)
+  }
+
+  /// The most significant part of `rank`, the most serious first.
+  private enum Tier: Int { case ongoing, past, faultWithoutEffect, lastAct, signWithoutEffect, routine }
+
+  private var tier: Tier {
+    if isRoutine { return .routine }
+    if impact == .none { return isSign ? .signWithoutEffect : .faultWithoutEffect }
+    if isLastAct { return .lastAct }
+    return isOngoing && impact != .removed ? .ongoing : .past
   }
 }
 

@@ -23,7 +23,7 @@ struct IncidentEvidence {
     let premises = ledger.derivation(of: effects + causes).compactMap { $0.fact as? Problem }
     let problems = (premises + supporting(incident)).uniqued
     // Without a cause, the report shows the symptom that the servers logged.
-    if incident.cause == nil, incident.impact == .noLeader,
+    if incident.isOutageWithoutCause,
       let symptom = [Cause.Effect.noLeader, .symptom].lazy.compactMap({ effect in
         problems.filter { $0.effect == effect }.compactMap(\.cause).min(by: Self.isMoreSpecific)
       }).first
@@ -32,9 +32,7 @@ struct IncidentEvidence {
       incident.reporters = problems.filter { $0.cause == symptom }.map(\.reporter).uniqued
       incident.culprits = incident.reporters
     }
-    let addresses = problems.filter { $0.culprit.map(incident.culprits.contains) == true }.compactMap(
-      \.address
-    ).uniqued
+    let addresses = problems.filter { $0.hasCulprit(among: incident.culprits) }.compactMap(\.address)
     incident.address = incident.culprits.count == 1 ? addresses.first : nil
 
     let quotations = quotations(of: problems, for: incident.cause, about: incident.culprits)
@@ -45,35 +43,48 @@ struct IncidentEvidence {
       events.insert(shortage, at: 0)
       incident.isRoutine = false
     }
-    let isExplained = incident.cause != Cause.fatalError && !incident.isVague
-    // A warning that a process outlived is no evidence beside the line with which it ended.
-    let level: LogLevel = quotations.first?.level == .fatal ? .error : .routine
-    let unexplained = seen.errors.otherErrors.filter { error in
-      !incident.isRoutine && (!isExplained || !seen.evidence.hasAllLogs && seen.incumbent == nil)
-        && error.level >= level && error.interval.overlaps(incident.interval, slack: Thresholds.reaction)
-    }.prefix(3)
-    let (first, rest) = (Array(quotations.prefix(1)), Array(quotations.dropFirst()))
-    incident.evidence =
-      isExplained
-      ? [any Fact](
-        joining: first, Array(events.prefix(2)), rest, Array(events.dropFirst(2)),
-        Array(unexplained.prefix(2)))
-      : [any Fact](joining: first, Array(unexplained.prefix(1)), events, Array(unexplained.dropFirst()), rest)
-    // If no error names the cause, the line of systemd or the kernel is the best evidence.
-    // So is the end of the voter that took the majority away, beside errors about those that failed before.
-    let isOneOfSeveral = incident.missingVoters.contains { !incident.culprits.contains($0.party) }
-    if first.first?.cause != incident.cause,
-      let place = incident.evidence.firstIndex(where: {
-        $0 is LoggedExit || isOneOfSeveral && $0 is ProcessStop
-      })
-    {
-      let exit = incident.evidence.remove(at: place)
-      incident.evidence.insert(exit, at: 0)
-    }
+    incident.evidence = arranged(quotations, events, for: incident)
+    if quotations.first?.cause != incident.cause { Self.putEndOfProcessFirst(in: &incident) }
     let lines = incident.lines.isEmpty ? effects.flatMap(\.lines) : incident.lines
     incident.start =
       lines.filter { $0.time != nil && seen.time($0) >= incident.interval.begin - Thresholds.staleReport }
       .min { seen.time($0) < seen.time($1) } ?? lines.first
+  }
+
+  /// The evidence in the order of a report; errors without a cause come early if the incident has no specific one.
+  private func arranged(_ quotations: [Problem], _ events: [any Fact], for incident: Incident) -> [any Fact] {
+    let (first, rest) = (Array(quotations.prefix(1)), Array(quotations.dropFirst()))
+    guard incident.cause != Cause.fatalError, !incident.isVague else {
+      let unexplained = unexplainedErrors(during: incident, beside: quotations.first)
+      return [any Fact](
+        joining: first, Array(unexplained.prefix(1)), events, Array(unexplained.dropFirst()), rest)
+    }
+    let showsEnough = seen.evidence.hasAllLogs || seen.incumbent != nil
+    let unexplained = showsEnough ? [] : unexplainedErrors(during: incident, beside: quotations.first)
+    return [any Fact](
+      joining: first, Array(events.prefix(2)), rest, Array(events.dropFirst(2)), Array(unexplained.prefix(2)))
+  }
+
+  /// Up to three errors without a cause; none for a routine incident.
+  private func unexplainedErrors(during incident: Incident, beside quotation: Problem?) -> [Problem] {
+    guard !incident.isRoutine else { return [] }
+    // A warning that a process outlived is no evidence beside the line with which it ended.
+    let level: LogLevel = quotation?.level == .fatal ? .error : .routine
+    let errors = seen.errors.otherErrors.filter {
+      $0.level >= level && $0.interval.overlaps(incident.interval, slack: Thresholds.reaction)
+    }
+    return Array(errors.prefix(3))
+  }
+
+  /// If no error names the cause, the line of systemd or the kernel is the best evidence.
+  ///
+  /// So is the end of the voter that took the majority away, beside errors about those that failed before.
+  private static func putEndOfProcessFirst(in incident: inout Incident) {
+    let isOneOfSeveral = incident.missingVoters.contains { !incident.culprits.contains($0.party) }
+    let place = incident.evidence.firstIndex { $0 is LoggedExit || isOneOfSeveral && $0 is ProcessStop }
+    guard let place else { return }
+    let exit = incident.evidence.remove(at: place)
+    incident.evidence.insert(exit, at: 0)
   }
 
   private static func isMoreSpecific(_ a: Cause, _ b: Cause) -> Bool {
@@ -82,27 +93,24 @@ struct IncidentEvidence {
 
   /// The errors that show the same period from another side, although no claim of the incident rests on them.
   private func supporting(_ incident: Incident) -> [Problem] {
-    let isSilentCause =
-      incident.cause.map { $0 == Cause.killed || $0.isRequestedStop || $0.effect == .slows } ?? true
+    let isSilentCause = incident.hasCauseWithoutError || incident.cause?.effect == .slows
     let lacksLeader = !ledger.holds(.leads)
-    return reports.lazy.filter { $0.during.overlaps(incident.interval, slack: Thresholds.reaction) }.filter {
-      report in
-      let problem = report.problem
-      if problem.level == .fatal, problem.cause == incident.cause {
+    func supports(_ problem: Problem) -> Bool {
+      if problem.isFatal(becauseOf: incident.cause) {
+        guard incident.culprits.contains(problem.reporter) else { return false }
         // In a crash loop, the first fatal line would misdate the later downtimes that have ended.
-        return incident.culprits.contains(problem.reporter)
-          && (incident.isOngoing || problem.interval.begin >= incident.interval.begin - Thresholds.reaction)
+        return incident.isOngoing || problem.interval.begin >= incident.interval.begin - Thresholds.reaction
       }
       if problem.effect.isNetworkFailure {
-        return isSilentCause && incident.impact != .noLeader && problem.isWithinCluster
-          && problem.isContinuous
-          && problem.culprit.map(incident.culprits.contains) == true
+        guard isSilentCause, incident.impact != .noLeader else { return false }
+        return problem.isWithinCluster && problem.isContinuous && problem.hasCulprit(among: incident.culprits)
       }
-      let isOwn =
-        (incident.reporters + incident.victims).contains(problem.reporter) || incident.victims.isEmpty
-      return (problem.effect == .noLeader || problem.effect == .symptom) && lacksLeader && isOwn
-        && problem.status != .ended
-    }.map(\.problem)
+      guard lacksLeader, problem.isOpenSymptom else { return false }
+      return incident.victims.isEmpty || (incident.reporters + incident.victims).contains(problem.reporter)
+    }
+    return reports.lazy.filter { $0.during.overlaps(incident.interval, slack: Thresholds.reaction) }.map(
+      \.problem
+    ).filter(supports)
   }
 
   /// One quotation for each cause, starting with the incident's own.
@@ -129,29 +137,36 @@ struct IncidentEvidence {
     let downs = effects.filter { $0.kind == .down }
     let stops = downs.compactMap { $0.fact as? ProcessStop }.filter { stop in
       !problems.contains {
-        $0.lines.first == stop.mainLine || stop.manner == .fatalError && $0.level == .fatal
+        $0.lines.first == stop.mainLine || stop.manner == .fatalError && $0.isFatal
       }
     }
     let exit = downs.max { $0.during.begin < $1.during.begin }.flatMap(loggedExit)
     let own = effects.filter { $0.kind == .removed || $0.kind == .lostState }.compactMap(\.fact)
-    let cleared = problems.last { $0.cause?.isLatched == true }?.recovery.map { Recovery(lines: [$0]) }
+    let cleared = problems.last(where: \.hasLatchedCause)?.recovery.map { Recovery(lines: [$0]) }
     let period = Interval(incident.interval.begin - Thresholds.staleReport, incident.interval.end)
     let changes = servers.flatMap { ledger.all(.leadershipEnded, about: $0, during: period) }
       .filter { $0.during.begin >= period.begin && incident.impact != .none }.compactMap(failover)
     let restarted = servers.flatMap { ledger.all(.started, about: $0, during: incident.interval) }
     let restart = restarted.max { $0.during.begin < $1.during.begin }.flatMap { restarts[$0.lines[0]] }
+    let ends = [any Fact](
+      joining: own, cleared.asList, exit.asList, Array(changes.suffix(1)),
+      Array(stops.suffix(exit == nil ? 1 : 0)))
+    let campaign = campaign(in: incident, besides: problems).asList
+    return incident.impact == .noLeader
+      ? [any Fact](joining: campaign, ends, restart.asList)
+      : [any Fact](joining: ends, campaign, restart.asList)
+  }
+
+  /// The most informative campaign of an affected server, unless an error already quotes its line.
+  private func campaign(in incident: Incident, besides problems: [Problem]) -> (any Fact)? {
+    guard incident.impact != .down else { return nil }
     let candidates =
       incident.impact == .noLeader ? ledger.current(.lacksLeader).compactMap(\.subject) : incident.victims
-    let campaign =
-      campaigns.first { campaign in
-        incident.impact != .down && campaign.fact.subject.map { candidates.contains(.server($0)) } == true
-          && campaign.period.overlaps(incident.interval, slack: Thresholds.reaction)
-          && !problems.contains { $0.lines.first == campaign.fact.mainLine }
-      }?.fact.asList ?? []
-    return [any Fact](
-      joining: incident.impact == .noLeader ? campaign : [], own, cleared.asList, exit?.asList ?? [],
-      Array(changes.suffix(1)),
-      Array(stops.suffix(exit == nil ? 1 : 0)), incident.impact == .noLeader ? [] : campaign, restart.asList)
+    return campaigns.first { fact, period in
+      guard let server = fact.subject, candidates.contains(.server(server)) else { return false }
+      return period.overlaps(incident.interval, slack: Thresholds.reaction)
+        && !problems.contains { $0.lines.first == fact.mainLine }
+    }?.fact
   }
 
   /// The last end that systemd or the kernel logged during a downtime.
@@ -180,8 +195,4 @@ struct IncidentEvidence {
         $0.isNotable && $0.least >= .seconds(1)
       }
   }
-}
-
-extension Fact {
-  fileprivate var asList: [any Fact] { [self] }
 }

@@ -53,10 +53,9 @@ struct IncidentQuery {
   }
 
   private func isSeenByNoPeer(_ claim: Claim) -> Bool {
-    [.down, .unreachable, .cutOff, .failing, .leadershipEnded].allSatisfy {
-      ledger.all($0, about: claim.says.subjects[0], during: claim.during, slack: Thresholds.staleReport)
-        .isEmpty
-    }
+    !ledger.has(
+      .down, .unreachable, .cutOff, .failing, .leadershipEnded, about: claim.says.subjects[0],
+      during: claim.during, slack: Thresholds.staleReport)
   }
 
   /// False for an effect that only restates another one, and for a change of leader that needs no remark.
@@ -70,9 +69,9 @@ struct IncidentQuery {
     case .leadershipEnded where ledger.explanation(of: claim) == nil:
       let period = Interval(
         claim.during.begin - Thresholds.staleReport, claim.during.end + Thresholds.staleReport)
-      return (claim.fact as? ClusterHistory.LeadershipEnd).map { $0.reason == .silent && $0.successor != nil }
-        == true
-        && [.down, .unreachable, .cutOff].allSatisfy { !ledger.has($0, about: party, during: period) }
+      guard let end = claim.fact as? ClusterHistory.LeadershipEnd, end.reason == .silent, end.successor != nil
+      else { return false }
+      return !ledger.has(.down, .unreachable, .cutOff, about: party, during: period)
     default: return true
     }
   }
@@ -84,23 +83,24 @@ struct IncidentQuery {
     let cluster = ledger.current(.noLeader, .noQuorum).filter {
       $0.kind == .noLeader || $0.during.begin - Thresholds.staleReport <= ledger.outageBegin
     }
-    // The only voter's own end says more than that the cluster has no leader.
     if let claim = cluster.first(where: { ledger.explanation(of: $0) != nil }) ?? cluster.first {
-      return claim.says.count == 1 && !ledger.holds(.lacksLeader) ? [] : [claim]
+      // The only voter's own end says more than that the cluster has no leader.
+      let isAboutOnlyVoter = claim.says.count == 1 && !ledger.holds(.lacksLeader)
+      return isAboutOnlyVoter ? [] : [claim]
     }
     let hasLeader = ledger.holds(.leads)
     return ledger.current(.lacksLeader).filter { claim in
       let isLasting = claim.fact != nil || ledger.premises(of: claim).contains { $0.kind == .reported }
       guard hasLeader else { return isLasting || ledger.explanation(of: claim) != nil || hasSymptom(claim) }
-      return isLasting
-        && claim.subject.map { !ledger.holds(.unreachable, .removed, about: $0) } == true
+      guard isLasting, let server = claim.subject else { return false }
+      return !ledger.holds(.unreachable, .removed, about: server)
     }
   }
 
   /// Whether a server without a leader also logs what follows from that, such as requests that time out.
   private func hasSymptom(_ lack: Claim) -> Bool {
     ledger.reports.contains {
-      $0.problem.effect == .symptom && $0.problem.reporter == lack.subject && $0.problem.status != .ended
+      $0.problem.effect == .symptom && $0.problem.reporter == lack.subject && !$0.problem.hasEnded
         && $0.during.overlaps(lack.during, slack: Thresholds.reaction)
     }
   }
@@ -114,17 +114,18 @@ struct IncidentQuery {
     incident.explanations = explanation.asList
     incident.isOngoing = effect.isCurrent
     incident.victims = effect.kind == .noQuorum ? [] : effect.says.subjects
-    (incident.culprits, incident.reporters) = (
-      cause?.says.subjects ?? effect.says.subjects, cause?.says.others ?? []
-    )
-    incident.atLeast = effect.isCurrent ? nil : effect.says.duration
+    incident.culprits = (cause ?? effect).says.subjects
+    if let cause { incident.reporters = cause.says.others }
+    if !effect.isCurrent { incident.atLeast = effect.says.duration }
     incident.isEffectGuess = effect.isGuess
     incident.assumption = explanation.flatMap { ledger.doubt(aboutCauseIn: $0) }
-    incident.isPlanned = incident.cause?.isRequestedStop == true || incident.cause == Cause.memberRemoved
+    incident.isPlanned = incident.isCausedByRequestedStop || incident.cause == Cause.memberRemoved
     if let removal = removal(ending: effect) {
       (incident.isOngoing, incident.interval.end) = (false, removal.during.begin)
     }
-    if incident.impact == .noLeader { incident.missingVoters = explanation.map(missingVoters) ?? [] }
+    if incident.impact == .noLeader, let explanation {
+      incident.missingVoters = missingVoters(in: explanation)
+    }
     return Draft(incident: incident, effects: [effect] + occurrences(of: effect), causes: cause.asList)
   }
 
@@ -154,17 +155,16 @@ struct IncidentQuery {
     for draft in drafts.sorted(by: {
       ($0.incident.interval.begin, $0.effects[0].id) < ($1.incident.interval.begin, $1.effects[0].id)
     }) {
-      guard let cause = draft.incident.cause else {
-        let twin =
-          draft.incident.impact == .noLeader
-          ? joined.firstIndex { $0.incident.cause == nil && $0.incident.impact == .noLeader } : nil
-        if let twin { Self.add(draft, to: &joined[twin]) } else { joined.append(draft) }
-        continue
-      }
-      if let i = latest[cause], Self.belongTogether(joined[i].incident, draft.incident) {
+      if draft.incident.isOutageWithoutCause,
+        let i = joined.firstIndex(where: \.incident.isOutageWithoutCause)
+      {
+        Self.add(draft, to: &joined[i])
+      } else if let cause = draft.incident.cause, let i = latest[cause],
+        Self.belongTogether(joined[i].incident, draft.incident)
+      {
         Self.add(draft, to: &joined[i])
       } else {
-        latest[cause] = joined.count
+        if let cause = draft.incident.cause { latest[cause] = joined.count }
         joined.append(draft)
       }
     }
@@ -174,14 +174,19 @@ struct IncidentQuery {
   private static func belongTogether(_ first: Incident, _ second: Incident) -> Bool {
     let isAboutSameServer =
       second.culprits.contains(where: first.culprits.contains) && first.cause?.isEndOfProcess != true
-    guard first.interval.overlaps(second.interval, slack: isAboutSameServer ? Thresholds.retry : .zero) else {
-      return false
-    }
+    if isAboutSameServer { return first.interval.overlaps(second.interval, slack: Thresholds.retry) }
+    guard first.interval.overlaps(second.interval), first.isOngoing == second.isOngoing else { return false }
     // Servers that fail one after another have incidents of their own, and the outage begins only with the last.
-    let areApart =
-      !first.isOngoing && first.cause == Cause.killed
-      && second.interval.begin - first.interval.begin > Thresholds.staleReport
-    return isAboutSameServer || first.isOngoing == second.isOngoing && !areApart
+    guard !first.isOngoing, first.cause == Cause.killed else { return true }
+    return second.interval.begin - first.interval.begin <= Thresholds.staleReport
+  }
+
+  /// Whether one statement covers the effects of both; for a cut, the victims or the peers that they miss must be the same.
+  private static func haveAlikeEffects(_ main: Incident, _ other: Incident) -> Bool {
+    let effect = other.effects[0]
+    guard effect.kind == main.effects[0].kind else { return false }
+    guard effect.kind == .cutOff else { return true }
+    return other.victims == main.victims || main.effects.allSatisfy { $0.says.others == effect.says.others }
   }
 
   private static func add(_ other: Draft, to draft: inout Draft) {
@@ -190,10 +195,7 @@ struct IncidentQuery {
     }
     var (main, rest) = (draft.incident, other.incident)
     if weight(rest) < weight(main) { swap(&main, &rest) }
-    if weight(rest) == weight(main), rest.effects[0].kind == main.effects[0].kind,
-      main.effects[0].kind != .cutOff || rest.victims == main.victims
-        || main.effects.allSatisfy({ $0.says.others == rest.effects[0].says.others })
-    {
+    if weight(rest) == weight(main), haveAlikeEffects(main, rest) {
       main.victims = (main.victims + rest.victims).uniqued
       main.atLeast = main.atLeast.flatMap { own in rest.atLeast.map { min(own, $0) } }
       main.isEffectGuess = main.isEffectGuess || rest.isEffectGuess
@@ -228,27 +230,24 @@ struct IncidentQuery {
   /// The causes that explain nothing, lasting slowness, and the symptoms of a log that shows nothing else.
   private func withoutEffect(besides drafts: [Draft]) -> [Draft] {
     let used = Set(ledger.derivation(of: drafts.flatMap { $0.effects + $0.incident.explanations }).map(\.id))
-    let unused = ledger.all(.suffers).filter { cause in
-      !used.contains(cause.id) && cause.says.cause?.isEndOfProcess == false
-        && cause.says.cause != Cause.partition
-        && !drafts.contains { $0.incident.cause == cause.says.cause }
+    let unused = ledger.all(.suffers).filter { claim in
+      guard let cause = claim.says.cause, !cause.isEndOfProcess, cause != Cause.partition else {
+        return false
+      }
+      return !used.contains(claim.id) && !drafts.contains { $0.incident.cause == cause }
     }
     let hasLeader = ledger.holds(.leads)
+    let showsNothingElse = !hasLeader && drafts.isEmpty && unused.isEmpty
     let others = ledger.reports.filter { report in
       guard !used.contains(report.observed.id) || outlastsItsEffects(report, in: drafts) else { return false }
       if report.problem.effect == .slows { return true }
-      return [.symptom, .noLeader].contains(report.problem.effect) && report.problem.status != .ended
-        && !hasLeader
-        && drafts.isEmpty && unused.isEmpty && (report.current != nil || !seen.showsLeaderOrFollower)
+      guard showsNothingElse, report.problem.isOpenSymptom else { return false }
+      return report.current != nil || !seen.showsLeaderOrFollower
     }
     let claims =
       Dictionary(grouping: unused, by: \.says.cause).values
-      + Dictionary(grouping: others, by: \.problem.cause).values.filter { own in
-        // A few slow requests matter only if the logs show neither a leader nor a long time without them.
-        let isRecent = own.contains { seen.coverage.isNearEnd($0.during.end, within: Thresholds.silence) }
-        return own[0].problem.effect != .slows || !hasLeader && isRecent
-          || own[0].problem.cause?.measure == .disk
-          || own.reduce(0) { $0 + $1.problem.count } >= Thresholds.manyRepetitions
+      + Dictionary(grouping: others, by: \.problem.cause).values.filter {
+        deserveIncident($0, hasLeader: hasLeader)
       }.map { $0.map(\.observed) }
     return claims.sorted { $0[0].id < $1[0].id }.map { own in
       var incident = Incident(
@@ -263,11 +262,22 @@ struct IncidentQuery {
     }
   }
 
+  /// Whether the reports of one cause matter although they have no known effect.
+  private func deserveIncident(_ reports: [Report], hasLeader: Bool) -> Bool {
+    let first = reports[0].problem
+    guard first.effect == .slows, first.cause?.measure != .disk else { return true }
+    if reports.reduce(0, { $0 + $1.problem.count }) >= Thresholds.manyRepetitions { return true }
+    // A few slow requests matter only if the logs show neither a leader nor a long time without them.
+    return !hasLeader
+      && reports.contains { seen.coverage.isNearEnd($0.during.end, within: Thresholds.silence) }
+  }
+
   /// Whether a disk is still slow, although what that did to the cluster is over.
   private func outlastsItsEffects(_ report: Report, in drafts: [Draft]) -> Bool {
-    report.current != nil && report.problem.cause?.measure == .disk
-      && report.problem.count >= Thresholds.repetitions
-      && !drafts.contains { $0.incident.isOngoing && $0.incident.cause == report.problem.cause }
+    guard report.current != nil, let cause = report.problem.cause, cause.measure == .disk,
+      report.problem.count >= Thresholds.repetitions
+    else { return false }
+    return !drafts.contains { $0.incident.isOngoing && $0.incident.cause == cause }
   }
 
   private func finish(_ draft: Draft) -> Incident {
@@ -278,12 +288,13 @@ struct IncidentQuery {
     incident.isEndShown = (draft.effects.isEmpty ? draft.causes : draft.effects).allSatisfy {
       $0.extent == .ended
     }
-    incident.isRoutine =
-      !incident.isOngoing && (incident.impact == .down || incident.impact == .leaderChange)
-      && (incident.cause == nil || incident.cause == Cause.killed || incident.cause?.isRequestedStop == true)
-    incident.isLastAct =
-      incident.cause?.isRequestedStop == true && incident.isOngoing && incident.impact == .down
-      && draft.effects.allSatisfy { seen.coverage.isNearEnd($0.during.begin, within: Thresholds.shutdown) }
+    if !incident.isOngoing {
+      incident.isRoutine = [.down, .leaderChange].contains(incident.impact) && incident.hasCauseWithoutError
+    } else if incident.impact == .down, incident.isCausedByRequestedStop {
+      incident.isLastAct = draft.effects.allSatisfy {
+        seen.coverage.isNearEnd($0.during.begin, within: Thresholds.shutdown)
+      }
+    }
     evidence.add(to: &incident, effects: draft.effects, causes: draft.causes)
     incident.failedStarts = failedStarts(in: incident)
     return incident
@@ -292,8 +303,7 @@ struct IncidentQuery {
   /// Counts the latest ends of a server that have one cause, and between which it ran only briefly.
   private func failedStarts(in incident: Incident) -> Int {
     guard incident.isOngoing, incident.culprits.count == 1,
-      incident.evidence.all(Problem.self).contains(where: { $0.level == .fatal && $0.cause == incident.cause }
-      )
+      incident.evidence.all(Problem.self).contains(where: { $0.isFatal(becauseOf: incident.cause) })
     else { return 0 }
     func latest(_ kind: Proposition.Kind) -> [Claim] {
       ledger.all(kind).filter { $0.subject == incident.culprits[0] }.sorted {

@@ -26,24 +26,17 @@ package struct Paste: Sendable {
 extension Paste {
   init(_ situation: Situation, _ seen: Observations, _ planner: Planner) {
     let (named, problems) = (situation.incidents.map(\.cause), situation.problems)
-    let open = problems.filter {
-      $0.status != .ended && !$0.isNoise && ($0.level > .routine || $0.effect.isAboutLink)
-        && !named.contains($0.cause)
-        && ($0.effect != .slows || seen.coverage.isNearEnd($0.interval.end, within: Thresholds.silence))
-    }
+    let open = problems.filter { !named.contains($0.cause) && $0.stillMatters(in: seen.coverage) }
     rest = open.map(\.cause).uniqued.compactMap { cause in
       ProblemBuilder.merged(open.filter { $0.cause == cause })
     }
     // Beside a fatal error, the warnings with which every process begins would only distract.
     let noise = problems.filter { $0.isNoise && $0.cause == nil }
     func isNoise(_ error: Problem) -> Bool {
-      error.cause == nil
-        && noise.contains {
-          $0.reporter == error.reporter && $0.level == error.level && error.text.hasPrefix($0.text)
-            || $0.lines.contains(error.lines[0])
-        }
+      guard error.cause == nil else { return false }
+      return noise.contains { $0.lines.contains(error.lines[0]) || error.hasWording(of: $0) }
     }
-    let harmless = problems.contains { $0.level == .fatal } ? [] : seen.errors.harmlessWarnings
+    let harmless = problems.contains(where: \.isFatal) ? [] : seen.errors.harmlessWarnings
     errors = (seen.errors.wordings + harmless).filter {
       seen.group.period.overlaps($0.lines) && !isNoise($0)
     }.sorted {
@@ -65,13 +58,17 @@ extension Paste {
     // The advice for a peer does not fit a client or another service.
     func isForeign(_ problem: Problem) -> Bool { !problem.isWithinCluster && problem.effect.isNetworkFailure }
     for i in errors.indices {
-      errors[i].cause = isForeign(errors[i]) ? nil : reason(for: errors[i]) ?? errors[i].cause
+      if isForeign(errors[i]) {
+        errors[i].cause = nil
+      } else if let reason = reason(for: errors[i]) {
+        errors[i].cause = reason
+      }
     }
     let explained = problems.filter { reason(for: $0) == nil && !isForeign($0) }
-    explanations = explained.compactMap(\.cause).uniqued.compactMap {
-      cause in
+    let ranked = explained.compactMap(\.cause).uniqued.compactMap { cause in
       Incident(explaining: explained.filter { $0.cause == cause })
-    }.sorted { ($0.isVague ? 1 : 0, $0.rank) < ($1.isVague ? 1 : 0, $1.rank) }
+    }.sorted { $0.rank < $1.rank }
+    explanations = ranked.filter { !$0.isVague } + ranked.filter(\.isVague)
     let hosts = PartyHosts(explanations.flatMap { $0.culprits + $0.reporters }, seen.group, planner.files)
     for i in explanations.indices {
       explanations[i].plan = planner.plan(for: explanations[i])
@@ -82,11 +79,24 @@ extension Paste {
   }
 }
 
+extension Problem {
+  /// Whether it has not ended and is worth a remark; slowness is so only near the end of the logs.
+  fileprivate func stillMatters(in coverage: Coverage) -> Bool {
+    guard !hasEnded, !isNoise, level > .routine || effect.isAboutLink else { return false }
+    return effect != .slows || coverage.isNearEnd(interval.end, within: Thresholds.silence)
+  }
+
+  /// Whether the same server logged it at the same level, and its whole message begins with the other's text.
+  fileprivate func hasWording(of other: Problem) -> Bool {
+    (reporter, level) == (other.reporter, other.level) && text.hasPrefix(other.text)
+  }
+}
+
 extension Incident {
   /// Nil for the lack of state with which every server begins, once it is over.
   fileprivate init?(explaining problems: [Problem]) {
     guard let sum = ProblemBuilder.merged(problems) else { return nil }
-    let hasEnded = problems.allSatisfy { $0.status == .ended }
+    let hasEnded = problems.allSatisfy(\.hasEnded)
     guard !hasEnded || sum.effect.isAboutLink || sum.level > .routine && sum.effect != .empty else {
       return nil
     }
@@ -98,22 +108,24 @@ extension Incident {
 }
 
 extension Observations {
-  /// A quiet server logs few lines in a long window of its journal, but they are all that it logged.
+  /// Whether the input is a few lines that do not show each voter from its start.
   func isPaste(_ files: [FileErrors], _ ledger: Ledger) -> Bool {
     let lineCount = files.reduce(0) { $0 + Int($1.last?.position.line ?? 0) }
+    guard seesAllLogs, lineCount <= Thresholds.pasteLines else { return false }
+    return !isQuietWindow(files, lineCount: lineCount) && !showsEachVoterFromItsStart(ledger)
+  }
+
+  /// A quiet server logs few lines in a long window of its journal, but they are all that it logged.
+  private func isQuietWindow(_ files: [FileErrors], lineCount: Int) -> Bool {
     let times = files.flatMap { [$0.first?.time, $0.last?.time] }.compactMap { $0 }
-    let isWindow =
-      (Interval(spanning: times)?.length).isAtLeast(Thresholds.churn)
-      && files.allSatisfy(\.hasRoutineLines)
-      && 4 * files.reduce(0) { $0 + $1.lineCount } < lineCount
-    return seesAllLogs && lineCount <= Thresholds.pasteLines && !isWindow
-      && !showsEachVoterFromItsStart(ledger)
+    guard let window = Interval(spanning: times), window.length >= Thresholds.churn else { return false }
+    return files.allSatisfy(\.hasRoutineLines) && 4 * files.reduce(0) { $0 + $1.lineCount } < lineCount
   }
 
   /// Without a logged configuration, the servers that have logs stand in for the voters.
   private func showsEachVoterFromItsStart(_ ledger: Ledger) -> Bool {
-    let stated = ledger.current(.voters).first?.says.subjects
-    guard stated != nil || coverage.writers.count >= Thresholds.usualVoters else { return false }
-    return (stated ?? coverage.writers).allSatisfy { processes(of: $0).first?.start != nil }
+    func showsStart(_ party: Party) -> Bool { processes(of: party).first?.start != nil }
+    if let voters = ledger.current(.voters).first { return voters.says.subjects.allSatisfy(showsStart) }
+    return coverage.writers.count >= Thresholds.usualVoters && coverage.writers.allSatisfy(showsStart)
   }
 }

@@ -80,9 +80,10 @@ extension Observations {
       guard time(at) - time(first.start) <= Thresholds.pause else { break }
       let voters = evidence.membership.voters(at: time(at) - .nanoseconds(1))?.map(Party.server) ?? []
       let isSmall = Set(voters + founders.map(Party.server)).count < Thresholds.usualVoters
-      let hasWaited = coverage.logs[.server(change.server)].map { $0.first.time <= time(first.start) } == true
-      let isNext = latest.map { time(at) - $0 <= Thresholds.reaction } == true
-      guard change.kind != .promoted, isSmall || isNext || hasWaited && first.isFirstOfCluster else {
+      let firstLine = coverage.logs[.server(change.server)]?.first.time
+      let hasWaited = first.isFirstOfCluster && firstLine.isAtOrBefore(time(first.start))
+      let isNext = latest.map { time(at) - $0 }.isAtMost(Thresholds.reaction)
+      guard change.kind != .promoted, isSmall || isNext || hasWaited else {
         continue
       }
       (founders, latest) = (founders.union([change.server]), time(at))

@@ -23,21 +23,17 @@ struct Planner {
     if let text = advice.confirmation { add(.confirm, Advice.Step(text: text), about: incident.culprits) }
     guard incident.isOngoing || isPaste && !incident.isEndShown else { return plan }
     plan.isConditional = incident.isGuess || !incident.isOngoing
-    for usual in advice.usualCauses.isEmpty ? cause.advice.usualCauses : advice.usualCauses where isPaste {
-      plan.usualCauses.append(
-        (
-          usual.sign,
-          Plan.Step(kind: .repair, advice: Advice.Step(text: usual.fix), subjects: incident.culprits)
-        ))
+    if isPaste {
+      let usualCauses = advice.usualCauses.isEmpty ? cause.advice.usualCauses : advice.usualCauses
+      plan.usualCauses = usualCauses.map {
+        ($0.sign, Plan.Step(kind: .repair, advice: Advice.Step(text: $0.fix), subjects: incident.culprits))
+      }
     }
     let backup = Advice.Step(text: systems.lazy.compactMap(\.backup).first ?? "")
     if !plan.isConditional, mayBeStray(incident) {
       let confirmation = plan.steps.map { ($0.kind, $0.advice) }
       func steps(wasAdded: Bool) -> [Plan.Step] {
-        let replacement = advice.repair.first {
-          $0.isDestructive && !$0.conditions.contains(.quorumLost) && $0.details.isEmpty
-            && (wasAdded || !$0.conditions.contains(.subjectWasAdded))
-        }
+        let replacement = advice.repair.first { $0.replacesStray(wasAdded: wasAdded) }
         let harmless = advice.repair.prefix { !$0.isDestructive }.filter(\.conditions.isEmpty)
         let repair: [(Plan.Step.Kind, Advice.Step)] =
           replacement.map { [(.backup, backup), (.repair, $0)] } ?? harmless.map { (.repair, $0) }
@@ -55,10 +51,7 @@ struct Planner {
     // The advice for any system names the procedure, where this system's has only its destructive steps.
     let general = cause.advice.repair.prefix { isPaste && !$0.isDestructive }
     for step in allowed.isEmpty ? general : allowed {
-      let subjects = incident.culprits.filter {
-        !step.conditions.contains(.subjectNotRunning)
-          || mayBeStarted($0) && !(plan.isConditional && wouldFailAgain($0))
-      }
+      let subjects = subjects(of: step, among: incident.culprits, isConditional: plan.isConditional)
       guard subjects.isEmpty == incident.culprits.isEmpty, fitsQuorum(step, incident),
         !step.conditions.contains(.subjectWasAdded)
       else { continue }
@@ -97,13 +90,20 @@ struct Planner {
     return segments.compactMap(\.term).first?.rawValue == 0 && segments.allSatisfy { $0.leader == nil }
   }
 
-  /// A former member that starts with its old data can split the cluster.
+  /// The culprits to which a step applies; one that starts a server is only for those that may be started.
+  private func subjects(of step: Advice.Step, among culprits: [Party], isConditional: Bool) -> [Party] {
+    guard step.conditions.contains(.subjectNotRunning) else { return culprits }
+    let startable = culprits.filter(mayBeStarted)
+    return isConditional ? startable.filter { !wouldFailAgain($0) } : startable
+  }
+
+  /// Whether a server is a member that is absent, and that no certain claim shows running.
   private func mayBeStarted(_ party: Party) -> Bool {
+    // A former member that starts with its old data can split the cluster.
     let isFormer = party.server.map(seen.group.symbols.run.lifetimes.formerServers.contains) == true
-    let isShownRunning = ledger.current(.runs, .leads, about: party).contains { !$0.isGuess }
-    let isAbsent =
-      seen.coverage.logs[party] == nil || ledger.holds(.down, .unreachable, about: party)
-    return !isFormer && !isShownRunning && isAbsent && !ledger.holds(.removed, about: party)
+    guard !isFormer, !ledger.holds(.removed, about: party) else { return false }
+    guard ledger.current(.runs, .leads, about: party).allSatisfy(\.isGuess) else { return false }
+    return seen.coverage.logs[party] == nil || ledger.holds(.down, .unreachable, about: party)
   }
 
   /// Whether a server has logged an error that does not pass by itself.
@@ -116,8 +116,8 @@ struct Planner {
     // A voter that is merely down may return with its data, so it does not justify a recovery.
     let mayHaveQuorum =
       hasQuorum(without: absent) ?? (absent.uniqued.count < Quorum.majority(of: Thresholds.usualVoters))
-    return (!step.conditions.contains(.quorumWithoutSubject) || mayHaveQuorum)
-      && (!step.conditions.contains(.quorumLost) || hasQuorum(without: incident.culprits) == false)
+    if step.conditions.contains(.quorumWithoutSubject), !mayHaveQuorum { return false }
+    return !step.conditions.contains(.quorumLost) || hasQuorum(without: incident.culprits) == false
   }
 
   /// Whether the other voters can form a quorum; nil if the logs do not show the voters.
@@ -151,5 +151,15 @@ struct Planner {
       }
     default: return false
     }
+  }
+}
+
+extension Advice.Step {
+  /// Whether it replaces, in one step, a server that began a cluster of its own beside a working one.
+  ///
+  /// - Parameter wasAdded: whether the working cluster has added the server's machine as a new member.
+  fileprivate func replacesStray(wasAdded: Bool) -> Bool {
+    guard isDestructive, details.isEmpty, !conditions.contains(.quorumLost) else { return false }
+    return wasAdded || !conditions.contains(.subjectWasAdded)
   }
 }

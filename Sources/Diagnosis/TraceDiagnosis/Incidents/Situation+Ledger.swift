@@ -74,27 +74,38 @@ extension Situation {
     }
     // A trace that shows every step comes from a test, whose cluster needs no recovery.
     let isFromTest = group.servers.contains(where: \.isComplete)
-    if isLost && worst?.impact == .noLeader && !isFromTest || survivors.hasOnlyDataDirectories {
+    let needsRecovery = isLost && worst?.impact == .noLeader && !isFromTest
+    if needsRecovery || survivors.hasOnlyDataDirectories {
       survivor = survivors.survivor
     }
-    guard let worst, worst.impact != .none, !worst.isPlanned, worst.cause != Cause.loopbackAddress else {
-      return
-    }
+    if let worst { missingLogs = Self.missingLogs(for: worst, ledger, evidence, history) }
+  }
+
+  /// The servers whose logs would show more about an incident.
+  private static func missingLogs(
+    for worst: Incident, _ ledger: Ledger, _ evidence: GroupEvidence, _ history: ClusterHistory
+  ) -> [Party] {
+    guard worst.impact != .none, !worst.isPlanned, worst.cause != Cause.loopbackAddress else { return [] }
+    let group = evidence.group
     // A writer that never names itself may be the leader that it names, unless it logs errors about that leader.
     let leader = group.hasNamelessLog ? ledger.all(.leads).last?.subject : nil
     let possibleWriter = ledger.all(.reported).contains { $0.subject == leader } ? nil : leader?.server
-    let members = group.withoutLog.filter {
-      $0 != possibleWriter && history.server($0)?.state != .removed
-        && !group.symbols.run.lifetimes.formerServers.contains($0)
-        && !evidence.writers.contains($0) && !group.symbols.isDoubtful($0)
+    let formerServers = group.symbols.run.lifetimes.formerServers
+    func isMember(_ server: ServerID) -> Bool {
+      history.server(server)?.state != .removed && !formerServers.contains(server)
     }
+    func mayHaveLog(_ server: ServerID) -> Bool {
+      server == possibleWriter || evidence.writers.contains(server) || group.symbols.isDoubtful(server)
+    }
+    let members = group.withoutLog.filter { isMember($0) && !mayHaveLog($0) }
     // An address may be that of a member, or of the server of a file that never names itself.
     let addresses = (worst.culprits + worst.effects.flatMap(\.says.others)).uniqued.filter {
       if case .address = $0 { true } else { $0.server.map(group.participants.contains) == false }
     }
-    missingLogs =
-      (members.isEmpty || worst.victims.contains(where: addresses.contains)) && group.servers.count < 2
+    if group.servers.count > 1 {
+      return group.hasNamelessLog ? [] : members.map(Party.server)
+    }
+    return members.isEmpty || worst.victims.contains(where: addresses.contains)
       ? addresses : members.map(Party.server)
-    if group.servers.count > 1, group.hasNamelessLog { missingLogs = [] }
   }
 }

@@ -14,10 +14,10 @@ struct SurvivorAnalysis {
   /// Nil if no voter that has a log is left.
   var survivor: BestSurvivor? {
     let voters = history.finalState.voters ?? group.voters
-    let survivors = group.servers.filter { record in
-      hasOnlyDataDirectories
-        || voters.contains(record.server) && history.server(record.server)?.state != .down
+    func isLeft(_ record: ServerRecord) -> Bool {
+      voters.contains(record.server) && history.server(record.server)?.state != .down
     }
+    let survivors = hasOnlyDataDirectories ? group.servers : group.servers.filter(isLeft)
     guard !survivors.isEmpty else { return nil }
     let known = survivors.filter {
       $0.lastLogAt != nil && $0.lastLog.index.isKnown && $0.lastLog.term.isKnown
