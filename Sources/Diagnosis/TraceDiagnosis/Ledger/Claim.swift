@@ -73,5 +73,11 @@ package struct Claim: Sendable {
   }
 
   /// "observed", "inferred" or "guessed".
-  package var basisName: String { rule == nil ? "observed" : isGuess ? "guessed" : "inferred" }
+  package var basisName: String {
+    switch basis {
+    case .observed: "observed"
+    case .inferred: "inferred"
+    case .guessed: "guessed"
+    }
+  }
 }

@@ -58,7 +58,11 @@ package struct Ledger: Sendable {
 
   private func isAboutDuplicateServer(_ says: Proposition) -> Bool {
     let isAboutProcess =
-      [.started, .down].contains(says.kind) || says.kind == .suffers && says.cause?.effect != .cuts
+      switch says.kind {
+      case .started, .down: true
+      case .suffers: says.cause?.effect != .cuts
+      default: false
+      }
     return isAboutProcess && says.subjects.contains(where: doubled.contains)
   }
 
@@ -72,6 +76,12 @@ package struct Ledger: Sendable {
     }
   }
 
+  /// What a conclusion assumes about the server that wrote a log.
+  private func doubtAboutIdentity(_ says: Proposition, _ premises: [Claim]) -> Assumption? {
+    if isAboutDuplicateServer(says) { return .oneServer }
+    return restsOnPresumedLog(says, premises) ? .isThatPeer : nil
+  }
+
   /// Adds a conclusion of the current rule.
   ///
   /// It is a guess if it has an assumption, or if any premise is a guess.
@@ -83,9 +93,7 @@ package struct Ledger: Sendable {
     guard let rule else { preconditionFailure("only a rule draws conclusions") }
     let ids = premises.map(\.id).uniqued
     let doubt =
-      assumption ?? premises.lazy.compactMap(\.assumption).first
-      ?? (isAboutDuplicateServer(says) ? .oneServer : nil)
-      ?? (restsOnPresumedLog(says, premises) ? .isThatPeer : nil)
+      assumption ?? premises.lazy.compactMap(\.assumption).first ?? doubtAboutIdentity(says, premises)
     let basis: Claim.Basis =
       doubt.map { .guessed(rule, from: ids, assuming: $0) } ?? .inferred(rule, from: ids)
     return append(says, basis, during, extent, lines, fact)
@@ -139,12 +147,12 @@ package struct Ledger: Sendable {
   package var standing: [Claim] { claims.filter { !withdrawn.contains($0.id) } }
 
   package func all(_ kinds: Proposition.Kind...) -> [Claim] {
-    kinds.flatMap { byKind[$0] ?? [] }.map { claims[$0] }
+    kinds.flatMap { byKind[$0, default: []] }.map { claims[$0] }
   }
 
   /// The claims that hold when the logs end; all of them, or those about one party.
   package func current(_ kinds: Proposition.Kind..., about party: Party? = nil) -> [Claim] {
-    kinds.flatMap { byKind[$0] ?? [] }.filter { id in
+    kinds.flatMap { byKind[$0, default: []] }.filter { id in
       claims[id].isCurrent && party.map(claims[id].says.subjects.contains) != false
     }.map { claims[$0] }
   }

@@ -50,8 +50,9 @@ extension [Report] {
   /// One certain claim suffices to reach the end.
   var support: [Claim] {
     let current = compactMap(\.current)
+    guard !current.isEmpty else { return map(\.observed) }
     let certain = current.filter { !$0.isGuess }
-    return current.isEmpty ? map(\.observed) : certain.isEmpty ? current : certain
+    return certain.isEmpty ? current : certain
   }
 
   var mostSpecific: [Report] {

@@ -35,12 +35,20 @@ struct ServerTimelineBuilder {
 
     // These three say more about a server that has neither a known fault nor the leadership.
     let isRefined = [.silent, .cutOff, .possiblyDown].contains(periods.last?.condition)
-    guard health.condition.isFault || role.condition == .leader || !isRefined else { return }
-    let final = health.condition.isFault ? health : role
-    if periods.last?.condition != final.condition || periods.last?.isGuess != final.isGuess {
-      periods.append(final.part(from: max(seen.end, periods.last?.during.end ?? .distantPast)))
+    if health.condition.isFault {
+      end(with: health)
+    } else if role.condition == .leader || !isRefined {
+      end(with: role)
     }
   }
+
+  /// Makes a condition the one that holds when the logs end.
+  private mutating func end(with final: Period) {
+    if let last = periods.last, (last.condition, last.isGuess) == (final.condition, final.isGuess) { return }
+    periods.append(final.part(from: max(seen.end, endOfPeriods)))
+  }
+
+  private var endOfPeriods: WallTime { periods.last?.during.end ?? .distantPast }
 
   private func claims(_ kind: Proposition.Kind) -> [Claim] {
     ledger.all(kind, about: party, during: .always).filter { $0.says.subjects == [party] }
@@ -57,9 +65,10 @@ struct ServerTimelineBuilder {
     guard let time, var line else { return nil }
     if let repaired = repairs[line] { return repaired }
     line.time = time
-    let own = seen.record(of: party).flatMap { $0.files.contains(line.file) ? $0.server : nil }
-    let common = own.map { time + seen.evidence.clock.shift(of: $0) } ?? seen.time(line)
-    return min(common, seen.end)
+    guard let record = seen.record(of: party), record.files.contains(line.file) else {
+      return min(seen.time(line), seen.end)
+    }
+    return min(time + seen.evidence.clock.shift(of: record.server), seen.end)
   }
 
   private func bounds(_ moment: ClusterHistory.Moment?) -> (earliest: WallTime?, latest: WallTime?) {
@@ -129,7 +138,7 @@ struct ServerTimelineBuilder {
     for i in spans.indices.sorted(by: { times[2 * $0] < times[2 * $1] }) {
       let condition = Condition(spans[i].state)
       var role = period(condition, times[2 * i], times[2 * i + 1], line: spans[i].begin.position)
-      role = role.part(from: periods.last?.during.end ?? .distantPast)
+      role = role.part(from: endOfPeriods)
       role.term = spans[i].term
       switch spans[i].state {
       case .followed: periods += followed(role, spans[i].leadership).filter { $0.during.length > .zero }
@@ -159,7 +168,7 @@ struct ServerTimelineBuilder {
   /// A follower that starts no election beside a leader has found it, which some systems never log.
   private func withoutNamedLeader(_ role: Period) -> [Period] {
     let all = seen.history.leaderships
-    let first = all.partitioningIndex { $0.end?.moment.commonLatest ?? .distantFuture > role.during.begin }
+    let first = all.partitioningIndex { !$0.hasCertainlyEnded(by: role.during.begin) }
     guard let office = all[first...].prefix(2).first(where: { $0.leader != party.server }),
       case var found = role.part(from: seen.time(office.start)), found.during.length > Thresholds.present,
       !claims(.lacksLeader).contains(where: { $0.during.overlaps(found.during, slack: -Thresholds.present) })
@@ -176,8 +185,12 @@ struct ServerTimelineBuilder {
       guard let end = claim.fact as? ClusterHistory.LeadershipEnd, end.reason == .silent,
         let from = bounds(end.moment).latest
       else { return nil }
-      let next = periods.overlapping(Interval(from, .distantFuture)).first {
-        ![.unknown, .up].contains($0.condition) && ($0.condition != .leader || $0.term != end.leadership.term)
+      let next = periods.overlapping(Interval(from, .distantFuture)).first { role in
+        if role.condition == .leader {
+          role.term != end.leadership.term
+        } else {
+          ![.unknown, .up].contains(role.condition)
+        }
       }
       return period(.silent, from, next?.during.begin ?? seen.end, isGuess: true, line: end.lines.first)
     }
@@ -195,7 +208,8 @@ struct ServerTimelineBuilder {
   }
 
   private var pauses: [Period] {
-    (seen.record(of: party)?.standstills ?? []).compactMap { pause in
+    guard let record = seen.record(of: party) else { return [] }
+    return record.standstills.compactMap { pause in
       let line = pause.longestAt.position
       return time(line.time, by: line).map { period(.paused, $0 - (pause.longest ?? .zero), $0, line: line) }
     }
@@ -244,7 +258,7 @@ struct ServerTimelineBuilder {
   /// The downtime after a process as far as its claim covers it, and the unknown rest until the next process.
   private func gap(after end: ClusterHistory.ProcessEnd, _ claim: Claim?, until next: WallTime) -> [Period] {
     let ((earliest, latest), line) = (bounds(end.moment), end.moment.lines.last)
-    let dated = claim.flatMap { $0.during.length > .zero || $0.extent != .ended ? $0 : nil }
+    let dated = claim.flatMap { $0.isPastMoment ? nil : $0 }
     guard let shown = latest ?? earliest else { return [] }
     let (from, to) = (dated?.during.begin ?? shown, min(claim?.during.end ?? next, next))
     // A process that has started runs, although Raft may start much later.
@@ -264,9 +278,9 @@ struct ServerTimelineBuilder {
     var down = period(.down, from, to, isGuess: dated?.isGuess ?? !isOwnLine, line: line)
     down.claim = claim?.id
     // The downtime of a killed process is only a lower bound, unless its end is known closely.
-    down.isLowerBound =
-      !hasStarted && to < next
-      || end.manner == .killed && earliest.map { from - $0 > (to - from) / Thresholds.precision } != false
+    let isEndKnownClosely = earliest.map { from - $0 }.isAtMost((to - from) / Thresholds.precision)
+    let mayHaveLastedLonger = !hasStarted && to < next
+    down.isLowerBound = mayHaveLastedLonger || end.manner == .killed && !isEndKnownClosely
     return [down, rest]
   }
 
@@ -288,9 +302,14 @@ struct ServerTimelineBuilder {
       var certain = link.part(to: claim.says.duration.map { link.during.begin + $0 } ?? .distantFuture)
       certain.isLowerBound = certain.during.end < seen.end
       link.isGuess = true
-      let assumesVoters = claim.kind == .cutOff && claim.says.count ?? known == nil
+      let assumesVoters = claim.kind == .cutOff && claim.says.count == nil && known == nil
       return claim.isGuess || assumesVoters ? [link] : [certain, link.part(from: certain.during.end)]
     }.joined()
     return links.filter(\.isGuess) + links.filter { !$0.isGuess }
   }
+}
+
+extension Claim {
+  /// Whether it has ended and has no length, so that it dates no downtime.
+  fileprivate var isPastMoment: Bool { extent == .ended && during.length <= .zero }
 }
