@@ -23,7 +23,7 @@ package final class GroupEvidence {
     let peers = PeerReports(group, hosts, clock)
     let analyses = group.servers.map {
       ProcessAnalysis(
-        $0, lastLine: hosts.lastLines[$0.server], exits: hosts.exits[$0.server] ?? [], clock, peers)
+        $0, lastLine: hosts.lastLines[$0.server], exits: hosts.exits[$0.server, default: []], clock, peers)
     }
     (self.group, self.clock, self.peers) = (group, clock, peers)
     writers = hosts.lastLines.keys
@@ -44,8 +44,9 @@ package final class GroupEvidence {
   /// The process of a server that wrote one of its lines.
   func process(of server: ServerID, at line: Stamp) -> ServerProcess? {
     guard let all = processes[server] else { return nil }
-    let next = all.partitioningIndex {
-      ($0.start ?? ($0.manner == .fatalError ? $0.ended : nil)).map { line.isBeforeInLog($0.stamp) } ?? false
+    let next = all.partitioningIndex { process in
+      guard let first = process.firstLine else { return false }
+      return line.isBeforeInLog(first.stamp)
     }
     return all[max(next - 1, 0)]
   }
@@ -54,8 +55,8 @@ package final class GroupEvidence {
   func endedProcess(of server: ServerID, at time: WallTime?) -> ServerProcess? {
     guard let all = processes[server] else { return nil }
     let next =
-      time.map { time in all.partitioningIndex { $0.start?.time ?? .distantPast > time } } ?? all.count
-    guard next > 0, let ended = all[next - 1].left?.time, ended <= time ?? .distantFuture else { return nil }
+      time.map { time in all.partitioningIndex { ($0.start?.time).isAfter(time) } } ?? all.count
+    guard next > 0, let ended = all[next - 1].left?.time, !time.isBefore(ended) else { return nil }
     return all[next - 1]
   }
 }

@@ -66,10 +66,7 @@ struct ProcessAnalysis {
   /// Adds a process, with what its panics and its peers show of its end.
   private mutating func finish(_ process: ServerProcess, lastRaftLine: Stamp?, alive: Stamp?, next: Stamp?) {
     var process = process
-    let own = panics.filter { panic in
-      process.start.map { !panic.isBeforeInLog($0.stamp) } ?? true
-        && next.map { panic.isBeforeInLog($0) } ?? true
-    }
+    let own = panics.filter { !process.starts(after: $0) && $0.precedes(nextStart: next) }
     // A panic long after the end is that of a process that failed before it could start Raft.
     // The last event of a process may be one that preceded its start line.
     let lines: [Stamp?] = [process.start?.stamp, lastRaftLine ?? alive]
@@ -77,43 +74,14 @@ struct ProcessAnalysis {
     let logged = loggedExit(ofProcessAt: lastLine, before: next)
     let end = process.ended?.stamp ?? logged?.stamp
     let failedStarts = own.filter { (end?.duration(to: $0)).isOver(Thresholds.step) }
-    // A process that is asked to stop much later has outlived the panic, which was that of a second process.
-    let request = process.manner == .shutdown ? process.serving?.stamp : nil
     let fatal = own.first { panic in
-      !failedStarts.contains(panic)
-        && !(request.flatMap { panic.duration(to: $0) }).isOver(Thresholds.shutdown)
-        && (next != nil || !(lastRaftLine.flatMap { panic.duration(to: $0) }).isOver(Thresholds.step))
+      !failedStarts.contains(panic) && !outlives(panic, process, lastRaftLine: lastRaftLine, next: next)
     }
     if let fatal {
-      (process.manner, process.serving, process.ended) = (.fatalError, sighting(fatal), sighting(fatal))
-      // A runtime's message has no timestamp of its own, so the end may have come later.
-      if let end = peers.end(
-        of: record.server, after: process.serving, until: next.flatMap { sighting($0).time })
-      {
-        (process.serving, process.ended) = (
-          [sighting(fatal), end.earliest ?? sighting(fatal)].latest, end.latest
-        )
-      } else if record.undatedPanics.contains(fatal.position) {
-        process.ended = next.map(sighting)
-      }
+      take(panic: fatal, into: &process, next: next)
     } else if process.manner == nil {
       process.serving = alive.map(sighting)
-      var seen =
-        process.serving?.time == nil
-        ? nil
-        : peers.end(of: record.server, after: process.serving, until: next.flatMap { sighting($0).time })
-      if next == nil, seen?.earliest == nil, isOnlyRefusedAtStart(process) || hasNeverListened(process) {
-        seen = nil
-      }
-      process.ended = seen?.latest ?? next.map(sighting)
-      process.serving = [process.serving, seen?.earliest].compactMap { $0 }.latest ?? process.serving
-      process.manner = process.ended == nil ? nil : .killed
-      process.isShownByPeers = next == nil
-      if let logged { take(logged, into: &process, isDatedByPeers: seen?.latest != nil) }
-      // A process that was asked to stop has shut down, also if it hung or its log lacks the last line.
-      if process.manner != nil, let request = requestToStop(of: process, before: next) {
-        (process.manner, process.serving, process.isShownByPeers) = (.shutdown, sighting(request), false)
-      }
+      inferEnd(of: &process, exit: logged, next: next)
     }
     processes.append(process)
     for panic in failedStarts
@@ -122,17 +90,70 @@ struct ProcessAnalysis {
     }
   }
 
+  /// Whether a process went on after a panic, which was then that of a second process.
+  private func outlives(_ panic: Stamp, _ process: ServerProcess, lastRaftLine: Stamp?, next: Stamp?) -> Bool
+  {
+    if process.manner == .shutdown, let request = process.serving?.stamp,
+      panic.duration(to: request).isOver(Thresholds.shutdown)
+    {
+      return true
+    }
+    guard next == nil, let lastRaftLine else { return false }
+    return panic.duration(to: lastRaftLine).isOver(Thresholds.step)
+  }
+
+  /// Ends a process at its panic.
+  private func take(panic: Stamp, into process: inout ServerProcess, next: Stamp?) {
+    let line = sighting(panic)
+    (process.manner, process.serving, process.ended) = (.fatalError, line, line)
+    // A runtime's message has no timestamp of its own, so the end may have come later.
+    if let end = peers.end(of: record.server, after: line, until: next.flatMap { sighting($0).time }) {
+      (process.serving, process.ended) = (([line] + end.earliest.asList).latest, end.latest)
+    } else if record.undatedPanics.contains(panic.position) {
+      process.ended = next.map(sighting)
+    }
+  }
+
+  /// Finds the end of a process whose own lines show none, from its peers, its exit and the next start.
+  private func inferEnd(of process: inout ServerProcess, exit: ProcessExit?, next: Stamp?) {
+    let seen = endSeenByPeers(of: process, before: next)
+    process.ended = seen?.latest ?? next.map(sighting)
+    process.serving = [process.serving, seen?.earliest].compactMap { $0 }.latest ?? process.serving
+    if process.ended != nil { process.manner = .killed }
+    process.isShownByPeers = next == nil
+    if let exit { take(exit, into: &process, isDatedByPeers: seen?.latest != nil) }
+    // A process that was asked to stop has shut down, also if it hung or its log lacks the last line.
+    if process.manner != nil, let request = requestToStop(of: process, before: next) {
+      (process.manner, process.serving, process.isShownByPeers) = (.shutdown, sighting(request), false)
+    }
+  }
+
+  /// When peers saw a process end; nil if it may only not have been listening.
+  private func endSeenByPeers(of process: ServerProcess, before next: Stamp?) -> (
+    earliest: Sighting?, latest: Sighting
+  )? {
+    guard process.serving?.time != nil,
+      let seen = peers.end(
+        of: record.server, after: process.serving, until: next.flatMap { sighting($0).time })
+    else { return nil }
+    if next == nil, seen.earliest == nil, isOnlyRefusedAtStart(process) || hasNeverListened(process) {
+      return nil
+    }
+    return seen
+  }
+
   /// What systemd or the kernel logged about the end of the process that wrote a line.
   private func loggedExit(ofProcessAt line: Stamp?, before next: Stamp?) -> ProcessExit? {
     guard let line, let exit = exits[exits.partitioningIndex { line.isBeforeInLog($0.stamp) }...].first,
-      let first = exit.firstLine, first.file != line.position.file || first.line <= line.position.line
+      let first = exit.firstLine, first.file != line.position.file || first.line <= line.position.line,
+      exit.stamp.precedes(nextStart: next)
     else { return nil }
-    return next.map(exit.stamp.isBeforeInLog) ?? true ? exit : nil
+    return exit
   }
 
   /// Ends a process at its exit; peers often date that more exactly than the journal's whole seconds.
   private func take(_ exit: ProcessExit, into process: inout ServerProcess, isDatedByPeers: Bool) {
-    process.manner = exit.isKill ? .killed : exit.manner == .stopped ? .shutdown : .fatalError
+    process.manner = exit.mannerOfEnd
     (process.exit, process.isShownByPeers) = (exit, false)
     let logged = sighting(exit.stamp)
     let lead = process.ended?.time.flatMap { ended in logged.time.map { $0 - ended } }
@@ -148,30 +169,31 @@ struct ProcessAnalysis {
 
   private func requestToStop(of process: ServerProcess, before next: Stamp?) -> Stamp? {
     let requests = record.requestsToStop
-    let count = next.map { next in requests.partitioningIndex { !$0.isBeforeInLog(next) } } ?? requests.count
-    return requests[..<count].last.flatMap { request in
-      process.start.map { request.isBeforeInLog($0.stamp) } == true ? nil : request
-    }
+    let count = requests.partitioningIndex { !$0.precedes(nextStart: next) }
+    guard let request = requests[..<count].last, !process.starts(after: request) else { return nil }
+    return request
   }
+
+  private func isRequested(_ stop: Stamp) -> Bool { record.stopRequests[stop.position] != nil }
 
   /// Whether a stop closely follows a disk failure and was not requested, so that only Raft stopped.
   ///
   /// An excerpt without the start of the process cannot show that its groups stop apart from it.
   private func followsDiskFailure(_ stop: Stamp, of process: ServerProcess) -> Bool {
-    (record.logsProcessesApart || process.start == nil) && record.stopRequests[stop.position] == nil
-      && record.troubles.contains {
-        $0.trouble == .diskFailed && !stop.isBeforeInLog($0.first)
-          && !$0.last.duration(to: stop).isAtLeast(Thresholds.shutdown)
-      }
+    guard record.logsProcessesApart || process.start == nil, !isRequested(stop) else { return false }
+    return record.troubles.contains {
+      $0.trouble == .diskFailed && !stop.isBeforeInLog($0.first)
+        && !$0.last.duration(to: stop).isAtLeast(Thresholds.shutdown)
+    }
   }
 
   /// Whether a stop is the effect of the server's removal, and nothing asked its process to end.
   private func followsRemoval(_ stop: Stamp) -> Bool {
-    record.stopRequests[stop.position] == nil
-      && record.votelessReports.contains {
-        $0.peer == nil && !stop.isBeforeInLog($0.first)
-          && $0.first.duration(to: stop).isUnder(Thresholds.step)
-      }
+    guard !isRequested(stop) else { return false }
+    return record.votelessReports.contains {
+      $0.peer == nil && !stop.isBeforeInLog($0.first)
+        && $0.first.duration(to: stop).isUnder(Thresholds.step)
+    }
   }
 
   /// Whether peers have been refused since the start of a process that went on working, so that refusals do not show its end.
@@ -213,17 +235,10 @@ struct ProcessAnalysis {
       lastIndex: recovered.lastLogIndex.value,
       earlierEnd: before == nil ? nil : processes.last?.manner,
       lines: [start.position, before?.last.position].compactMap { $0 }.uniqued)
-    let next = record.milestones[(place + 1)...].first { $0.isStart }?.stamp
-    let back = (first..<segments.count).lazy.prefix { i in
-      next.map { segments[i].begin.isBeforeInLog($0) } ?? true
-    }.first {
-      segments[$0].firstMilestone >= place && segments[$0].isUp && segments[$0].leader != nil
-        && segments[$0].begin.position != start.position
-    }
-    if let back {
+    if let back = rejoining(after: start, place: place, from: first) {
       restart.timeToRejoin = DurationBounds(
-        exactly: start.duration(to: segments[back].begin), clock: record.server)
-      restart.lines.append(segments[back].begin.position)
+        exactly: start.duration(to: back.begin), clock: record.server)
+      restart.lines.append(back.begin.position)
     }
     if let had = before?.term, let has = restart.term, has < had {
       restarts.append(TermLoss(server: record.server, before: had, after: has, lines: restart.lines))
@@ -234,11 +249,30 @@ struct ProcessAnalysis {
     }
     restarts.append(restart)
   }
+
+  /// The first segment in which a restarted process knows a leader.
+  ///
+  /// - Parameter place: the index of the start's milestone.
+  /// - Parameter first: the index of the first segment to consider.
+  private func rejoining(after start: Stamp, place: Int, from first: Int) -> Segment? {
+    let next = record.milestones[(place + 1)...].first { $0.isStart }?.stamp
+    for segment in record.segments[first...] {
+      guard segment.begin.precedes(nextStart: next) else { break }
+      guard segment.firstMilestone >= place, segment.begin.position != start.position else { continue }
+      if segment.isUp, segment.leader != nil { return segment }
+    }
+    return nil
+  }
 }
 
 extension ProcessExit {
   /// The process had ended by the time of this stamp.
   fileprivate var stamp: Stamp { Stamp(position: position, time: .known(latestTime)) }
+
+  fileprivate var mannerOfEnd: ClusterHistory.ProcessEnd.Manner {
+    if isKill { return .killed }
+    return manner == .stopped ? .shutdown : .fatalError
+  }
 }
 
 extension Stamp {
@@ -246,6 +280,9 @@ extension Stamp {
   package func isBeforeInLog(_ other: Stamp) -> Bool {
     position.file == other.position.file ? position < other.position : isBefore(other)
   }
+
+  /// Whether this line precedes the start of its server's next process; true if there is none.
+  fileprivate func precedes(nextStart: Stamp?) -> Bool { nextStart.map(isBeforeInLog) ?? true }
 }
 
 extension ServerRecord {

@@ -19,6 +19,15 @@ package struct ServerProcess {
   /// It no longer took part in its group by this line.
   var left: Sighting? { raftStopped ?? ended }
 
+  /// The line of its start, or the panic of a process that failed before it could log one.
+  var firstLine: Sighting? { manner == .fatalError ? start ?? ended : start }
+
+  /// Whether its start is shown, and comes after a line of its server.
+  func starts(after line: Stamp) -> Bool {
+    guard let start else { return false }
+    return line.isBeforeInLog(start.stamp)
+  }
+
   package var process: ClusterHistory.Process {
     let moment = ClusterHistory.Moment(earliest: serving, latest: ended)
     return ClusterHistory.Process(
