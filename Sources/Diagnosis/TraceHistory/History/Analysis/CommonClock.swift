@@ -63,7 +63,7 @@ package struct CommonClock {
     // If terms were reset, a leader and a term do not identify one election.
     guard group.leaderTerms.last?.turn == 0 else { return [:] }
     var elections: [Candidacy: WallTime] = [:]
-    for led in group.leaderTerms where led.witness == led.leader {
+    for led in group.leaderTerms where led.isShownByLeader {
       elections[Candidacy(group: 0, server: led.leader, term: led.term)] =
         led.showsElection ? led.begin.time.value : nil
     }
@@ -75,7 +75,7 @@ package struct CommonClock {
           let elected = elections[Candidacy(group: 0, server: leader, term: term)]
         else { continue }
         let pair = Pair(from: leader, to: record.server)
-        delays[pair] = min(delays[pair] ?? .unbounded, seen + segment.begin.delayMaximum - elected)
+        delays[pair] = min(delays[pair, default: .unbounded], seen + segment.begin.delayMaximum - elected)
       }
     }
     return delays
@@ -90,7 +90,7 @@ package struct CommonClock {
 
   /// The common time of a line; nil if it has no timestamp.
   package func time(of line: SourcePosition?) -> WallTime? {
-    line.flatMap { line in line.time.map { $0 + (shiftsOfFiles[line.file] ?? .zero) } }
+    line.flatMap { line in line.time.map { $0 + shiftsOfFiles[line.file, default: .zero] } }
   }
 
   /// How far any timestamp may be from the common time.

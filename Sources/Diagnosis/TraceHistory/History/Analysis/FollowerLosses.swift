@@ -52,15 +52,11 @@ struct FollowerLosses {
         }
         if let leader {
           own.append((leader, .follows, begin))
-        } else if isNewProcess
-          || i > 0 && record.segments[i].role == .follower && record.segments[i - 1].isCampaigning
-        {
+        } else if isNewProcess || record.givesUpCampaign(in: i) {
           own.append((nil, .mayFollow, begin))
         }
       }
-      let reports = record.troubles.filter {
-        $0.trouble == .leaderLost && $0.peer != nil && $0.first.time.isKnown
-      }
+      let reports = record.troubles.filter { $0.namesLostLeader && $0.first.time.isKnown }
       if !reports.isEmpty {
         // The `count` of such a report is the number of election timeouts for `Loss.timeouts`.
         own += reports.map {
@@ -105,10 +101,10 @@ struct FollowerLosses {
     var losses: [Loss] = []
     for entry in all[all.partitioningIndex { Self.time(of: $0, clock).isAtOrAfter(begin) }...] {
       let sighting = clock.sighting(entry.stamp, of: entry.follower)
-      guard let time = sighting.time, time <= end ?? .distantFuture else { break }
+      guard let time = sighting.time, !end.isBefore(time) else { break }
       let known = losses.firstIndex { $0.at.server == sighting.server }
       switch entry.change {
-      case .mayFollow where end.map({ $0 - time <= Thresholds.usualTimeout }) ?? false: break
+      case .mayFollow where end.isAtOrBefore(time + Thresholds.usualTimeout): break
       case .follows, .mayFollow: if let known { losses.remove(at: known) }
       case .loses(let timeouts, let sign, let isChange):
         guard let known else {
@@ -148,8 +144,15 @@ struct FollowerLosses {
 extension ServerRecord {
   /// Whether a segment drops the previous segment's leader only because it shows a term, which that leader may still lead.
   fileprivate func onlyDoubtsLeader(in place: Int) -> Bool {
-    let segment = segments[place]
-    return segment.role == .follower && segment.leader == nil && segment.leaderDenied == nil
-      && segments[place - 1].role == .follower && !segments[place - 1].leaderTermIsShown
+    let (previous, segment) = (segments[place - 1], segments[place])
+    guard previous.role == .follower, segment.role == .follower else { return false }
+    let isSilentOnLeader = segment.leader == nil && segment.leaderDenied == nil
+    return isSilentOnLeader && !previous.leaderTermIsShown
+  }
+
+  /// Whether a candidate becomes a follower with a segment.
+  fileprivate func givesUpCampaign(in place: Int) -> Bool {
+    guard place > 0 else { return false }
+    return segments[place - 1].isCampaigning && segments[place].role == .follower
   }
 }

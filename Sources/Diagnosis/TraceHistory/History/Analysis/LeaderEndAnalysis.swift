@@ -31,12 +31,13 @@ struct LeaderEndAnalysis {
 
   private var group: GroupRecord { evidence.group }
   private var clock: CommonClock { evidence.clock }
+  private var succeedsItself: Bool { next?.leader == led.leader }
 
   init(_ led: LeaderTerm, next: LeaderTerm?, _ evidence: GroupEvidence, candidates: [Term: Set<ServerID>]) {
     (self.led, self.next, self.evidence, self.candidates) = (led, next, evidence, candidates)
     begin = evidence.clock.sighting(led.begin, of: led.witness)
     election = next.map { evidence.clock.sighting($0.begin, of: $0.witness) }
-    let place = next.flatMap { $0.hasTerm ? evidence.group.campaign(of: $0.leader, in: $0.term) : nil }
+    let place = next.flatMap(evidence.group.winningCampaign)
     campaign = place.map { evidence.group.campaigns[$0] }
     firstAttempt = place.map(evidence.group.firstAttempt)
     losses = evidence.followers.losses(of: led.leader, from: begin.time, until: election?.time)
@@ -55,10 +56,10 @@ struct LeaderEndAnalysis {
     var end = ClusterHistory.LeadershipEnd(
       leadership: led.reference, successor: next?.reference, reason: reason)
     end.moment = ClusterHistory.Moment(earliest: serving.latest, latest: (stopped + election.asList).earliest)
-    end.rivals = next == nil ? group.rivals(of: led) : []
+    if next == nil { end.rivals = group.rivals(of: led) }
     end.unshownTerms = unshownTerms
     end.isReportedByLeader = led.end != nil && !led.endsWithRestart
-    end.isShownByPeers = process?.isShownByPeers ?? false
+    if let process { end.isShownByPeers = process.isShownByPeers }
     var lines = [led.transfer?.at, led.end ?? stopped.earliest?.stamp]
     switch reason {
     case .higherTerm: end.disruptor = disruptor.flatMap { group.history(of: led.leader)?.disruptor($0) }
@@ -66,14 +67,12 @@ struct LeaderEndAnalysis {
     case .steppedDown:
       end.isInOwnTerm = led.endsInOwnTerm
       end.isReelectionOfOnlyVoter =
-        next?.leader == led.leader && evidence.membership.voters(at: election?.time) == [led.leader]
+        succeedsItself && evidence.membership.voters(at: election?.time) == [led.leader]
     case .silent, .stalled:
-      end.stall = reason == .stalled ? led.standstill?.length : nil
-      let first = firstAttempt == nil || next?.leader == led.leader ? firstCampaign : nil
-      end.firstCandidate = first?.server ?? (firstAttempt == nil ? losses.first?.at.server : nil)
-      if next != nil {
-        lines.insert(process?.ended?.stamp ?? (first ?? firstAttempt)?.begin ?? losses.first?.at.stamp, at: 0)
-      }
+      if reason == .stalled { end.stall = led.standstill?.length }
+      let timeout = firstTimeout
+      end.firstCandidate = timeout.follower
+      if next != nil { lines.insert(process?.ended?.stamp ?? timeout.line, at: 0) }
     default: break
     }
     end.lines =
@@ -85,6 +84,13 @@ struct LeaderEndAnalysis {
     return end
   }
 
+  /// The line that shows that a follower's election timer fired, and that follower unless the line is the successor's campaign.
+  private var firstTimeout: (follower: ServerID?, line: Stamp?) {
+    if firstAttempt == nil || succeedsItself, let other = firstCampaign { return (other.server, other.begin) }
+    if let firstAttempt { return (nil, firstAttempt.begin) }
+    return (losses.first?.at.server, losses.first?.at.stamp)
+  }
+
   /// The terms between the two leaderships for which no line shows a candidate; nil for one or two.
   private var unshownTerms: Int? {
     guard let next, led.hasTerm, led.turn == next.turn, next.term > led.term,
@@ -94,7 +100,8 @@ struct LeaderEndAnalysis {
       between > candidates.count
       ? candidates.keys.count { $0 > led.term && $0 < next.term }
       : (1...between).count { candidates[Term(led.term.rawValue + $0)] != nil }
-    return Int(clamping: between) - shown > 2 ? Int(clamping: between) - shown : nil
+    let unshown = Int(clamping: between) - shown
+    return unshown > 2 ? unshown : nil
   }
 
   /// The last moment at which followers are shown to follow the leader; nil if they did so to the end.
@@ -107,36 +114,48 @@ struct LeaderEndAnalysis {
   // MARK: - The reason
 
   private var reasonOfLast: EndReason? {
-    if removal != nil || led.end != nil && isRemovedByOwnLines { return .removed }
-    if led.end != nil, let own = led.endReason { return led.isLeadershipTransfer ? .transfer : own }
+    if removal != nil { return .removed }
+    if led.end != nil {
+      if isRemovedByOwnLines { return .removed }
+      if let own = led.endReason { return led.isLeadershipTransfer ? .transfer : own }
+    }
     if let process { return Self.reason(for: process) }
     guard majorityLoss != nil else { return nil }
     return losses.isEmpty ? .quorumLost : .silent
   }
 
   private func reason(replacedBy next: LeaderTerm) -> EndReason {
-    let isHeir = led.transfer.map { $0.to ?? next.leader == next.leader } == true
-    let wasToldToCampaign = [campaign, firstAttempt].contains { $0?.transferredBy == led.leader }
-    if isHeir || wasToldToCampaign || led.isLeadershipTransfer { return .transfer }
+    if wasTransferred(to: next.leader) { return .transfer }
     if removal != nil || isRemovedByOwnLines || isDropped(by: next.leader) { return .removed }
     if let process { return Self.reason(for: process) }
-    let isLate = learnedLate
-    if let own = led.endReason, [.steppedDown, .quorumLost].contains(own), !isLate, led.standstill == nil {
-      return own
-    }
     if led.standstill != nil { return .stalled }
-    // If the terms were reset, the new leader's campaign says nothing about the old leader.
-    let isChallenged =
-      led.isInSameEra(as: next)
-      && (firstAttempt != nil || firstCampaign != nil || losses.contains { !$0.isChangeOfLeader })
-    let silence = isChallenged || isUnaware ? EndReason.silent : .unknown
-    guard case .higherTerm(let by, let isFromCandidate, _) = led.ending, !isLate, !hadLostMajority else {
-      return silence
-    }
+    if let own = led.endReason, [.steppedDown, .quorumLost].contains(own), !learnedLate { return own }
+    if metHigherTermWhileServing(before: next) { return .higherTerm }
+    return wasChallenged(before: next) || isUnaware ? .silent : .unknown
+  }
+
+  /// Whether the lines of the leader or of its successor show a leadership transfer.
+  private func wasTransferred(to successor: ServerID) -> Bool {
+    let wasToldToCampaign = [campaign, firstAttempt].contains { $0?.transferredBy == led.leader }
+    return led.mayHaveSentTransfer(to: successor) || wasToldToCampaign || led.isLeadershipTransfer
+  }
+
+  /// Whether a higher term ended the leadership, and is not only how the leader learned that it had been replaced.
+  private func metHigherTermWhileServing(before next: LeaderTerm) -> Bool {
+    guard case .higherTerm(let sender, let isFromCandidate, _) = led.ending, !learnedLate, !hadLostMajority
+    else { return false }
     // A leader does not time out, so one that succeeds itself has met the higher term of another server.
-    if next.leader == led.leader { return .higherTerm }
+    if succeedsItself { return true }
     // A vote request reached the leader while it served. Entries from a new leader only show that it was replaced.
-    return isFromCandidate || by.map({ $0 != next.leader }) ?? false ? .higherTerm : silence
+    if isFromCandidate { return true }
+    return sender != nil && sender != next.leader
+  }
+
+  /// Whether a follower campaigned or missed the leader.
+  private func wasChallenged(before next: LeaderTerm) -> Bool {
+    // If the terms were reset, the new leader's campaign says nothing about the old leader.
+    guard led.isInSameEra(as: next) else { return false }
+    return firstAttempt != nil || firstCampaign != nil || losses.contains { !$0.isChangeOfLeader }
   }
 
   private static func reason(for process: ServerProcess) -> EndReason {
@@ -152,7 +171,7 @@ struct LeaderEndAnalysis {
 
   /// Whether the leader's own line about its end came well after its successor's election.
   private var learnedLate: Bool {
-    guard let ownEnd, let election, led.leader != next?.leader, !led.endIsLate || !led.hasTerm else {
+    guard let ownEnd, let election, !succeedsItself, !led.endIsLate || !led.hasTerm else {
       return false
     }
     return isAfterElection(ownEnd, election)
@@ -171,8 +190,9 @@ struct LeaderEndAnalysis {
     if learnedLate, !led.endsWithRestart, led.endReason != .shutdown { return true }
     guard !led.hasTerm, let election, let record = group.history(of: led.leader) else { return false }
     return record.troubles.contains { spell in
+      guard spell.trouble == .quorumMissing else { return false }
       let report = clock.sighting(spell.first, of: led.leader)
-      return spell.trouble == .quorumMissing && clock.isLater(report, than: begin)
+      return clock.isLater(report, than: begin)
         && !clock.isLater(report, than: election, by: Thresholds.longestTimeout)
     }
   }
@@ -192,15 +212,18 @@ struct LeaderEndAnalysis {
   /// The server whose message brought the higher term, or else the only one that campaigned for it.
   private var disruptor: ServerID? {
     guard case .higherTerm(let by, _, let term) = led.ending else { return nil }
-    let others = term.flatMap { candidates[$0] }?.subtracting([led.leader]) ?? []
-    return by ?? (others.count == 1 ? others.first : nil)
+    if let by { return by }
+    guard let term, let others = candidates[term]?.subtracting([led.leader]), others.count == 1 else {
+      return nil
+    }
+    return others.first
   }
 
   // MARK: - The evidence
 
   private func findProcessEnd() -> ServerProcess? {
     let limit = election?.time.map { $0 + Thresholds.usualTimeout }
-    guard led.witness == led.leader else {
+    guard led.isShownByLeader else {
       guard group.history(of: led.leader) == nil, begin.time != nil,
         let end = evidence.peers.end(of: led.leader, after: begin, until: limit)
       else { return nil }
@@ -220,16 +243,17 @@ struct LeaderEndAnalysis {
         return outlivesElection(member) ? nil : member
       }
       guard let process = evidence.process(of: led.leader, at: led.last ?? led.begin),
-        process.manner != nil,
-        !outlivesElection(process),
-        led.end != nil || process.ended?.time ?? .distantPast <= limit ?? .distantFuture
+        process.manner != nil, !outlivesElection(process)
       else { return nil }
+      // Unless the leader's lines show it, an end long after the election is not that of the leadership.
+      let ended = process.ended?.time
+      if led.end == nil, let limit, ended.isAfter(limit) { return nil }
       return process
     }
   }
 
   private func outlivesElection(_ process: ServerProcess) -> Bool {
-    guard let next, let election, next.leader != led.leader, led.isInSameEra(as: next),
+    guard let next, let election, !succeedsItself, led.isInSameEra(as: next),
       let alive = process.serving
     else { return false }
     return isAfterElection(alive, election)
@@ -257,19 +281,22 @@ struct LeaderEndAnalysis {
       let voters = group.voters(of: id)
       if !voters.isEmpty { return !voters.contains(led.leader) }
     }
-    return record.votelessReports.contains { spell in
-      spell.peer == nil && led.begin.isAbove(spell.first) && led.end?.isAbove(spell.first) != true
-        && !(election.map {
-          clock.isLater(clock.sighting(spell.first, of: led.leader), than: $0, by: Thresholds.delivery)
-        } ?? false)
-    }
+    return record.votelessReports.contains { $0.peer == nil && isInOffice(at: $0.first) }
+  }
+
+  /// Whether the leader logged a line during its leadership, and not well after its successor's election.
+  private func isInOffice(at line: Stamp) -> Bool {
+    guard led.begin.isAbove(line) else { return false }
+    if let end = led.end, end.isAbove(line) { return false }
+    guard let election else { return true }
+    return !clock.isLater(clock.sighting(line, of: led.leader), than: election, by: Thresholds.delivery)
   }
 
   private func lastConfiguration(of record: ServerRecord) -> ConfigurationID? {
-    let last = record.memberships.last {
-      (led.endsWithRestart ? led.end?.isAtOrAbove($0.stamp) : led.end?.isAbove($0.stamp)) != true
-    }
-    return last.flatMap { $0.stamp.isAbove(led.begin) ? nil : $0.configuration }
+    guard let last = record.memberships.last(where: { !led.hasEnded(before: $0.stamp) }),
+      !last.stamp.isAbove(led.begin)
+    else { return nil }
+    return last.configuration
   }
 
   /// Whether the successor reports before its campaign that its leader no longer has a vote.
@@ -336,10 +363,8 @@ struct LeaderEndAnalysis {
       serving.append(own(led.standstill?.begin)?.earlier(by: allowance))
     case .higherTerm, .steppedDown: serving.append(own(led.lastSign))
     default:
-      serving += [
-        process?.serving, own(led.lastLed),
-        led.lostQuorum && led.standstill == nil && !isPausedAtEnd ? lastQuorum : nil,
-      ]
+      serving += [process?.serving, own(led.lastLed)]
+      if hasTimelyQuorumCheck { serving.append(lastQuorum) }
     }
     if reason == .higherTerm, disruptor == next?.leader, let campaign {
       serving.append(clock.sighting(campaign.begin, of: campaign.server))
@@ -348,7 +373,8 @@ struct LeaderEndAnalysis {
     let valid = serving.compactMap { $0 }.filter { sighting in
       reason == .transfer || !limits.contains { clock.isLater(sighting, than: $0) }
     }
-    return valid.isEmpty && led.witness == led.leader ? [begin] : valid
+    if valid.isEmpty, led.isShownByLeader { return [begin] }
+    return valid
   }
 
   /// The last moment at which the leader still reached enough followers for a quorum, by their election timers.
@@ -360,10 +386,11 @@ struct LeaderEndAnalysis {
     return reason == .quorumLost || led.lostQuorum ? nil : heard.last
   }
 
-  /// Whether the leader noticed its lost quorum so late that it may have been paused, which leaves its timers meaningless.
-  private var isPausedAtEnd: Bool {
-    guard let ownEnd, let election else { return false }
-    return clock.isLater(ownEnd, than: election, by: Thresholds.usualTimeout)
+  /// Whether the leader noticed its lost quorum in time; a stall or a late report suggests a pause, which voids its timers.
+  private var hasTimelyQuorumCheck: Bool {
+    guard led.lostQuorum, led.standstill == nil else { return false }
+    guard let ownEnd, let election else { return true }
+    return !clock.isLater(ownEnd, than: election, by: Thresholds.usualTimeout)
   }
 
   /// Two heartbeat intervals, which a report of a late heartbeat does not include in its delay.
@@ -386,7 +413,7 @@ struct LeaderEndAnalysis {
       evidence.peers.lastContact(of: led.leader, with: follower, from: begin.time, until: until)
         ?? evidence.endedProcess(of: follower, at: until)?.serving
     }
-    candidates += contacts.sorted { $0?.time ?? .distantPast < $1?.time ?? .distantPast }[spare].asList
+    candidates += contacts.sorted(byTime: { $0?.time })[spare].asList
     return candidates.latest
   }
 }

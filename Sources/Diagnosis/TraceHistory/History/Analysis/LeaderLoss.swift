@@ -48,9 +48,9 @@ extension ServerRecord {
   func isWithoutLeader(in place: Int) -> Bool {
     let segment = segments[place]
     guard segment.isUp, segment.leader == nil, !hidesTerms(in: place) else { return false }
-    let showsLeader = troubles.contains {
-      ($0.endsLeadership || $0.trouble == .leaderLost && $0.peer != nil) && segment.begin.isAbove($0.first)
-        && segment.end?.isAbove($0.first) != true
+    let showsLeader = troubles.contains { report in
+      guard report.endsLeadership || report.namesLostLeader else { return false }
+      return segment.begin.isAbove(report.first) && !segment.endsAbove(report.first)
     }
     if showsLeader { return false }
     if segment.leaderlessSince == segment.begin { return true }
@@ -63,9 +63,9 @@ extension ServerRecord {
   private func reportedLoss(
     of known: ServerID? = nil, from begin: Stamp, to end: Stamp
   ) -> LeaderLoss? {
-    let reported = troubles.last {
-      $0.trouble == .leaderLost && $0.peer != nil && $0.last.position.file == end.position.file
-        && $0.last.position >= begin.position && $0.last.position < end.position
+    let reported = troubles.last { report in
+      guard report.namesLostLeader else { return false }
+      return report.last.position >= begin.position && report.last.isAbove(end)
     }
     guard let reported, reported.peer != known, reported.peer != server else { return nil }
     return LeaderLoss(lost: reported.last, unshown: reported.peer)
@@ -95,4 +95,14 @@ extension ServerRecord {
     else { return nil }
     return stamp.bounds(to: last.last)
   }
+}
+
+extension Sign {
+  /// Whether it reports the loss of a leader and says which one.
+  var namesLostLeader: Bool { trouble == .leaderLost && peer != nil }
+}
+
+extension Segment {
+  /// Whether it has ended at an earlier line of the same file.
+  func endsAbove(_ line: Stamp) -> Bool { end?.isAbove(line) == true }
 }

@@ -49,6 +49,9 @@ package struct LeaderTerm {
 
   var knownTerm: Term? { hasTerm ? term : nil }
 
+  /// Whether the leader's own lines show it, and not only those of a follower.
+  var isShownByLeader: Bool { witness == leader }
+
   package var reference: ClusterHistory.Leadership.Reference {
     ClusterHistory.Leadership.Reference(leader: leader, term: knownTerm, resets: hasTerm ? turn : 0)
   }
@@ -63,9 +66,7 @@ package struct LeaderTerm {
     var turn: Int
     var term: Term
 
-    static func < (a: Self, b: Self) -> Bool {
-      a.turn != b.turn ? a.turn < b.turn : a.term < b.term
-    }
+    static func < (a: Self, b: Self) -> Bool { (a.turn, a.term) < (b.turn, b.term) }
   }
 }
 
@@ -76,7 +77,8 @@ extension LeaderTerm {
   var lastSign: Stamp? {
     switch ending {
     case .steppedDown where lostQuorum: return last
-    case .steppedDown, .higherTerm: return endIsLate ? lastLed : standstill?.begin ?? end
+    case .steppedDown where endIsLate, .higherTerm where endIsLate: return lastLed
+    case .steppedDown, .higherTerm: return standstill?.begin ?? end
     case .stopped: return end
     case .overtaken: return lastLed
     case .notShown, .died, .panicked:
@@ -96,6 +98,12 @@ extension LeaderTerm {
     }
   }
 
+  /// Whether it ended before a line of the leader; the line of a restart already belongs to the next process.
+  func hasEnded(before line: Stamp) -> Bool {
+    guard let end else { return false }
+    return endsWithRestart ? end.isAtOrAbove(line) : end.isAbove(line)
+  }
+
   /// The reason for the end according to the leader's own lines; nil if they show no end.
   package var endReason: EndReason? {
     switch ending {
@@ -110,6 +118,12 @@ extension LeaderTerm {
 
   var endsInOwnTerm: Bool { if case .steppedDown(termIsShown: true) = ending { true } else { false } }
 
+  /// Whether the leader began a leadership transfer to a server, or to a target that it does not name.
+  func mayHaveSentTransfer(to server: ServerID) -> Bool {
+    guard let transfer else { return false }
+    return transfer.to == nil || transfer.to == server
+  }
+
   /// Whether it ended by leadership transfer: soon after TimeoutNow, the leader stepped down or saw the target's higher term.
   var isLeadershipTransfer: Bool {
     guard let transfer, let end, !transfer.at.bounds(to: end).least.isAtLeast(Thresholds.settling)
@@ -117,8 +131,8 @@ extension LeaderTerm {
       return false
     }
     switch ending {
-    case .steppedDown: return true
-    case .higherTerm(let by, _, _): return by == nil || transfer.to == nil || by == transfer.to
+    case .steppedDown, .higherTerm(nil, _, _): return true
+    case .higherTerm(let sender?, _, _): return mayHaveSentTransfer(to: sender)
     case .notShown, .stopped, .overtaken, .died, .panicked: return false
     }
   }
@@ -156,6 +170,13 @@ extension LeaderTerm {
     self = later
     (begin, showsElection) = (first.begin, first.showsElection)
     (firstCommit, transfer) = (first.firstCommit ?? firstCommit, transfer ?? first.transfer)
+  }
+}
+
+extension GroupRecord {
+  /// The index of the campaign that began a leadership; nil if no line shows it or the program logs no terms.
+  func winningCampaign(of led: LeaderTerm) -> Int? {
+    led.knownTerm.flatMap { campaign(of: led.leader, in: $0) }
   }
 }
 
@@ -216,8 +237,9 @@ extension ServerRecord {
       default: break
       }
     }
+    guard let campaign else { return ending }
+    guard let led = segment.term else { return .steppedDown(termIsShown: false) }
     // A candidate increments its term by one. If it led a still earlier term, the end of that leadership is not shown.
-    return campaign.map { .steppedDown(termIsShown: segment.term != nil && ($0 <= term || $0 == term.next)) }
-      ?? ending
+    return .steppedDown(termIsShown: campaign <= led || campaign == led.next)
   }
 }

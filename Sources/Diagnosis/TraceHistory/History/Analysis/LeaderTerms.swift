@@ -32,7 +32,7 @@ struct LeaderTerms {
     let falls = servers.map { $0.falls(symbols) }
     for i in servers.indices { leaderTerms.addOwn(sightings[i], of: servers[i], falls[i]) }
     leaderTerms.addWitnessed(sightings.joined())
-    if falls.contains(where: { $0.last ?? 0 > 0 }) { leaderTerms.order(by: servers, falls) }
+    if falls.compactMap(\.last).contains(where: { $0 > 0 }) { leaderTerms.order(by: servers, falls) }
     leaderTerms.all.sort {
       $0.rank != $1.rank
         ? $0.rank < $1.rank : NaturalOrder.isBefore(symbols[$0.leader], symbols[$1.leader])
@@ -68,7 +68,7 @@ struct LeaderTerms {
     for (var led, time) in dated.sorted(byTime: \.time) {
       if let last = ordered.last, last.led.leader == led.leader {
         // Several followers name one leader, and a leader may announce itself twice.
-        if led.witness != led.leader { continue }
+        if !led.isShownByLeader { continue }
         if time - last.time < Thresholds.usualTimeout, last.led.end == led.end { continue }
       }
       (led.hasTerm, led.turn) = (false, ordered.count)
@@ -101,11 +101,12 @@ struct LeaderTerms {
     var leaders: [Term?: ServerID] = [:]
     var contested: Set<Term?> = []
     for seen in sightings {
-      if leaders[seen.term] ?? seen.leader != seen.leader { contested.insert(seen.term) }
+      if let known = leaders[seen.term], known != seen.leader { contested.insert(seen.term) }
       leaders[seen.term] = seen.leader
     }
     for kind in [.followed(isAssumed: false), .heard, assumed] {
-      for seen in sightings where seen.kind == kind && !(kind == assumed && contested.contains(seen.term)) {
+      for seen in sightings where seen.kind == kind {
+        if kind == assumed, contested.contains(seen.term) { continue }
         guard let leader = seen.leader, let term = seen.term, term > .zero,
           case let key = Key(leader: leader, term: term), places[key] == nil
         else { continue }
@@ -136,10 +137,13 @@ struct LeaderTerms {
     }
     var next = all.indices.filter { waiting[$0] == 0 }.sorted { isBefore($1, $0) }
     var turns: [(place: Int, turn: Int)] = []
+    var (turn, previousTerm) = (0, Term.zero)
     while let place = next.popLast() {
-      let last = turns.last.map { ($0.turn, all[$0.place].term) } ?? (0, .zero)
-      let isBack = all[place].term < last.1 || all[place].term == last.1 && repeatsTerm[place]
-      turns.append((place, last.0 + (isBack ? 1 : 0)))
+      let term = all[place].term
+      let isRegression = term < previousTerm || term == previousTerm && repeatsTerm[place]
+      if isRegression { turn += 1 }
+      turns.append((place, turn))
+      previousTerm = term
       for follower in followers[place] {
         waiting[follower] -= 1
         guard waiting[follower] == 0 else { continue }

@@ -42,7 +42,7 @@ package struct OutageAnalysis {
     outage.proven = DurationBounds(clock: led.witness)
     (outage.end, outage.endsWithCommit) = (end.stamp.position, led.firstCommit != nil)
 
-    var serving = loss?.lastSign.asList.map { clock.sighting($0, of: led.witness) } ?? []
+    var serving = (loss?.lastSign).asList.map { clock.sighting($0, of: led.witness) }
     // The leader that was lost last may be one whose term no line shows.
     if let earlier, loss?.unshown ?? earlier.led.leader == earlier.led.leader {
       let isOnly = group.leaderTerms(of: earlier.led.leader).allSatisfy { $0.rank == earlier.led.rank }
@@ -116,7 +116,7 @@ package struct OutageAnalysis {
     lost: Sighting?, _ end: Sighting
   ) -> Sighting? {
     // A leader is in office before its followers hear of it.
-    guard led.witness == led.leader, !isContested(led, earlier?.led) else { return nil }
+    guard led.isShownByLeader, !isContested(led, earlier?.led) else { return nil }
     var stopped = earlier?.end.stopped ?? []
     if earlier.map({ $0.led.leader == led.leader || [.killed, .fatalError].contains($0.end.reason) }) ?? true
     {
@@ -161,9 +161,7 @@ package struct OutageAnalysis {
     guard let record = group.history(of: led.witness) else { return nil }
     if let loss = record.loss(before: led.begin, mayBeLed: { ledTerms?.contains($0) ?? true }) { return loss }
     if isFirst, let begin = record.clusterBegin(before: led.term) { return LeaderLoss(lost: begin) }
-    guard led.witness == led.leader, let term = led.knownTerm,
-      let place = group.campaign(of: led.leader, in: term)
-    else { return nil }
+    guard led.isShownByLeader, let place = group.winningCampaign(of: led) else { return nil }
     return LeaderLoss(lost: group.firstAttempt(of: place).begin)
   }
 
@@ -174,7 +172,7 @@ package struct OutageAnalysis {
     else { return nil }
     var outage = ClusterHistory.Outage(previous: led.reference, next: nil)
     outage.rivals = group.rivals(of: led)
-    outage.reason = last.allSatisfy { $0.end.reason == analysis.reason } ? analysis.reason : nil
+    if last.allSatisfy({ $0.end.reason == analysis.reason }) { outage.reason = analysis.reason }
     outage.start = ClusterHistory.Moment(earliest: analysis.serving.latest, latest: analysis.stopped.earliest)
     outage.lines = last.compactMap { ($0.led.end ?? $0.end.stopped.earliest?.stamp)?.position }
     let rests = group.servers.compactMap { record -> DurationBounds? in

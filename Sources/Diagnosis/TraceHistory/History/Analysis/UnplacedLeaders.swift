@@ -53,7 +53,7 @@ struct UnplacedLeaders {
       return led
     case .leaving(let reason, let peer):
       let isKnown = record.segments.contains {
-        $0.leads && $0.begin.isAtOrAbove(seen.stamp) && $0.end?.isAbove(seen.stamp) != true
+        $0.leads && $0.begin.isAtOrAbove(seen.stamp) && !$0.endsAbove(seen.stamp)
       }
       guard !isKnown else { return nil }
       var led = leadership(of: record, until: seen.stamp, reason, peer: peer)
@@ -83,8 +83,8 @@ struct UnplacedLeaders {
     if leader == record.server {
       let led =
         deposition(of: record, at: seen.stamp) ?? leadership(of: record, until: seen.stamp, .steppedDown)
-      return known.contains { $0.witness == nil && ($0.term == nil || led.term ?? $0.term == $0.term) }
-        ? nil : led
+      if known.contains(where: { $0.witness == nil && $0.mayHaveTerm(of: led) }) { return nil }
+      return led
     }
     if known.contains(where: { $0.witness == nil || $0.witnessTerm == term }) { return nil }
     // The heir of a transfer loses its leader as it campaigns.
@@ -105,14 +105,20 @@ struct UnplacedLeaders {
       guard let leader = seen.leader, group.termlessLeaders.isEmpty, !isListed(leader) else { return nil }
       return UnplacedLeader(
         server: leader, witness: record.server, isLost: false, lines: [seen.stamp.position])
-    case .answered(let term) where group.leaders[term] == nil && !all.contains(where: { $0.term == term }):
+    case .answered(let term):
+      guard !hasListedLeader(term), var led = deposition(of: record, at: seen.stamp), led.term == term else {
+        return nil
+      }
       // The reply may be a late one, to entries of an earlier term.
-      var led = deposition(of: record, at: seen.stamp)
-      led?.doubt = .leadership
-      led?.timeWithoutLeader = nil
-      return led?.term == term ? led : nil
+      led.doubt = .leadership
+      led.timeWithoutLeader = nil
+      return led
     default: return nil
     }
+  }
+
+  private func hasListedLeader(_ term: Term) -> Bool {
+    group.leaders[term] != nil || all.contains { $0.term == term }
   }
 
   private func isListed(_ server: ServerID) -> Bool {
@@ -152,12 +158,16 @@ struct UnplacedLeaders {
   private func leadership(
     of record: ServerRecord, until end: Stamp, _ reason: EndReason?, peer: ServerID? = nil
   ) -> UnplacedLeader {
-    UnplacedLeader(
-      server: record.server, reason: reason,
-      disruptor: reason == .higherTerm ? peer.map(record.disruptor) : nil,
-      heir: reason == .transfer ? peer : nil,
-      silence: reason == .quorumLost ? record.silence(before: end) : nil,
-      timeWithoutLeader: withoutLeader(after: end, record), lines: [end.position])
+    var led = UnplacedLeader(
+      server: record.server, reason: reason, timeWithoutLeader: withoutLeader(after: end, record),
+      lines: [end.position])
+    switch reason {
+    case .higherTerm?: led.disruptor = peer.map(record.disruptor)
+    case .transfer?: led.heir = peer
+    case .quorumLost?: led.silence = record.silence(before: end)
+    default: break
+    }
+    return led
   }
 
   /// The least time for which the witness had no leader after a line; unknown if another leader may have led meanwhile.
@@ -166,22 +176,42 @@ struct UnplacedLeaders {
     let later = segments.indices.filter { stamp.isAbove(segments[$0].begin) }
     let next = later.lazy.map { segments[$0] }.first { $0.leader != nil }
     let lost = segments.last { $0.begin.isAtOrAbove(stamp) }?.term ?? .zero
-    // The witness's followers learn of its own next leadership only after it does.
-    func isOther(_ leader: ServerID, _ term: Term?) -> Bool {
-      !(leader == witness.server && next?.leads == true && (term == nil || term == next?.term))
-    }
-    let mayHaveLed =
-      group.leaderTerms.contains { $0.term >= lost && isOther($0.leader, $0.term) && $0.begin != next?.begin }
-      || group.servers.contains { other in
-        other.server != witness.server
-          && other.segments.contains { !$0.leaderTermIsShown && $0.leader.map { isOther($0, nil) } == true }
-      }
     // Silence is no evidence: a follower may have a leader that it does not log.
     let led = later.first { !witness.isWithoutLeader(in: $0) }
-    guard !mayHaveLed, let end = led.map({ segments[$0].begin }) ?? later.last.map({ segments[$0].last }),
+    guard !mayHaveHadLeader(since: lost, until: next, of: witness.server),
+      let end = led.map({ segments[$0].begin }) ?? later.last.map({ segments[$0].last }),
       let lower = stamp.bounds(to: end).least, lower > .zero
     else { return DurationBounds(clock: witness.server) }
     return DurationBounds(least: lower, clock: witness.server)
+  }
+
+  /// Whether any line shows a leader that may have led after the witness lost one.
+  ///
+  /// - Parameter next: the witness's next segment with a leader.
+  private func mayHaveHadLeader(since lost: Term, until next: Segment?, of witness: ServerID) -> Bool {
+    // The witness's followers learn of its own next leadership only after it does.
+    func isOwnNext(_ leader: ServerID, in term: Term?) -> Bool {
+      guard leader == witness, let next, next.leads else { return false }
+      return term == nil || term == next.term
+    }
+    func followsOtherInUnknownTerm(_ segment: Segment) -> Bool {
+      guard !segment.leaderTermIsShown, let leader = segment.leader else { return false }
+      return !isOwnNext(leader, in: nil)
+    }
+    for led in group.leaderTerms where led.term >= lost {
+      if led.begin != next?.begin, !isOwnNext(led.leader, in: led.term) { return true }
+    }
+    return group.servers.contains {
+      $0.server != witness && $0.segments.contains(where: followsOtherInUnknownTerm)
+    }
+  }
+}
+
+extension UnplacedLeader {
+  /// Whether the two terms are equal, or one of them is unknown.
+  fileprivate func mayHaveTerm(of other: UnplacedLeader) -> Bool {
+    guard let term, let otherTerm = other.term else { return true }
+    return term == otherTerm
   }
 }
 
