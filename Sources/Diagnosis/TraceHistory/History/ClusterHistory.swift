@@ -50,9 +50,7 @@ public struct ClusterHistory: Sendable {
 
   /// The leaderships that began in a period, and the one that was in office when it began.
   package func leaderships(in period: Period) -> [Int] {
-    let incumbent = leaderships.lastIndex { leadership in
-      leadership.start.time.flatMap { time in period.since.map { time < $0 } } ?? false
-    }
+    let incumbent = period.since.flatMap { since in leaderships.lastIndex { $0.start.time.isBefore(since) } }
     return leaderships.indices.filter { $0 == incumbent || period.overlaps([leaderships[$0].start]) }
   }
 

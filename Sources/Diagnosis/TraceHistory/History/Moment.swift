@@ -14,11 +14,10 @@ extension ClusterHistory {
 
     init(earliest: Sighting? = nil, latest: Sighting? = nil) {
       self.earliest = earliest?.stamp.time.value
-      self.latest = latest?.stamp.time.value.map {
-        $0 + (latest?.stamp.delayMaximum ?? .zero)
-      }
-      commonLatest = latest?.time.map {
-        max($0 + (latest?.stamp.delayMaximum ?? .zero), earliest?.time ?? .distantPast)
+      if let latest {
+        let delay = latest.stamp.delayMaximum
+        self.latest = latest.stamp.time.value.map { $0 + delay }
+        commonLatest = latest.time.map { max($0 + delay, earliest?.time ?? .distantPast) }
       }
       // The two clocks may differ a little.
       if let first = self.earliest, let last = self.latest, first > last {

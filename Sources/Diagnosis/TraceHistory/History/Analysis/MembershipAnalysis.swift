@@ -66,11 +66,12 @@ package struct MembershipAnalysis {
 
   /// The voters at a time of the common clock, or at the end; nil if the logs show too few servers to know them.
   package func voters(at time: WallTime? = nil) -> [ServerID]? {
+    guard knowsMembers else { return nil }
     var voters = Set(
       current == nil
         ? group.participants.filter { !isRemoved($0) } : statuses.keys.filter { statuses[$0] == .voter })
     for (change, sighting) in changes.reversed() {
-      guard let time, sighting.time ?? .distantPast > time else { break }
+      guard let time, sighting.time.isAfter(time) else { break }
       switch change.kind {
       case .added, .promoted: voters.remove(change.server)
       case .demoted: voters.insert(change.server)
@@ -78,11 +79,16 @@ package struct MembershipAnalysis {
       default: break
       }
     }
-    // A peer without a log may be a file's server under another name, unless all files name their servers.
-    var areDistinct: Bool { group.withoutLog.isEmpty || !group.hasNamelessLog }
-    // One or two servers are more often a part of a cluster than all of it.
-    guard current != nil || group.participants.count > 2 && areDistinct else { return nil }
     return sortedServers.filter(voters.contains)
+  }
+
+  /// Whether a configuration shows the members, or the servers in the logs can be treated as all of them.
+  private var knowsMembers: Bool {
+    if current != nil { return true }
+    // One or two servers are more often a part of a cluster than all of it.
+    guard group.participants.count > 2 else { return false }
+    // A peer without a log may be a file's server under another name, unless all files name their servers.
+    return group.withoutLog.isEmpty || !group.hasNamelessLog
   }
 
   private func wasLearner(_ removal: ClusterHistory.MembershipChange) -> Bool {
@@ -110,8 +116,8 @@ package struct MembershipAnalysis {
             start, than: clock.sighting($0.first, of: other.server), by: Thresholds.reaction)
       }
     }
-    return wasMissed
-      ? nil : (.report(record.server, isAdded: true, isFromLeader: false, isReplay: false), first)
+    guard !wasMissed else { return nil }
+    return (.report(record.server, isAdded: true, isFromLeader: false, isReplay: false), first)
   }
 
   private static func entries(of record: ServerRecord) -> [(entry: Entry, stamp: Stamp)] {
@@ -122,7 +128,7 @@ package struct MembershipAnalysis {
     let fromReports = reports.map { report -> (entry: Entry, stamp: Stamp) in
       let leads = record.segments.last { !report.first.isBeforeInLog($0.begin) }?.leads ?? false
       let sinceStart = starts.last { !report.first.isBeforeInLog($0) }?.duration(to: report.first)
-      let isReplay = !leads && report.peer != nil && sinceStart ?? .unbounded <= Thresholds.reaction
+      let isReplay = !leads && report.peer != nil && sinceStart.isAtMost(Thresholds.reaction)
       let isAdded = report.trouble == .memberAdded
       return (
         .report(report.peer ?? record.server, isAdded: isAdded, isFromLeader: leads, isReplay: isReplay),
@@ -158,23 +164,29 @@ package struct MembershipAnalysis {
       return
     }
     // A follower's configuration counts only if it is new and directly succeeds the current one.
-    let isNext =
-      isNew && !configuration.isRecovered && members[sighting.server] != nil
-      && configuration.previous.map { statuses(in: $0) } == current.map { statuses(in: $0) }
+    let isNext = isNew && succeedsCurrent(configuration, shownBy: sighting.server)
     guard configuration.isFromLeader || isNext else {
       if isNew { seen.remove(configuration.id) }
       return
     }
     for server in Set(members.keys).union(new.keys).sorted(by: group.isBefore) {
-      set(server, to: new[server] ?? .removed, sighting)
+      set(server, to: new[server, default: .removed], sighting)
     }
     (current, configurationLine) = (configuration.id, sighting)
   }
 
+  /// Whether a member changed to a configuration from the current one while it was running.
+  private func succeedsCurrent(_ configuration: UsedConfiguration, shownBy server: ServerID) -> Bool {
+    guard !configuration.isRecovered, isMember(server) else { return false }
+    return configuration.previous.map { statuses(in: $0) } == current.map { statuses(in: $0) }
+  }
+
+  private func isMember(_ server: ServerID) -> Bool { statuses[server, default: .removed] != .removed }
+
   private mutating func add(
     _ server: ServerID, isFromLeader: Bool, _ sighting: Sighting, _ clock: CommonClock
   ) {
-    guard statuses[server] ?? .removed == .removed else { return }
+    guard !isMember(server) else { return }
     if server != sighting.server {
       // The configuration that follows shows whether the new member has a vote.
       if current != nil, group.history(of: sighting.server)?.memberships.isEmpty == false { return }
@@ -194,10 +206,12 @@ package struct MembershipAnalysis {
     let old = statuses.updateValue(status, forKey: server)
     guard old != status else { return }
     let kind: ClusterHistory.MembershipChange.Kind =
-      switch status {
-      case .removed: .removed
-      case .voter: old == .learner ? .promoted : .added
-      case .learner: old == .voter ? .demoted : .addedAsLearner
+      switch (old, status) {
+      case (_, .removed): .removed
+      case (.learner, .voter): .promoted
+      case (_, .voter): .added
+      case (.voter, .learner): .demoted
+      case (_, .learner): .addedAsLearner
       }
     changes.append(
       (

@@ -39,7 +39,7 @@ struct PeerReports {
     }
     let subjects =
       group.symbols.isUnnamed(group.group) ? [] : hosts.hosts.union(group.participants).sorted()
-    for (reporter, failure) in own + subjects.flatMap({ hosts.linkFailures[$0] ?? [] })
+    for (reporter, failure) in own + subjects.flatMap({ hosts.linkFailures[$0, default: []] })
     where reporter != failure.peer {
       let first = clock.sighting(failure.first, of: reporter)
       guard let peer = failure.peer, let begin = first.time else { continue }
@@ -112,7 +112,7 @@ struct PeerReports {
       record.contacts.received[server].flatMap { clock.sighting($0.last, of: record.server).time }
     }
     // A new process may connect before it logs its start, so connections count only after the last one.
-    let connected = (limit == nil ? connections[server] ?? [] : []).compactMap {
+    let connected = (limit == nil ? connections[server, default: []] : []).compactMap {
       clock.sighting($0.stamp, of: $0.reporter).time
     }
     return (messages + connected).filter { !limit.isBefore($0) }.max()

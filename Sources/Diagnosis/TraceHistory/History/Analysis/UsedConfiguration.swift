@@ -30,8 +30,8 @@ package struct UsedConfiguration {
       switch milestone.kind {
       case .configuration(let id, let index):
         // Drop a configuration that was only replayed; one that the server had shown before gets more time.
-        let step = used.last?.stamp.bounds(to: milestone.stamp).most ?? .unbounded
-        if takesPart, !leads, step <= (wasShown ? Thresholds.drift : Thresholds.loggerDelay) {
+        let step = used.last?.stamp.bounds(to: milestone.stamp).most
+        if takesPart, !leads, step.isAtMost(wasShown ? Thresholds.drift : Thresholds.loggerDelay) {
           used.removeLast()
         }
         wasShown = !shown.insert(id).inserted
