@@ -27,7 +27,7 @@ struct CampaignBuilder {
     if let risen { builder.close(.higherTerm(by: nil), risen) }
     if let repeated { builder.begin(isPreVote: false, nil, repeated) }
     builder.endAnnounced(.open, nil)
-    return builder.done + (builder.open.map { [$0] } ?? [])
+    return builder.done + builder.open.asList
   }
 
   mutating func consider(_ milestone: Milestone) {
@@ -144,15 +144,17 @@ struct CampaignBuilder {
 
   private mutating func ask(_ voter: ServerID?, _ isPreVote: Bool, _ term: Term?, _ stamp: Stamp) {
     if let own = open, own.isPreVote, !isPreVote { close(.won, stamp) }
-    // A round asks each voter once.
-    let isNextRound = announced != nil || open?.asked.contains { $0 == voter } == true
-    if open == nil || open?.isPreVote != isPreVote || (isPreVote && isNextRound)
-      || (!isPreVote && open?.term != nil && open?.term != term)
-    {
-      begin(isPreVote: isPreVote, term, stamp)
-    }
+    if beginsRound(asking: voter, isPreVote, term) { begin(isPreVote: isPreVote, term, stamp) }
     if open?.term == nil { open?.term = term }
     if let voter, voter != server, open?.asked.contains(voter) == false { open?.asked.append(voter) }
+  }
+
+  /// Whether a vote request belongs to another round than the open one.
+  private func beginsRound(asking voter: ServerID?, _ isPreVote: Bool, _ term: Term?) -> Bool {
+    guard let open, open.isPreVote == isPreVote else { return true }
+    guard isPreVote else { return !open.term.mayEqual(term) }
+    // A round asks each voter once.
+    return announced != nil || open.asked.contains { $0 == voter }
   }
 
   private mutating func answer(

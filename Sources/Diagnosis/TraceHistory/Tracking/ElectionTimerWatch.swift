@@ -55,7 +55,7 @@ extension ServerTrack {
   mutating func watchTimer(_ event: TraceEvent, _ stamp: Stamp) {
     if event.isStart { electionTimer.reset() }
     guard case .messageReceived(let message) = event.kind, message.source != server,
-      message.term.value ?? term == term
+      message.term.value.mayEqual(term)
     else { return }
     switch message.body {
     case .appendEntriesRequest where !leads: electionTimer.hear(from: message.source, in: term, stamp)

@@ -109,14 +109,16 @@ package struct GroupRecord {
   package func history(of server: ServerID) -> ServerRecord? { serverPlaces[server].map { servers[$0] } }
 
   package func campaigns(of server: ServerID) -> [Campaign] {
-    campaignsByServer[server]?.map { campaigns[$0] } ?? []
+    campaignsByServer[server, default: []].map { campaigns[$0] }
   }
 
   /// The servers' own campaigns, and then those that only voters' lines show; none is copied.
   package var allCampaigns: FlattenSequence<[[Campaign]]> { [campaigns, heardCampaigns].joined() }
 
   /// The campaigns for a term that are not pre-votes.
-  package func elections(in term: Term) -> [Campaign] { electionsByTerm[term]?.map { campaigns[$0] } ?? [] }
+  package func elections(in term: Term) -> [Campaign] {
+    electionsByTerm[term, default: []].map { campaigns[$0] }
+  }
 
   /// The candidates of each term, without pre-votes.
   package func candidatesByTerm() -> [Term: [ServerID]] {
@@ -129,11 +131,11 @@ package struct GroupRecord {
   package var termsWentBack: Bool { leaderTerms.last?.turn ?? 0 > 0 }
 
   func leaderTerms(of leader: ServerID) -> some Collection<LeaderTerm> {
-    (leaderTermsByLeader[leader] ?? []).lazy.map { [leaderTerms] in leaderTerms[$0] }
+    leaderTermsByLeader[leader, default: []].lazy.map { [leaderTerms] in leaderTerms[$0] }
   }
 
   private func leaderTerms(at rank: LeaderTerm.Rank) -> [LeaderTerm] {
-    leaderTermsByRank[rank]?.map { leaderTerms[$0] } ?? []
+    leaderTermsByRank[rank, default: []].map { leaderTerms[$0] }
   }
 
   /// The index in `campaigns` of a server's election for a term.
@@ -234,7 +236,7 @@ package struct GroupRecord {
     // A track is large, so only its index is grouped and sorted.
     let byServer = Dictionary(grouping: tracks.indices) { symbols.canonical(tracks[$0].server) }
     return sorted(Set(byServer.keys), symbols).map { server in
-      let places = byServer[server] ?? []
+      let places = byServer[server, default: []]
       let showsTerms = places.allSatisfy { tracks[$0].firstTerm != nil }
       let own = places.sorted { a, b in
         let (first, second) = (tracks[a].firstTerm ?? .zero, tracks[b].firstTerm ?? .zero)

@@ -46,6 +46,15 @@ package struct Repetition: Hashable, Sendable {
   }
 }
 
+extension Repetition? {
+  /// Counts a line, which begins the repetition if there is none yet.
+  mutating func addOrBegin(_ stamp: Stamp) {
+    var repetition = self ?? Repetition(stamp)
+    repetition.add(stamp)
+    self = repetition
+  }
+}
+
 extension Array where Element: Hashable {
   /// The elements that a fact cites of a series, each once.
   package var firstAndLast: [Element] { (first.asList + last.asList).uniqued }

@@ -79,7 +79,10 @@ package struct Segment {
   var ledTerm: Term? { leads ? term : nil }
 
   /// The last line that shows the process alive, including diagnostics.
-  package var lastAlive: Stamp { lastTrouble.flatMap { $0.position > last.position ? $0 : nil } ?? last }
+  package var lastAlive: Stamp {
+    guard let lastTrouble, lastTrouble.position > last.position else { return last }
+    return lastTrouble
+  }
 
   /// The last line in which the server is shown to lead.
   var lastLed: Stamp { endIsLate ? lastWork ?? begin : last }

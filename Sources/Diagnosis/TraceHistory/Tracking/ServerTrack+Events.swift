@@ -85,10 +85,7 @@ extension ServerTrack {
   }
 
   /// Counts a line that says only that the server has no leader.
-  private mutating func countDenial(_ stamp: Stamp) {
-    denials = denials ?? Repetition(stamp)
-    denials?.add(stamp)
-  }
+  private mutating func countDenial(_ stamp: Stamp) { denials.addOrBegin(stamp) }
 
   /// Records a start, a request to stop or a stop that the process logged outside of its groups.
   mutating func consider(ofProcess event: TraceEvent) {
@@ -117,7 +114,7 @@ extension ServerTrack {
   private var segmentsOfProcess: ArraySlice<Segment> { segments[(process.begin?.segment ?? 0)...] }
 
   /// Whether the current process has known no other leader than itself.
-  private var hasBeenAlone: Bool { segmentsOfProcess.allSatisfy { $0.leader ?? server == server } }
+  private var hasBeenAlone: Bool { segmentsOfProcess.allSatisfy { $0.leader.mayEqual(server) } }
 
   /// The first segment of the current process in which the server leads a term that it had reached before a start of the group.
   private var refounding: Int? {
@@ -126,7 +123,8 @@ extension ServerTrack {
       if beginsWithStart(i) {
         reached = segments[..<i].last { $0.term != nil && $0.begin != segments[i].begin }?.term ?? reached
       }
-      return segments[i].ledTerm.flatMap { led in reached.map { led <= $0 } } ?? false
+      guard let led = segments[i].ledTerm, let reached else { return false }
+      return led <= reached
     }
   }
 
@@ -138,7 +136,7 @@ extension ServerTrack {
     else { return }
     process.ownClusters[stamp.position] = segments[founding].begin.position
     (shown, process.stopRequest) = (ShownState(), nil)
-    let wasMember = segmentsOfProcess[..<founding].contains { $0.leader ?? server != server }
+    let wasMember = segmentsOfProcess[..<founding].contains { !$0.leader.mayEqual(server) }
     guard let begin = wasMember ? startOfMember(before: founding) : process.begin else {
       (segments, milestones, eventCount, first, firstTerm) = ([], [], 0, nil, nil)
       return

@@ -32,8 +32,7 @@ extension ServerTrack {
     commit index: LogIndex, _ entryTerm: Term?, isAdvance: Bool = false, _ stamp: Stamp
   ) {
     segments[segments.count - 1].hold(index, stamp)
-    let rises = commit.map { index > $0 } ?? true
-    guard rises else { return }
+    if let commit, index <= commit { return }
     // An incomplete log may show the commit index long after it rose.
     let wasKnown = isAdvance || commit != nil && isComplete
     commit = index

@@ -100,7 +100,7 @@ extension ServerTrack {
     case .installSnapshotRequest:
       obey(source, message.term, stamp)
     case .appendEntriesResponse(let response):
-      guard leads, message.term.value ?? term == term else { return }
+      guard leads, message.term.value.mayEqual(term) else { return }
       segments[segments.count - 1].noteFollower(source)
       guard response.success != .known(false), let match = response.matchIndex.value else { return }
       replication.note(.acknowledged(by: source), term, match, stamp)
@@ -130,7 +130,7 @@ extension ServerTrack {
   private mutating func obey(_ source: ServerID, _ sent: Observed<Term>, _ stamp: Stamp) {
     guard source != server else { return }
     if let sent = sent.value { hear(leader: source, of: sent, stamp) }
-    guard leader == source, sent.value ?? term == term else { return }
+    guard leader == source, sent.value.mayEqual(term) else { return }
     if sent.isKnown { segments[segments.count - 1].leaderTermIsShown = true }
     noteProgress(stamp)
   }

@@ -79,7 +79,9 @@ package struct ServerTrack {
 
   /// The last line that shows the process alive.
   var lastLine: Stamp? {
-    lastTrouble.flatMap { trouble in last?.isBeforeInLog(trouble) ?? true ? trouble : nil } ?? last
+    guard let lastTrouble else { return last }
+    if let last, !last.isBeforeInLog(lastTrouble) { return last }
+    return lastTrouble
   }
 
   /// Whether a line shows a role, a term or a leader; the lines of a process outside of its groups do not.
@@ -165,7 +167,8 @@ package struct ServerTrack {
     default: break
     }
     // A runtime's panic message has no timestamp, so it takes that of the previous line.
-    let time = stamp.time.or(report.trouble == .panic ? lastLine?.time ?? .unknown : .unknown)
+    var time = stamp.time
+    if report.trouble == .panic, let lastLine { time = time.or(lastLine.time) }
     var sign = Sign(report, Stamp(position: stamp.position, time: time))
     sign.symptom = symptom
     // A server that has just changed its role may find a connection closed that it has not used for a long time.
@@ -203,20 +206,11 @@ package struct ServerTrack {
   @inline(never)
   private mutating func change(role: Role?, term: Term?, leader: ServerID?, isUp: Bool, _ stamp: Stamp) {
     let i = segments.count - 1
-    let present = (
-      isUp: segments[i].isUp, role: self.role, term: self.term, leader: self.leader, begin: segments[i].begin,
-      leads: leads
-    )
-    // The segment continues if only unknown values become known: any at its first line, later only the term.
-    let fillsIn =
-      present.isUp == isUp && (present.role == nil || present.role == role)
-      && (present.term == nil || present.term == term) && (present.leader == nil || present.leader == leader)
-      && (present.begin == stamp || present.term == nil && present.role == role && present.leader == leader)
+    let fillsIn = segments[i].isUp == isUp && onlyFillsIn(role: role, term: term, leader: leader, stamp)
     if leader != nil || !isUp { denials = nil }
     // Another leadership begins, or this one ends.
-    if role == .leader ? !present.leads || !fillsIn : present.leads {
-      work.reset(after: lastLog.index.value ?? .zero)
-    }
+    let changesLeadership = role == .leader ? !leads || !fillsIn : leads
+    if changesLeadership { work.reset(after: lastLog.index.value ?? .zero) }
     if fillsIn {
       segments[i].role = role
       segments[i].term = term
@@ -232,12 +226,25 @@ package struct ServerTrack {
     push(Segment(isUp: isUp, role: role, term: term, leader: leader, at: stamp))
   }
 
+  /// Whether the segment continues because only unknown values become known: any at its first line, later only the term.
+  private func onlyFillsIn(role: Role?, term: Term?, leader: ServerID?, _ stamp: Stamp) -> Bool {
+    if segments[segments.count - 1].begin == stamp {
+      return self.role.mayEqual(role) && self.term.mayEqual(term) && self.leader.mayEqual(leader)
+    }
+    return self.term == nil && self.role == role && self.leader == leader
+  }
+
+  /// Whether the latest milestone is a start at a line.
+  private func hasJustStarted(at stamp: Stamp) -> Bool {
+    guard let latest = milestones.last else { return false }
+    return latest.isStart && latest.stamp == stamp
+  }
+
   /// Begins another segment; there must be one before it.
   mutating func push(_ segment: consuming Segment) {
     let i = segments.count - 1
     // A new incarnation has only the log that it recovers.
-    let begin = segment.begin
-    if milestones.last.map({ !$0.isStart || $0.stamp != begin }) ?? true {
+    if !hasJustStarted(at: segment.begin) {
       segment.lastIndex = segments[i].lastIndex
       segment.lastIndexAt = segments[i].lastIndexAt
       // A server that reports having no leader will also report its next one.
@@ -261,10 +268,10 @@ package struct ServerTrack {
   /// Records the state that a line shows before the effect of its event, if that is not the recorded one.
   private mutating func enterState(before event: TraceEvent, _ stamp: Stamp) {
     let values = event.observation
-    guard
-      values.currentTerm.value ?? term != term || values.role.value ?? role != role
-        || values.leader.value ?? leader != leader
-    else { return }
+    let isRecorded =
+      values.currentTerm.value.mayEqual(term) && values.role.value.mayEqual(role)
+      && values.leader.value.mayEqual(.some(leader))
+    guard !isRecorded else { return }
     var earlier = event
     earlier.kind = .observed
     enterState(after: earlier, stamp)
@@ -291,7 +298,7 @@ package struct ServerTrack {
     } else if let role, role != before.role, event.reports(role) {
       add(.role(role), stamp)
     }
-    if let leader, leader != server, leader != before.leader || before.term ?? term != term {
+    if let leader, leader != server, leader != before.leader || !before.term.mayEqual(term) {
       add(.follows(leader), stamp)
     }
   }

@@ -44,10 +44,16 @@ package struct Sign {
   package var votesNeeded: Int? { trouble == .quorumMissing && count > 0 ? count : nil }
 
   /// Whether this is a problem that a leader reports as it steps down.
-  var endsLeadership: Bool { trouble == .quorumLost || trouble == .laterTerm }
+  var endsLeadership: Bool { endReason != nil }
 
   /// Why a leader that reports it steps down; nil for other problems.
-  var endReason: EndReason? { endsLeadership ? (trouble == .quorumLost ? .quorumLost : .higherTerm) : nil }
+  var endReason: EndReason? {
+    switch trouble {
+    case .quorumLost: .quorumLost
+    case .laterTerm: .higherTerm
+    default: nil
+    }
+  }
 
   /// Adds the lines of a sign that began later.
   mutating func extend(by later: Sign) {
