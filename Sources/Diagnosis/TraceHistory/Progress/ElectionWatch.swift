@@ -22,6 +22,9 @@ struct ElectionWatch {
     var hasLed = false
     /// Whether a message has shown a leader or a later term.
     var isOver = false
+
+    /// The line from which the server should lead; nil once it does, or the election is over.
+    var unusedWin: Stamp? { hasLed || isOver ? nil : won }
   }
 
   /// Consecutive elections in which another candidate refused its vote, and the times between them.
@@ -32,6 +35,17 @@ struct ElectionWatch {
     var waits: ClosedRange<Duration>?
 
     var hasEqualWaits: Bool { waits.map { $0.upperBound / 11 <= $0.lowerBound / 10 } ?? false }
+
+    /// Whether the series is worth reporting if no election ever succeeded after it.
+    var isLasting: Bool { elections.count >= (hasEqualWaits ? equalSplitMinimum : splitMinimum) }
+
+    /// Whether it is worth reporting even if a later election succeeds.
+    var isBeyondChance: Bool { hasEqualWaits && elections.count >= endedSplitMinimum }
+
+    mutating func add(wait: Duration) {
+      let known = waits ?? wait...wait
+      waits = min(wait, known.lowerBound)...max(wait, known.upperBound)
+    }
   }
 
   /// Randomized timeouts split so many consecutive elections very rarely; fewer suffice if the timeouts are equal.
@@ -62,8 +76,7 @@ struct ElectionWatch {
 
   private mutating func endSplits(at stamp: Stamp) {
     timerReset = stamp
-    guard let ended = splits.take(), ended.hasEqualWaits, ended.elections.count >= Self.endedSplitMinimum
-    else { return }
+    guard let ended = splits.take(), ended.isBeyondChance else { return }
     endedSplits = endedSplits ?? ended
   }
 
@@ -96,9 +109,7 @@ struct ElectionWatch {
     var run = splits ?? Splits(elections: Repetition(campaign.begin), term: campaign.term)
     run.elections.add(stamp)
     (run.term, run.rival) = (campaign.term, rival)
-    if let wait = campaign.begin.duration(to: stamp) {
-      run.waits = min(wait, run.waits?.lowerBound ?? wait)...max(wait, run.waits?.upperBound ?? wait)
-    }
+    if let wait = campaign.begin.duration(to: stamp) { run.add(wait: wait) }
     splits = run
   }
 
@@ -146,7 +157,7 @@ struct ElectionWatch {
 
   /// Ends the current election.
   mutating func abandon(at stamp: Stamp) {
-    if let campaign = current, let won = campaign.won, !campaign.hasLed, !campaign.isOver,
+    if let campaign = current, let won = campaign.unusedWin,
       won.duration(to: stamp).isAtLeast(Thresholds.instant)
     {
       uncounted = uncounted(campaign, won: won, until: stamp, count: (uncounted?.count ?? 0) + 1)
@@ -157,7 +168,7 @@ struct ElectionWatch {
   /// The failure of a server that is not a leader and has done nothing for too long.
   func idleness(until last: Stamp, patience: Duration) -> ProgressFailure? {
     guard let silence = timerReset.duration(to: last), silence > patience else { return nil }
-    if let current, let won = current.won, !current.hasLed, !current.isOver {
+    if let current, let won = current.unusedWin {
       var failure = uncounted(current, won: won, until: last, count: 1)
       failure.duration = won.duration(to: last)
       return failure
@@ -168,10 +179,8 @@ struct ElectionWatch {
   }
 
   var failures: [ProgressFailure] {
-    let lasting = splits.flatMap {
-      $0.elections.count >= ($0.hasEqualWaits ? Self.equalSplitMinimum : Self.splitMinimum) ? $0 : nil
-    }
-    return uncounted.asList + unasked.asList + (lasting ?? endedSplits).map(failure).asList
+    let reported: Splits? = if let splits, splits.isLasting { splits } else { endedSplits }
+    return uncounted.asList + unasked.asList + reported.map(failure).asList
   }
 
   private func failure(_ splits: Splits) -> ProgressFailure {
@@ -179,7 +188,7 @@ struct ElectionWatch {
       splits.hasEqualWaits ? .equalTimeouts : .splitVotes, of: server, peer: splits.rival, in: splits.term,
       count: splits.elections.count, lines: splits.elections.lines)
     failure.waits = splits.waits
-    failure.isBeyondChance = splits.hasEqualWaits && splits.elections.count >= Self.endedSplitMinimum
+    failure.isBeyondChance = splits.isBeyondChance
     return failure
   }
 }

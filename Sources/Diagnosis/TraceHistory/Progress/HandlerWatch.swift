@@ -42,16 +42,17 @@ struct HandlerWatch {
     }
     if requests.count == Self.openMaximum { requests.removeFirst() }
     requests.append(request)
-    if isDue || unanswered != nil {
-      unanswered = (unanswered?.first ?? request, (unanswered?.count ?? 0) + 1)
+    if unanswered != nil {
+      unanswered?.count += 1
+    } else if isDue {
+      unanswered = (request, 1)
     }
   }
 
   /// Takes in a request of the server, which shows that it is not stopped as a whole.
   mutating func noteSending(_ stamp: Stamp) {
     guard unanswered != nil else { return }
-    sent = sent ?? Repetition(stamp)
-    sent?.add(stamp)
+    sent.addOrBegin(stamp)
   }
 
   /// Takes in a line that only the server's own code can have written.

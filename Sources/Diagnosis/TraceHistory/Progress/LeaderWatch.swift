@@ -33,6 +33,11 @@ struct LeaderWatch {
     /// The number of requests that had been sent when the first of them arrived.
     var since: Int
     var repetition: Repetition
+
+    /// Counts a reply, unless its request was sent before the leader knew better.
+    mutating func addReply(to call: Call, _ stamp: Stamp) {
+      if call.number > since { repetition.add(stamp) }
+    }
   }
 
   private struct Follower {
@@ -62,6 +67,35 @@ struct LeaderWatch {
     var withheld: Run?
     /// How often it has acknowledged the entry that is due to be committed.
     var confirmations = 0
+
+    /// Takes in a request that the leader sends to it.
+    mutating func note(_ call: Call, rpc: UInt64?, _ stamp: Stamp) {
+      let isEmpty = !call.isSnapshot && call.reach == call.previous
+      if isEmpty, isLastEmpty { interval = lastSent.duration(to: stamp) }
+      (lastSent, lastNumber, isAnswered, isLastEmpty) = (stamp, call.number, false, isEmpty)
+      let reach = call.reach ?? LogIndex(.max)
+      if reach > highestSent { (highestSent, withheld) = (reach, nil) }
+      if let previous = call.previous { noteBackoff(to: previous, stamp) }
+      if calls.count == callMaximum { calls = [:] }
+      calls[rpc] = call
+    }
+
+    /// Forgets the rejections that a request's prevLogIndex responds to.
+    private mutating func noteBackoff(to previous: LogIndex, _ stamp: Stamp) {
+      if let rejectedIndex = rejections?.index, previous < rejectedIndex {
+        // The leader has gone back, even if that request is never answered.
+        rejections?.repetition = Repetition(stamp)
+      } else if previous < highestRejected, !rejected.contains(previous) {
+        // It has gone back from a later rejection, as a leader does whose heartbeats name its last entry.
+        (rejections, highestRejected) = (nil, .zero)
+      }
+    }
+
+    /// What the leader has heard from it about an entry, and the line that shows this.
+    func answer(about index: LogIndex) -> (answer: LatestEntry.Answer, line: SourcePosition) {
+      if match >= index, let matchLine { return (.acknowledged, matchLine) }
+      return answer ?? (.none, lastSent.position)
+    }
   }
 
   private static let callMaximum = 4096
@@ -97,10 +131,17 @@ struct LeaderWatch {
 
   mutating func depose() { isInOffice = false }
 
-  /// Takes in a line that shows the server itself in a later term.
-  mutating func leaveTerm() { (hasLeftTerm, ignored) = (true, nil) }
+  /// Takes in the server's own term, as one of its lines shows it.
+  mutating func noteOwnTerm(_ shown: Term) {
+    if shown > term { (hasLeftTerm, ignored) = (true, nil) }
+  }
 
-  mutating func observe(_ shown: Observation) { state = shown }
+  /// Takes in a state that the server shows together with its term.
+  mutating func observe(_ shown: Observation, in shownTerm: Term) {
+    if shownTerm == term { state = shown }
+    if shownTerm > term || shown.role == .known(.follower) { depose() }
+    noteOwnTerm(shownTerm)
+  }
 
   /// Takes in that a reply answers some request, in a source that shows none.
   mutating func assumeRequest(to peer: ServerID, rpc: UInt64?, _ stamp: Stamp) {
@@ -129,24 +170,7 @@ struct LeaderWatch {
       call.reach = request.isDone == .known(false) ? .zero : request.snapshot.lastIncludedIndex
     }
     var follower = followers.removeValue(forKey: peer) ?? Follower(lastSent: stamp)
-    let isEmpty = !call.isSnapshot && call.reach == call.previous
-    if isEmpty, follower.isLastEmpty { follower.interval = follower.lastSent.duration(to: stamp) }
-    (follower.lastSent, follower.lastNumber, follower.isAnswered) = (stamp, sentCount, false)
-    follower.isLastEmpty = isEmpty
-    if call.reach ?? LogIndex(.max) > follower.highestSent {
-      (follower.highestSent, follower.withheld) = (call.reach ?? LogIndex(.max), nil)
-    }
-    // The leader has gone back, even if that request is never answered.
-    if let previous = call.previous, previous < follower.rejections?.index ?? previous {
-      follower.rejections?.repetition = Repetition(stamp)
-    } else if let previous = call.previous, previous < follower.highestRejected,
-      !follower.rejected.contains(previous)
-    {
-      // It has gone back from a later rejection, as a leader does whose heartbeats name its last entry.
-      (follower.rejections, follower.highestRejected) = (nil, .zero)
-    }
-    if follower.calls.count == Self.callMaximum { follower.calls = [:] }
-    follower.calls[rpc] = call
+    follower.note(call, rpc: rpc, stamp)
     followers[peer] = follower
   }
 
@@ -155,7 +179,7 @@ struct LeaderWatch {
   /// A leader that limits its batches also sends fewer entries, but it sends the same ones again and again.
   private mutating func wasQueued(_ message: Message, to peer: ServerID) -> Bool {
     guard case .appendEntriesRequest(let request) = message.body else { return false }
-    if let commit = request.leaderCommit.value, commit < sentCommit ?? commit { return true }
+    if let commit = request.leaderCommit.value, let sentCommit, commit < sentCommit { return true }
     // A heartbeat may name any entry that the follower has.
     guard request.entries.count != .known(0), let reach = request.reach, let follower = followers[peer],
       reach < follower.highestSent, follower.queuedReaches.count < Self.callMaximum
@@ -175,9 +199,8 @@ struct LeaderWatch {
       request.prevLog.value.flatMap { $0.term == term ? $0.index : nil }
       ?? request.entries.entries.first { $0.term == .known(term) }?.index
     if let own { firstOwnEntry = min(firstOwnEntry ?? own, own) }
-    guard let commit = request.leaderCommit.or(state.commitIndex).value,
-      sentCommit.map({ commit > $0 }) ?? true
-    else { return }
+    guard let commit = request.leaderCommit.or(state.commitIndex).value else { return }
+    if let sentCommit, commit <= sentCommit { return }
     if stall?.repetition.isLongAlthoughEnded == true { keep(overdueCommit(voters)) }
     (sentCommit, stall) = (commit, nil)
   }
@@ -206,11 +229,12 @@ struct LeaderWatch {
       let call = rpc == nil ? followers[peer]?.calls[nil] : followers[peer]?.calls.removeValue(forKey: rpc)
     else { return }
     if call.number == followers[peer]?.lastNumber { followers[peer]?.isAnswered = true }
-    let reach = match ?? (rpc == nil ? nil : call.reach)
+    // Without an `rpc` number, the reply may belong to another request than the latest.
+    let paired = rpc == nil ? nil : call
+    let reach = match ?? paired?.reach
     if let success = success.value {
-      let previous = rpc == nil ? nil : call.previous
       followers[peer]?.answer = (
-        success ? .accepted(through: reach) : .rejected(previous: previous), stamp.position
+        success ? .accepted(through: reach) : .rejected(previous: paired?.previous), stamp.position
       )
     }
     if success == .known(false) {
@@ -260,15 +284,12 @@ struct LeaderWatch {
     else { return }
     if let run = follower.rejections, previous >= run.index {
       let isInstalling = follower.calls.values.contains(where: \.isSnapshot)
-      if call.number > run.since, !isInstalling { follower.rejections?.repetition.add(stamp) }
+      if !isInstalling { follower.rejections?.addReply(to: call, stamp) }
     } else {
       let fall = follower.rejections.map { $0.index.rawValue - previous.rawValue } ?? .max
       // Several rejections may each have lowered nextIndex before the next request was sent.
       if fall > follower.recentRejections { follower.steps = nil }
-      if fall == 1 || follower.steps == nil {
-        follower.steps = follower.steps ?? Repetition(stamp)
-        follower.steps?.add(stamp)
-      }
+      if fall == 1 || follower.steps == nil { follower.steps.addOrBegin(stamp) }
       follower.rejections = Run(index: previous, since: sentCount, repetition: Repetition(stamp))
       (follower.recentRejections, follower.rejected, follower.highestRejected) = (0, [], previous)
     }
@@ -288,8 +309,8 @@ struct LeaderWatch {
     }
     if !call.isSnapshot || call.reach == .zero {
       follower.snapshots = nil
-    } else if let run = follower.snapshots, run.index == reach {
-      if call.number > run.since { follower.snapshots?.repetition.add(stamp) }
+    } else if follower.snapshots?.index == reach {
+      follower.snapshots?.addReply(to: call, stamp)
     } else {
       follower.snapshots = Run(index: reach, since: sentCount, repetition: Repetition(stamp))
     }
@@ -299,7 +320,7 @@ struct LeaderWatch {
     {
       follower.withheld =
         follower.withheld ?? Run(index: last, since: sentCount, repetition: Repetition(stamp))
-      if call.number > follower.withheld?.since ?? .max { follower.withheld?.repetition.add(stamp) }
+      follower.withheld?.addReply(to: call, stamp)
     }
     followers[peer] = follower
   }
@@ -334,9 +355,7 @@ struct LeaderWatch {
     guard var latest else { return nil }
     latest.commit = sentCommit
     for (peer, follower) in followers.sorted(by: { $0.key < $1.key }) {
-      let match = follower.match >= latest.index ? follower.matchLine : nil
-      let (answer, line) =
-        match.map { (.acknowledged, $0) } ?? follower.answer ?? (.none, follower.lastSent.position)
+      let (answer, line) = follower.answer(about: latest.index)
       latest.followers.append(LatestEntry.Follower(server: peer, answer: answer, line: line))
     }
     return latest
@@ -379,9 +398,12 @@ struct LeaderWatch {
     guard let stall, hasMajority(of: voters, where: { $0.confirmations >= Self.confirmationMinimum }) else {
       return nil
     }
-    let isCommitted = state.commitIndex.value ?? .zero >= stall.index
     let kind: ProgressFailure.Kind =
-      isCommitted ? .commitNotSent : state.commitIndex.isKnown ? .commitStalled : .commitNotShown
+      switch state.commitIndex {
+      case .known(let commit) where commit >= stall.index: .commitNotSent
+      case .known: .commitStalled
+      case .unknown: .commitNotShown
+      }
     var failure = failure(kind, nil, stall.repetition, [sentCommit, stall.index])
     failure?.voters = followers.filter { $0.value.match >= stall.index }.keys.sorted()
     return failure

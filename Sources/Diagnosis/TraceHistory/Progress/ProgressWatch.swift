@@ -32,6 +32,9 @@ package struct ProgressWatch {
 
   package init() {}
 
+  /// Whether the trace is from a simulator that crashes servers, which also fires their timers at random.
+  private var hasRandomTimers: Bool { isComplete && hasRestart }
+
   /// Whether a source is a recording of every message, as a test makes it.
   private static func isRecording(_ dialect: SourceDialect, _ symbols: TraceSymbols) -> Bool {
     dialect.showsMessages && (dialect.isComplete ? symbols.run.kind == .test : dialect.coverage == .whole)
@@ -42,10 +45,10 @@ package struct ProgressWatch {
     -> Bool
   {
     if isRecording(dialect, symbols) { return true }
+    guard symbols.run.kind != .model else { return false }
+    if let (applied, commit) = event.shownApplication, applied < commit { return true }
     let type = event.message?.body.type
-    let showsReplication = type == .appendEntriesRequest || type == .appendEntriesResponse
-    let isBehind = event.shownApplication.map { $0.applied < $0.commit } ?? false
-    return (showsReplication || isBehind) && symbols.run.kind != .model
+    return type == .appendEntriesRequest || type == .appendEntriesResponse
   }
 
   /// - Parameter configuration: the one that the event's server has shown last.
@@ -115,14 +118,18 @@ package struct ProgressWatch {
     let all = servers.values.flatMap { $0.failures(patience: patience, voters: voters) } + slowBackoffs(test)
     var failures = all.compactMap { settled($0, among: all, test) }
     failures = failures.filter { failure in !failures.contains { $0.explains(failure) } }
-    func key(_ failure: ProgressFailure) -> (Int, Int, Int, SourcePosition) {
-      let isCutOff = !test.reachesMajority(failure.server, of: voters)
-      let mayBeNoOp = failure.kind == .entryNotApplied && failure.voters.isEmpty
-      return (failure.lastsToEnd ? 0 : 1, mayBeNoOp ? 1 : 0, isCutOff ? 1 : 0, failure.lines[0])
-    }
-    failures.sort { key($0) < key($1) }
+    failures.sort { ranks($0, before: $1, test) }
     for i in failures.indices { failures[i].rank = i }
     return failures
+  }
+
+  /// Orders failures by the first difference: lasting to the end, not being a possible no-op, reaching a majority, the line.
+  private func ranks(_ a: ProgressFailure, before b: ProgressFailure, _ test: TestNotes) -> Bool {
+    if a.lastsToEnd != b.lastsToEnd { return a.lastsToEnd }
+    if a.mayBeNoOp != b.mayBeNoOp { return b.mayBeNoOp }
+    let isConnected = test.reachesMajority(a.server, of: voters)
+    if isConnected != test.reachesMajority(b.server, of: voters) { return isConnected }
+    return a.lines[0] < b.lines[0]
   }
 
   /// Whether the tester has cut a server off from a majority that still exists; it may cut all links as it cleans up.
@@ -135,13 +142,15 @@ package struct ProgressWatch {
   /// The paper allows them, but a tester may not wait for them.
   private func slowBackoffs(_ test: TestNotes) -> [ProgressFailure] {
     guard test.failure != nil else { return [] }
-    let open = servers.values.flatMap(\.backoffs).filter { backoff in
-      let caughtUp = servers[backoff.follower]?.caughtUpTerm
-      if backoff.isCurrent, caughtUp ?? .zero <= backoff.term { return true }
-      return caughtUp ?? backoff.term < backoff.term && test.lacksAgreement != false
-        && !isLeftOut(backoff.follower, test)
-    }
+    let open = servers.values.flatMap(\.backoffs).filter { isUnresolved($0, test) }
     return Dictionary(grouping: open, by: \.follower).values.compactMap(\.failure)
+  }
+
+  /// Whether the follower has not caught up since a backoff, and the test may have been waiting for it.
+  private func isUnresolved(_ backoff: Backoff, _ test: TestNotes) -> Bool {
+    guard let caughtUp = servers[backoff.follower]?.caughtUpTerm else { return backoff.isCurrent }
+    if backoff.isCurrent, caughtUp <= backoff.term { return true }
+    return caughtUp < backoff.term && test.lacksAgreement != false && !isLeftOut(backoff.follower, test)
   }
 
   /// An unapplied entry with the servers that did apply it; nil if it may be a no-op that is kept from the state machine.
@@ -164,34 +173,38 @@ package struct ProgressWatch {
     -> ProgressFailure?
   {
     let hasFailed = test.failure != nil
-    // A simulator that crashes servers also fires their timers at random.
-    if isComplete, hasRestart, !hasFailed, failure.dependsOnTimers { return nil }
+    if hasRandomTimers, !hasFailed, failure.dependsOnTimers { return nil }
     var failure = failure
     failure.mayBeLate =
       failure.restsOnWaiting
       && servers.values.contains {
         $0.handlers.longestAnswer >= Thresholds.stall && $0.handlers.mayHaveWaited(failure.duration ?? .zero)
       }
-    let alike = all.filter { $0.kind == failure.kind }
-    let total = alike.reduce(0) { $0 + $1.count }
+    if failure.kind == .entryNotApplied { return unapplied(failure, test) }
+    if failure.concernsVotes { failure.lastsToEnd = failure.term > latestLeaderTerm }
+    let total = all.filter { $0.kind == failure.kind }.reduce(0) { $0 + $1.count }
+    return isSignificant(failure, total: total, hasFailed: hasFailed) ? failure : nil
+  }
+
+  /// Whether a failure is too lasting or too frequent for a correct server.
+  ///
+  /// - Parameter total: how often failures of its kind happened at all servers.
+  private func isSignificant(_ failure: ProgressFailure, total: Int, hasFailed: Bool) -> Bool {
+    let isFrequent = total > (hasFailed ? 0 : 2)
     switch failure.kind {
     case .voteRefused, .votesNotRequested, .votesNotCounted:
-      failure.lastsToEnd = failure.term > latestLeaderTerm
       let concernsLastElections = failure.lastsToEnd && (total > 1 || failure.duration != nil)
-      return concernsLastElections || failure.count >= Self.habitMinimum ? failure : nil
-    case .splitVotes, .equalTimeouts:
-      failure.lastsToEnd = failure.term > latestLeaderTerm
-      return failure.lastsToEnd || failure.isBeyondChance && !(isComplete && hasRestart) ? failure : nil
-    case .timerNotReset: return total > (hasFailed ? 0 : 2) ? failure : nil
+      return concernsLastElections || failure.count >= Self.habitMinimum
+    case .splitVotes, .equalTimeouts: return failure.lastsToEnd || failure.isBeyondChance && !hasRandomTimers
+    case .timerNotReset: return isFrequent
     // A busy machine delays a heartbeat now and then.
-    case .leaderSilent: return failure.lastsToEnd || total > (hasFailed ? 0 : 2) ? failure : nil
-    case .entryNotApplied: return unapplied(failure, test)
+    case .leaderSilent: return failure.lastsToEnd || isFrequent
     // An election timeout may be this long.
-    case .noElection: return hasFailed || failure.duration.isOver(Thresholds.idle * 2) ? failure : nil
-    case .staleLeader: return failure.lastsToEnd ? failure : nil
+    case .noElection: return hasFailed || failure.duration.isOver(Thresholds.idle * 2)
+    case .staleLeader: return failure.lastsToEnd
     case .unanswered, .nextIndexStuck, .slowBackoff, .snapshotRepeated, .entriesRejected, .entriesNotSent,
-      .commitStalled, .commitNotSent, .commitNotShown, .commitIgnored, .applyStalled:
-      return failure
+      .commitStalled, .commitNotSent, .commitNotShown, .commitIgnored, .applyStalled, .entryNotApplied:
+      return true
     }
   }
 }
@@ -204,6 +217,14 @@ extension TestNotes {
 }
 
 extension ProgressFailure {
+  /// Whether it is about the votes of an election, so that it ends when a leader of its term or a later one appears.
+  fileprivate var concernsVotes: Bool {
+    [.voteRefused, .votesNotRequested, .votesNotCounted, .splitVotes, .equalTimeouts].contains(kind)
+  }
+
+  /// Whether it is about an entry that no server applied, which may be a no-op that is kept from the state machine.
+  fileprivate var mayBeNoOp: Bool { kind == .entryNotApplied && voters.isEmpty }
+
   /// Whether correct servers show it if their timers fire at arbitrary times.
   fileprivate var dependsOnTimers: Bool {
     [.timerNotReset, .splitVotes].contains(kind) || kind == .leaderSilent && !lastsToEnd

@@ -74,19 +74,15 @@ struct WatchedServer {
 
   /// - Parameter patience: for how many nanoseconds a correct server may be idle.
   func failures(patience: Duration, voters: [ServerID]) -> [ProgressFailure] {
-    let isLeader = leading?.isInOffice == true
-    let idleness =
-      isLeader
-      ? leading?.silence(until: last, patience: patience)
-      : voters.contains(server) && voters.count > 1 ? election.idleness(until: last, patience: patience) : nil
-    return ended + failuresOfProcess(voters) + idleness.asList + election.failures
+    ended + failuresOfProcess(voters) + idleness(patience: patience, voters: voters).asList
+      + election.failures
       + voting.failure(of: server).asList + following.earlyElections.asList
       + applying.failure(of: server).asList
   }
 
   func standstills(_ voters: [ServerID]) -> [ProgressFailure] {
     let kinds: [ProgressFailure.Kind] = [.nextIndexStuck, .commitStalled, .commitNotShown]
-    return (ended + (leading?.failures(voters) ?? [])).filter { kinds.contains($0.kind) }
+    return (ended + failuresAsLeader(voters)).filter { kinds.contains($0.kind) }
       + applying.longestStall(of: server).asList
   }
 
@@ -113,13 +109,16 @@ struct WatchedServer {
       endedRejections = rejections.suffix(Self.endedMaximum)
       led = LeaderWatch(message.source, term: sent)
     }
-    guard isReply else { return led?.send(message, to: server, rpc: rpc, [], stamp) ?? () }
-    if message.destination.value ?? led?.server == led?.server { led?.receive(message, rpc: rpc, stamp, []) }
+    if !isReply {
+      led?.send(message, to: server, rpc: rpc, [], stamp)
+    } else if message.destination.value.mayEqual(led?.server) {
+      led?.receive(message, rpc: rpc, stamp, [])
+    }
   }
 
   private mutating func lead(_ term: Term, _ voters: [ServerID]) {
     guard term > leading?.term ?? .zero else { return }
-    end(leading?.failures(voters) ?? [])
+    end(failuresAsLeader(voters))
     endLeadership()
     leading = LeaderWatch(server, term: term)
   }
@@ -131,9 +130,19 @@ struct WatchedServer {
     (endedEntry, leading) = (latestEntry, nil)
   }
 
+  /// The failure of a leader that sends nothing, or of another voter that starts no election.
+  private func idleness(patience: Duration, voters: [ServerID]) -> ProgressFailure? {
+    if let leading, leading.isInOffice { return leading.silence(until: last, patience: patience) }
+    guard voters.contains(server), voters.count > 1 else { return nil }
+    return election.idleness(until: last, patience: patience)
+  }
+
+  /// Those of the latest leadership of the running process.
+  private func failuresAsLeader(_ voters: [ServerID]) -> [ProgressFailure] { leading?.failures(voters) ?? [] }
+
   private func failuresOfProcess(_ voters: [ServerID]) -> [ProgressFailure] {
     handlers.failure(of: server, until: last).asList + following.failures + applying.stall(of: server).asList
-      + (leading?.failures(voters) ?? []).filter {
+      + failuresAsLeader(voters).filter {
         $0.kind != .staleLeader || !handlers.mayHaveWaited($0.duration)
       }
   }
@@ -167,9 +176,7 @@ struct WatchedServer {
     shownLastIndex = state.lastLogIndex.value ?? shownLastIndex
     guard let shown = state.currentTerm.value else { return }
     term = max(term, shown)
-    if shown == leading?.term { leading?.observe(state) }
-    if shown > leading?.term ?? shown || state.role == .known(.follower) { leading?.depose() }
-    if shown > leading?.term ?? shown { leading?.leaveTerm() }
+    leading?.observe(state, in: shown)
     // A leader appends entries without a line, and so may a request that is being handled.
     following.observe(state, isLogSettled: !election.mayLead(shown) && !handlers.isReplicating, stamp)
   }
@@ -180,7 +187,7 @@ struct WatchedServer {
     // Some handlers leave the term of a response unset.
     let sent = message.term.value ?? .zero
     if !message.body.isResponse { handlers.noteSending(stamp) }
-    if sent > leading?.term ?? sent { leading?.leaveTerm() }
+    leading?.noteOwnTerm(sent)
     switch message.body {
     case .preVoteRequest: return election.resetTimer(stamp)
     case .preVoteResponse: return
