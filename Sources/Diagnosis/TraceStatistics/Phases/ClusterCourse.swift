@@ -57,13 +57,14 @@ package struct ClusterCourse: Sendable {
       ownPhases[other.group]?.faults.removeAll { $0.group != other.group }
     }
     self.ownPhases = ownPhases
-    let blindness: Phase.Blindness? = open.isPaste ? .paste : statistics.mayShowLostPeer ? nil : .format
-    // The past of a server that is on its own is that of the cluster which it failed to join.
-    let joined = open.incidents.first?.isStray == true ? clusters.max { $0.logs.count < $1.logs.count } : nil
-    (phases, faults) =
-      !last.isDated
-      ? ([last], last.faults)
-      : Self.phases(endingWith: last, of: joined ?? group, among: all, blindness, symbols)
+    let blindness = Phase.Blindness.ofInput(statistics, isPaste: open.isPaste)
+    if last.isDated {
+      // The past of a server that is on its own is that of the cluster which it failed to join.
+      let joined = open.isAboutStray ? clusters.max { $0.logs.count < $1.logs.count } : nil
+      (phases, faults) = Self.phases(endingWith: last, of: joined ?? group, among: all, blindness, symbols)
+    } else {
+      (phases, faults) = ([last], last.faults)
+    }
     bounds = statistics.period
     guard bounds.until != nil else { return }
     chosenPhase = Self.phase(of: statistics.period, group, clusters, open, blindness)
@@ -73,13 +74,20 @@ package struct ClusterCourse: Sendable {
   /// The incidents that need a cause and advice, the most serious first; symptoms do only if they may be all there is to see.
   package var incidentsToExplain: [Incident] {
     let incidents = (phase.faults.compactMap(\.incident) + open.incidents).uniqued
-    let isUnexplained = phase.state == nil || phase.state == .fault && incidents.allSatisfy(\.isVague)
-    return incidents + (isUnexplained || open.isPaste ? open.symptoms : [])
+    return needsSymptoms(beside: incidents) ? incidents + open.symptoms : incidents
+  }
+
+  /// Whether the symptoms may be all there is to see: in a paste, or if the incidents leave the state unexplained.
+  private func needsSymptoms(beside incidents: [Incident]) -> Bool {
+    guard !open.isPaste, let state = phase.state else { return true }
+    return state == .fault && incidents.allSatisfy(\.isVague)
   }
 
   /// The open faults that only a warning shows, suspected violations, and recent interventions.
   package var warningsToExplain: [ClusterWarning] {
-    (open.warnings + open.interventions).filter { chosenPhase == nil || bounds.overlaps($0.evidence) }
+    let warnings = open.warnings + open.interventions
+    guard chosenPhase != nil else { return warnings }
+    return warnings.filter { bounds.overlaps($0.evidence) }
   }
 
   /// Nil for a lifetime that was replaced, and for a group that is not the main one of a cluster.
@@ -113,7 +121,7 @@ package struct ClusterCourse: Sendable {
     var phase = Phase(during: Interval(period.since ?? min(group.firstTime, end), end))
     let incidents = open.incidents + open.pastIncidents.filter { !$0.isPlanned && !$0.isSymptom }
     if let worst = incidents.min(by: { $0.impact < $1.impact }) {
-      let outages = worst.effects.filter { [.noLeader, .noQuorum, .refusesWrites].contains($0.kind) }
+      let outages = worst.effects.filter { ClusterFault.Effect(of: $0) == .stopsCluster }
       let stops = outages.map {
         ClusterFault(
           evidence: .claim($0, cause: nil), group: group.group, effect: .stopsCluster, servers: [],
@@ -137,7 +145,7 @@ extension Phase {
   /// A restart or an election that is over before the period ends leaves its state as it is.
   fileprivate mutating func worsen(by phases: [Phase]) {
     let within = phases.filter { $0.during.begin < during.end && $0.during.end > during.begin }
-    let outages = within.filter { $0.faults.contains { $0.effect == .stopsCluster } }
+    let outages = within.filter(\.hasStoppingFault)
     guard let worst = outages.last ?? within.last, let other = worst.state, other < state ?? .noFault else {
       return
     }

@@ -61,18 +61,9 @@ extension ClusterFault {
 
   /// Only a claim about the whole cluster stops it, so an incident is a fault of its servers.
   init(_ incident: Incident, in group: GroupID) {
-    let isOut = [.down, .cannotJoin, .cutOff, .removed].contains(incident.impact) || incident.isStray
-    let isOfCulprits = incident.isStray || incident.victims.isEmpty
-    let lacksVoters = incident.victims.isEmpty && !incident.missingVoters.isEmpty
-    // A server that is cut off misses the others, but it is the one that is out.
-    let missing = incident.missingVoters.map {
-      $0.fault.kind == .cutOff ? $0.fault.subject ?? $0.party : $0.party
-    }
     self.init(
-      evidence: .incident(incident), group: group, effect: isOut || lacksVoters ? .takesOut : .impairs,
-      servers: lacksVoters
-        ? missing.uniqued : isOfCulprits ? incident.culprits : incident.victims,
-      began: incident.period?.begin)
+      evidence: .incident(incident), group: group, effect: incident.takesServersOut ? .takesOut : .impairs,
+      servers: incident.faultyServers, began: incident.period?.begin)
   }
 
   /// One fault for each server that an incident takes out, because they may have failed one after the other.
@@ -87,10 +78,39 @@ extension ClusterFault {
   }
 
   init(_ claim: Claim, _ ledger: Ledger, in group: GroupID) {
-    let stopsCluster = [.noLeader, .noQuorum, .refusesWrites].contains(claim.kind)
+    let effect = Effect(of: claim)
     self.init(
-      evidence: .claim(claim, cause: ledger.cause(of: claim)), group: group,
-      effect: stopsCluster ? .stopsCluster : claim.kind == .failing ? .impairs : .takesOut,
-      servers: stopsCluster ? [] : claim.says.subjects, began: claim.during.begin)
+      evidence: .claim(claim, cause: ledger.cause(of: claim)), group: group, effect: effect,
+      servers: effect == .stopsCluster ? [] : claim.says.subjects, began: claim.during.begin)
+  }
+}
+
+extension ClusterFault.Effect {
+  /// The effect of the fault that a claim states.
+  init(of claim: Claim) {
+    switch claim.kind {
+    case .noLeader, .noQuorum, .refusesWrites: self = .stopsCluster
+    case .failing: self = .impairs
+    default: self = .takesOut
+    }
+  }
+}
+
+extension Incident {
+  /// Whether it is about the whole cluster, and the faults of some voters explain it.
+  private var isLackOfVoters: Bool { victims.isEmpty && !missingVoters.isEmpty }
+
+  /// Whether its faulty servers take no part in the cluster.
+  fileprivate var takesServersOut: Bool {
+    [.down, .cannotJoin, .cutOff, .removed].contains(impact) || isStray || isLackOfVoters
+  }
+
+  fileprivate var faultyServers: [Party] {
+    guard isLackOfVoters else { return isStray || victims.isEmpty ? culprits : victims }
+    return missingVoters.map { voter in
+      // A server that is cut off misses the others, but it is the one that is out.
+      guard voter.fault.kind == .cutOff, let isolated = voter.fault.subject else { return voter.party }
+      return isolated
+    }.uniqued
   }
 }

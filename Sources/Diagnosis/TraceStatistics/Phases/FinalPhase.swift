@@ -42,29 +42,44 @@ struct FinalPhase {
 
   /// What a server that is on its own, or one side of a split, says about its cluster is not the state of the real one.
   private var outages: [Claim] {
-    let isDivided = open.incidents.first.map { $0.isStray || $0.impact == .split } == true
-    return isShutDown || isDivided ? [] : ledger.current(.noLeader, .noQuorum, .refusesWrites)
+    guard !isShutDown, !open.isAboutStray, !open.isAboutSplit else { return [] }
+    return ledger.current(.noLeader, .noQuorum, .refusesWrites)
   }
 
   private var leader: Phase.Leader {
     if outages.contains(where: { $0.kind == .noLeader }) { return .nobody }
-    let isSuspected = open.incidents.isEmpty && open.warnings.first?.kind.category == .suspectedViolation
-    guard open.incidents.first?.impact != .split, !isSuspected else { return .unknown }
-    // A guess from a single log does not show the state of the cluster.
-    let own = group.leader.flatMap { !$0.isGuess || clusters.flatMap(\.logs).count > 1 ? $0 : nil }
-    let other = group.situation?.otherSides.first { $0.servers.count > 1 && $0.leader?.kind == .leads }?
-      .leader
-    if let claim = own ?? other, let server = claim.subject {
+    guard !open.isAboutSplit, !isAboutSuspectedViolation else { return .unknown }
+    if let claim = ownLeader ?? leaderOfOtherSide, let server = claim.subject {
       return .server(server, claim.says.term, isGuess: claim.isGuess)
     }
-    return !ledger.holds(.hasLeader) ? .unknown : .unnamed
+    return ledger.holds(.hasLeader) ? .unnamed : .unknown
+  }
+
+  /// Whether the most serious finding is a warning that suspects a violation.
+  private var isAboutSuspectedViolation: Bool {
+    open.incidents.isEmpty && open.warnings.first?.kind.category == .suspectedViolation
+  }
+
+  /// A guess from a single log does not show the state of the cluster.
+  private var ownLeader: Claim? {
+    guard let leader = group.leader else { return nil }
+    if leader.isGuess, clusters.flatMap(\.logs).count <= 1 { return nil }
+    return leader
+  }
+
+  private var leaderOfOtherSide: Claim? {
+    group.situation?.otherSides.first { $0.servers.count > 1 && $0.leader?.kind == .leads }?.leader
   }
 
   private var blindness: Phase.Blindness? {
-    if !open.errors.isEmpty || !open.symptoms.isEmpty && (open.isPaste || group.leader == nil) {
-      return .unexplained
-    }
-    return open.isPaste ? .paste : statistics.mayShowLostPeer ? nil : .format
+    hasUnexplainedSigns ? .unexplained : .ofInput(statistics, isPaste: open.isPaste)
+  }
+
+  /// Whether servers log errors, or symptoms that may be all there is to see.
+  private var hasUnexplainedSigns: Bool {
+    guard open.errors.isEmpty else { return true }
+    guard !open.symptoms.isEmpty else { return false }
+    return open.isPaste || group.leader == nil
   }
 
   private var downInOtherGroups: ClusterFault? {
@@ -103,7 +118,7 @@ struct FinalPhase {
   }
 
   private var otherClusters: [ClusterFault] {
-    guard group.situation?.otherSides.isEmpty != false, open.incidents.first?.impact != .split else {
+    guard group.situation?.otherSides.isEmpty != false, !open.isAboutSplit else {
       return []
     }
     return clusters.filter { $0.group != group.group && $0.leader == nil }.compactMap { other in
@@ -116,14 +131,7 @@ struct FinalPhase {
   /// The groups in which a server has no leader or quorum, if the input has several.
   private var groupsWithoutLeader: ClusterFault? {
     let named = statistics.groups.filter { !$0.history.isReplaced && !symbols.isUnnamed($0.group) }
-    func lacksLeader(_ group: StatisticsReport.Group) -> [ClusterWarning] {
-      guard group.history.finalState.hasLeader != true else { return [] }
-      return group.warnings.filter {
-        $0.kind.category == .noLeader
-          && (!$0.claims.isEmpty || $0.kind == .noQuorum && group.history.leaderships.isEmpty)
-      }
-    }
-    let warnings = named.flatMap(lacksLeader)
+    let warnings = named.flatMap(\.warningsOfMissingLeader)
     guard named.count > 1, !warnings.isEmpty else { return nil }
     let since = warnings.compactMap(\.evidence.latest).min()
     return ClusterFault(
@@ -135,6 +143,16 @@ extension StatisticsReport.Group {
   /// The time of the first line of any log.
   var firstTime: WallTime { logs.map(\.during.begin).min() ?? Interval.withoutClock.begin }
 
+  /// The warnings that the group has no leader when the logs end, or that it had no quorum and never a leader.
+  fileprivate var warningsOfMissingLeader: [ClusterWarning] {
+    guard history.finalState.hasLeader != true else { return [] }
+    return warnings.filter { warning in
+      guard warning.kind.category == .noLeader else { return false }
+      let neverHadQuorum = warning.kind == .noQuorum && history.leaderships.isEmpty
+      return !warning.claims.isEmpty || neverHadQuorum
+    }
+  }
+
   /// The members at a time of their own lines, or at the end; nil if the logs do not show who votes.
   func members(at time: WallTime?) -> (voters: [Party], learners: [Party])? {
     guard let last = history.finalState.voters else { return nil }
@@ -145,9 +163,10 @@ extension StatisticsReport.Group {
     let next = Dictionary(changes[count...].map { ($0.server, $0.kind) }) { first, _ in first }
     var (voters, learners): ([Party], [Party]) = ([], [])
     for server in history.servers.map(\.id) {
-      let isLearner = kinds[server] == .addedAsLearner || kinds[server] == .demoted
+      let isLearner = [.addedAsLearner, .demoted].contains(kinds[server])
+      // A server whose next change takes its vote away has one until then.
       let votes =
-        next[server].map { ($0 == .removed || $0 == .demoted) && !isLearner } ?? last.contains(server)
+        next[server].map { [.removed, .demoted].contains($0) && !isLearner } ?? last.contains(server)
       if votes { voters.append(.server(server)) } else if isLearner { learners.append(.server(server)) }
     }
     return (voters, learners)

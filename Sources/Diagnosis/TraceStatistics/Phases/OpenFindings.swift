@@ -33,7 +33,7 @@ package struct OpenFindings: Sendable {
         if isOpen(incident, in: group) { open.append(incident) } else { pastIncidents.append(incident) }
       }
     }
-    open = Self.withoutEchoes(open.sorted { ($0.isStray ? -1 : $0.rank) < ($1.isStray ? -1 : $1.rank) })
+    open = Self.withoutEchoes(open.sorted { $0.rankWithStraysFirst < $1.rankWithStraysFirst })
     (incidents, symptoms) = (open.filter { !$0.isSymptom }, open.filter(\.isSymptom))
     let groups = Dictionary((statistics.groups + clusters).map { ($0.group, $0) }) { first, _ in first }
     for warning in warnings where !(warning.facts[0] is Incident) { add(warning, of: groups[warning.group]) }
@@ -46,6 +46,17 @@ package struct OpenFindings: Sendable {
     return end - time <= span
   }
 
+  /// Whether the most serious incident is that two lifetimes of the cluster run at the same time.
+  var isAboutSplit: Bool { incidents.first?.impact == .split }
+
+  /// Whether the most serious incident is that a server began a cluster of its own.
+  var isAboutStray: Bool { incidents.first?.isStray == true }
+
+  /// Whether a fault that was last seen at a time may still hold; in a paste, its age does not matter.
+  private func mayPersist(lastSeen time: WallTime?, within span: Duration = Thresholds.silence) -> Bool {
+    isPaste || isRecent(time, within: span)
+  }
+
   private func isOpen(_ incident: Incident, in group: StatisticsReport.Group) -> Bool {
     guard !group.history.isReplaced else { return false }
     // The last servers of a cluster that is shut down lose their quorum, and time out.
@@ -55,34 +66,45 @@ package struct OpenFindings: Sendable {
     guard !incident.isOngoing else { return true }
     let removed = group.ledger?.current(.removed).compactMap(\.subject) ?? []
     if !incident.victims.isEmpty, incident.victims.allSatisfy(removed.contains) { return false }
-    guard isPaste || isRecent(incident.period?.end) else { return false }
-    guard let leader = group.leader else {
-      let isSucceeded = incident.evidence.all(Failover.self).contains { $0.end.successor != nil }
-      let isOvertaken = group.incidents.first.map { $0.isOngoing && !$0.isVague && !$0.isPlanned } == true
-      return !isSucceeded && (isPaste || !isOvertaken)
-        && (!incident.isEndShown || [.leaderChange, .lostState].contains(incident.impact))
-    }
-    if incident.impact == .none, !incident.isSign,
-      isRecent(incident.period?.end, within: Thresholds.retry)
-    {
-      return true
-    }
-    return !incident.isEndShown && !incident.isRoutine && incident.impact != .leaderChange
-      && (incident.cause?.isPermanent == true || isPaste && incident.interval.end >= leader.during.begin)
+    guard mayPersist(lastSeen: incident.period?.end) else { return false }
+    guard let leader = group.leader else { return staysOpenWithoutLeader(incident, in: group) }
+    return staysOpen(incident, beside: leader)
+  }
+
+  /// Whether an incident that is no longer ongoing still counts in logs that end without a known leader.
+  private func staysOpenWithoutLeader(_ incident: Incident, in group: StatisticsReport.Group) -> Bool {
+    guard !incident.endedInFailover else { return false }
+    if !isPaste, group.hasOngoingDefiniteFault { return false }
+    return !incident.isEndShown || [.leaderChange, .lostState].contains(incident.impact)
+  }
+
+  /// Whether an incident that is no longer ongoing still counts, although a server leads when the logs end.
+  private func staysOpen(_ incident: Incident, beside leader: Claim) -> Bool {
+    if incident.isCauseWithoutEffect, isRecent(incident.period?.end, within: Thresholds.retry) { return true }
+    guard !incident.isSettledByLeader else { return false }
+    if incident.cause?.isPermanent == true { return true }
+    return isPaste && incident.interval.end >= leader.during.begin
   }
 
   /// A removal is a fault only for a server that still tries to take part, or whose log is all there is.
   private func stillTakesPart(after removal: Incident, in group: StatisticsReport.Group) -> Bool {
-    let keepsTrying = removal.evidence.all(Problem.self).contains {
-      $0.cause == removal.cause && isRecent($0.lines.latest, within: Thresholds.retry)
-        && $0.lines.latest.isAfter(removal.interval.begin + Thresholds.shutdown)
-    }
+    if keepsTrying(after: removal) { return true }
     // A server that is started after its removal was meant to run.
-    let wasStarted = (group.ledger?.all(.started) ?? []).contains {
-      $0.says.subjects == removal.victims && $0.during.begin > removal.interval.begin
-        && isRecent($0.during.begin)
+    if wasStarted(after: removal, in: group) { return true }
+    return group.logs.compactMap(\.subject).allSatisfy(removal.victims.contains)
+  }
+
+  /// Whether the errors of a removal continue to the end of the logs, for longer than a shutdown takes.
+  private func keepsTrying(after removal: Incident) -> Bool {
+    removal.evidence.all(Problem.self).filter { $0.cause == removal.cause }.map(\.lines.latest).contains {
+      $0.isAfter(removal.interval.begin + Thresholds.shutdown) && isRecent($0, within: Thresholds.retry)
     }
-    return keepsTrying || wasStarted || group.logs.compactMap(\.subject).allSatisfy(removal.victims.contains)
+  }
+
+  private func wasStarted(after removal: Incident, in group: StatisticsReport.Group) -> Bool {
+    guard let ledger = group.ledger else { return false }
+    let starts = ledger.all(.started).filter { $0.says.subjects == removal.victims }.map(\.during.begin)
+    return starts.contains { $0 > removal.interval.begin && isRecent($0) }
   }
 
   /// A recent fault and the removal with which the program itself answered it, unless a server has been added since.
@@ -96,10 +118,7 @@ package struct OpenFindings: Sendable {
       situation.evictions.contains(where: { Interval($0, removed).length <= Thresholds.reaction }),
       !situation.plannedChanges.contains(where: { $0.kind == .replacement(of: servers[0]) })
     else { return nil }
-    let faults = own.filter {
-      !$0.isPlanned && [.down, .cutOff].contains($0.impact) && $0.interval.begin < removed
-        && $0.interval.end >= removed - Thresholds.reaction
-    }
+    let faults = own.filter { $0.isUnplannedAbsence && $0.leadsUp(to: removed) }
     return faults.isEmpty ? nil : faults + [removal]
   }
 
@@ -112,11 +131,8 @@ package struct OpenFindings: Sendable {
 
   private mutating func add(_ warning: ClusterWarning, of group: StatisticsReport.Group?) {
     let (kind, last) = (warning.kind, warning.evidence.latest)
-    let isRestated = incidents.contains {
-      $0.impact == .noLeader ? kind == .leaderless : $0.impact == .leaderChange && kind == .leaderChurn
-    }
-    guard !isRestated else { return }
-    let isLate = isPaste || isRecent(last)
+    guard !incidents.contains(where: { $0.restates(kind) }) else { return }
+    let isLate = mayPersist(lastSeen: last)
     switch kind.category {
     case .doubtfulInput,
       .suspectedViolation where kind == .missingStep:
@@ -128,7 +144,7 @@ package struct OpenFindings: Sendable {
       return kind == .stateLost ? warnings.append(warning) : interventions.append(warning)
     default: break
     }
-    let isOver = group?.history.isReplaced == true || group?.history.finalState.hasShutDown == true
+    let isOver = group?.isOver == true
     let lasts = group?.leader.map { outlasts(warning, electionAt: $0.during.begin) } ?? isLate
     if !isOver, lasts || !warning.claims.isEmpty {
       warnings.append(warning)
@@ -142,45 +158,90 @@ package struct OpenFindings: Sendable {
   /// An election ends the trouble before it, unless the trouble is that there are so many, or that a follower is stuck.
   private func outlasts(_ warning: ClusterWarning, electionAt elected: WallTime) -> Bool {
     let (kind, last) = (warning.kind, warning.evidence.latest)
-    let isStall = kind.category == .noProgress
-    let isAfterElection = last.isAfter(elected + Thresholds.reaction)
-    return kind != .leaderCrashes && (kind == .leaderChurn || isStall || isAfterElection)
-      && (isPaste || isRecent(last, within: isStall ? Thresholds.retry : Thresholds.present))
+    guard kind != .leaderCrashes else { return false }
+    if kind.category == .noProgress { return mayPersist(lastSeen: last, within: Thresholds.retry) }
+    guard kind == .leaderChurn || last.isAfter(elected + Thresholds.reaction) else { return false }
+    return mayPersist(lastSeen: last, within: Thresholds.present)
   }
 
   private func openErrors(of group: StatisticsReport.Group) -> [Problem] {
     guard let situation = group.situation, !group.history.finalState.hasShutDown else { return [] }
     let all = (situation.paste?.rest ?? []).filter(\.isWithinCluster) + situation.otherErrors
     guard let elected = group.leader?.during.begin else {
-      return all.filter {
-        $0.level >= .error ? isPaste || isRecent($0.lines.latest) : isPaste && isRecent($0.lines.latest)
+      return all.filter { problem in
+        let last = problem.lines.latest
+        if problem.level >= .error { return mayPersist(lastSeen: last) }
+        return isPaste && isRecent(last)
       }
     }
     // Servers log errors until they have found a new leader, or have caught up with a recovery.
     let settled = interventions.compactMap(\.evidence.latest).reduce(elected, max) + Thresholds.settling
     return all.filter { problem in
       let last = problem.lines.latest
-      let isRepeated = problem.count >= Thresholds.repetitions && isRecent(last, within: Thresholds.present)
       // Beside a leader, the diagnosis has found an error with a known cause to have no effect.
-      return problem.level >= .error && problem.cause == nil && !last.isAtOrBefore(settled)
-        && (isPaste || isRepeated)
+      guard problem.isErrorWithoutCause, !last.isAtOrBefore(settled) else { return false }
+      let isRepeated = problem.count >= Thresholds.repetitions && isRecent(last, within: Thresholds.present)
+      return isPaste || isRepeated
     }
   }
 }
 
 extension Incident {
+  fileprivate var rankWithStraysFirst: Int { isStray ? -1 : rank }
+
+  /// Whether the logs name more than a symptom, and no operator asked for it.
+  fileprivate var isDefiniteFault: Bool { !isVague && !isPlanned }
+
+  /// Whether it has no known effect, and yet is more than a sign of another fault.
+  fileprivate var isCauseWithoutEffect: Bool { impact == .none && !isSign }
+
+  /// Whether a server was down or cut off, and no operator asked for it.
+  fileprivate var isUnplannedAbsence: Bool { !isPlanned && [.down, .cutOff].contains(impact) }
+
+  /// Whether a leader that it cost has a successor.
+  fileprivate var endedInFailover: Bool { evidence.all(Failover.self).contains { $0.end.successor != nil } }
+
+  /// Whether it is history once the cluster has a leader, whatever its cause.
+  fileprivate var isSettledByLeader: Bool { isEndShown || isRoutine || impact == .leaderChange }
+
+  /// Whether it began before a time, and lasted until then or shortly before.
+  fileprivate func leadsUp(to time: WallTime) -> Bool {
+    interval.begin < time && interval.end >= time - Thresholds.reaction
+  }
+
+  /// Whether its impact is what a kind of warning says.
+  fileprivate func restates(_ kind: WarningKind) -> Bool {
+    switch impact {
+    case .noLeader: kind == .leaderless
+    case .leaderChange: kind == .leaderChurn
+    default: false
+    }
+  }
+
   /// Whether it adds nothing to a more serious incident.
   fileprivate func isEcho(of other: Incident) -> Bool {
     // A server that has yet to join has no state, and one that began a cluster of its own never answered.
     if cause?.effect == .empty, other.impact == .cannotJoin, other.victims == victims { return true }
     if cause == Cause.neverStarted, other.isStray { return true }
-    if let cause, cause == other.cause {
-      let isCovered = !isOngoing && culprits.allSatisfy((other.victims + other.culprits).contains)
-      if other.isStray || impact == .none || isCovered { return true }
-    }
-    let hasEffect = other.impact != .none && !other.isVague && !other.isPlanned
-    return isSign && cause?.measure != .disk && impact == .none && hasEffect
+    return repeatsCause(of: other) || mayBeSign(of: other)
   }
+
+  /// Whether it has the cause of another incident, and no effect or culprit that deserves its own report.
+  private func repeatsCause(of other: Incident) -> Bool {
+    guard let cause, cause == other.cause else { return false }
+    let isCovered = !isOngoing && culprits.allSatisfy((other.victims + other.culprits).contains)
+    return other.isStray || impact == .none || isCovered
+  }
+
+  /// Whether it is a sign without an effect, and not one of a disk, beside a definite fault that has an effect.
+  private func mayBeSign(of other: Incident) -> Bool {
+    guard impact == .none, other.impact != .none else { return false }
+    return isSign && cause?.measure != .disk && other.isDefiniteFault
+  }
+}
+
+extension Problem {
+  fileprivate var isErrorWithoutCause: Bool { level >= .error && cause == nil }
 }
 
 extension StatisticsReport.Group {
@@ -192,6 +253,15 @@ extension StatisticsReport.Group {
 
   /// The same, or none if the logs have no timestamps.
   package var datedLogs: [Claim] { ledger?.isDated == true ? logs : [] }
+
+  /// Whether the cluster was shut down, or a later lifetime has replaced it.
+  fileprivate var isOver: Bool { history.isReplaced || history.finalState.hasShutDown }
+
+  /// Whether the most serious incident is a definite fault that lasts until the logs end.
+  fileprivate var hasOngoingDefiniteFault: Bool {
+    guard let worst = incidents.first else { return false }
+    return worst.isOngoing && worst.isDefiniteFault
+  }
 }
 
 extension [SourcePosition] {

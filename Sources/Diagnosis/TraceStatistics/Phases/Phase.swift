@@ -62,11 +62,17 @@ package struct Phase: Sendable {
   /// Nil if a fault would have shown.
   package var blindness: Blindness?
 
+  /// Whether an open fault stops the whole cluster.
+  var hasStoppingFault: Bool { faults.contains { $0.effect == .stopsCluster } }
+
+  /// Whether a fault of any server would have shown.
+  private var showsEveryFault: Bool { blindness == nil && doubts.isEmpty }
+
   /// Nil if the logs do not show it.
   package var state: State? {
-    if leader == .nobody || faults.contains(where: { $0.effect == .stopsCluster }) { return .outage }
+    if leader == .nobody || hasStoppingFault { return .outage }
     guard faults.isEmpty else { return leader == .unknown ? .fault : .degraded }
-    return isShutDown || blindness == nil && doubts.isEmpty ? .noFault : nil
+    return isShutDown || showsEveryFault ? .noFault : nil
   }
 
   /// The members, then the other servers that have a fault.
@@ -75,7 +81,16 @@ package struct Phase: Sendable {
   package func condition(of server: Party) -> Condition {
     let own = faults.filter { $0.servers.contains(server) }
     if isShutDown || own.contains(where: { $0.effect == .takesOut }) { return .out }
-    if own.isEmpty, doubts[server] != nil { return .unknown }
-    return !own.isEmpty ? .impaired : blindness == nil && leader != .unknown ? .works : .unknown
+    guard own.isEmpty else { return .impaired }
+    guard blindness == nil, doubts[server] == nil, leader != .unknown else { return .unknown }
+    return .works
+  }
+}
+
+extension Phase.Blindness {
+  /// Why the input would have shown no fault at any time; nil if it would have.
+  static func ofInput(_ statistics: StatisticsReport, isPaste: Bool) -> Self? {
+    if isPaste { return .paste }
+    return statistics.mayShowLostPeer ? nil : .format
   }
 }

@@ -4,6 +4,12 @@ import TraceCore
 struct PhaseSweep {
   private typealias Doubt = (server: Party, reason: ServerTimeline.Condition, during: Interval)
 
+  /// How long a server must be in a condition before it may be out.
+  private static let shortestDoubts: [ServerTimeline.Condition: Duration] = [
+    .possiblyDown: .nanoseconds(1), .paused: Thresholds.stall, .silent: Thresholds.reaction,
+    .candidate: Thresholds.settling,
+  ]
+
   private let group: StatisticsReport.Group
   private let blindness: Phase.Blindness?
   /// By their beginnings.
@@ -54,11 +60,12 @@ struct PhaseSweep {
       // The removal of a server ends its faults.
       let removal = claim.subject.flatMap { ledger.current(.removed, about: $0).first }
       var fault = ClusterFault(claim, ledger, in: group.group)
-      fault.ended = min(
-        claim.during.end, claim.kind == .noQuorum ? .distantFuture : removal?.during.begin ?? .distantFuture)
+      fault.ended = claim.during.end
+      if let removal, claim.kind != .noQuorum { fault.ended = min(claim.during.end, removal.during.begin) }
+      guard fault.ended.isAfter(claim.during.begin) else { return nil }
       let isLastAct = claim.kind == .down && group.history.finalState.hasShutDown
-      return (!claim.isCurrent || removal != nil || isLastAct) && fault.ended.isAfter(claim.during.begin)
-        ? fault : nil
+      let isOver = !claim.isCurrent || removal != nil || isLastAct
+      return isOver ? fault : nil
     }
   }
 
@@ -72,12 +79,8 @@ struct PhaseSweep {
         if period.condition == .silent, let next = elections.first(where: { $0 >= during.begin }) {
           during.end = min(during.end, next + Thresholds.staleReport)
         }
-        let least: [ServerTimeline.Condition: Duration] = [
-          .possiblyDown: .nanoseconds(1), .paused: Thresholds.stall, .silent: Thresholds.reaction,
-          .candidate: Thresholds.settling,
-        ]
-        return during.length >= least[period.condition] ?? .unbounded
-          ? (timeline.party, period.condition, during) : nil
+        guard during.length >= shortestDoubts[period.condition, default: .unbounded] else { return nil }
+        return (timeline.party, period.condition, during)
       }
     }
     var ends: [Party: WallTime] = [:]
@@ -137,11 +140,16 @@ struct PhaseSweep {
         phase.doubts[doubt.server] = doubt.reason
       }
       phase.discountLeader()
-      // Logs without an election show their leader only at the end.
-      let isLed = phase.leader != .unknown || leaders.isEmpty && group.leader != nil
-      phase.blindness = blindness ?? (isLed ? nil : .noLeader)
+      phase.blindness = blindness(under: phase.leader)
       return phase
     }
+  }
+
+  private func blindness(under leader: Phase.Leader) -> Phase.Blindness? {
+    if let blindness { return blindness }
+    guard leader == .unknown else { return nil }
+    // Logs without an election show their leader only at the end.
+    return leaders.isEmpty && group.leader != nil ? nil : .noLeader
   }
 }
 
