@@ -108,7 +108,8 @@ public struct StatisticsCollector {
     let identities = LogIdentities(tracks, errors, symbols)
     recorder.add(identities.addedTracks)
     let byGroup = Dictionary(grouping: tracks.indices) { tracks[$0].group }
-    let processes = (byGroup[TraceSymbols.defaultGroup] ?? []).map { tracks[$0] }
+    let defaultTracks = byGroup[TraceSymbols.defaultGroup, default: []]
+    let processes = defaultTracks.map { tracks[$0] }
     let lastLine = errors.values.compactMap { $0.last?.time }.max()
     let period = options.window.period(in: timeRange(besides: errors), lastLine: lastLine)
     let groups = byGroup.keys.sorted(by: symbols.isListedBefore)
@@ -119,7 +120,7 @@ public struct StatisticsCollector {
       linesWithoutServer: linesWithoutServer)
     var hosts: HostEvidence?
     var alignment = ClockAlignment(tracks, errors.sorted { $0.key < $1.key }.map(\.value), symbols)
-    let assigned = ClusterErrors(errors, groups: groups.map { byGroup[$0] ?? [] }, of: tracks, symbols)
+    let assigned = ClusterErrors(errors, groups: groups.map { byGroup[$0, default: []] }, of: tracks, symbols)
     func analyze(
       _ record: GroupRecord, _ place: Int, missing: MissingEntries?, _ divergences: [Contradiction]
     )
@@ -136,9 +137,9 @@ public struct StatisticsCollector {
     }
     var test = symbols.run.testNotes
     if let failedTest { test.failure = (failedTest.name, failedTest.message ?? test.failure?.reason) }
-    let sharedTracks = symbols.run.lifetimes.later.isEmpty ? [] : byGroup[TraceSymbols.defaultGroup] ?? []
+    let sharedTracks = symbols.run.lifetimes.later.isEmpty ? [] : defaultTracks
     let answered = groups.enumerated().map { place, group in
-      let places = byGroup[group] ?? []
+      let places = byGroup[group, default: []]
       var record = record(
         of: places.map { tracks[$0] }, group, processes: processes, period, &hosts, &alignment)
       record.presumed = identities.presumed
@@ -156,7 +157,7 @@ public struct StatisticsCollector {
           (places + others).map { tracks[$0] }, connections: alignment.connections, exits: exits, symbols)
       }
       var answers = analyze(
-        record, place, missing: missingEntries[group], recorder.contradictions[group] ?? [])
+        record, place, missing: missingEntries[group], recorder.contradictions[group, default: []])
       answers.add(symbols.run.lifetimes, in: period)
       if let watch = progress[group], record.progress != nil {
         (answers.isFromTest, answers.firstPartialLine) = (true, watch.firstPartialLine)

@@ -77,11 +77,8 @@ public struct StatisticsReport: Sendable {
 
   /// The groups that have a situation, the one with the most serious incident first, and replaced lifetimes last.
   package var clusters: [Group] {
-    (groups.filter { $0.situation != nil } + groupWithoutEvents.asList.filter { $0.situation != nil }).sorted
-    {
-      ($0.history.isReplaced ? 1 : 0, $0.incidents.first?.rank ?? .max)
-        < ($1.history.isReplaced ? 1 : 0, $1.incidents.first?.rank ?? .max)
-    }
+    (groups + groupWithoutEvents.asList).filter { $0.situation != nil }
+      .sorted { $0.reportOrder < $1.reportOrder }
   }
 }
 
@@ -116,6 +113,11 @@ public struct StatisticsAnswer: Sendable {
     answer.confidence = .notObservable
     return answer
   }
+}
+
+extension StatisticsReport.Group {
+  /// The sort key: current lifetimes before replaced ones, each by its most serious incident.
+  fileprivate var reportOrder: (Int, Int) { (history.isReplaced ? 1 : 0, incidents.first?.rank ?? .max) }
 }
 
 extension GroupRecord {

@@ -15,7 +15,7 @@ extension Campaigns {
           state.term ?? term == term, let logs = milestone.comparison, logs.ownLog.index.isKnown,
           logs.ownLog == logs.candidateLog
         else { continue }
-        lines[term] = lines[term] ?? milestone.stamp.position
+        if lines[term] == nil { lines[term] = milestone.stamp.position }
       }
     }
     let terms = lines.keys.sorted()
@@ -32,7 +32,7 @@ extension Campaigns {
   private var rivalries: SplitVotes? {
     guard group.withoutLog.isEmpty else { return nil }
     var runs: [[Term]] = []
-    for term in rivals.keys.sorted() where Set(rivals[term] ?? []).count > 1 && group.leaders[term] == nil {
+    for term in rivals.keys.sorted() where isUndecided(term) {
       if runs.last?.last?.next == term { runs[runs.count - 1].append(term) } else { runs.append([term]) }
     }
     guard let terms = runs.max(by: { $0.count < $1.count }), terms.count > 2 else { return nil }
@@ -40,6 +40,11 @@ extension Campaigns {
     return SplitVotes(
       count: terms.count, first: first, last: last, showsRejections: false,
       lines: [first, last].compactMap { group.elections(in: $0).first?.begin.position })
+  }
+
+  /// Whether a term had several candidates and no leader.
+  private func isUndecided(_ term: Term) -> Bool {
+    Set(rivals[term, default: []]).count > 1 && group.leaders[term] == nil
   }
 
   /// The servers that started two elections for one term without a restart in between.
@@ -75,10 +80,8 @@ extension Campaigns {
         guard let logs = milestone.comparison, let index = logs.candidateLog.index.value,
           let own = logs.ownLog.index.value
         else { continue }
-        var run =
-          runs[logs.candidate].flatMap { $0.candidate == index ? $0 : nil } ?? (
-            candidate: index, own: own, first: milestone.stamp, count: 0
-          )
+        var run = (candidate: index, own: own, first: milestone.stamp, count: 0)
+        if let earlier = runs[logs.candidate], earlier.candidate == index { run = earlier }
         run.count += 1
         runs[logs.candidate] = run
         // The voter was already ahead, and its log has grown since. Keep the longest such series of each candidate.

@@ -8,7 +8,7 @@ extension Campaigns {
       let key = RefusalKey(candidate: campaign.server, term: campaign.term, isPreVote: false)
       return refusals[key] ?? refusalsWithoutTerm(of: campaign.server)
     }
-    let all = refusals[RefusalKey(candidate: campaign.server, term: nil, isPreVote: true)] ?? []
+    let all = refusals[RefusalKey(candidate: campaign.server, term: nil, isPreVote: true), default: []]
     let possible = all.filter { refusal in
       if let log = campaign.log, refusal.candidateLog.isCertainlyOther(than: log) { return false }
       guard let term = campaign.term else { return true }
@@ -22,14 +22,14 @@ extension Campaigns {
       $0.isPreVote && $0.server == campaign.server && $0.term != campaign.term
     }
     // Only the candidate's log ties such a line to one of several rounds.
-    return possible.filter { !hasOthers || $0.candidateLog.term.isKnown || $0.candidateLog.index.isKnown }
+    return hasOthers ? possible.filter(\.candidateLog.hasKnownIndexOrTerm) : possible
   }
 
   /// The rejections by voters that campaigned in the next term, with the logs that they had then.
   ///
   /// If the rejected campaign's term had no leader, their logs did not change in between.
   func refusalsOfSuccessors(of campaign: Campaign) -> [Refusal] {
-    guard !campaign.isPreVote, let term = campaign.term, let log = campaign.log, winner(of: campaign) == nil,
+    guard let term = campaign.electionTerm, let log = campaign.log, winner(of: campaign) == nil,
       rivals(of: campaign).isEmpty, decisions(on: campaign).allSatisfy(\.vote.isGranted)
     else { return [] }
     let vote = VoteDecision(
@@ -46,22 +46,20 @@ extension Campaigns {
 
   /// Whether the server's configuration omits it, or it reports during the campaign that it is not a voter.
   func lacksVote(in campaign: Campaign) -> Bool {
-    let members = campaign.configuration.map { group.symbols[$0].members.map(group.symbols.canonical) } ?? []
-    if !members.isEmpty, !members.contains(campaign.server) { return true }
-    let reports = group.history(of: campaign.server)?.votelessReports ?? []
-    return reports.contains { spell in
-      spell.peer == nil && spell.last.position.file == campaign.begin.position.file
-        && spell.last.position >= campaign.begin.position
-        && (campaign.end.map { spell.first.position <= $0.position } ?? true)
+    if let configuration = campaign.configuration {
+      let members = group.symbols[configuration].members.map(group.symbols.canonical)
+      if !members.isEmpty, !members.contains(campaign.server) { return true }
     }
+    guard let record = group.history(of: campaign.server) else { return false }
+    return record.votelessReports.contains { $0.peer == nil && $0.overlapsLines(of: campaign) }
   }
 
   /// The decisions that name no term, if all have the same reason, which then applies to any of the campaigns.
   func refusalsWithoutTerm(of candidate: ServerID) -> [Refusal] {
-    let all = refusals[RefusalKey(candidate: candidate, term: nil, isPreVote: false)] ?? []
+    let all = refusals[RefusalKey(candidate: candidate, term: nil, isPreVote: false), default: []]
     let areAlike =
       all.allSatisfy { isStale($0) }
-      || all.allSatisfy { !isStale($0) && $0.state.leader != nil && $0.state.leader != candidate }
+      || all.allSatisfy { !isStale($0) && $0.state.knowsLeader(otherThan: candidate) }
     return areAlike ? all : []
   }
 
@@ -89,9 +87,9 @@ extension Campaigns {
 
   /// Whether the vote was unavailable regardless of the logs: the voter had voted for another server or had entries of that term.
   func wasLost(_ refusal: Refusal, _ campaign: Campaign) -> Bool {
-    guard !campaign.isPreVote, let term = campaign.term else { return false }
+    guard let term = campaign.electionTerm else { return false }
+    if let last = refusal.state.lastLog.term.value, last >= term { return true }
     return hasVotedOther(refusal, campaign)
-      || refusal.state.lastLog.term.value.map { $0 >= term } ?? false
   }
 
   /// The number of entries that the candidate lacks; nil if the terms of the last entries differ.
@@ -113,7 +111,23 @@ extension Campaigns.Refusal {
   fileprivate var candidateLog: LogEnd { LogEnd(index: vote.lastLogIndex, term: vote.lastLogTerm) }
 }
 
+extension VoterState {
+  func knowsLeader(otherThan candidate: ServerID) -> Bool { leader != nil && leader != candidate }
+}
+
+extension Sign {
+  /// Whether its lines overlap those of a campaign, in the same file.
+  fileprivate func overlapsLines(of campaign: Campaign) -> Bool {
+    let begin = campaign.begin.position
+    guard last.position.file == begin.file, last.position >= begin else { return false }
+    guard let end = campaign.end else { return true }
+    return first.position <= end.position
+  }
+}
+
 extension LogEnd {
+  var hasKnownIndexOrTerm: Bool { index.isKnown || term.isKnown }
+
   func isCertainlyOther(than other: LogEnd) -> Bool {
     if let own = index.value, let index = other.index.value, own != index { return true }
     if let own = term.value, let term = other.term.value, own != term { return true }

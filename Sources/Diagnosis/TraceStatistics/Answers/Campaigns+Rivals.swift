@@ -6,7 +6,7 @@ import TraceCore
 extension Campaigns {
   /// The other server that won the term, if the logs show one.
   func winner(of campaign: Campaign) -> ServerID? {
-    guard !campaign.isPreVote, let term = campaign.term,
+    guard let term = campaign.electionTerm,
       let winner = group.leaders[term]?.first(where: { $0 != campaign.server })
     else { return nil }
     guard group.termsWentBack else { return winner }
@@ -17,6 +17,6 @@ extension Campaigns {
   /// The other servers that campaigned in the same term; empty for a pre-vote or after a term regression.
   func rivals(of campaign: Campaign) -> [ServerID] {
     guard !campaign.isPreVote, !group.termsWentBack, let term = campaign.term else { return [] }
-    return (rivals[term] ?? []).filter { $0 != campaign.server }
+    return rivals[term, default: []].filter { $0 != campaign.server }
   }
 }

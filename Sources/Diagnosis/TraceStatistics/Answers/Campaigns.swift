@@ -69,8 +69,8 @@ struct Campaigns {
 
   private func hasWon(_ campaign: Campaign) -> Bool {
     if case .won = campaign.outcome { return true }
-    guard !campaign.isPreVote else { return false }
-    return campaign.term.map { group.hasLed(campaign.server, $0) } ?? false
+    guard let term = campaign.electionTerm else { return false }
+    return group.hasLed(campaign.server, term)
   }
 
   func failure(of campaign: Campaign) -> FailedCampaign {
@@ -81,19 +81,29 @@ struct Campaigns {
     if case .open = campaign.outcome, failure.cause != .lostToAnother {
       failure.isOpen = true
       if !campaign.asked.isEmpty {
-        // The end of the log may cut the requests short, unless errors follow later, or other lines show as many voters.
-        let count = Set(campaign.asked + campaign.answered).count + 1
-        let due = campaign.begin.time.value.map { $0 + Thresholds.jitter } ?? .distantFuture
-        let goesOn = (group.history(of: campaign.server)?.troubles ?? []).contains {
-          $0.last.time.value ?? .distantPast > due
-        }
-        let isWhole =
-          goesOn || !campaign.answered.isEmpty || group.latest != nil && group.voters.count == count
-          || group.campaigns(of: campaign.server).contains { $0.end != nil && $0.asked.count + 1 == count }
-        (failure.votes, failure.asked) = (campaign.granted.count + 1, isWhole ? count : nil)
+        (failure.votes, failure.asked) = (campaign.granted.count + 1, voterCount(ofOpen: campaign))
       }
     }
     return failure
+  }
+
+  /// The number of servers that an unfinished campaign asked, with the candidate; nil if requests may be missing.
+  ///
+  /// The end of the log may cut the requests short, unless errors follow later, or other lines show as many voters.
+  private func voterCount(ofOpen campaign: Campaign) -> Int? {
+    let count = Set(campaign.asked + campaign.answered).count + 1
+    if !campaign.answered.isEmpty || logsErrors(after: campaign) { return count }
+    if group.showsMembership, group.voters.count == count { return count }
+    let finished = group.campaigns(of: campaign.server).lazy.filter { $0.end != nil }
+    return finished.contains { $0.asked.count + 1 == count } ? count : nil
+  }
+
+  /// Whether the candidate logs a problem after the time by which all its requests had left.
+  private func logsErrors(after campaign: Campaign) -> Bool {
+    guard let begin = campaign.begin.time.value, let record = group.history(of: campaign.server) else {
+      return false
+    }
+    return record.troubles.contains { $0.last.time.value.isAfter(begin + Thresholds.jitter) }
   }
 
   /// Merges a server's consecutive pre-vote rounds that failed for the same reason.
@@ -143,13 +153,8 @@ struct Campaigns {
     if let split = decisions.first(where: { hasVotedOther($0, campaign) }), !campaign.isPreVote {
       return failure.blame(.splitVote, on: (split.state.votedFor.value ?? nil).asList, at: [split.stamp])
     }
-    // If no term ties a rejection to the campaign, one that is minutes away probably answers another campaign.
-    let loyal = decisions.filter { decision in
-      let distance =
-        campaign.begin.duration(to: decision.stamp) ?? decision.stamp.duration(to: campaign.begin)
-      return decision.state.leader != nil && decision.state.leader != campaign.server
-        && (decision.vote.term.isKnown || decision.state.term != nil
-          || !distance.isOver(Thresholds.longestTimeout * 5))
+    let loyal = decisions.filter {
+      $0.state.knowsLeader(otherThan: campaign.server) && $0.mayAnswer(campaign)
     }
     if let known = loyal.first {
       return failure.blame(.leaderKnown, on: loyal.map(\.voter), at: [known.stamp])
@@ -194,6 +199,20 @@ struct Campaigns {
   }
 }
 
+extension Campaign {
+  /// The term in which the candidate would lead; nil for a pre-vote, or if no line shows it.
+  var electionTerm: Term? { isPreVote ? nil : term }
+}
+
+extension Campaigns.Refusal {
+  /// If no term ties a rejection to the campaign, one that is minutes away probably answers another campaign.
+  fileprivate func mayAnswer(_ campaign: Campaign) -> Bool {
+    if vote.term.isKnown || state.term != nil { return true }
+    let distance = campaign.begin.duration(to: stamp) ?? stamp.duration(to: campaign.begin)
+    return !distance.isOver(Thresholds.longestTimeout * 5)
+  }
+}
+
 extension FailedCampaign {
   fileprivate mutating func blame(_ cause: Cause, on servers: [ServerID], at stamps: [Stamp]) {
     (self.cause, others) = (cause, servers.uniqued)
@@ -203,8 +222,12 @@ extension FailedCampaign {
 
 extension ServerRecord {
   fileprivate var logsRefusals: Bool {
-    troubles.contains {
-      [.requestIgnored, .quorumRefused].contains($0.trouble) || $0.trouble == .notVoter && $0.peer != nil
+    troubles.contains { sign in
+      switch sign.trouble {
+      case .requestIgnored, .quorumRefused: true
+      case .notVoter: sign.peer != nil
+      default: false
+      }
     }
   }
 }

@@ -15,7 +15,7 @@ struct DisruptiveServers {
     let leaderships = Dictionary(grouping: history.leaderships.lazy.map(\.leader)) { $0 }
     let activities = group.participants.compactMap { server in
       activity(
-        of: server, group.campaigns(of: server) + (heard[server] ?? []), leaderships[server]?.count ?? 0)
+        of: server, group.campaigns(of: server) + heard[server, default: []], leaderships[server]?.count ?? 0)
     }.sorted { ($0.losses, $0.elections) > ($1.losses, $1.elections) }
     return StatisticsAnswer(.disturbance, activities, missing: group.missingLogs)
   }

@@ -18,16 +18,14 @@ struct Elections {
     let unplaced = history.unplacedLeaders.filter { $0.witness == nil || lost.insert($0.server).inserted }
     let leaders: [(leader: ServerID, line: SourcePosition?)] =
       history.leaderships.map { ($0.leader, $0.start) } + unplaced.map { ($0.server, $0.lines.first) }
-    guard
-      elections > 0 || !leaders.isEmpty || !rises.isEmpty
-        || preVotes > 0
-        || !group.attempts.isEmpty
-    else {
+    let showsCampaigns = elections + preVotes > 0 || !group.attempts.isEmpty
+    guard showsCampaigns || !leaders.isEmpty || !rises.isEmpty else {
       return .notObservable(.elections, [.votes, .terms] + group.missingLogs)
     }
     // If only attempts are known, they are reported by themselves.
+    let showsOnlyAttempts = elections == 0 && !group.attempts.isEmpty
     let count = ElectionCount(
-      leaders: leaders.count, elections: elections == 0 && !group.attempts.isEmpty ? nil : elections,
+      leaders: leaders.count, elections: showsOnlyAttempts ? nil : elections,
       preVoteRounds: preVotes)
     let (storm, logs) = (storm(), ElectionYield(group))
     let wins = Dictionary(grouping: leaders, by: \.leader)
@@ -83,8 +81,8 @@ struct Elections {
   }
 
   private func termRises(of history: ServerRecord) -> Rises? {
-    let terms = history.segments.lazy.filter { $0.term != nil }.map {
-      (term: $0.term ?? .zero, stamp: $0.begin)
+    let terms = history.segments.lazy.compactMap { segment in
+      segment.term.map { (term: $0, stamp: segment.begin) }
     }
     guard let first = terms.first, let last = terms.max(by: { $0.term < $1.term }), let end = history.last
     else {
@@ -120,7 +118,7 @@ struct Elections {
 
   private func storm() -> ElectionStorm? {
     let excused = excused.sorted()
-    let lasting = group.leaderTerms.compactMap { hasLasted($0) ? $0.term : nil }.sorted()
+    let lasting = group.leaderTerms.filter(hasLasted).map(\.term).sorted()
     return group.servers.compactMap { longestStorm(of: $0, excused, lasting: lasting) }.max {
       $0.count < $1.count
     }
@@ -167,9 +165,9 @@ struct Elections {
     let rises = rises(of: history, excused)
     // A stable leader ends a storm.
     func isDense(_ i: Int) -> Bool {
-      lasting.count(between: rises[i - 1].term, and: rises[i].term) == 0
-        && (rises[i - 1].stamp.duration(to: rises[i].stamp) ?? .zero) / rises[i].count
-          <= options.storm
+      guard lasting.count(between: rises[i - 1].term, and: rises[i].term) == 0 else { return false }
+      let timePerTerm = (rises[i - 1].stamp.duration(to: rises[i].stamp) ?? .zero) / rises[i].count
+      return timePerTerm <= options.storm
     }
     var best: (from: Int, to: Int, count: Int)?
     var run: (from: Int, count: Int)?
@@ -188,9 +186,7 @@ struct Elections {
     }
     guard let best else { return nil }
     let terms = rises[best.from].term...rises[best.to].term
-    let candidates = group.allCampaigns.compactMap {
-      !$0.isPreVote && $0.term.map(terms.contains) == true ? $0.server : nil
-    }
+    let candidates = group.allCampaigns.filter { $0.electionTerm.map(terms.contains) == true }.map(\.server)
     let (first, last) = (rises[best.from], rises[best.to])
     let isAlone = candidates.count >= best.count && Set(candidates).count == 1
     return ElectionStorm(

@@ -14,27 +14,28 @@ struct ExcerptAnalysis {
   var excerptFacts: [any Fact] {
     let servers = evidence.group.servers
     // Lines of all servers are an excerpt too if they show neither a start nor a leader.
-    let isMidway = servers.allSatisfy { record in
-      !record.isComplete && !record.milestones.contains(where: \.isStart)
-        && record.segments.allSatisfy { $0.leader == nil }
-    }
-    let isPart = isMidway || !evidence.hasAllLogs
+    let isPart = servers.allSatisfy(\.showsNeitherStartNorLeader) || !evidence.hasAllLogs
     guard isPart, servers.reduce(0, { $0 + $1.eventCount }) <= Self.eventMaximum else {
       return []
     }
     let failed = facts.all(FailedCampaign.self).reversed()
-    let reports = facts.all(ReportedProblem.self).uniqued.filter {
-      [
-        .requestIgnored, .laterTerm, .leaderLost, .transferFailed, .catchUpFailed, .notVoter,
-        .proposalDropped, .quorumRefused,
-      ].contains($0.trouble)
-        || $0.trouble == .peerUnreachable && !$0.peers.isEmpty && ledger.all(.reported).isEmpty
-    }
-    let isExplained = failed.contains { $0.cause == .staleLog || $0.cause == .leaderKnown }
+    let reports = facts.all(ReportedProblem.self).uniqued.filter(isInformative)
+    let isExplained = failed.contains { [.staleLog, .leaderKnown].contains($0.cause) }
     return [any Fact](
       joining: facts.all(Outsider.self), Array(failed.filter(\.namesCause).prefix(2)),
       isExplained ? [] : servers.compactMap(lastRefusals),
       ledger.ongoingElections, reports, Array(failed.filter { !$0.namesCause && $0.votes != nil }.prefix(1)))
+  }
+
+  /// Whether a report is worth showing; an unreachable peer is only if the ledger has no reported problem.
+  private func isInformative(_ report: ReportedProblem) -> Bool {
+    switch report.trouble {
+    case .requestIgnored, .laterTerm, .leaderLost, .transferFailed, .catchUpFailed, .notVoter,
+      .proposalDropped, .quorumRefused:
+      true
+    case .peerUnreachable: !report.peers.isEmpty && ledger.all(.reported).isEmpty
+    default: false
+    }
   }
 
   private func lastRefusals(of record: ServerRecord) -> VoteRefusals? {
@@ -48,5 +49,11 @@ struct ExcerptAnalysis {
         server: record.server, term: first.vote.term.value, candidates: last.map(\.vote.candidate).uniqued,
         lines: last.map(\.line))
     }
+  }
+}
+
+extension ServerRecord {
+  fileprivate var showsNeitherStartNorLeader: Bool {
+    !isComplete && !milestones.contains(where: \.isStart) && segments.allSatisfy { $0.leader == nil }
   }
 }

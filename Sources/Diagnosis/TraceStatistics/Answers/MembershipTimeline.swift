@@ -4,6 +4,8 @@ import TraceCore
 ///
 /// Raft §6, dissertation chapter 4.
 struct MembershipTimeline {
+  private static let loopbackPrefixes = ["127.", "localhost", "[::1]"]
+
   let group: GroupRecord
   let history: ClusterHistory
 
@@ -51,10 +53,9 @@ struct MembershipTimeline {
 
   private var outsiders: [Outsider] {
     let members = Set(group.members)
-    return group.participants.filter {
-      !members.isEmpty && !members.contains($0) && !group.symbols.isNamedByFile($0)
-    }
-    .map { server in
+    guard !members.isEmpty else { return [] }
+    let others = group.participants.filter { !members.contains($0) && !group.symbols.isNamedByFile($0) }
+    return others.map { server in
       let witness = group.servers.first { $0.server == server || $0.named[server] != nil }
       return Outsider(
         server: server, lines: (witness?.named[server] ?? witness?.first).asList.map(\.position))
@@ -85,6 +86,6 @@ struct MembershipTimeline {
   }
 
   private func isLoopback(_ name: String) -> Bool {
-    name.hasPrefix("127.") || name.hasPrefix("localhost") || name.hasPrefix("[::1]") || name == "::1"
+    name == "::1" || Self.loopbackPrefixes.contains { name.hasPrefix($0) }
   }
 }

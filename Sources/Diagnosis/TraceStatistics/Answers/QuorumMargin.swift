@@ -19,19 +19,25 @@ struct QuorumMargin {
         // A single-voter configuration with other followers is out of date: members were added without a line.
         voters.count > 1 || with.isSubset(of: voters)
       else { return nil }
-      let count = voters.filter { $0 == leaderTerm.leader || with.contains($0) }.count
-      let absent = voters.subtracting(with).subtracting([leaderTerm.leader]).compactMap { order[$0] }.sorted()
+      let missing = voters.subtracting(with).subtracting([leaderTerm.leader])
+      let count = voters.count - missing.count
+      let absent = missing.compactMap { order[$0] }.sorted()
       return TermParticipation(
         server: leaderTerm.leader, term: leaderTerm.term, count: count, voters: voters.count,
         absent: absent.map { group.participants[$0] }, lines: [leaderTerm.begin.position])
     }
     let troubles = [any Fact](joining: group.troubles([.quorumMissing]), history.shortages)
     guard !findings.isEmpty || !troubles.isEmpty else {
-      let lack = group.leaderTerms.isEmpty ? Lack.leaders : group.latest == nil ? .memberships : .voters
-      return .notObservable(.quorumMargin, [lack] + group.missingLogs)
+      return .notObservable(.quorumMargin, [firstLack] + group.missingLogs)
     }
-    let lacks: [Lack] = group.latest == nil ? [.memberships] : []
+    let lacks: [Lack] = group.showsMembership ? [] : [.memberships]
     return StatisticsAnswer(.quorumMargin, troubles, findings, missing: lacks + group.missingLogs)
+  }
+
+  /// The most basic evidence that is missing if there is no answer.
+  private var firstLack: Lack {
+    if group.leaderTerms.isEmpty { return .leaders }
+    return group.showsMembership ? .voters : .memberships
   }
 
   /// The servers that followed or voted for each term's leader; ambiguous if a term had two leaders, as after disk loss.
@@ -49,8 +55,8 @@ struct QuorumMargin {
         followers[term, default: []].insert(history.server)
       }
     }
-    for campaign in group.campaigns where !campaign.isPreVote {
-      guard let term = campaign.term, group.hasLed(campaign.server, term) else { continue }
+    for campaign in group.campaigns {
+      guard let term = campaign.electionTerm, group.hasLed(campaign.server, term) else { continue }
       followers[term, default: []].formUnion(campaign.granted)
     }
     return followers
@@ -80,7 +86,8 @@ struct QuorumMargin {
       return known.contains(leaderTerm.leader) || group.symbols.isNamedByFile(leaderTerm.leader) ? known : nil
     }
     if let only = all.first { return all.count == 1 ? only : nil }
-    return stable?.contains(leaderTerm.term) ?? false ? Set(group.participants) : nil
+    guard let stable, stable.contains(leaderTerm.term) else { return nil }
+    return Set(group.participants)
   }
 
   /// The range from the first to the last term in which every participant supported the leader.
@@ -94,5 +101,9 @@ struct QuorumMargin {
     else { return nil }
     return first...last
   }
+}
 
+extension GroupRecord {
+  /// Whether any line shows a configuration.
+  var showsMembership: Bool { latest != nil }
 }

@@ -17,7 +17,8 @@ struct Reachability {
       !$0.contacts.received.isEmpty || !$0.contacts.sent.isEmpty
     }
     let isolations = group.servers.flatMap(isolations)
-    guard servers.count > 1 && showsMessages || !selfRefusals().isEmpty || !isolations.isEmpty else {
+    let showsFlows = servers.count > 1 && showsMessages
+    guard showsFlows || !selfRefusals().isEmpty || !isolations.isEmpty else {
       return .notObservable(.reachability, (showsMessages ? [] : [.messages]) + group.missingLogs)
     }
     let cells = destinations(among: servers).enumerated().flatMap { source, destinations in
@@ -46,11 +47,17 @@ struct Reachability {
     let received =
       group.history(of: destination)?.contacts.received[source]
       ?? group.history(of: source)?.contacts.answered[destination]
-    let hears = group.history(of: destination).map { !$0.contacts.received.isEmpty } ?? false
+    let wouldShowArrival = sent != nil && logsArrivals(destination)
     return MessageFlow(
       server: source, destination: destination, sent: sent?.count ?? 0,
-      arrived: received?.count ?? (sent != nil && hears ? 0 : nil),
+      arrived: received?.count ?? (wouldShowArrival ? 0 : nil),
       lines: [received?.first, received?.last ?? sent?.last].compactMap { $0?.position }.uniqued)
+  }
+
+  /// Whether a server's log shows any message that it received.
+  private func logsArrivals(_ server: ServerID) -> Bool {
+    guard let record = group.history(of: server) else { return false }
+    return !record.contacts.received.isEmpty
   }
 
   /// The servers that received and rejected their own vote requests.
@@ -101,14 +108,12 @@ struct Reachability {
     guard campaign.answered.isEmpty else { return [] }
     guard campaign.asked.isEmpty else { return campaign.asked }
     if case .won = campaign.outcome { return [] }
-    let begin = campaign.begin.position
-    let unreachable = record.linkFailures.filter { failure in
-      failure.last.position.file == begin.file && failure.last.position > begin
-        && campaign.end.map { failure.first.position < $0.position } ?? true
-    }.compactMap(\.peer).uniqued.sorted(by: group.isBefore)
+    let failures = record.linkFailures.filter { $0.isLogged(inside: campaign) }
+    let unreachable = failures.compactMap(\.peer).uniqued.sorted(by: group.isBefore)
+    guard unreachable.count > 1 else { return [] }
     let voters = Set(group.voters + unreachable + [record.server]).count
-    return unreachable.count > 1 && voters - unreachable.count < Quorum.majority(of: voters)
-      ? unreachable : []
+    let reachesMajority = voters - unreachable.count >= Quorum.majority(of: voters)
+    return reachesMajority ? [] : unreachable
   }
 }
 
@@ -118,6 +123,16 @@ extension Campaign {
     if case .gaveUp = outcome { return true }
     guard let log, let next = later.log else { return false }
     return log.isCertainlyOther(than: next)
+  }
+}
+
+extension Sign {
+  /// Whether its lines reach into a campaign in the same file; the lines that begin and end the campaign do not count.
+  fileprivate func isLogged(inside campaign: Campaign) -> Bool {
+    let begin = campaign.begin.position
+    guard last.position.file == begin.file, last.position > begin else { return false }
+    guard let end = campaign.end else { return true }
+    return first.position < end.position
   }
 }
 

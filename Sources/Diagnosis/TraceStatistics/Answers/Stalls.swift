@@ -26,7 +26,7 @@ struct Stalls {
         let mean = duration / segment.sendings
         guard let silence = segment.silence, mean > .zero, silence.duration / mean >= Self.factor,
           silence.duration >= Thresholds.usualTimeout, segment.end != nil,
-          silence.to.duration(to: segment.last).map({ $0 < Thresholds.step }) ?? false
+          silence.to.duration(to: segment.last).isUnder(Thresholds.step)
         else { continue }
         findings.append(
           SilentLeader(
@@ -42,21 +42,18 @@ struct Stalls {
   }
 
   /// The problems that a server reports about all its peers at once, which point to the server itself.
-  ///
-  /// Errors other than silence or a broken connection, such as certificate errors, have their own cause and do not count.
   private func withAll(_ history: ServerRecord) -> [ProblemWithAllPeers] {
     guard !history.troubles.isEmpty else { return [] }
     // Without a known configuration, the destinations of late heartbeats count as peers too.
     let late =
-      group.latest == nil ? history.troubles.filter { $0.trouble == .lateHeartbeat }.compactMap(\.peer) : []
+      group.showsMembership ? [] : history.troubles.filter { $0.trouble == .lateHeartbeat }.compactMap(\.peer)
     let peers = (group.voters + late).uniqued.filter { $0 != history.server }
     guard peers.count > 1 else { return [] }
     return [TroubleReport.Trouble.lateHeartbeat, .peerUnreachable].compactMap { trouble in
       // `open` holds the concurrent reports, one per peer; `times` gains one whenever they cover all peers.
       var times: [Sign] = []
       var open: [Sign] = []
-      for sign in history.troubles
-      where sign.trouble == trouble && sign.peer != nil && [nil, .closed, .silent].contains(sign.symptom) {
+      for sign in history.troubles where sign.trouble == trouble && sign.isUnexplainedPeerProblem {
         guard let period = sign.period else { continue }
         open.removeAll {
           $0.peer == sign.peer || !period.overlaps($0.period ?? period, slack: Thresholds.step)
@@ -72,4 +69,9 @@ struct Stalls {
         lines: [first.first.position, last.first.position].uniqued)
     }
   }
+}
+
+extension Sign {
+  /// Errors other than silence or a broken connection, such as certificate errors, have their own cause and do not count.
+  fileprivate var isUnexplainedPeerProblem: Bool { peer != nil && [nil, .closed, .silent].contains(symptom) }
 }

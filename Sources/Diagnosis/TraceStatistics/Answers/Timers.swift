@@ -34,9 +34,9 @@ struct Timers {
   }
 
   private func setting(of history: ServerRecord) -> TimerSetting? {
-    history.troubles.last { $0.trouble == .electionTimeout && $0.longest != nil }.map {
-      TimerSetting(server: history.server, timeout: $0.longest ?? .zero, lines: [$0.longestAt.position])
-    }
+    let sign = history.troubles.last { $0.trouble == .electionTimeout && $0.longest != nil }
+    guard let sign, let timeout = sign.longest else { return nil }
+    return TimerSetting(server: history.server, timeout: timeout, lines: [sign.longestAt.position])
   }
 
   /// The servers whose consecutive elections all began after nearly the same interval, if there are several.
@@ -115,8 +115,8 @@ struct Timers {
     }
     guard !trips.isEmpty else { return nil }
     let median = trips.sorted { $0.length < $1.length }[(trips.count - 1) / 2]
-    let isSlow =
-      trips.count >= Self.sampleMinimum && median.length > (timeout ?? .unbounded) / Self.roundTripsPerTimeout
+    let limit = timeout.map { $0 / Self.roundTripsPerTimeout }
+    let isSlow = trips.count >= Self.sampleMinimum && limit.isUnder(median.length)
     return VoteRoundTrip(
       server: history.server, count: trips.count, median: median.length,
       tooShortTimeout: isSlow ? timeout : nil,

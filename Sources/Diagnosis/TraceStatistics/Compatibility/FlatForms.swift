@@ -55,8 +55,7 @@ extension FlatForm {
     },
     FlatForm(FailedCampaign.self) {
       Finding(
-        kind: $0.isPreVote
-          ? ($0.isOpen ? .preVoteOpen : .preVoteFailed) : $0.isOpen ? .campaignOpen : .campaignFailed,
+        kind: $0.flatKind,
         others: $0.others, term: $0.term, index: $0.staleLog?.voterIndex, earlierIndex: $0.staleLog?.index,
         entryTerm: $0.staleLog?.voterTerm, earlierEntryTerm: $0.staleLog?.term,
         count: $0.isPreVote ? $0.repetitions : $0.staleLog?.deficit,
@@ -138,7 +137,7 @@ extension FlatForm {
   private static let network: [FlatForm] = [
     FlatForm(MessageFlow.self) {
       Finding(
-        kind: $0.arrived == nil ? .reachUnknown : $0.arrived == 0 ? .neverArrives : .reaches,
+        kind: $0.flatKind,
         others: [$0.destination], count: $0.arrived ?? 0, total: $0.sent)
     },
     FlatForm(Isolation.self) {
@@ -274,4 +273,25 @@ extension FlatForm {
 
   static let all = [elections, leaders, servers, network, replication, timers, suspicions, input, history]
     .flatMap { $0 }
+}
+
+extension FailedCampaign {
+  fileprivate var flatKind: FlatFindingKind {
+    switch (isPreVote, isOpen) {
+    case (true, true): .preVoteOpen
+    case (true, false): .preVoteFailed
+    case (false, true): .campaignOpen
+    case (false, false): .campaignFailed
+    }
+  }
+}
+
+extension MessageFlow {
+  fileprivate var flatKind: FlatFindingKind {
+    switch arrived {
+    case nil: .reachUnknown
+    case 0: .neverArrives
+    default: .reaches
+    }
+  }
 }

@@ -44,6 +44,7 @@ extension StatisticsReport.Group {
       \.victims)
     let neverJoined = ledger?.all(.suffers).filter { $0.says.cause == Cause.neverStarted }.compactMap(
       \.subject)
-    return rejected.count == 1 && neverJoined?.contains(rejected[0]) == true ? rejected[0].server : nil
+    guard rejected.count == 1, let neverJoined, neverJoined.contains(rejected[0]) else { return nil }
+    return rejected[0].server
   }
 }

@@ -7,19 +7,34 @@ extension ClusterWarning {
     lazy var times = evidence.compactMap { $0.time }
     return incidents.contains { incident in
       guard let cause = incident.cause, !incident.isRoutine else { return false }
-      // Each of two clusters has an incident for the same rejected messages.
-      let isOtherSide =
-        cause.name == "ClusterIDMismatch"
-        && own.allSatisfy { $0.cause == cause && $0.reporters.allSatisfy(incident.culprits.contains) }
-      guard own.isEmpty else { return own.contains(incident) || isOtherSide }
-      let hasSymptoms = incident.impact != .none || cause.effect != .slows
-      guard kind.isSymptom && hasSymptoms || cause.warnings.contains(kind.name) else { return false }
-      // Only the loss of a server or of the leader has symptoms on other servers.
-      let isLocal =
-        [.removed, .leaderChange, .lostState].contains(incident.impact) && !incident.victims.isEmpty
-      guard !isLocal || servers.isEmpty || servers.contains(where: { incident.victims.contains(.server($0)) })
-      else { return false }
+      guard own.isEmpty else {
+        return own.contains(incident) || own.allSatisfy { $0.isOtherSide(of: incident) }
+      }
+      guard mayResult(from: incident, cause), isWithinReach(of: incident) else { return false }
       return times.isEmpty || times.contains { incident.isNear($0) }
     }
+  }
+
+  /// Whether the cause lists this kind of warning, or the warning is a symptom and the incident more than harmless slowness.
+  private func mayResult(from incident: Incident, _ cause: Cause) -> Bool {
+    if cause.warnings.contains(kind.name) { return true }
+    let hasSymptoms = incident.impact != .none || cause.effect != .slows
+    return kind.isSymptom && hasSymptoms
+  }
+
+  /// Only the loss of a server or of the leader has symptoms on other servers.
+  private func isWithinReach(of incident: Incident) -> Bool {
+    let isLocal =
+      [.removed, .leaderChange, .lostState].contains(incident.impact) && !incident.victims.isEmpty
+    guard isLocal else { return true }
+    return servers.isEmpty || servers.contains { incident.victims.contains(.server($0)) }
+  }
+}
+
+extension Incident {
+  /// Each of two clusters has an incident for the same rejected messages.
+  fileprivate func isOtherSide(of other: Incident) -> Bool {
+    guard let mismatch = other.cause, mismatch.name == "ClusterIDMismatch" else { return false }
+    return cause == mismatch && reporters.allSatisfy(other.culprits.contains)
   }
 }

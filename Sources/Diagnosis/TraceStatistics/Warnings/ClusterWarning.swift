@@ -29,13 +29,18 @@ public struct ClusterWarning: Hashable, Sendable {
 
   /// Whether a report lists this warning before another; missing steps keep the order in which they were due.
   package func precedes(_ other: ClusterWarning) -> Bool {
-    let kinds = [self, other].map { warning -> WarningKind in
-      // A lag that only vote requests show comes after the disruption that they caused.
-      if warning.facts.first is LaggingCandidate { return .leaderCrashes }
-      return warning.missingStep == nil ? warning.kind : .requestsUnanswered
-    }
-    return kinds[0] != kinds[1] ? kinds[0] < kinds[1] : missingStep?.rank ?? 0 < other.missingStep?.rank ?? 0
+    guard listedKind == other.listedKind else { return listedKind < other.listedKind }
+    return stepRank < other.stepRank
   }
+
+  /// The kind whose place in a report it takes.
+  private var listedKind: WarningKind {
+    // A lag that only vote requests show comes after the disruption that they caused.
+    if facts.first is LaggingCandidate { return .leaderCrashes }
+    return missingStep == nil ? kind : .requestsUnanswered
+  }
+
+  private var stepRank: Int { missingStep?.rank ?? 0 }
 
   public static func == (a: Self, b: Self) -> Bool {
     a.kind == b.kind && a.group == b.group && a.facts.elementsEqual(b.facts) { $0.isSame(as: $1) }

@@ -48,7 +48,7 @@ struct WarningEvidence {
   func all<Kind: Fact>(_ kind: Kind.Type) -> [Kind] { Array(facts(kind)).uniqued }
 
   private func facts<Kind: Fact>(_ kind: Kind.Type) -> some Sequence<Kind> {
-    (places[ObjectIdentifier(kind)] ?? []).lazy.compactMap { [answers] in
+    places[ObjectIdentifier(kind), default: []].lazy.compactMap { [answers] in
       answers[$0.answer].facts[$0.fact] as? Kind
     }
   }
@@ -69,12 +69,10 @@ struct WarningEvidence {
   /// Whether the server that made a leader step down had started seconds before, and succeeded it at once.
   func isTakeoverAtRestart(_ end: ClusterHistory.LeadershipEnd) -> Bool {
     guard let successor = end.successor, successor.leader == end.disruptor?.server,
-      let elected = end.lines.last?.time
+      let elected = end.lines.last?.time, let server = history.server(successor.leader)
     else { return false }
-    return history.server(successor.leader)?.processes.contains { process in
-      process.start?.time.map { (.zero...Thresholds.settling).contains(elected - $0) }
-        ?? false
-    } ?? false
+    let starts = server.processes.compactMap { $0.start?.time }
+    return starts.contains { (.zero...Thresholds.settling).contains(elected - $0) }
   }
 
   /// The claim behind a final period of the cluster's timeline, if that has a condition.
