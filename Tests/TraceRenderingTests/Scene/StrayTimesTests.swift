@@ -1,5 +1,6 @@
 import RaftTraceChecker
 import Testing
+import TraceCore
 
 @testable import TraceDiagrams
 @testable import TraceRendering
