@@ -58,6 +58,15 @@ struct BadInputTests {
     #expect(text.output.contains("bad.log: 2 lines could not be parsed"))
   }
 
+  @Test("The loop of a test without timestamps is drawn along line numbers")
+  func loopWithoutTimestamps() throws {
+    let trace = PackageFile.root + "/Tests/Fixtures/Labs/entry-not-applied/trace.ndjson"
+    let outcome = try Sandbox().run(
+      #"sed -E 's/,"time":("[^"]*"|[0-9.]+)//; s/"time":("[^"]*"|[0-9.]+),//' '\#(trace)' > t.ndjson; "#
+        + "raft-trace render t.ndjson -o x.svg; cat x.svg")
+    #expect(outcome.output.contains(">line 2<"))
+  }
+
   @Test("An empty file, or one of no known format, does not prevent checking the others")
   func refusedFiles() throws {
     let sandbox = try Sandbox()

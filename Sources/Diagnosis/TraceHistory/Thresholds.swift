@@ -83,6 +83,8 @@ package enum Thresholds {
   /// Peers log a closed connection within this time.
   package static let closing = Duration.milliseconds(250)
   /// A server's own errors that are further apart belong to different problems.
+  ///
+  /// Twice this is also the longest wait for an error to be repeated.
   package static let pause = Duration.seconds(120)
   /// A probe that failed before a recovery may be reported this long after it.
   package static let staleReport = Duration.seconds(6)

@@ -16,7 +16,9 @@ public struct Stamp: Hashable, Sendable, BitwiseCopyable {
   /// The time from this line to a later one of the same server; nil without timestamps or if the clock went back.
   package func duration(to later: Stamp) -> Duration? {
     guard let begin = time.value, let end = later.time.value, end >= begin else { return nil }
-    return end - begin
+    // A difference that had to be clamped comes from a damaged timestamp.
+    let difference = end - begin
+    return difference < .unbounded ? difference : nil
   }
 
   /// How much later than its time the line may have been written: many programs leave out fractions of the second.
@@ -25,7 +27,7 @@ public struct Stamp: Hashable, Sendable, BitwiseCopyable {
   /// The minimum and maximum time between this line and a later one of the same server.
   package func bounds(to later: Stamp) -> (least: Duration?, most: Duration?) {
     guard let begin = time.value, let end = later.time.value, case let difference = end - begin,
-      case let longest = difference + later.delayMaximum, longest >= .zero
+      case let longest = difference + later.delayMaximum, longest >= .zero, longest < .unbounded
     else { return (nil, nil) }
     return (max(.zero, difference - delayMaximum), longest)
   }

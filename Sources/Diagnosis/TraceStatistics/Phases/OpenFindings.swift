@@ -192,7 +192,7 @@ extension Incident {
   /// Whether the logs name more than a symptom, and no operator asked for it.
   fileprivate var isDefiniteFault: Bool { !isVague && !isPlanned }
 
-  /// Whether it has no known effect, and yet is more than a sign of another fault.
+  /// Whether it has no known effect, and yet is more than a sign of another fault; a slow disk is only a sign.
   fileprivate var isCauseWithoutEffect: Bool { impact == .none && !isSign }
 
   /// Whether a server was down or cut off, and no operator asked for it.

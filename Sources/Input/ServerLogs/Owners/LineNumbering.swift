@@ -27,6 +27,7 @@ struct LineNumbering {
     defer { latest = (number, line, time) }
     guard let latest else { return false }
     if number <= latest.number { return true }
-    return number - latest.number > abs(line - latest.line) && time ?? .max < latest.time ?? 0
+    guard let time, let earlier = latest.time else { return false }
+    return number - latest.number > abs(line - latest.line) && time < earlier
   }
 }

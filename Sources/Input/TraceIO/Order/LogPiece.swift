@@ -88,7 +88,7 @@ struct LogPiece {
     lines.reserveCapacity(a.count + b.count)
     var (i, j) = (0, 0)
     // On equal times the current side continues. If both begin at the same time, the one that ends first is the older.
-    var takesA = a.last?.time ?? 0 <= b.last?.time ?? 0
+    var takesA = a.last?.time ?? .min <= b.last?.time ?? .min
     while i < a.count || j < b.count {
       let tookA = takesA
       if i == a.count || j == b.count {

@@ -135,7 +135,7 @@ private struct Direction {
       }
       latest[Int(line.log)] = (time, line.stream)
     }
-    lastIsBeforeFirst = latestTime ?? 0 < firstTime ?? 0
+    lastIsBeforeFirst = if let firstTime, let latestTime { latestTime < firstTime } else { false }
   }
 
   /// Eight falls count too, because pieces that are each newest first may be joined oldest first.

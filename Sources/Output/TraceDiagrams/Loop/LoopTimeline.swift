@@ -215,7 +215,7 @@ struct LoopTimeline {
           ))
       }
     } else if clock.scale == .lines {
-      labels.append(("line \(axis.window.begin)", axis.left, .remark))
+      labels.append(("line \(axis.window.begin.position)", axis.left, .remark))
     }
     page.canvas.labels(labels, y: page.y + 10)
     page.y += 28

@@ -224,9 +224,7 @@ package struct StoryMarks: Sendable {
       guard focus.past == nil else { return Array(facts.filter { $0 is Problem }.prefix(1)) }
       return Array(facts.prefix(min(max(incident.missingVoters.count, 1), Self.listMaximum)))
     }
-    for fact in evidence.sorted(by: {
-      $0.mainLine?.time?.nanoseconds ?? 0 < $1.mainLine?.time?.nanoseconds ?? 0
-    }) {
+    for fact in evidence.sorted(byTime: { $0.mainLine?.time }) {
       mark(fact, "evidence", words, lines)
     }
   }

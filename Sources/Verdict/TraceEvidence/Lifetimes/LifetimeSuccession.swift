@@ -42,7 +42,7 @@ struct LifetimeSuccession {
       let lines = epoch.spans.flatMap { span in
         span.elections.filter { $0.key.voter == nil }.map { span.position(of: $0.value) }
       }
-      if let line = lines.min(by: { ($0.time?.nanoseconds ?? 0, $0) < ($1.time?.nanoseconds ?? 0, $1) }) {
+      if let line = lines.min(by: { ($0.time ?? .distantPast, $0) < ($1.time ?? .distantPast, $1) }) {
         return (epoch, ServerLine(epoch.server, line))
       }
     }

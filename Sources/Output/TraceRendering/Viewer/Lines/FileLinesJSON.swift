@@ -73,7 +73,10 @@ struct FileLinesJSON {
   }
 
   private static func isRepeated(_ earlier: SourceLine, by later: SourceLine) -> Bool {
-    earlier.wording == later.wording && later.wording != 0 && earlier.server == later.server
-      && ((later.time ?? 0) &- (earlier.time ?? 0)).magnitude <= pauseMaximum
+    guard earlier.wording == later.wording, later.wording != 0, earlier.server == later.server else {
+      return false
+    }
+    guard let begin = earlier.time, let end = later.time else { return earlier.time == later.time }
+    return (end &- begin).magnitude <= pauseMaximum
   }
 }
