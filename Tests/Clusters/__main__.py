@@ -117,7 +117,8 @@ def parser() -> argparse.ArgumentParser:
     command.add_argument("output", type=Path, help="the directory for the recordings; runs that it already has are skipped")
     command.add_argument("--runs", type=positive, default=len(ROTATION), help="the number of runs (default: %(default)s)")
     command.add_argument("--seed", type=int, default=1, help="the seed of the first run; each run takes the next (default: 1)")
-    command.add_argument("--systems", type=system_list, help=f"some of {','.join(SYSTEMS)} (default: all)")
+    usual = ",".join(dict.fromkeys(ROTATION))
+    command.add_argument("--systems", type=system_list, help=f"some of {','.join(SYSTEMS)} (default: {usual})")
     command.add_argument(
         "--faults",
         type=fault_list,
