@@ -24,7 +24,6 @@ import Testing
       ("{\n  \"leader\": 3\n}", "a JSON document"),
       (#"[{"Endpoint":"a","Status":{"raftTerm":2}}]"#, "a JSON document"),
       ("mapping: x\nrules:\n  - line: y", "pass it with --mapping"),
-      ("2031-03-22 18:05:01 INFO listening on port 80", "a log without any line about Raft"),
       ("Dear all, see below", "text without any line about Raft"),
       (#"{"client":1,"f":"put","invoke":1,"done":2}"#, "a client history, but without a valid \"ok\""),
       (#"{"server":"n1","event":"rolechange"}"#, "a native trace, but with an unknown event"),
@@ -33,6 +32,13 @@ import Testing
   func kinds(text: String, expected: String) {
     let message = Self.refusal(Array(text.utf8))
     #expect(message.contains(expected) && !message.contains("--draft"), "\(message)")
+  }
+
+  @Test("For a log without Raft's words, a draft is only the second suggestion, and has a condition")
+  func otherWords() {
+    let message = Self.refusal(Array("2031-03-22 18:05:01 INFO listening on port 80".utf8))
+    #expect(message.contains("a log without any line about Raft"), "\(message)")
+    #expect(message.contains("or lower; if the program uses words of its own, draft a mapping"), "\(message)")
   }
 
   @Test("A draft is suggested for an unknown log about Raft")
