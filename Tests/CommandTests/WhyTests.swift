@@ -19,6 +19,14 @@ struct WhyTests {
     }
   }
 
+  @Test(arguments: ["", "--details"])
+  func eachSideOfASplitIsDerivedFromItsOwnLedger(option: String) throws {
+    let outcome = try Sandbox().run(
+      "raft-trace check --why \(option) Tests/Fixtures/Recoveries/etcd-force-beside-majority")
+    #expect(outcome.errors.isEmpty)
+    #expect(words(outcome.output).ranges(of: "by LeaderInOffice").count >= 2, "\(outcome.output)")
+  }
+
   @Test func theDecidingLineComesFirstAndClocksAreOneStep() throws {
     let check = "raft-trace check samples/etcd-certificate-expired"
     let screen = try Sandbox().run(check).output

@@ -52,11 +52,25 @@ package struct DerivationBuilder {
   {
     guard let ledger = group.ledger else { return Derivation(sentence: sentence, steps: []) }
     background = []
-    var roots = claims.map(\.id).uniqued.map { ledger.claims[$0] }
+    var roots = claims.filter(group.isSource).map(\.id).uniqued.map { ledger.claims[$0] }
     // The sentence itself says that the cause explains the effect.
     if opened != nil { roots = roots.map { $0.kind == .explains ? ledger.restated(by: $0) ?? $0 : $0 } }
     let steps = steps(roots, ledger, group.group).filter { opened == nil || !$0.isRepeated }
     return Derivation(sentence: sentence, steps: steps + backgroundStep(ledger, group.group).asList)
+  }
+
+  /// Derives a sentence about several clusters, such as the two sides of a split, each claim from its own ledger.
+  package mutating func derive(
+    _ sentence: String, from claims: [Claim], among groups: [StatisticsReport.Group]
+  )
+    -> Derivation
+  {
+    var (derivation, rest) = (Derivation(sentence: sentence, steps: []), claims)
+    for group in groups where rest.contains(where: group.isSource) {
+      derivation.steps += derive(sentence, from: rest, in: group).steps
+      rest.removeAll(where: group.isSource)
+    }
+    return derivation
   }
 
   package func list(_ sentence: String, _ facts: [any Fact], basis: String) -> Derivation {
@@ -189,6 +203,14 @@ extension Claim {
     return kind == .lacksLeader
       ? extent == other.extent && rule?.name == other.rule?.name
       : id == other.id || kind == .reported && (says.subjects == other.says.subjects || isOwn && other.isOwn)
+  }
+}
+
+extension StatisticsReport.Group {
+  /// Whether a claim is from this group's ledger; in another one its ID stands for another claim, or for none.
+  package func isSource(of claim: Claim) -> Bool {
+    guard let own = ledger?.claims.dropFirst(claim.id).first else { return false }
+    return (own.kind, own.says.subjects, own.during) == (claim.kind, claim.says.subjects, claim.during)
   }
 }
 

@@ -206,12 +206,8 @@ struct ViewerReport {
   private mutating func placed(
     _ item: Item, claims: [Claim] = [], incident: Incident? = nil, near main: StatisticsReport.Group
   ) -> Item {
-    func holds(_ group: StatisticsReport.Group, _ claim: Claim) -> Bool {
-      guard let own = group.ledger?.claims.dropFirst(claim.id).first else { return false }
-      return own.kind == claim.kind && own.lines == claim.lines && own.says.subjects == claim.says.subjects
-    }
     let owner = groups.firstIndex { group in
-      incident.map(group.incidents.contains) ?? claims.first.map { holds(group, $0) } ?? false
+      incident.map(group.incidents.contains) ?? claims.first.map(group.isSource) ?? false
     }
     guard let number = owner ?? groups.firstIndex(where: { $0.group == main.group }) else { return item }
     let group = groups[number]
@@ -222,7 +218,7 @@ struct ViewerReport {
     if owner != nil {
       item.entry.derivation =
         incident.map { builder.derive($0, in: group) }
-        ?? builder.derive("", from: claims.filter { holds(group, $0) }, in: group)
+        ?? builder.derive("", from: claims, in: group)
     }
     if let incident { item.entry.skipRestatements(of: incident) }
     guard clock.scale == .time else { return item }

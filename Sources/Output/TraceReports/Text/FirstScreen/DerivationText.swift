@@ -61,7 +61,7 @@ struct DerivationText {
     var all: [Derivation] = []
     let isWhole = opened == nil
     if let cluster = headline.cluster {
-      all.append(builder.derive(cluster.sentence, from: cluster.claims, in: cluster.group))
+      all.append(builder.derive(cluster.sentence, from: cluster.claims, among: [cluster.group] + groups))
       all += (isWhole ? cluster.group.incidents : incident.asList).map {
         builder.derive($0, in: cluster.group)
       }
