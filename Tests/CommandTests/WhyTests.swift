@@ -24,7 +24,8 @@ struct WhyTests {
     let outcome = try Sandbox().run(
       "raft-trace check --why \(option) Tests/Fixtures/Recoveries/etcd-force-beside-majority")
     #expect(outcome.errors.isEmpty)
-    #expect(words(outcome.output).ranges(of: "by LeaderInOffice").count >= 2, "\(outcome.output)")
+    #expect(
+      words(outcome.output).contains("n2 is unreachable – inferred by FailedLinks"), "\(outcome.output)")
   }
 
   @Test func theDecidingLineComesFirstAndClocksAreOneStep() throws {
