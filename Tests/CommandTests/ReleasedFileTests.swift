@@ -14,6 +14,7 @@ struct ReleasedFileTests {
       ("minimized-behavior", "minimized-behavior.ndjson"),
       ("converted-states-5", "converted-states-5.ndjson"),
       ("minimized-states-5", "minimized-states-5.ndjson"),
+      ("converted-states-6", "converted-states-6.ndjson"),
       ("converted-export", "converted-export.ndjson"), ("converted-test", "converted-test.ndjson"),
       ("converted-server-logs", "converted-server-logs.ndjson"),
       ("drafted", "--mapping drafted.yaml ../../../Documentation/Mappings/n[123].log"),
@@ -28,6 +29,26 @@ struct ReleasedFileTests {
       #expect(keeps(released[key], in: now[key]), "\(key)")
     }
     #expect(violated(in: now).isSuperset(of: violated(in: released)))
+    #expect(lostKeys(of: released, in: now) == [])
+  }
+
+  @Test("The situation of a test keeps its sentence", arguments: ["check", "stats"])
+  func situationOfTest(command: String) throws {
+    let outcome = try Sandbox().run(
+      "raft-trace \(command) --json Tests/Fixtures/Released/converted-test.ndjson")
+    #expect(outcome.output.contains(#""says": "The last known leader is server 2 (term 1).""#))
+  }
+
+  /// The paths of the keys that a value has lost; lists are compared by their first elements.
+  private func lostKeys(of old: JSONValue?, in new: JSONValue?) -> [String] {
+    switch (old, new) {
+    case (.object(let old)?, .object(let new)?):
+      old.flatMap { key, value in
+        new[key] == nil ? [key] : lostKeys(of: value, in: new[key]).map { "\(key).\($0)" }
+      }
+    case (.array(let old)?, .array(let new)?): lostKeys(of: old.first, in: new.first)
+    default: []
+    }
   }
 
   /// Whether a value is unchanged, except that its objects may have further keys.

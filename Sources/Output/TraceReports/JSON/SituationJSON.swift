@@ -67,7 +67,7 @@ struct SituationJSON {
   ) {
     guard let situation = group.situation else { return }
     writer.member("group", symbols[group.group])
-    writer.member("says", words.state(of: group, in: course))
+    writer.member("says", words.state(of: group, in: course) ?? words.lastLeader(of: group))
     writer.member("missingLogs", situation.missingLogs.map(name))
     if let survivor = situation.survivor {
       writer.object("survivor") {

@@ -165,4 +165,11 @@ extension StatisticsSentences {
     guard !group.history.isReplaced else { return "A later lifetime of the cluster has replaced this one." }
     return course?.lastPhase(of: group.group).map { PhaseSentences($0, self).text }
   }
+
+  /// What can be said about the end of a run that has no phases, such as a test.
+  package func lastLeader(of group: StatisticsReport.Group) -> String {
+    guard let last = group.history.leaderships.last?.reference else { return "No line shows a leader." }
+    let term = last.term.map { " (term \($0))" } ?? ""
+    return "The last known leader is \(name(last.leader))\(term)."
+  }
 }
