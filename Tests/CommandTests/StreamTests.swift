@@ -68,10 +68,19 @@ struct StreamTests {
 
   @Test("A closed pipe ends it quietly")
   func closedPipe() throws {
-    let outcome = try Sandbox().run("raft-trace convert \(Self.files) | head -n 1 > /dev/null")
-    #expect(outcome.errors == "")
-    let ignored = try Sandbox().run("trap '' PIPE; raft-trace convert \(Self.files) | head -n 1 > /dev/null")
-    #expect(ignored.errors == "")
+    let sandbox = try Sandbox()
+    let line = #"{"server":"n1","event":"observed","after":{"currentTerm":1}}"# + "\n"
+    let header = #"{"format":"raft-trace","version":1}"# + "\n"
+    try sandbox.write(header + String(repeating: line, count: 20_000), to: "long.ndjson")
+    let whole = try sandbox.run("raft-trace convert long.ndjson")
+    let largestPipe = 1 << 20
+    try #require(whole.output.utf8.count > largestPipe, "\(whole.errors)")
+    for setUp in ["", "trap '' PIPE;"] {
+      let outcome = try sandbox.run(
+        "\(setUp) (raft-trace convert long.ndjson; echo $? >status) | head -n 1 >/dev/null; cat status")
+      #expect(outcome.output == "141\n")
+      #expect(outcome.errors == "")
+    }
   }
 
   @Test("Colours are used on terminals, or on request")

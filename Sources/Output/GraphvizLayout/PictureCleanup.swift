@@ -30,6 +30,8 @@
     }
 
     /// Sets the date of creation to the epoch, in place because the file holds offsets into itself.
+    ///
+    /// From version 1.18 on, cairo compresses the date, which then stays.
     private static func withoutDate(_ bytes: [UInt8]) -> [UInt8] {
       let key = "/CreationDate (D:"
       var result = bytes

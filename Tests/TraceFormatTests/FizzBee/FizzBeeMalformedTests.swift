@@ -81,16 +81,23 @@ struct FizzBeeMalformedTests {
   }
 
   @Test("A wrong protobuf is an error, not a crash", arguments: 1...UInt64(6))
-  func bundles(seed: UInt64) {
+  func bundles(seed: UInt64) throws {
     var random = ReadingRandom(seed: seed)
-    let bundle = path.bundle
+    let (nodes, links) = path.bundle
+    try #require(try isRefused(nodes: nodes, links: links) == false)
     var refused = (nodes: 0, links: 0)
     for _ in 0..<80 {
-      let nodes = FizzBeeReading(random.mutated(bundle.nodes), name: "/nowhere/nodes_errors.pb")
-      if !nodes.errors.isEmpty { refused.nodes += 1 }
-      if !FizzBeeReading(random.mutated(bundle.links)).errors.isEmpty { refused.links += 1 }
+      if try isRefused(nodes: random.mutated(nodes), links: links) { refused.nodes += 1 }
+      if try isRefused(nodes: nodes, links: random.mutated(links)) { refused.links += 1 }
     }
     #expect(refused.nodes > 40 && refused.links > 40)
+  }
+
+  private func isRefused(nodes: [UInt8], links: [UInt8]) throws -> Bool {
+    let folder = try ScratchFolder([StoredFile("adjacency_lists_errors.pb", links)])
+    return withExtendedLifetime(folder) {
+      !FizzBeeReading(nodes, name: "\(folder.path)/nodes_errors.pb").errors.isEmpty
+    }
   }
 
   @Test("Mutilated paths end with positions and without a crash", arguments: 1...UInt64(6))
