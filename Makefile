@@ -2,10 +2,13 @@
 
 SWIFT ?= swift
 BUILD  = $(SWIFT) build --explicit-target-dependency-import-check error $(SWIFT_FLAGS)
-TRACE  = .build-demo/release/raft-trace
+DEMO   = .build-demo/release
+TRACE  = $(DEMO)/raft-trace
 # The variable turns on the flags for the compiler and the linker in Package.swift.
 TUNED  = RAFT_TRACE_TUNED=1
 OPTIMIZED = --configuration release -debug-info-format none
+# Compiling whole modules without optimization is the fastest build. `make demo` and `make test` share it.
+UNOPTIMIZED = $(OPTIMIZED) -Xswiftc -Onone -Xswiftc -enable-testing --scratch-path .build-demo
 PYTOOL = .build-browser/bin
 IMAGES = Documentation/images
 SAMPLE = samples/etcd-two-leaders
@@ -18,31 +21,40 @@ RECORDINGS   ?= .build-clusters/recordings
 
 PREFIX  ?= /usr/local
 RELEASE = .build/release/raft-trace
-TESTS   = .build/release/raft-tracePackageTests.xctest --testing-library swift-testing
+TESTING = --testing-library swift-testing $(TEST_FLAGS)
 # The tests outside Swift run the optimized program, unless RAFT_TRACE names another.
 PROGRAM = $(if $(RAFT_TRACE),,release)
 # zsh and sh do not expand the tilde in `make install PREFIX=~/.local`.
 home    = $(if $(filter ~ ~/%,$(firstword $1)),$(HOME)$(subst <start>~,,<start>$1),$1)
 TARGET  = $(call home,$(DESTDIR))$(call home,$(PREFIX))
 
-.PHONY: demo test quick test-swift test-browser test-recordings test-clusters test-live-etcd test-spark spark-tools test-go go-tools test-tlc benchmark fuzz fuzz-briefly sanitize images tools release install uninstall package test-package client lint build without-graphviz protobuf dependencies clean
+.PHONY: demo test test-all unoptimized compiled-tests quick test-swift test-browser test-recordings test-clusters test-live-etcd test-spark spark-tools test-go go-tools test-tlc benchmark fuzz fuzz-briefly sanitize images tools release install uninstall package test-package client lint build without-graphviz protobuf dependencies clean
 
-# Compiling whole modules without optimization is the fastest build.
-demo: dependencies
-	$(BUILD) $(OPTIMIZED) -Xswiftc -Onone --disable-index-store --scratch-path .build-demo --product raft-trace
+unoptimized: dependencies
+	$(BUILD) $(UNOPTIMIZED) --product raft-trace
+
+demo: unoptimized
 	$(TRACE) check $(LOGS) || test $$? -eq 1
 	$(TRACE) render $(MODEL) -o raft-trace-demo.svg
 	$(TRACE) render $(LOGS) --view space-time -o raft-trace-demo-sequence.svg
 	$(TRACE) render samples/etcd-leader-killed/*.log -o raft-trace-demo-timeline.svg
 	$(TRACE) render $(LOGS) -o raft-trace-demo.html
 	@echo "Open raft-trace-demo.svg for a storyboard, and raft-trace-demo.html to step through a run."
+	@echo 'To run the examples of the README in this shell: export PATH="$$PWD/$(DEMO):$$PATH"'
 
-test: test-swift test-browser test-recordings
+compiled-tests: unoptimized
+	$(BUILD) $(UNOPTIMIZED) --product raft-tracePackageTests
 
-# This builds only the tests. With --build-tests, the tools of other packages would be built too, among them a compiler in C++.
-test-swift: release
-	$(TUNED) $(BUILD) $(OPTIMIZED) --product raft-tracePackageTests
-	$(TESTS)
+# The Swift tests of every stage, the samples and the README's commands, each with few inputs.
+test: compiled-tests
+	$(DEMO)/raft-tracePackageTests.xctest $(TESTING)
+
+# Everything at full size, on the program that is shipped.
+test-all: test-swift test-browser test-recordings
+
+test-swift: compiled-tests release
+	Tests/link-optimized $(DEMO) .build/release
+	LONG_TESTS=1 .build/release/long-tests $(TESTING)
 
 # The tests of one file, without optimization: make quick TEST=SecretMaskTests
 quick: dependencies
@@ -73,7 +85,7 @@ fuzz: dependencies
 	$(BUILD) --configuration release -Xswiftc -sanitize=fuzzer --scratch-path .build-fuzz --target RaftTraceChecker
 	Tests/fuzz .build-fuzz/release -max_total_time=$(FUZZ_SECONDS) $(FUZZ_FLAGS)
 
-# After `make test`: the same target on the optimized build, which gives no coverage feedback.
+# After `make release`: the same target on the optimized build, which gives no coverage feedback.
 fuzz-briefly:
 	rm -rf .build/release/fuzzing
 	STEP=8 Tests/fuzz .build/release -seed=1 -keep_seed=1 -max_total_time=20

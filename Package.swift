@@ -44,9 +44,6 @@ let compact = tuned("-Osize")
 /// TraceDiagrams is none of them, because it sees every event.
 let runsOnce = compact + tuned("-Xfrontend", "-disable-sil-perf-optzns")
 
-/// The tests link the optimized libraries, but optimizing the tests themselves would take longer than running them.
-let unoptimized = tuned("-Onone")
-
 // `inlinable` lets other targets inline and specialize the functions that run once for each line or event.
 #if os(Linux) && compiler(>=6.3) && !compiler(>=6.4)
   let inlinable = tuned("-enable-cmo-everything")
@@ -95,7 +92,7 @@ func tests(_ name: String, _ dependencies: [Target.Dependency], exclude: [String
     ? .target(
       name: name, dependencies: dependencies, path: "Tests/\(name)", exclude: exclude, swiftSettings: strict)
     : .testTarget(
-      name: name, dependencies: dependencies, exclude: exclude, swiftSettings: strict + unoptimized)
+      name: name, dependencies: dependencies, exclude: exclude, swiftSettings: strict)
 }
 
 let package = Package(
@@ -118,7 +115,8 @@ let package = Package(
   ],
   dependencies: [
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.0"),
-    .package(url: "https://github.com/apple/swift-protobuf", from: "1.39.0"),
+    // Its two default traits would have the same effect.
+    .package(url: "https://github.com/apple/swift-protobuf", from: "1.39.0", traits: []),
     .package(url: "https://github.com/swhitty/FlyingFox", from: "0.27.0"),
   ],
   // A target depends only on those before it. See Documentation/Contributing/Architecture.md for the stages.
@@ -198,7 +196,7 @@ let package = Package(
     .target(
       name: "RaftTraceTestSupport",
       dependencies: checker + readers + ["CArchive"],
-      path: "Tests/RaftTraceTestSupport", swiftSettings: strict + unoptimized),
+      path: "Tests/RaftTraceTestSupport", swiftSettings: strict),
     tests("TraceFormatTests", inlined + readers + ["TraceFormat", "RaftTraceTestSupport"]),
     tests(
       "RaftModelTests", ["TraceCore", "TraceFormat", "RaftModel", "RaftTraceTestSupport"],
@@ -211,8 +209,8 @@ let package = Package(
       rendering + ["TraceRendering", "RaftTraceTestSupport"]),
     tests("GraphvizLayoutTests", [.target(name: "GraphvizLayout", condition: graphviz)]),
     tests("ExplorerServerTests", ["ExplorerServer", "RaftTraceTestSupport"]),
-    // The command tests only run the program. Depending on its target would give them its flags for the linker.
-    tests("CommandTests", ["RaftTraceTestSupport"] + (isTuned || quickTarget != nil ? [] : ["raft-trace"])),
+    // The command tests only run the program, which `swift test` and the Makefile build with them.
+    tests("CommandTests", ["RaftTraceTestSupport"]),
   ] + quickRunner,
   swiftLanguageModes: [.v6]
 )

@@ -33,20 +33,21 @@ jobs:
 
   macos:
     runs-on: macos-26
-    # Some command tests need Linux's tools, such as util-linux's script. Until they are ported, this job must not block a release.
+    # Nobody has run the program on macOS yet, so this job must not block a release.
     continue-on-error: true
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - run: Packaging/with-homebrew swift test
       - run: Packaging/with-homebrew make test-package
       - uses: actions/upload-artifact@v7
         with:
           name: packages-macos
           path: dist
           if-no-files-found: error
+      # The command tests need Linux's tools, such as util-linux's script.
+      - run: Packaging/with-homebrew swift test --skip '^CommandTests\.'
 
   action:
     needs: linux

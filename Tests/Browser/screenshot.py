@@ -21,7 +21,7 @@ def main() -> None:
 
     chromium = os.environ.get("CHROMIUM") or shutil.which("chromium")
     if not chromium:
-        sys.exit("Chromium is missing. Run `make test`, or set CHROMIUM to its path.")
+        sys.exit("Chromium is missing. Run `make tools`, or set CHROMIUM to its path.")
     url = arguments.page if "://" in arguments.page else Path(arguments.page).resolve().as_uri()
     errors: list[str] = []
     with sync_playwright() as playwright:

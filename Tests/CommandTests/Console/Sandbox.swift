@@ -36,13 +36,13 @@ final class Sandbox {
 
   /// Runs a command line of the shell in the folder; `raft-trace` is the built executable.
   ///
-  /// After a minute the command is ended, and its status is 124.
+  /// A command that hangs is ended after ten minutes, and its status is 124.
   func run(_ command: String, environment: [String: String] = [:]) throws -> Outcome {
     let capture = try Capture()
     let process = Process()
     process.executableURL = URL(filePath: "/usr/bin/env")
     // A process that a test's thread starts inherits blocked signals, so that neither Ctrl-C nor `timeout` would end it.
-    process.arguments = ["--default-signal", "timeout", "--kill-after=5", "60", "sh", "-c", command]
+    process.arguments = ["--default-signal", "timeout", "--kill-after=5", "600", "sh", "-c", command]
     process.currentDirectoryURL = folder
     process.environment = try Self.environment().merging(environment) { $1 }
     process.standardInput = FileHandle.nullDevice
