@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Advice is safe, and fits the system", .serialized)
+@Suite("Advice is safe, and fits the system", .long, .serialized)
 struct AdviceTests {
   private func words(_ text: String) -> String {
     text.split(whereSeparator: \.isWhitespace).joined(separator: " ")

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Green means that the cluster was safe and available", .serialized)
+@Suite("Green means that the cluster was safe and available", .long, .serialized)
 struct AssessmentTests {
   private static let (green, yellow, red) = ("\u{1B}[32m", "\u{1B}[33m", "\u{1B}[1;7;31m")
 

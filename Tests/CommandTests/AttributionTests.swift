@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("A fault is attributed to the right server and cause", .serialized)
+@Suite("A fault is attributed to the right server and cause", .long, .serialized)
 struct AttributionTests {
   /// The paragraph about the state and the whole screen, each as one line.
   private func screen(_ logs: [String: [String]]) throws -> (state: String, all: String) {

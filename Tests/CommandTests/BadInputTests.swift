@@ -1,7 +1,8 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Bad input: a clear error with file and line, and everything before it still counts", .serialized)
+@Suite(
+  "Bad input: a clear error with file and line, and everything before it still counts", .long, .serialized)
 struct BadInputTests {
   private static let log = "samples/etcd-two-leaders/n2.log"
 

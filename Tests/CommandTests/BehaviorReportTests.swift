@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("The report on a model checker's behavior")
+@Suite("The report on a model checker's behavior", .long)
 struct BehaviorReportTests {
   private static let sample = "samples/tlc-stale-log/MC.out"
 

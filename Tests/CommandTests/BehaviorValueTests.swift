@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Steps that are not understood show their values")
+@Suite("Steps that are not understood show their values", .long)
 struct BehaviorValueTests {
   private static let sample = "Documentation/Guides/TwoPhase/MC.out"
 

@@ -2,7 +2,7 @@ import Foundation
 import RaftTraceTestSupport
 import Testing
 
-@Suite("The bugs that were found in public libraries")
+@Suite("The bugs that were found in public libraries", .long)
 struct BugsFoundTests {
   private static let folder = "Documentation/Bugs"
 

@@ -2,7 +2,7 @@ import Foundation
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Commands read bundles")
+@Suite("Commands read bundles", .long)
 struct BundleTests {
   /// `b.tar.gz` holds a folder per server, with two leaders in one term; `cut.tar` is healthy and truncated.
   private func sandbox() throws -> Sandbox {

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("The first screen names the cause and says what to do", .serialized)
+@Suite("The first screen names the cause and says what to do", .long, .serialized)
 struct CauseTests {
   private static let quota = "Tests/Fixtures/Causes/etcd-nospace-alarm"
 

@@ -1,6 +1,7 @@
+import RaftTraceTestSupport
 import Testing
 
-@Suite("The layout of a cluster's first screen", .serialized)
+@Suite("The layout of a cluster's first screen", .long, .serialized)
 struct ClusterScreenTests {
   private static let expired = "samples/etcd-certificate-expired"
 

@@ -2,7 +2,7 @@ import Foundation
 import RaftTraceTestSupport
 import Testing
 
-@Suite("The state of a cluster, and what happened earlier", .serialized)
+@Suite("The state of a cluster, and what happened earlier", .long, .serialized)
 struct ClusterStateTests {
   /// The first six lines and the whole screen, each as one line.
   private func screen(_ folder: String, _ options: String = "") throws -> (top: String, all: String) {

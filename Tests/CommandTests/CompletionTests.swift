@@ -1,6 +1,7 @@
+import RaftTraceTestSupport
 import Testing
 
-@Suite("Shell completions")
+@Suite("Shell completions", .long)
 struct CompletionTests {
   /// What bash offers for the last word of each command line.
   private func offers(for lines: [String]) throws -> [[Substring]] {

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("convert", .serialized)
+@Suite("convert", .long, .serialized)
 struct ConvertTests {
   /// What a report says of violations, as one value to compare.
   private func verdict(_ json: String) throws -> [JSONValue?] {

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("convert --to", .serialized)
+@Suite("convert --to", .long, .serialized)
 struct ConvertToTests {
   private func properties(_ json: String) throws -> (verdict: JSONValue?, violated: Set<JSONValue>) {
     let report = try JSONValue(json)

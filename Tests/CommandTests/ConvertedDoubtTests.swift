@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Converting logs with unread lines")
+@Suite("Converting logs with unread lines", .long)
 struct ConvertedDoubtTests {
   @Test("A truncated election line keeps the converted trace inconclusive")
   func truncatedElection() throws {

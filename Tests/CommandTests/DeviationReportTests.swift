@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("A deviation is a warning in every output", .serialized)
+@Suite("A deviation is a warning in every output", .long, .serialized)
 struct DeviationReportTests {
   private static let trace = "Tests/Fixtures/Verdicts/late-rejection.ndjson"
 

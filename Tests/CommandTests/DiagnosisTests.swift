@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("The first screen says what happened, when and why", .serialized)
+@Suite("The first screen says what happened, when and why", .long, .serialized)
 struct DiagnosisTests {
   private static let stuck = "Tests/Fixtures/Reports/check-silent-on-outage/ts.log"
 

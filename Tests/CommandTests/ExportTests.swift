@@ -1,6 +1,7 @@
+import RaftTraceTestSupport
 import Testing
 
-@Suite("Commands show the entries of an export that is one line")
+@Suite("Commands show the entries of an export that is one line", .long)
 struct ExportTests {
   /// Writes the sample trace as a JSON array on one line.
   private static let export = "printf '[%s]' \"$(paste -sd, samples/vote-forgotten/trace.ndjson)\" > all.json"

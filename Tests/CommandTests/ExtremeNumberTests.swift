@@ -3,7 +3,7 @@ import RaftTraceTestSupport
 import Testing
 
 /// The fixture is a correct run that uses every numeric field of the native format.
-@Suite("No number in the documented range crashes or hangs a command", .serialized)
+@Suite("No number in the documented range crashes or hangs a command", .long, .serialized)
 struct ExtremeNumberTests {
   private static let values: [UInt64] = [0, 1 << 63 - 1, 1 << 63, .max - 1, .max]
 

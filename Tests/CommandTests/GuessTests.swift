@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("A guess is labelled in every output and is never a verdict", .serialized)
+@Suite("A guess is labelled in every output and is never a verdict", .long, .serialized)
 struct GuessTests {
   private static let passing = "Documentation/Guides/Lab/run-1.log"
   private static let failing = "Documentation/Guides/Lab/run-2.log"

@@ -2,7 +2,7 @@ import Foundation
 import RaftTraceTestSupport
 import Testing
 
-@Suite("All outputs have the sentence of the first screen", .serialized)
+@Suite("All outputs have the sentence of the first screen", .long, .serialized)
 struct HeadlineTests {
   /// The letters and digits, which wrapping and the escapes of each format leave alone.
   private func letters(_ text: some StringProtocol) -> String {

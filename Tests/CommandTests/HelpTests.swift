@@ -15,7 +15,9 @@ struct HelpTests {
       String.init)
   }
 
-  @Test("-h fits one screen, with two examples and options that --help has too", arguments: commands)
+  @Test(
+    "-h fits one screen, with two examples and options that --help has too",
+    arguments: TestScale.sample(commands, quick: 2))
   func shortHelp(command: String) throws {
     let sandbox = try Sandbox()
     let short = try sandbox.run("raft-trace \(command) -h")
@@ -44,7 +46,9 @@ struct HelpTests {
     #expect(count == 12)
   }
 
-  @Test("--help begins with examples, which are valid command lines", arguments: commands)
+  @Test(
+    "--help begins with examples, which are valid command lines",
+    arguments: TestScale.sample(commands, quick: 2))
   func examples(command: String) throws {
     let sandbox = try Sandbox()
     let help = try sandbox.run("COLUMNS=200 raft-trace \(command) --help").output

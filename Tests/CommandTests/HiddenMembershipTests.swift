@@ -1,6 +1,7 @@
+import RaftTraceTestSupport
 import Testing
 
-@Suite("A specification without a variable for the membership")
+@Suite("A specification without a variable for the membership", .long)
 struct HiddenMembershipTests {
   /// The first word of the report on a behavior in which n1 leads with only its own vote.
   private func verdict(after action: String) throws -> Substring {

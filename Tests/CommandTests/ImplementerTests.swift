@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Traces as implementations record them")
+@Suite("Traces as implementations record them", .long)
 struct ImplementerTests {
   struct Case: CustomTestStringConvertible {
     let arguments: String

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Every output gives the reason of an inconclusive verdict", .serialized)
+@Suite("Every output gives the reason of an inconclusive verdict", .long, .serialized)
 struct InconclusiveTests {
   struct Cause: CustomTestStringConvertible {
     let kind: String

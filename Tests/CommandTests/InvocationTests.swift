@@ -1,6 +1,7 @@
+import RaftTraceTestSupport
 import Testing
 
-@Suite("Commands without a name, without files, and with durations")
+@Suite("Commands without a name, without files, and with durations", .long)
 struct InvocationTests {
   private static let trace = "samples/vote-forgotten/trace.ndjson"
   private static let logs = "samples/etcd-certificate-expired"

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("The recording of a test", .serialized)
+@Suite("The recording of a test", .long, .serialized)
 struct LabTests {
   private static let stalled = "Tests/Fixtures/Labs/commit-stalled/trace.ndjson"
   private static let declareComplete = #"sed '1s/"coverage": *"whole"/"isComplete":true/'"#

@@ -2,7 +2,7 @@ import Foundation
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Lost quorums, recurring faults and two cluster IDs", .serialized)
+@Suite("Lost quorums, recurring faults and two cluster IDs", .long, .serialized)
 struct LostQuorumTests {
   private func run(_ command: String, in folder: String) throws -> String {
     try Sandbox().run("cd Tests/Fixtures/Quorum/\(folder) && \(command)").output

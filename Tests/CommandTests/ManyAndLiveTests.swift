@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("check --each and --follow")
+@Suite("check --each and --follow", .long)
 struct ManyAndLiveTests {
   private static let header = #"{"format":"raft-trace","version":1}"# + "\n"
 

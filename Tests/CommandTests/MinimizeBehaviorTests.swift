@@ -2,7 +2,7 @@ import RaftTraceTestSupport
 import Testing
 
 /// TLC's simulations of `Fixtures/Behaviors/SmallRaft.tla`, each with one planted bug.
-@Suite("minimize shortens a model checker's counterexample")
+@Suite("minimize shortens a model checker's counterexample", .long)
 struct MinimizeBehaviorTests {
   private static let staleLog = "Tests/Fixtures/Behaviors/stale-log.out.gz"
   private static let bugs = [

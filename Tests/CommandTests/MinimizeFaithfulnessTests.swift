@@ -2,7 +2,7 @@ import RaftTraceTestSupport
 import Testing
 
 /// Traces of a simulator that shares no code with the model, each with one wrong line.
-@Suite("minimize shows the fault of the original trace")
+@Suite("minimize shows the fault of the original trace", .long)
 struct MinimizeFaithfulnessTests {
   private static let folder = "Tests/Fixtures/Minimizing"
 

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("minimize", .serialized)
+@Suite("minimize", .long, .serialized)
 struct MinimizeTests {
   private static let trace = "samples/vote-forgotten/trace.ndjson"
   private static let folder = "samples/etcd-two-leaders"

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("No command loses data", .serialized)
+@Suite("No command loses data", .long, .serialized)
 struct OutputFileTests {
   /// A folder `logs` with logs that violate ElectionSafety, links to them, and an older output.
   private func sandbox() throws -> Sandbox {

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("A paste is a sample, and a damaged line proves nothing")
+@Suite("A paste is a sample, and a damaged line proves nothing", .long)
 struct PasteTests {
   private func screen(_ folder: String) throws -> String {
     try Sandbox().run("cd Tests/Fixtures/Pastes/\(folder) && raft-trace check *.log").output

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Extreme inputs neither crash nor hang the program")
+@Suite("Extreme inputs neither crash nor hang the program", .long)
 struct PathologicalInputTests {
   @Test func `A long run of discarded EDN values is an error`() throws {
     let sandbox = try Sandbox()

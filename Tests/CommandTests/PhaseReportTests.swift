@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Operations, and the state for scripts")
+@Suite("Operations, and the state for scripts", .long)
 struct PhaseReportTests {
   private func run(_ command: String, in folder: String) throws -> Sandbox.Outcome {
     try Sandbox().run("cd Tests/Fixtures/Phases/\(folder) && \(command)")

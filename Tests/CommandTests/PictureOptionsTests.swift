@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("--title, --marks and long logs", .serialized)
+@Suite("--title, --marks and long logs", .long, .serialized)
 struct PictureOptionsTests {
   private static let logs = "samples/etcd-two-leaders"
   private static let views = ["state", "space-time", "timeline"]

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("The diagrams of an incident", .serialized)
+@Suite("The diagrams of an incident", .long, .serialized)
 struct PictureTests {
   private static let inputs = "Tests/Fixtures/Pictures"
   private static let recordings = "Tests/Clusters/Recordings"

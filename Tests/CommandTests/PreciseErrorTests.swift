@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("A report on a few lines tells at least what they do", .serialized)
+@Suite("A report on a few lines tells at least what they do", .long, .serialized)
 struct PreciseErrorTests {
   private static let (own, peer) = ("1a3c51e07b2d84f6", "2c25d9e0417b63fa")
   private static let leads = etcd(0, "info", "\(own) became leader at term 4", #""logger":"raft""#)

@@ -3,7 +3,7 @@ import RaftTraceTestSupport
 import Testing
 
 /// Plants secrets and private names in inputs, and searches every output for them.
-@Suite("No output leaks")
+@Suite("No output leaks", .long)
 struct PrivacyTests {
   private static let hosts = ["zebra", "okapi-db-2", "a-very-long-quokka-host-name-in-the-eastern-rack-3"]
   private static let addresses = ["zebra.acmecorp.com", "172.19.44.2", "[fd00:abcd::33]"]

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Reports on nextIndex and matchIndex")
+@Suite("Reports on nextIndex and matchIndex", .long)
 struct ProgressReportTests {
   @Test("The report states the leader's index, and that it cannot break safety")
   func cause() throws {

@@ -2,7 +2,7 @@ import RaftTraceTestSupport
 import Testing
 
 @Suite(
-  "Reports on excerpts from public bug reports state what matters, and nothing false",
+  "Reports on excerpts from public bug reports state what matters, and nothing false", .long,
   .enabled(if: ExternalFolder.excerpts.isGiven, "\(ExternalFolder.excerpts.skipReason)"),
   .serialized)
 struct PublicExcerptTests {

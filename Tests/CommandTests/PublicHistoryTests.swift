@@ -2,7 +2,7 @@ import RaftTraceTestSupport
 import Testing
 
 @Suite(
-  "Public histories get their known verdicts", .serialized,
+  "Public histories get their known verdicts", .long, .serialized,
   .enabled(if: ExternalFolder.histories.isGiven, "\(ExternalFolder.histories.skipReason)"))
 struct PublicHistoryTests {
   @Test("Each is decided, and each violating one is minimized")

@@ -39,7 +39,7 @@ struct ReadmeTests {
   }
 
   @Test(
-    "The commands of the guides print what they show, one after the other",
+    "The commands of the guides print what they show, one after the other", .long,
     arguments: [
       "Mappings", "Lifetimes", "Guides/AddALogFormat", "Guides/DebugARaftLab", "Guides/ReadACounterexample",
     ])

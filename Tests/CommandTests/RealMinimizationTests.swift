@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Violations in real logs and traces are minimized", .serialized)
+@Suite("Violations in real logs and traces are minimized", .long, .serialized)
 struct RealMinimizationTests {
   @Test(
     "Logs of real clusters",

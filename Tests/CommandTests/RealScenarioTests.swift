@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Reports on real clusters state what was done to them", .serialized)
+@Suite("Reports on real clusters state what was done to them", .long, .serialized)
 struct RealScenarioTests {
   @Test(arguments: [
     ("pysyncobj/s2", "n[12].log*", "There is no log of 10.77.0.3:4321", "no later leader is shown"),

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("A restored, forced or re-created cluster begins a new lifetime", .serialized)
+@Suite("A restored, forced or re-created cluster begins a new lifetime", .long, .serialized)
 struct RecoveryTests {
   private static let recoveries = "Tests/Fixtures/Recoveries"
   private static let wipe = "samples/etcd-two-leaders"

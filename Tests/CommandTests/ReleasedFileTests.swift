@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Files that earlier releases wrote keep their meaning", .serialized)
+@Suite("Files that earlier releases wrote keep their meaning", .long, .serialized)
 struct ReleasedFileTests {
   @Test(
     "They are read whole, and get the verdict and the violated properties that the release reported",

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("render", .serialized)
+@Suite("render", .long, .serialized)
 struct RenderTests {
   private static let sample = "samples/vote-forgotten/trace.ndjson"
 

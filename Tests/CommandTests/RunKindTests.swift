@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("The kind of a run, and the forms of a behavior", .serialized)
+@Suite("The kind of a run, and the forms of a behavior", .long, .serialized)
 struct RunKindTests {
   private static let behavior = "Tests/Fixtures/Behaviors/stale-log"
 

@@ -3,7 +3,7 @@ import Testing
 
 @Suite("The samples", .serialized)
 struct SampleTests {
-  @Test("There are samples that conform and samples that do not")
+  @Test("There are samples that conform and samples that do not", .long)
   func bothVerdicts() throws {
     let sandbox = try Sandbox()
     let statuses = try Samples.traces.map { try sandbox.run("raft-trace check \($0)").status }
@@ -20,7 +20,9 @@ struct SampleTests {
     #expect(shown == commands.map { "$ \($0)" })
   }
 
-  @Test("A violation fits on one screen of 24 lines and 80 columns", arguments: try Samples.violatingTraces())
+  @Test(
+    "A violation fits on one screen of 24 lines and 80 columns", .long,
+    arguments: try Samples.violatingTraces())
   func height(files: String) throws {
     let outcome = try Sandbox().run("raft-trace check \(files)")
     try #require(outcome.status == 1)
@@ -52,7 +54,7 @@ struct SampleTests {
     }
   }
 
-  @Test("The report as JSON follows its schema", arguments: Samples.traces)
+  @Test("The report as JSON follows its schema", arguments: TestScale.sample(Samples.traces, quick: 3))
   func json(files: String) throws {
     let schema = try JSONSchema(PackageFile.text("Documentation/report.schema.json"))
     let outcome = try Sandbox().run("raft-trace check --output json \(files)")
@@ -73,7 +75,9 @@ struct SampleTests {
   }
 
   /// In PROVENANCE.md a line `    raft-trace explore … -o FILE` makes the sample's file of that name.
-  @Test("A trace that a model made is made again by the command in its provenance", arguments: Samples.names)
+  @Test(
+    "A trace that a model made is made again by the command in its provenance", .long,
+    arguments: Samples.names)
   func made(name: String) throws {
     let lines = try PackageFile.text("samples/\(name)/PROVENANCE.md").split(separator: "\n")
     let commands = lines.filter { $0.hasPrefix("    raft-trace explore ") }
@@ -91,7 +95,7 @@ struct SampleTests {
   }
 
   /// In PROVENANCE.md lines `    raft-trace simulate … -o FILE` and `    raft-trace minimize … -o FILE`, one after the other.
-  @Test("The commands in a minimized sample's provenance reproduce it", arguments: Samples.names)
+  @Test("The commands in a minimized sample's provenance reproduce it", .long, arguments: Samples.names)
   func minimized(name: String) throws {
     let provenance = try PackageFile.text("samples/\(name)/PROVENANCE.md")
     let commands = provenance.split(separator: "\n").filter {

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("An error line means the same everywhere, and noise is no evidence", .serialized)
+@Suite("An error line means the same everywhere, and noise is no evidence", .long, .serialized)
 struct SignTests {
   /// A line of etcd, some seconds after 10:00:10.
   private func line(_ seconds: Int, _ level: String, _ message: String, _ fields: String = "") -> String {

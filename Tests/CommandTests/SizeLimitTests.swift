@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Past the limit on groups or terms, a check says where it stopped")
+@Suite("Past the limit on groups or terms, a check says where it stopped", .long)
 struct SizeLimitTests {
   /// Runs a command on a trace in which each line elects a leader.
   private func run(_ command: String, _ elections: [(group: Int, term: Int, leader: String)]) throws -> (

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Spellings of options")
+@Suite("Spellings of options", .long)
 struct SpellingTests {
   private static let trace = "samples/vote-forgotten/trace.ndjson"
 

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("State graphs of render and explore")
+@Suite("State graphs of render and explore", .long)
 struct StateGraphCommandTests {
   @Test("Several traces are one graph, in which each violation has its file and line")
   func each() throws {

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("A test's report is one story")
+@Suite("A test's report is one story", .long)
 struct StoryTests {
   private static let trace = "samples/vote-forgotten/trace.ndjson"
 

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Streams and colours", .serialized)
+@Suite("Streams and colours", .long, .serialized)
 struct StreamTests {
   private static let files =
     "samples/etcd-two-leaders/n1.log samples/etcd-two-leaders/n2.log samples/etcd-two-leaders/n3.log"

@@ -2,7 +2,7 @@ import Foundation
 import RaftTraceTestSupport
 import Testing
 
-@Suite("The first screen shows what happened to each system and lab", .serialized)
+@Suite("The first screen shows what happened to each system and lab", .long, .serialized)
 struct SystemTests {
   /// The `expected.json` beside the logs of a situation.
   private struct Expectation: Decodable {

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("A test run: its prints, its traces and the tester's output")
+@Suite("A test run: its prints, its traces and the tester's output", .long)
 struct TestRunTests {
   private static let mapping = "--mapping killed-instance-commits.yaml"
 

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Commands do what their transcripts say", .serialized)
+@Suite("Commands do what their transcripts say", .long, .serialized)
 struct TranscriptTests {
   @Test(
     "In Tests/Goldens/Command",

@@ -1,6 +1,7 @@
+import RaftTraceTestSupport
 import Testing
 
-@Suite("With a custom mapping, a new process without a startup line is reported as a restart")
+@Suite("With a custom mapping, a new process without a startup line is reported as a restart", .long)
 struct UnloggedStartTests {
   @Test(arguments: [
     ("T3 C0", false, true), ("T0 C0", false, true), ("T3 C4", false, false), ("T2 C9", false, false),

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("--complete, and the warning without it")
+@Suite("--complete, and the warning without it", .long)
 struct WholeLogTests {
   private static let nats = "samples/nats-double-vote/n?.log"
   /// Writes a.log, in which n1 becomes leader without the line of the vote that elected it.

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("check --why derives each sentence from the lines", .serialized)
+@Suite("check --why derives each sentence from the lines", .long, .serialized)
 struct WhyTests {
   private static let logs = "cd Tests/Clusters/Recordings/etcd-7-kill && raft-trace check"
 

@@ -1,7 +1,7 @@
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Logs that begin long after their servers started", .serialized)
+@Suite("Logs that begin long after their servers started", .long, .serialized)
 struct WindowTests {
   /// The first screen for a folder of logs, on one line.
   private func screen(_ logs: [String: [String]]) throws -> String {

@@ -1,6 +1,7 @@
+import RaftTraceTestSupport
 import Testing
 
-@Suite("A violation is explained in words first")
+@Suite("A violation is explained in words first", .long)
 struct WordsFirstTests {
   @Test(
     "Only --details shows the formula",

@@ -151,7 +151,7 @@ struct BoardTests {
     MutationCatalogue.all.map { ModelSetup.raft(RaftSetup(mutation: $0)) }
     + TutorialSpecification.allCases.map { ModelSetup.tutorial(TutorialSetup($0, concurrency: 4)) }
 
-  @Test("Any run of enabled buttons survives the trip through a URL, also beyond a violation")
+  @Test("Any run of enabled buttons survives the trip through a URL, also beyond a violation", .long)
   func randomRuns() throws {
     for (seed, setup) in Self.setups.enumerated() {
       let steps = try Self.walk(setup.model, seed: UInt64(seed))

@@ -1,5 +1,6 @@
 import RaftModel
 import RaftTraceChecker
+import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
@@ -109,7 +110,7 @@ struct FaultTests {
     #expect(try healed.servers[0].commitIndex >= board(cut).servers[1].commitIndex)
   }
 
-  @Test("Play runs every model, and each of Raft's steps has a reason")
+  @Test("Play runs every model, and each of Raft's steps has a reason", .long)
   func everyModel() throws {
     for setup in BoardTests.setups + [.raft(RaftSetup(serverCount: 1)), .raft(RaftSetup(serverCount: 7))] {
       let board = try Board(BoardAddress(setup: setup, steps: play(setup, count: 24)), origin: 0)

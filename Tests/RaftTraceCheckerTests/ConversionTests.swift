@@ -65,14 +65,17 @@ struct ConversionTests {
   }
 
   @Test(
-    "Damaged logs of servers", arguments: ["samples/etcd-two-leaders", "samples/nats-double-vote"],
-    1...UInt64(6))
+    "Damaged logs of servers",
+    arguments: TestScale.sample(["samples/etcd-two-leaders", "samples/nats-double-vote"]),
+    TestScale.sample(1...UInt64(6)))
   func logs(sample: String, seed: UInt64) throws {
     let logs = try files("\(sample)/n1.log", "\(sample)/n2.log", "\(sample)/n3.log")
     try expectSameVerdict(damaged(logs, seed: seed), "seed \(seed)")
   }
 
-  @Test("Damaged complete traces, alone and beside a history with another dialect", arguments: 1...UInt64(24))
+  @Test(
+    "Damaged complete traces, alone and beside a history with another dialect",
+    arguments: TestScale.sample(1...UInt64(24), quick: 3))
   func traces(seed: UInt64) throws {
     var trace = try files("Tests/Fixtures/Released/\(seed % 3 == 0 ? "minimized" : "simulated").ndjson")
     if seed % 2 == 1 {
@@ -84,7 +87,7 @@ struct ConversionTests {
   @Test("Random histories, whole and damaged", arguments: [false, true])
   func histories(hasAppends: Bool) throws {
     var verdicts: Set<Verdict> = []
-    for seed in 1...UInt64(100) {
+    for seed in TestScale.seeds(quick: 10, full: 100) {
       var history = TextFiles(RandomHistory(seed: seed, length: 16, hasAppends: hasAppends).text)
       history.options.format = .jepsen
       verdicts.insert(try expectSameVerdict(history, "seed \(seed)"))

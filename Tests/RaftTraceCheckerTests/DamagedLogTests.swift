@@ -140,7 +140,7 @@ struct DamagedLogTests {
     #expect(report.violated.contains(.termMonotonic))
   }
 
-  @Test("A log of OVSDB is read to its end after a rotation", arguments: [true, false])
+  @Test("A log of OVSDB is read to its end after a rotation", .long, arguments: [true, false])
   func rotation(isNamed: Bool) throws {
     let lines =
       (isNamed ? [ovsdb(at: 10, 2, "local server ID is b364")] : [])
@@ -151,7 +151,7 @@ struct DamagedLogTests {
     #expect(report.violated == [.electionSafety] && report.servers.count == 1)
   }
 
-  @Test("A process that no line names is checked separately", arguments: [30, 4400])
+  @Test("A process that no line names is checked separately", .long, arguments: [30, 4400])
   func unnamedProcess(length: Int) throws {
     let lines =
       [ovsdb(at: 10, 2, "local server ID is b364"), ovsdb(at: 10, 90, "server 1f66 is leader for term 900")]

@@ -30,7 +30,7 @@ struct DamagedRecordingTests {
     return "violates: \(result.verdict == .violates), \(String(describing: result.course?.phase.state))"
   }
 
-  @Test(arguments: recordings)
+  @Test(.long, arguments: recordings)
   func aLineThatIsTornInsideANumberProvesNothing(recording: String) throws {
     let whole = try logs(recording)
     guard try check(whole).verdict != .violates else { return }
@@ -54,7 +54,7 @@ struct DamagedRecordingTests {
     }
   }
 
-  @Test(arguments: recordings)
+  @Test(arguments: TestScale.sample(recordings))
   func aPassageOfAnotherLogCountsOnce(recording: String) throws {
     let whole = try logs(recording)
     let expected = try outcome(whole)
@@ -73,7 +73,7 @@ struct DamagedRecordingTests {
     }
   }
 
-  @Test(arguments: recordings)
+  @Test(.long, arguments: recordings)
   func aCollectorChangesNothing(recording: String) throws {
     let whole = try logs(recording)
     let expected = try outcome(whole)

@@ -35,7 +35,7 @@ struct InputFormTests {
     #expect(sample.violates ? outcome.violations.allSatisfy { $0.count > 1 } : outcome.warnings.isEmpty)
   }
 
-  @Test(arguments: InputForm.all)
+  @Test(arguments: TestScale.sample(InputForm.all, quick: 3))
   func `One form`(form: InputForm) throws {
     let samples = InputSample.all.indices.filter { form.kinds.contains(InputSample.all[$0].kind) }
     // To keep the test short, the forms take turns with the healthy samples.
@@ -46,7 +46,7 @@ struct InputFormTests {
     }
   }
 
-  @Test(arguments: 0..<36)
+  @Test(arguments: TestScale.sample(0..<36))
   func `A random combination of forms`(seed: Int) throws {
     var random = SeededRandom(seed: UInt64(seed))
     let number = seed % InputSample.all.count

@@ -44,7 +44,9 @@ struct LineOrderAndOwnerTests {
     #expect(result.verdict == .conforms && result.report.orderDoubts.isEmpty)
   }
 
-  @Test func `A short overlap in a long file counts once, although no sample of the file shows it`() throws {
+  @Test(.long) func `A short overlap in a long file counts once, although no sample of the file shows it`()
+    throws
+  {
     func routine(hour: Int, count: Int) -> [String] {
       (0..<count).map {
         "2031-03-07 \(hour):00:00.\(100_000 + $0) I | " + String(repeating: "request stats ", count: 70)

@@ -263,7 +263,9 @@ struct LiveCheckTests {
     #expect(watch.news() == ["ElectionSafety a.log:1 \(place)"])
   }
 
-  @Test("Files that were rotated before the start are joined if their times agree", arguments: [true, false])
+  @Test(
+    "Files that were rotated before the start are joined if their times agree", .long,
+    arguments: [true, false])
   func joining(isInOrder: Bool) throws {
     let lines = try PackageFile.text("samples/etcd-two-leaders/n3.log").split(separator: "\n").map {
       $0 + "\n"
@@ -301,7 +303,7 @@ struct LiveCheckTests {
 
   @Test(
     "Logs that arrive in pieces give the result of the whole files, and nothing is withdrawn",
-    arguments: ["etcd-two-leaders", "etcd-leader-killed", "nats-double-vote"])
+    arguments: TestScale.sample(["etcd-two-leaders", "etcd-leader-killed", "nats-double-vote"]))
   func samples(sample: String) throws {
     let folder = "\(PackageFile.root)/samples/\(sample)"
     let names = try FileManager.default.contentsOfDirectory(atPath: folder).filter { $0.hasSuffix(".log") }

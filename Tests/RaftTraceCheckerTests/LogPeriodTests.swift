@@ -19,7 +19,7 @@ struct LogPeriodTests {
   }
 
   @Test(
-    "No pairing of one run's logs with a later run's violates",
+    "No pairing of one run's logs with a later run's violates", .long,
     arguments: [
       ("RealClusters/etcd-3.5/", ["s1b-default-level", "s2-kill9-leader", "s3-partition-leader"]),
       ("RealClusters/hashicorp-1.7/", ["s1-clean", "s2-kill9-leader", "s3-partition-leader"]),
@@ -55,7 +55,7 @@ struct LogPeriodTests {
   }
 
   @Test(
-    "With one clock shifted, a violation stays or is in doubt for that reason",
+    "With one clock shifted, a violation stays or is in doubt for that reason", .long,
     arguments: RealCluster.all.filter(\.losesData))
   func shiftedClock(_ run: RealCluster) throws {
     let trace = try TestTrace(paths: run.logs)
@@ -91,7 +91,7 @@ struct LogPeriodTests {
     #expect(try check([leader + refusal, wiped]).verdict == .violates)
   }
 
-  @Test("A late timestamp does not make a survivor of a log that ends before the wipe")
+  @Test("A late timestamp does not make a survivor of a log that ends before the wipe", .long)
   func lateTimestamp() throws {
     var logs = try (1...3).map { try PackageFile.text("samples/etcd-two-leaders/n\($0).log") }
     let lines = logs[0].split(separator: "\n").map { String($0) + "\n" }

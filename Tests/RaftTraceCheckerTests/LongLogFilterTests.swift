@@ -9,7 +9,7 @@ struct LongLogFilterTests {
     #"{"level":"debug","ts":"2026-11-23T06:52:20.074Z","msg":"\#(message)"\#(fields)}"# + "\n"
   }
 
-  @Test("Lines that matter are read before, while and after the filter adapts to the file")
+  @Test("Lines that matter are read before, while and after the filter adapts to the file", .long)
   func events() throws {
     var text = line("a1 became leader at term 2")
     for index in 1...3000 {

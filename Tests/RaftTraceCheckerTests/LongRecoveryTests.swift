@@ -25,7 +25,7 @@ struct LongRecoveryTests {
 
   private let terms = 2...LifetimeStage<TraceInput.Batch>.heldMaximum / 4
 
-  @Test("A wipe of all servers begins a lifetime, however many events come before and after it")
+  @Test("A wipe of all servers begins a lifetime, however many events come before and after it", .long)
   func wipe() throws {
     let logs = (1...3).map {
       lifetime(of: $0, leader: { $0 % 3 + 1 }, terms: terms)
@@ -36,7 +36,7 @@ struct LongRecoveryTests {
     #expect(result.symbols.run.lifetimes.later.map(\.origin) == [.wipe])
   }
 
-  @Test("A log of the later lifetime that was checked with the earlier one proves nothing")
+  @Test("A log of the later lifetime that was checked with the earlier one proves nothing", .long)
   func lateDecision() throws {
     let later = (1...3).map { lifetime(of: $0, leader: { ($0 + 1) % 3 + 1 }, terms: terms) }
     let earlier = (1...3).map { lifetime(of: $0, leader: { $0 % 3 + 1 }, terms: terms) }
@@ -71,7 +71,7 @@ struct LongRecoveryTests {
     #expect(isUnchanged)
   }
 
-  @Test("A survivor whose log is read last still proves the violation")
+  @Test("A survivor whose log is read last still proves the violation", .long)
   func lateSurvivor() throws {
     let first = (1...3).map { lifetime(of: $0, leader: { _ in 1 }, terms: terms) }
     let second = (1...3).map { lifetime(of: $0, leader: { _ in 2 }, terms: 2...2) }

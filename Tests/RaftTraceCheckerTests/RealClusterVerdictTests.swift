@@ -13,13 +13,13 @@ struct RealClusterVerdictTests {
 
   @Test(
     "etcd's server logs conform, in any order of the files, at the default level too",
-    arguments: [
+    arguments: TestScale.sample([
       "etcd-3.5/s1-clean", "etcd-3.5/s1b-default-level", "etcd-3.5/s2-kill9-leader",
       "etcd-3.5/s3-partition-leader",
       "etcd-3.5/s5-members-transfer", "etcd-3.5/s6-snapshot-install", "etcd-3.4/s1-clean",
       "etcd-3.4/s1b-default-level", "etcd-3.4/s3-partition-leader", "etcd-3.4-capnslog/s1-clean",
       "etcd-3.4-capnslog/s3-partition-leader",
-    ])
+    ]))
   func etcdLogs(_ scenario: String) throws {
     let files = RealCluster(scenario).logs
     try #require(files.count >= 3)
@@ -32,7 +32,7 @@ struct RealClusterVerdictTests {
     }
   }
 
-  @Test("Two of three wiped disks: two leaders of term 2, with their two lines as witnesses")
+  @Test("Two of three wiped disks: two leaders of term 2, with their two lines as witnesses", .long)
   func wipedMajority() throws {
     let files = RealCluster("etcd-3.5/s8-wipe-majority").logs
     for order in [files, files.reversed()] {
@@ -54,13 +54,13 @@ struct RealClusterVerdictTests {
 
   @Test(
     "Correct runs of hashicorp/raft, dqlite and PySyncObj conform, in any order of the files",
-    arguments: [
+    arguments: TestScale.sample([
       "hashicorp-1.1/s1-clean", "hashicorp-1.7/s1-clean", "hashicorp-1.7/s1j-clean-json-format",
       "hashicorp-1.7/s2-kill9-leader", "hashicorp-1.7/s3-partition-leader",
       "hashicorp-1.7/s5-members-transfer",
       "dqlite/s1-clean", "dqlite/s2-kill9-leader", "pysyncobj/s1-clean", "pysyncobj/s1s-clock-skew",
       "pysyncobj/s2-kill9-leader",
-    ])
+    ]))
   func correctRuns(_ scenario: String) throws {
     let files = RealCluster(scenario).logs
     try #require(files.count >= 3)
@@ -83,7 +83,7 @@ struct RealClusterVerdictTests {
     }
   }
 
-  @Test("dqlite with a restored backup: the leader of term 2 lacks what was committed in term 1")
+  @Test("dqlite with a restored backup: the leader of term 2 lacks what was committed in term 1", .long)
   func restoredBackup() throws {
     let report = try check(RealCluster("dqlite/s8-restored-backup-loses-commits").logs)
     #expect(report.violated.contains(.leaderCompleteness))

@@ -7,7 +7,7 @@ import TraceFormat
 struct RealDraftTests {
   /// How many terms have a leader, by the words of the log alone; NATS and hashicorp/raft 1.1 name no term there.
   @Test(
-    "No false alarm, and the leaders that the log shows",
+    "No false alarm, and the leaders that the log shows", .long,
     arguments: [
       ("etcd-3.5/s2-kill9-leader", 4), ("hashicorp-1.7/s2-kill9-leader", 3),
       ("ovsdb-3.1/s3-partition-leader", 3),

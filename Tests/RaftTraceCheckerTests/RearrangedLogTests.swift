@@ -12,7 +12,7 @@ import TraceFormat
 @Suite("Cutting, reversing, joining, exporting and omitting logs neither makes nor hides a violation")
 struct RearrangedLogTests {
   private static let seeds =
-    1...12 * (ProcessInfo.processInfo.environment["SEEDS"].flatMap { UInt64($0) } ?? 1)
+    1...TestScale.value(quick: 1, full: 12) * TestScale.seeds(full: 1).upperBound
 
   /// Whether the report says CONFORMS without a remark on the order or a suspected violation.
   private func isPlain(_ result: CheckResult) -> Bool {
@@ -21,7 +21,7 @@ struct RearrangedLogTests {
       && !result.diagnosis.warnings.contains { $0.name.category == .suspectedViolation }
   }
 
-  @Test(arguments: RearrangedSample.Run.all, [false, true])
+  @Test(arguments: TestScale.sample(RearrangedSample.Run.all), TestScale.sample([false, true]))
   func `A healthy or recovered run never violates, and a violating run never plainly conforms`(
     run: RearrangedSample.Run, isComplete: Bool
   ) throws {

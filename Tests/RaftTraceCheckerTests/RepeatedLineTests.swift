@@ -28,11 +28,11 @@ struct RepeatedLineTests {
     #expect(result.files[0].tally.repeatedLines == copies, sourceLocation: place)
   }
 
-  @Test func `Several overlaps after the examined lines`() throws {
+  @Test(.long) func `Several overlaps after the examined lines`() throws {
     try expect(log(1...1) + routine() + log(2...6) + log(4...8) + log(3...9), events: 9, copies: 9)
   }
 
-  @Test func `An overlap of more lines than are remembered`() throws {
+  @Test(.long) func `An overlap of more lines than are remembered`() throws {
     let first = log(1...1) + routine(count: 34_000, level: "W") + log(2...5)
     try expect(first + first[103...] + log(6...7), events: 7, copies: first.count - 103)
   }
@@ -50,17 +50,17 @@ struct RepeatedLineTests {
     #expect(result.diagnosis.statistics?.groups.flatMap(\.history.leaderships).count == 1)
   }
 
-  @Test func `An overlap that lacks a line`() throws {
+  @Test(.long) func `An overlap that lacks a line`() throws {
     try expect(log(1...1) + routine() + log(2...9) + log(3...5) + log(7...10), events: 10, copies: 6)
   }
 
-  @Test func `An overlap that begins with a line of its own`() throws {
+  @Test(.long) func `An overlap that begins with a line of its own`() throws {
     let lines = log(2...9).map { $0.replacing(".250000", with: ".250001") }
     let second = [line(4, "listening")] + lines[2...]
     try expect(log(1...1) + routine() + lines + second, events: 9, copies: 6)
   }
 
-  @Test func `A selection of the lines, appended to them`() throws {
+  @Test(.long) func `A selection of the lines, appended to them`() throws {
     try expect(
       log(1...1) + routine() + log(2...9) + log(1...1) + log(4...4) + log(7...7), events: 9, copies: 3)
   }

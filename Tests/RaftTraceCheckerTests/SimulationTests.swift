@@ -8,7 +8,7 @@ import TraceFormat
 struct SimulationTests {
   /// As many as the variable SEEDS says.
   private static let seeds =
-    1...(ProcessInfo.processInfo.environment["SEEDS"].flatMap { UInt64($0) } ?? 8)
+    TestScale.seeds(quick: 8, full: 8)
 
   @Test("Runs that show all of it conform, and decide every property")
   func whole() {

@@ -25,7 +25,8 @@ struct ThreadedCheckTests {
     return writer.takeBytes()
   }
 
-  @Test("Long runs of faulty rules", arguments: ["vote-twice", "commit-no-quorum", "vote-for-old-term"])
+  @Test(
+    "Long runs of faulty rules", .long, arguments: ["vote-twice", "commit-no-quorum", "vote-for-old-term"])
   func longRun(mutation: String) throws {
     let bytes = trace(of: try #require(MutationCatalogue.named(mutation)).model, steps: 5000)
     let (one, several) = (try check(bytes, usesThreads: false), try check(bytes, usesThreads: true))
@@ -64,7 +65,7 @@ struct ThreadedCheckTests {
     #expect(try seen(usesThreads: true) == expected)
   }
 
-  @Test("A violation keeps the text of its commands, however many follow")
+  @Test("A violation keeps the text of its commands, however many follow", .long)
   func textOfCommands() throws {
     func applied(_ server: String, _ index: Int, _ command: String) -> String {
       #"{"event":"applied","server":"\#(server)","index":\#(index),"payload":"\#(command)"}"# + "\n"

@@ -44,6 +44,7 @@ struct TiedExportTests {
   }
 
   @Test(
+    .long,
     arguments: [
       "samples/etcd-leader-killed", "samples/etcd-two-leaders", "Tests/Fixtures/Forms/hashicorp-healthy",
       "Tests/Fixtures/Forms/hashicorp-two-leaders",

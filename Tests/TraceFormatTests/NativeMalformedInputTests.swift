@@ -13,7 +13,7 @@ struct NativeMalformedInputTests {
       Array(NativeReading.header.utf8) + [0x0a] + Array(bytes) + [0x0a] + Array(Self.good.utf8) + [0x0a])
   }
 
-  @Test("A line that is truncated at any byte is one error, and the next line is read")
+  @Test("A line that is truncated at any byte is one error, and the next line is read", .long)
   func cutLines() throws {
     var generator = EventGenerator(seed: 3, symbols: TraceSymbols())
     for name in EventName.allCases {
@@ -30,7 +30,7 @@ struct NativeMalformedInputTests {
     }
   }
 
-  @Test("A file that is truncated at any byte is at most one error, in its last line")
+  @Test("A file that is truncated at any byte is at most one error, in its last line", .long)
   func cutFile() throws {
     let (text, events) = NativeReading.random(seed: 9, count: 0, symbols: TraceSymbols())
     for length in stride(from: 0, to: text.count, by: 7) {
@@ -73,7 +73,9 @@ struct NativeMalformedInputTests {
     }
   }
 
-  @Test("Mutilated traces end with positions and a tally that adds up", arguments: 40...UInt64(44))
+  @Test(
+    "Mutilated traces end with positions and a tally that adds up",
+    arguments: TestScale.sample(40...UInt64(44)))
   func mutilated(seed: UInt64) {
     var random = ReadingRandom(seed: seed)
     let (text, _) = NativeReading.random(seed: seed, count: 10, symbols: TraceSymbols())

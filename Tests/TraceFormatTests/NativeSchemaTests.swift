@@ -35,7 +35,7 @@ struct NativeSchemaTests {
 
   @Test(
     "The schema and the reader allow the same keys in each directive",
-    arguments: NativeDirective.Kind.allCases)
+    arguments: TestScale.sample(NativeDirective.Kind.allCases))
   func directiveKeysAgree(kind: NativeDirective.Kind) throws {
     let members = [
       #""source":1"#, #""dialect":{}"#, #""server":"a""#, #""other":"b""#, #""name":"n""#, #""file":"f""#,
@@ -75,7 +75,9 @@ struct NativeSchemaTests {
     #expect(NativeReading.complaint(line) != nil)
   }
 
-  @Test("The schema and the reader allow the same keys in each event", arguments: EventName.allCases)
+  @Test(
+    "The schema and the reader allow the same keys in each event",
+    arguments: TestScale.sample(EventName.allCases, quick: 3))
   func keysAgree(name: EventName) throws {
     let values = NativeWrongLines.valuesOfEventKeys
     for key in values.keys.sorted() {
@@ -106,7 +108,9 @@ struct NativeSchemaTests {
     }
   }
 
-  @Test("The schema accepts every mutilated line that the reader accepts", arguments: 30...UInt64(33))
+  @Test(
+    "The schema accepts every mutilated line that the reader accepts",
+    arguments: TestScale.sample(30...UInt64(33)))
   func readerIsNotLaxer(seed: UInt64) throws {
     var random = ReadingRandom(seed: seed)
     let (text, _) = NativeReading.random(seed: seed, count: 60, symbols: TraceSymbols())
@@ -143,7 +147,9 @@ struct NativeSchemaTests {
     }
   }
 
-  @Test("The document names every event, message and key", arguments: NativeWrongLines.allNames)
+  @Test(
+    "The document names every event, message and key",
+    arguments: TestScale.sample(NativeWrongLines.allNames, quick: 10))
   func documentIsComplete(name: String) throws {
     #expect(try PackageFile.text("Documentation/TraceFormat.md").contains("`\(name)`"))
   }

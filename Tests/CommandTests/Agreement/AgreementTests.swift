@@ -2,7 +2,7 @@ import Foundation
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Every output shows the same history of a recorded run", .serialized)
+@Suite("Every output shows the same history of a recorded run", .long, .serialized)
 struct AgreementTests {
   private typealias Leader = ReportedHistory.Leader
 

@@ -2,7 +2,8 @@ import Foundation
 import RaftTraceTestSupport
 import Testing
 
-@Suite("Every view agrees with the timeline on which servers are down, partitioned or leading", .serialized)
+@Suite(
+  "Every view agrees with the timeline on which servers are down, partitioned or leading", .long, .serialized)
 struct ConditionAgreementTests {
   @Test("The views of a recorded run agree at every moment that they show", arguments: RecordedRun.all)
   func agreement(_ run: RecordedRun) throws {

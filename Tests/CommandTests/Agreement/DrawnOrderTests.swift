@@ -2,7 +2,7 @@ import RaftTraceTestSupport
 import Testing
 
 /// The servers of a recorded run shared one clock, so its timestamps are the truth about the order.
-@Suite("The order and the arrows of a recorded run are true", .serialized)
+@Suite("The order and the arrows of a recorded run are true", .long, .serialized)
 struct DrawnOrderTests {
   /// How far two processes' timestamps may be out of order, in microseconds.
   private static let tolerance = 50_000

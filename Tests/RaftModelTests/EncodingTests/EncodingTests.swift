@@ -56,7 +56,7 @@ import TraceFormat
   }
 
   /// The plain twin of the encoding: the least of the encodings under every permutation.
-  @Test(arguments: 0..<6 as Range<UInt64>)
+  @Test(arguments: TestScale.sample(0..<6 as Range<UInt64>))
   func renamedStatesHaveEqualBytes(seed: UInt64) {
     let model = Self.model(seed)
     var walk = RandomWalk(model, seed: seed)

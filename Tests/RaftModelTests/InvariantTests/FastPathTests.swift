@@ -9,7 +9,7 @@ import TraceFormat
 /// These tests compare it with code that skips nothing, for every invariant and mutant in the catalogues.
 @Suite("The explorer's shortcuts change no result")
 struct FastPathTests {
-  @Test(arguments: 1...24 as ClosedRange<UInt64>)
+  @Test(arguments: TestScale.sample(1...24 as ClosedRange<UInt64>, quick: 2))
   func raft(seed: UInt64) {
     var random = SeededRandom(seed: seed)
     var model = RaftModel.random(using: &random)
@@ -21,7 +21,7 @@ struct FastPathTests {
   }
 
   /// Follows the recorded counterexamples, so that every mutant reaches its faults, and then a random walk.
-  @Test(arguments: MutationCatalogue.all.map { $0.name })
+  @Test(arguments: TestScale.sample(MutationCatalogue.all.map { $0.name }, quick: 6))
   func mutant(name: String) throws {
     let mutation = try #require(MutationCatalogue.named(name))
     var model = mutation.model

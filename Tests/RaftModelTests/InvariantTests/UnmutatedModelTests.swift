@@ -16,7 +16,7 @@ struct UnmutatedModelTests {
     ProcessInfo.processInfo.environment[name].flatMap(Int.init)
   }
 
-  @Test("On random walks no invariant is broken, and each is held somewhere")
+  @Test("On random walks no invariant is broken, and each is held somewhere", .long)
   func randomWalks() {
     let invariants = InvariantCatalogue.all
     var heldCounts = Array(repeating: 0, count: invariants.count)

@@ -1,4 +1,5 @@
 import RaftModel
+import RaftTraceTestSupport
 import Testing
 
 /// One exploration, with what the real checker says of it.
@@ -73,7 +74,7 @@ struct TutorialCountTests {
   }
 
   /// The real checker counts the state at which it stopped, so that it says 86,977.
-  @Test("With two at once, a committed entry is overwritten where the real checker stopped")
+  @Test("With two at once, a committed entry is overwritten where the real checker stopped", .long)
   func committedNeverOverwritten() {
     let exploration = TutorialExploration(Self.twoAtOnce(elections: 2)) { before, after in
       guard

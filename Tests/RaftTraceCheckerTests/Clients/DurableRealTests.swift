@@ -17,7 +17,7 @@ struct DurableRealTests {
   }
 
   @Test(
-    "Disks of conforming runs conform; those of the others show that committed entries were lost",
+    "Disks of conforming runs conform; those of the others show that committed entries were lost", .long,
     arguments: systems.flatMap(RealCluster.runs(of:)))
   func disks(cluster: RealCluster) throws {
     let report = try check(cluster, [".wal.jsonl.gz", ".db.gz"])
@@ -30,7 +30,7 @@ struct DurableRealTests {
   }
 
   @Test(
-    "Clients lost no acknowledged write where the answers name places, but in the runs that lose",
+    "Clients lost no acknowledged write where the answers name places, but in the runs that lose", .long,
     arguments: histories.flatMap(RealCluster.runs(of:)))
   func clients(cluster: RealCluster) throws {
     let report = try check(cluster, ["client.jsonl.gz"])

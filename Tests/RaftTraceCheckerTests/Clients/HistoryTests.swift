@@ -23,7 +23,7 @@ struct HistoryTests {
     #expect(minimization.after.events == 6)
   }
 
-  @Test("Twenty-five open writes are decided")
+  @Test("Twenty-five open writes are decided", .long)
   func manyOpenWrites() throws { #expect(try fixture("many-open-writes.jsonl").check().verdict == .violates) }
 
   @Test("Jepsen's console output is read among other lines, with any prefix")

@@ -15,7 +15,7 @@ struct RandomHistoryTests {
   @Test("Both checks agree, unless a value was read that no client wrote", arguments: [false, true])
   func agree(hasAppends: Bool) throws {
     var counts: [Verdict: Int] = [:]
-    for seed in 1...UInt64(600) {
+    for seed in TestScale.seeds(quick: 60, full: 600) {
       let (history, files) = Self.history(seed, hasAppends)
       let report = try files.check().report
       counts[report.verdict, default: 0] += 1
@@ -29,7 +29,8 @@ struct RandomHistoryTests {
   }
 
   @Test(
-    "The original is not linearizable up to the last answer that minimize keeps", arguments: [false, true])
+    "The original is not linearizable up to the last answer that minimize keeps", .long,
+    arguments: [false, true])
   func minimizedPrefix(hasAppends: Bool) throws {
     var count = 0
     for seed in 1...UInt64(600) {
@@ -47,7 +48,8 @@ struct RandomHistoryTests {
     #expect(count > 30)
   }
 
-  @Test("A line that cannot be read never makes a linearizable history violate", arguments: [false, true])
+  @Test(
+    "A line that cannot be read never makes a linearizable history violate", .long, arguments: [false, true])
   func damage(hasAppends: Bool) throws {
     var count = 0
     for seed in 1...UInt64(300) {

@@ -9,7 +9,7 @@ struct ComparisonPropertyTests {
 
   @Test(
     "A real trace does not differ from itself, however its servers' lines are merged",
-    arguments: TraceSource.all)
+    arguments: TestScale.sample(TraceSource.all))
   func itself(_ source: TraceSource) throws {
     let trace = try source.read()
     var random = SeededRandom(seed: 1)

@@ -1,4 +1,5 @@
 import RaftTraceChecker
+import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
@@ -100,17 +101,18 @@ struct MixedFileTests {
 
   @Test(
     "A journal says how a process ended, in any time zone",
-    arguments: [
-      ([kill], "Killed"), ([failure], "FatalError"),
-      (["systemd: etcd.service: main process exited, code=dumped, status=11/SEGV"], "FatalError"),
-      (["systemd[1]: Stopping etcd.service...", kill], "ShutDown"),
-      (["systemd[1]: Stopping A store...", failure, "systemd[1]: Stopped A store."], "ShutDown"),
-      (["systemd[1]: Stopping A proxy...", kill, "systemd[1]: Stopped A store."], "Killed"),
-      (["kernel: [ 12.5] Out of memory: Killed process 4001 (etcd) total-vm:9kB", kill], "OutOfMemory"),
-      ([kill, "systemd[1]: etcd.service: Failed with result 'oom-kill'."], "OutOfMemory"),
-      (["systemd[1]: Stopping etcd.service - A store...", failure], "ShutDown"),
-      (["systemd[1]: etcd.service: Deactivated successfully."], "ShutDown"),
-    ] as [([String], String)], [0, -7])
+    arguments: TestScale.sample(
+      [
+        ([kill], "Killed"), ([failure], "FatalError"),
+        (["systemd: etcd.service: main process exited, code=dumped, status=11/SEGV"], "FatalError"),
+        (["systemd[1]: Stopping etcd.service...", kill], "ShutDown"),
+        (["systemd[1]: Stopping A store...", failure, "systemd[1]: Stopped A store."], "ShutDown"),
+        (["systemd[1]: Stopping A proxy...", kill, "systemd[1]: Stopped A store."], "Killed"),
+        (["kernel: [ 12.5] Out of memory: Killed process 4001 (etcd) total-vm:9kB", kill], "OutOfMemory"),
+        ([kill, "systemd[1]: etcd.service: Failed with result 'oom-kill'."], "OutOfMemory"),
+        (["systemd[1]: Stopping etcd.service - A store...", failure], "ShutDown"),
+        (["systemd[1]: etcd.service: Deactivated successfully."], "ShutDown"),
+      ] as [([String], String)]), TestScale.sample([0, -7]))
   func exits(_ example: (lines: [String], cause: String), zone: Int) throws {
     let claims = try Self.down.then {
       $0.journalZone = zone
@@ -180,7 +182,7 @@ struct MixedFileTests {
     #expect(claims.filter { $0.contains("down") } == ["ProcessEnded inferred down n3"])
   }
 
-  @Test("A crash loop is one server, also with more processes than sources are kept")
+  @Test("A crash loop is one server, also with more processes than sources are kept", .long)
   func crashLoop() throws {
     let loop = Self.healthy.then {
       for second in 10..<1100 {

@@ -1,4 +1,5 @@
 import RaftTraceChecker
+import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
@@ -265,7 +266,9 @@ import TraceFormat
       nearly: withoutMajority(healthy, lost: [1])),
   ]
 
-  @Test(arguments: examples) func aRuleFiresOnlyWithAllItsPremises(_ example: Example) throws {
+  @Test(arguments: TestScale.sample(examples, quick: 8)) func aRuleFiresOnlyWithAllItsPremises(
+    _ example: Example
+  ) throws {
     let (claims, others) = (try example.fires.claims(), try example.nearly.claims())
     #expect(claims.contains { $0.hasPrefix(example.claim) }, "\(claims)")
     #expect(!others.contains { $0.hasPrefix(example.claim) }, "\(others)")
@@ -277,7 +280,7 @@ import TraceFormat
     #expect(Set(names) == Set(Rule.all.map(\.name)))
   }
 
-  @Test(arguments: [90.0, -90, 7200, -18_000], 1...3)
+  @Test(.long, arguments: [90.0, -90, 7200, -18_000], 1...3)
   func oneWrongClockChangesNoClaim(seconds: Double, server: Int) throws {
     for cluster in [
       Self.killed, Self.partitioned, Self.transferred, Self.withoutMajority(Self.healthy, lost: [1, 3]),

@@ -8,9 +8,9 @@ import TraceFormat
 @Suite("Every run of Raft conforms, whichever part of it is visible")
 struct BehaviorTraceTests {
   /// More seeds than a test run has time for: `SEEDS=1000 swift test --filter BehaviorTraceTests`.
-  static let seeds = 1...(ProcessInfo.processInfo.environment["SEEDS"].flatMap { UInt64($0) } ?? 3)
+  static let seeds = TestScale.seeds(full: 3)
 
-  @Test("A trace that shows everything has no violation", arguments: Features.all)
+  @Test("A trace that shows everything has no violation", arguments: TestScale.sample(Features.all))
   func complete(_ features: Features) throws {
     for seed in Self.seeds {
       let run = try SimulatedRun(features, seed: seed)
@@ -23,7 +23,7 @@ struct BehaviorTraceTests {
 
   @Test(
     "A trace that shows kinds of events and fields, but those completely, has no violation",
-    arguments: Features.all)
+    arguments: TestScale.sample(Features.all))
   func completeInPart(_ features: Features) throws {
     for seed in Self.seeds {
       let run = try SimulatedRun(features, seed: seed)
@@ -34,7 +34,9 @@ struct BehaviorTraceTests {
     }
   }
 
-  @Test("A trace with lines and fields left out at random has no violation", arguments: Features.all)
+  @Test(
+    "A trace with lines and fields left out at random has no violation",
+    arguments: TestScale.sample(Features.all))
   func sampled(_ features: Features) throws {
     for seed in Self.seeds {
       let run = try SimulatedRun(features, seed: seed)
@@ -60,7 +62,7 @@ func expectNoViolation(_ run: SimulatedRun, _ name: String, at location: SourceL
 
 @Suite("The trace of a mutant shows its fault")
 struct WrongRaftTests {
-  @Test("The property that the rule serves is violated", arguments: WrongRaft.all)
+  @Test("The property that the rule serves is violated", arguments: TestScale.sample(WrongRaft.all))
   func violation(_ wrong: WrongRaft) throws {
     let model = RaftModel(rules: wrong.rules, serverCount: 3)
     var others: Set<PropertyKind> = []

@@ -44,7 +44,7 @@ import TraceFormat
     }
   }
 
-  @Test(arguments: [true, false])
+  @Test(.long, arguments: [true, false])
   func findsAsManyStatesAsAPlainSearch(usesSymmetry: Bool) {
     var model = Self.model(terms: 1, logLength: 1, messages: 2)
     model.usesSymmetry = usesSymmetry
@@ -109,7 +109,7 @@ import TraceFormat
     #expect(state.allServers.count { state[$0].role == .leader } == 2)
   }
 
-  @Test func theTrueRulesKeepEveryProperty() {
+  @Test(.long) func theTrueRulesKeepEveryProperty() {
     let exploration = Explorer(Self.model(terms: 1, logLength: 1, messages: 3)).run()
     #expect(exploration.broken.isEmpty)
     #expect(exploration.isExhaustive)

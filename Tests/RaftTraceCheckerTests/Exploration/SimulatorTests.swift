@@ -6,7 +6,7 @@ import TraceFormat
 
 @Suite("A simulation is made from its seed, keeps the invariants and does what it is to do")
 struct SimulatorTests {
-  @Test("The same seed makes the same bytes, another seed others", arguments: Features.all)
+  @Test("The same seed makes the same bytes, another seed others", arguments: TestScale.sample(Features.all))
   func determinism(_ features: Features) throws {
     let run = try SimulatedRun(features, seed: 1)
     #expect(try SimulatedRun(features, seed: 1).written() == run.written())
@@ -46,7 +46,7 @@ struct SimulatorTests {
     #expect(Set(going.breaks.map(\.invariant.name)).count == going.breaks.count)
   }
 
-  @Test("Every kind of event that the features allow happens")
+  @Test("Every kind of event that the features allow happens", .long)
   func everythingHappens() throws {
     var seen: Set<EventName> = []
     for features in Features.all {
@@ -58,7 +58,9 @@ struct SimulatorTests {
     #expect(seen == Set(EventName.allCases).subtracting(never))
   }
 
-  @Test("Aspects that a log does not show are gone; starts are not", arguments: TraceAspect.allCases)
+  @Test(
+    "Aspects that a log does not show are gone; starts are not",
+    arguments: TestScale.sample(TraceAspect.allCases))
   func aspects(_ aspect: TraceAspect) throws {
     let run = try SimulatedRun(Features.all[Features.all.count - 2], seed: 1, steps: 1500)
     let all = Set(TraceAspect.allCases)

@@ -1,4 +1,5 @@
 import RaftModel
+import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
@@ -48,7 +49,7 @@ import TraceFormat
   }
 
   /// The same seed finds the same, though later walks go on from places that earlier ones came upon.
-  @Test func threadsChangeNothingAfterManyWalks() throws {
+  @Test(.long) func threadsChangeNothingAfterManyWalks() throws {
     let model = RaftModel(rules: TransfersToAnyVote(), serverCount: 4, memberCount: 3)
     let results = [1, 2].map { workerCount in
       var hunt = Hunt(model)

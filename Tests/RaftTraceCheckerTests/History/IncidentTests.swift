@@ -1,4 +1,5 @@
 import RaftTraceChecker
+import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
@@ -26,7 +27,7 @@ import TraceFormat
   }
 
   /// n2 was frozen, and later got a certificate from another authority; the clock of n1 is 90 s ahead.
-  @Test func aShiftedClockAddsNoIncident() throws {
+  @Test(.long) func aShiftedClockAddsNoIncident() throws {
     let incidents = try Incident("etcd-clock-ahead").result.diagnosis.incidents.filter { !$0.isRoutine }
     #expect(incidents.map(\.cause?.name) == ["CertificateAuthority", "Paused"])
   }
@@ -83,7 +84,7 @@ import TraceFormat
   }
 
   /// Each node leads a metadata store of its own before it joins n1.
-  @Test func aClusterOfOneIsNoPartOfTheClusterThatItsServerJoins() throws {
+  @Test(.long) func aClusterOfOneIsNoPartOfTheClusterThatItsServerJoins() throws {
     let run = try Incident("rabbitmq-healthy")
     let history = try run.history("metadata")
     #expect(Set(run.leaders(history)) == ["n1"])
@@ -91,7 +92,7 @@ import TraceFormat
     #expect(run.ends(history).isEmpty && run.warnings.isEmpty)
   }
 
-  @Test func theShutdownOfAProcessEndsAllItsGroups() throws {
+  @Test(.long) func theShutdownOfAProcessEndsAllItsGroups() throws {
     let run = try Incident("rabbitmq-rolling-restart")
     #expect(run.groups.count > 1)
     for group in run.groups {
@@ -110,9 +111,11 @@ import TraceFormat
     #expect(try Incident("seaweedfs").history().leaderships.first?.start.time != nil)
   }
 
-  @Test(arguments: [
-    "etcd-101-healthy", "etcd-120-rolling-restart", "rabbitmq-132-healthy", "vault-126-healthy",
-  ])
+  @Test(
+    .long,
+    arguments: [
+      "etcd-101-healthy", "etcd-120-rolling-restart", "rabbitmq-132-healthy", "vault-126-healthy",
+    ])
   func plannedOperationRaisesNoWarning(name: String) throws {
     let run = try Incident(recording: name)
     #expect(run.warnings.isEmpty)
@@ -161,7 +164,7 @@ import TraceFormat
   }
 
   /// n1 restarted without its data, and twice led a metadata store of its own before it joined again.
-  @Test func aWipedServerDoesNotDeposeTheLeaderOfTheClusterThatItRejoins() throws {
+  @Test(.long) func aWipedServerDoesNotDeposeTheLeaderOfTheClusterThatItRejoins() throws {
     let run = try Incident("rabbitmq-wiped")
     #expect(!run.groups.isEmpty)
     for group in run.groups {
@@ -172,7 +175,7 @@ import TraceFormat
   }
 
   /// n1 named its leader and then its term, 2.4 s before that leader was stopped.
-  @Test func aFollowerThatLearnsTheTermHasNotLostItsLeader() throws {
+  @Test(.long) func aFollowerThatLearnsTheTermHasNotLostItsLeader() throws {
     let history = try Incident("rabbitmq-follower-catches-up").history("orders")
     #expect(try #require(history.outages.last).bounds(0.1, slack: 0.5))
   }

@@ -8,7 +8,7 @@ import Testing
 @Suite("Blame")
 struct BlameTests {
   /// More than a test run has time for: `SEEDS=100 swift test --filter BlameTests`.
-  private static let seeds = 1...(ProcessInfo.processInfo.environment["SEEDS"].flatMap { UInt64($0) } ?? 1)
+  private static let seeds = TestScale.seeds(full: 1)
 
   /// The forms in which a mutation's runs can be written.
   private static func forms(_ mutation: any Mutation.Type) -> [Blame.Form] {
@@ -17,7 +17,7 @@ struct BlameTests {
 
   @Test(
     "No kept counterexample is rejected before its first wrong step",
-    arguments: MutationCatalogue.all.map { $0.name })
+    arguments: TestScale.sample(MutationCatalogue.all.map { $0.name }, quick: 4))
   func kept(name: String) throws {
     let mutation = try #require(MutationCatalogue.named(name))
     for counterexample in try mutation.counterexamples().counterexamples {
@@ -28,7 +28,7 @@ struct BlameTests {
 
   @Test(
     "The same schedules without the mutation are not rejected",
-    arguments: MutationCatalogue.all.map { $0.name })
+    arguments: TestScale.sample(MutationCatalogue.all.map { $0.name }, quick: 4))
   func sameSchedule(name: String) throws {
     let mutation = try #require(MutationCatalogue.named(name))
     for counterexample in try mutation.counterexamples().counterexamples {
@@ -42,7 +42,8 @@ struct BlameTests {
   }
 
   @Test(
-    "No random run is rejected before its first wrong step", arguments: MutationCatalogue.all.map { $0.name })
+    "No random run is rejected before its first wrong step",
+    arguments: TestScale.sample(MutationCatalogue.all.map { $0.name }, quick: 2))
   func random(name: String) throws {
     let mutation = try #require(MutationCatalogue.named(name))
     for seed in Self.seeds {

@@ -9,7 +9,7 @@ import Testing
 struct KillMatrixTests {
   private static let isExploring = ProcessInfo.processInfo.environment["EXPLORE"] != nil
 
-  @Test("The kept counterexamples give the documented matrix")
+  @Test("The kept counterexamples give the documented matrix", .long)
   func matrix() throws {
     var rows: [KillMatrix.Row] = []
     for mutation in MutationCatalogue.all {
@@ -42,7 +42,7 @@ struct KillMatrixTests {
 
   @Test(
     "Conformance sees every mutation, and no layer sees it earlier",
-    arguments: MutationCatalogue.all.map { $0.name })
+    arguments: TestScale.sample(MutationCatalogue.all.map { $0.name }, quick: 3))
   func conformanceIsFirst(name: String) throws {
     let mutation = try #require(MutationCatalogue.named(name))
     let row = try killMatrixRow(mutation)
@@ -67,7 +67,9 @@ struct KillMatrixTests {
     }
   }
 
-  @Test("A search finds no shorter counterexample", arguments: MutationCatalogue.all.map { $0.name })
+  @Test(
+    "A search finds no shorter counterexample",
+    arguments: TestScale.sample(MutationCatalogue.all.map { $0.name }, quick: 2))
   func shortest(name: String) throws {
     let mutation = try #require(MutationCatalogue.named(name))
     let kept = try mutation.counterexamples().counterexamples
@@ -77,7 +79,7 @@ struct KillMatrixTests {
     }
   }
 
-  @Test("Without a mutation all properties hold within the same bounds")
+  @Test("Without a mutation all properties hold within the same bounds", .long)
   func unmutated() {
     var settings: Set<String> = []
     for mutation in MutationCatalogue.all where settings.insert(mutation.setting).inserted {

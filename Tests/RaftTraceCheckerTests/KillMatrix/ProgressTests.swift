@@ -17,7 +17,7 @@ struct ProgressTests {
 
   @Test(
     "The first warning names each mutant, as the kill matrix says",
-    arguments: MutationCatalogue.progress.indices)
+    arguments: TestScale.sample(MutationCatalogue.progress.indices))
   func mutant(_ number: Int) throws {
     let mutation = MutationCatalogue.progress[number]
     let documented = try PackageFile.text("Tests/RaftTraceCheckerTests/KillMatrix/README.md")
@@ -30,9 +30,11 @@ struct ProgressTests {
     }
   }
 
-  @Test("2,000 correct runs with faults raise no warning and no violation", arguments: UInt64(0)..<20)
+  @Test(
+    "2,000 correct runs with faults raise no warning and no violation",
+    arguments: TestScale.sample(UInt64(0)..<20))
   func correct(_ hundred: UInt64) {
-    for seed in hundred * 100..<(hundred + 1) * 100 {
+    for seed in TestScale.sample(hundred * 100..<(hundred + 1) * 100) {
       let run = TimedModelRun(
         Raft(), servers: seed % 2 == 0 ? 3 : 5, faults: seed % 10 == 0 ? .scripted : .random, seed: seed)
       #expect(run.warnings.map { $0.missingStep?.kind } == [], "seed \(seed)")

@@ -15,7 +15,7 @@ import TraceFormat
 
 @Suite("The lines of an observed trace that prove a violation")
 struct EvidenceReductionTests {
-  @Test("of samples, real logs and traces", arguments: TraceSource.all)
+  @Test("of samples, real logs and traces", arguments: TestScale.sample(TraceSource.all))
   func sources(_ source: TraceSource) throws {
     let trace = try source.read()
     let expectations = EvidenceExpectations(
@@ -24,12 +24,15 @@ struct EvidenceReductionTests {
     #expect((count > 0) == (trace.check().verdict == .violates))
   }
 
-  @Test("of runs of mutants that show everything, as one trace", arguments: 0..<Self.mutations.count)
+  @Test(
+    "of runs of mutants that show everything, as one trace",
+    arguments: TestScale.sample(0..<Self.mutations.count))
   func completeRuns(_ number: Int) throws {
     _ = try expectations(number, steps: 250, showing: nil, inFiles: false).expectAll()
   }
 
-  @Test("of runs of mutants that show only some aspects", arguments: 0..<Self.mutations.count)
+  @Test(
+    "of runs of mutants that show only some aspects", arguments: TestScale.sample(0..<Self.mutations.count))
   func maskedRuns(_ number: Int) throws {
     for seed in UInt64(1)...2 {
       var random = SeededRandom(seed: seed &* 1000 &+ UInt64(number))
@@ -38,7 +41,7 @@ struct EvidenceReductionTests {
     }
   }
 
-  @Test("Enough of the mutants show a violation for the tests above to mean something")
+  @Test("Enough of the mutants show a violation for the tests above to mean something", .long)
   func violations() throws {
     let targets = try Self.mutations.indices.map { number in
       let run = try expectations(number, steps: 500, showing: nil, inFiles: false)
@@ -49,7 +52,7 @@ struct EvidenceReductionTests {
     #expect(Set(targets.joined()).contains { $0.layer != .conformance })
   }
 
-  @Test("A reduction that is stopped gives the best result so far, which is evidence")
+  @Test("A reduction that is stopped gives the best result so far, which is evidence", .long)
   func ended() throws {
     let run = try #require(try violatingRun())
     let target = try #require(ViolationTarget.all(of: run.trace.check(symbols: run.symbols)).first)
@@ -62,7 +65,7 @@ struct EvidenceReductionTests {
     }
   }
 
-  @Test("In a long ordered run, a line that no step explains keeps the lines shortly before it")
+  @Test("In a long ordered run, a line that no step explains keeps the lines shortly before it", .long)
   func lateStep() throws {
     var options = SimulationOptions()
     options.stepMaximum = 400
@@ -83,7 +86,7 @@ struct EvidenceReductionTests {
     #expect(result.lines.count < 60)
   }
 
-  @Test("A trace that does not show the target stays as it is")
+  @Test("A trace that does not show the target stays as it is", .long)
   func noTarget() throws {
     let run = try #require(try violatingRun())
     let other = ViolationTarget.property(.stateHashAgrees, .stateHashesDiffer)

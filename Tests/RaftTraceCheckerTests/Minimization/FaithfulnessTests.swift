@@ -14,7 +14,7 @@ import TraceFormat
 @Suite("A minimized trace shows only what is true of the original")
 struct FaithfulnessTests {
   private static let seeds =
-    1...(ProcessInfo.processInfo.environment["SEEDS"].flatMap { UInt64($0) } ?? 1)
+    TestScale.seeds(full: 1)
 
   /// A result must be faithful wherever the search ends, so the tests need not wait for the smallest one.
   private static func isWithinLimit(_ progress: MinimizationProgress) -> Bool { progress.oracleCalls < 300 }
@@ -25,7 +25,9 @@ struct FaithfulnessTests {
   }
 
   /// The faulty rules themselves are the oracle, so the test does not depend on how the minimizer describes faults.
-  @Test("The faulty implementation would make the minimized run", arguments: NarrowFault.all, seeds)
+  @Test(
+    "The faulty implementation would make the minimized run", arguments: TestScale.sample(NarrowFault.all),
+    seeds)
   func narrowFault(_ fault: NarrowFault, seed: UInt64) throws {
     let run = try #require(Self.run(fault.model, seed: seed))
     let target = ViolationTarget.all(of: run.report)[0]
@@ -83,7 +85,7 @@ struct FaithfulnessTests {
     #expect(count == 3)
   }
 
-  @Test("A restart that loses state is not run again if the trace does not write to disk atomically")
+  @Test("A restart that loses state is not run again if the trace does not write to disk atomically", .long)
   func restartWithoutAtomicWrites() throws {
     let target = ViolationTarget.property(.termMonotonic, .termFell)
     // The server's term must have reached another server, or losing it would be no violation.

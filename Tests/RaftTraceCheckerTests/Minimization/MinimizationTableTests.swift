@@ -8,7 +8,7 @@ import TraceFormat
 @Suite("The table of minimized runs")
 struct MinimizationTableTests {
   /// Of every run that the explorer found, the shortest part whose trace shows a violation.
-  @Test("The shortest runs known are those of the kept counterexamples")
+  @Test("The shortest runs known are those of the kept counterexamples", .long)
   func knownDepths() throws {
     var depths = KnownDepths()
     for mutation in MutationCatalogue.all {
@@ -41,7 +41,7 @@ struct MinimizationTableTests {
   }
 
   /// A part of the table of `README.md`, small enough for every day.
-  @Test("Some shorter runs give the same results as before")
+  @Test("Some shorter runs give the same results as before", .long)
   func subset() throws {
     let depths = try KnownDepths(table: PackageFile.text("Tests/Goldens/ShortestTraces.txt"))
     var table = TrialTable()

@@ -12,7 +12,7 @@ import TraceFormat
 @Suite("A minimized trace has the promised properties")
 struct MinimizerPropertyTests {
   private static let seeds =
-    1...(ProcessInfo.processInfo.environment["SEEDS"].flatMap { UInt64($0) } ?? 2)
+    TestScale.seeds(full: 2)
 
   @Test("Runs with mutations of the catalogue", arguments: seeds)
   func catalogue(seed: UInt64) throws {

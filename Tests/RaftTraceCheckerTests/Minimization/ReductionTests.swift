@@ -78,7 +78,7 @@ import Testing
   }
 
   /// Elements come in chains of eight of which each needs the one before, as where a disabled step fails a candidate.
-  @Test func countersAskLessThanDeltaDebuggingWhereElementsDependOnEachOther() throws {
+  @Test(.long) func countersAskLessThanDeltaDebuggingWhereElementsDependOnEachOther() throws {
     var (byCounters, byDeltaDebugging) = (0, 0)
     for seed in 0..<10 as Range<UInt64> {
       var random = SeededRandom(seed: seed)

@@ -6,7 +6,8 @@ import TraceFormat
 
 @Suite("A schedule read out of a simulated trace is the run that was simulated")
 struct ScheduleReaderTests {
-  @Test("Actions, what is shown of their outcome, and the beginning", arguments: Features.all)
+  @Test(
+    "Actions, what is shown of their outcome, and the beginning", arguments: TestScale.sample(Features.all))
   func features(_ features: Features) throws {
     var exact = 0
     for seed in UInt64(1)...4 {
@@ -20,7 +21,7 @@ struct ScheduleReaderTests {
     #expect(exact >= (features.model.rules.options.hasReads ? 1 : 4), "\(features)")
   }
 
-  @Test("Runs of mutants, except where the wrong rule shows as another action")
+  @Test("Runs of mutants, except where the wrong rule shows as another action", .long)
   func mutations() throws {
     let exceptions = ["lose-tail-on-restart", "send-skips-entry", "compact-unapplied"]
     for mutation in MutationCatalogue.all where !exceptions.contains(mutation.name) {
@@ -29,7 +30,7 @@ struct ScheduleReaderTests {
     }
   }
 
-  @Test("Lines left out, doubled, moved, stripped or given to another server never end the reading")
+  @Test("Lines left out, doubled, moved, stripped or given to another server never end the reading", .long)
   func oddInput() {
     var random = SeededRandom(seed: 17)
     var readable = 0

@@ -23,7 +23,7 @@ struct WaysOfMinimizingTests {
 
   private struct NoRun: Error {}
 
-  @Test("Lines of several groups: only that of the violation is looked at, and it is run again")
+  @Test("Lines of several groups: only that of the violation is looked at, and it is run again", .long)
   func groups() throws {
     let (run, target) = try Self.run()
     var trace = run.trace
@@ -42,7 +42,7 @@ struct WaysOfMinimizingTests {
     #expect(minimization.after.steps != nil)
   }
 
-  @Test("Complete lines in no order are run again where the proof would be long")
+  @Test("Complete lines in no order are run again where the proof would be long", .long)
   func withoutOrder() throws {
     let (run, target) = try Self.run()
     var trace = run.trace
@@ -61,7 +61,7 @@ struct WaysOfMinimizingTests {
     #expect(target.isShown(by: minimization.result.check(symbols: run.symbols)))
   }
 
-  @Test("A snapshot with an old configuration is run again, also where the fault is not known")
+  @Test("A snapshot with an old configuration is run again, also where the fault is not known", .long)
   func membership() throws {
     let (run, target) = try Self.run(SnapshotWithoutMembership.self)
     for knowsMutations in [true, false] {

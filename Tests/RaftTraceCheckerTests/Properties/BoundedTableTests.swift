@@ -1,3 +1,4 @@
+import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
@@ -13,7 +14,7 @@ struct BoundedTableTests {
   }
 
   @Test(
-    "It keeps the latest keys with their own values, and forgets old ones",
+    "It keeps the latest keys with their own values, and forgets old ones", .long,
     arguments: [1, 7, 1024] as [UInt64])
   func eviction(stride: UInt64) {
     var table = BoundedTable<Key, UInt64>(capacity: 1 << 14)

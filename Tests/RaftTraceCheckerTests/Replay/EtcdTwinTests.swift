@@ -9,7 +9,7 @@ import TraceFormat
 struct EtcdTwinTests {
   @Test(
     "The replay rejects no run of Raft",
-    arguments: Features.all.filter { $0.model.rules.options.membershipChange == .none })
+    arguments: TestScale.sample(Features.all.filter { $0.model.rules.options.membershipChange == .none }))
   func trueModel(_ features: Features) throws {
     for seed in ReplayAlarmTests.seeds {
       let twin = Self.twin(of: features.model, seed)

@@ -12,7 +12,7 @@ import TraceFormat
 @Suite("A wrongly written line is rejected")
 struct LineFaultTests {
   private static let environment = ProcessInfo.processInfo.environment
-  private static let seeds = 1...(environment["SEEDS"].flatMap { UInt64($0) } ?? 1)
+  private static let seeds = TestScale.seeds(full: 1)
 
   /// The least share that is refuted, in percent.
   private static func floor(_ fault: LineFault) -> Int {
@@ -29,7 +29,7 @@ struct LineFaultTests {
     }
   }
 
-  @Test("by field", arguments: LineFault.allCases)
+  @Test("by field", arguments: TestScale.sample(LineFault.allCases))
   func share(_ fault: LineFault) throws {
     var (refuted, count) = (0, 0)
     for seed in Self.seeds {

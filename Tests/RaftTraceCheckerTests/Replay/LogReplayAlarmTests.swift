@@ -49,7 +49,7 @@ struct LogReplayAlarmTests {
     (1...3).map { "\(PackageFile.root)/samples/\(name)/n\($0).log" }
   }
 
-  @Test("Samples with lines dropped at random have warnings and no violation")
+  @Test("Samples with lines dropped at random have warnings and no violation", .long)
   func samples() throws {
     #expect(try expectNoAlarm(sample("etcd-leader-killed"), seeds: 9) > 0)
     try expectNoAlarm(sample("nats-double-vote"), isCorrect: false, seeds: 9)
@@ -57,7 +57,7 @@ struct LogReplayAlarmTests {
 
   @Test(
     "Real runs have no suspicion when whole, and no violation with lines dropped at random",
-    arguments: RealCluster.all.filter { !$0.losesData })
+    arguments: TestScale.sample(RealCluster.all.filter { !$0.losesData }))
   func real(cluster: RealCluster) throws {
     try expectNoAlarm(cluster.logs, seeds: 3)
   }

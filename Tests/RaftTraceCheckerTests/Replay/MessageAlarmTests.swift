@@ -1,4 +1,3 @@
-import Foundation
 import RaftModel
 import RaftTraceChecker
 import RaftTraceTestSupport
@@ -9,7 +8,7 @@ import TraceFormat
 ///
 /// `SEEDS=2000 swift test --filter MessageAlarmTests` takes a larger sample.
 @Suite struct MessageAlarmTests {
-  private static let seedCount = ProcessInfo.processInfo.environment["SEEDS"].flatMap { UInt64($0) } ?? 60
+  private static let seedCount = TestScale.seeds(quick: 12, full: 60).upperBound
 
   @Test func `No way of recording a correct run's messages raises an alarm`() {
     var testedCommits = 0

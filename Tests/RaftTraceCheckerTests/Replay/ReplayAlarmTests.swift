@@ -10,7 +10,7 @@ struct ReplayAlarmTests {
   static let seeds: ClosedRange<UInt64> = {
     let environment = ProcessInfo.processInfo.environment
     if let seed = environment["SEED"].flatMap({ UInt64($0) }) { return seed...seed }
-    return 1...(environment["SEEDS"].flatMap { UInt64($0) } ?? 2)
+    return TestScale.seeds(full: 2)
   }()
 
   private static func runs(
@@ -22,12 +22,12 @@ struct ReplayAlarmTests {
     }
   }
 
-  @Test("All of it", arguments: Features.all)
+  @Test("All of it", arguments: TestScale.sample(Features.all))
   func whole(_ features: Features) throws {
     try Self.runs(features, 1) { run, _, name in expectConforms(run, "whole, \(name)") }
   }
 
-  @Test("Kinds of events and fields, each always or never", arguments: Features.all)
+  @Test("Kinds of events and fields, each always or never", arguments: TestScale.sample(Features.all))
   func masked(_ features: Features) throws {
     try Self.runs(features, 7919) { run, random, name in
       for i in 0..<3 {
@@ -46,8 +46,8 @@ struct ReplayAlarmTests {
   }
 
   @Test(
-    "Fields and details hidden at random, or all events of some kinds", arguments: Features.all,
-    [Hiding.Extent.fields, .details, .kinds])
+    "Fields and details hidden at random, or all events of some kinds",
+    arguments: TestScale.sample(Features.all), TestScale.sample([Hiding.Extent.fields, .details, .kinds]))
   func hidden(_ features: Features, _ extent: Hiding.Extent) throws {
     try Self.runs(features, 104_729) { run, random, name in
       for i in 0..<2 {
@@ -62,7 +62,8 @@ struct ReplayAlarmTests {
     }
   }
 
-  @Test("Other orders of the servers' lines, and an input a server", arguments: Features.all)
+  @Test(
+    "Other orders of the servers' lines, and an input a server", arguments: TestScale.sample(Features.all))
   func reordered(_ features: Features) throws {
     try Self.runs(features, 15_485_863) { run, random, name in
       for i in 0..<2 { expectConforms(run.merged(&random), "merge \(i), \(name)") }
@@ -74,7 +75,7 @@ struct ReplayAlarmTests {
     }
   }
 
-  @Test("A trace that begins while the servers run", arguments: Features.all)
+  @Test("A trace that begins while the servers run", arguments: TestScale.sample(Features.all))
   func begunLate(_ features: Features) throws {
     try Self.runs(features, 49_979_687) { run, random, name in
       for i in 0..<8 {
@@ -88,7 +89,7 @@ struct ReplayAlarmTests {
     }
   }
 
-  @Test("Lines that show their server's state before the event", arguments: Features.all)
+  @Test("Lines that show their server's state before the event", arguments: TestScale.sample(Features.all))
   func before(_ features: Features) throws {
     try Self.runs(features, 32_452_843) { run, random, name in
       expectConforms(run.observing(before: 1, &random), "before, \(name)")

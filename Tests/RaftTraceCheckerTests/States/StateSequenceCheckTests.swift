@@ -9,7 +9,7 @@ import TraceFormat
 struct StateSequenceCheckTests {
   /// As many as the variable SEEDS says.
   private static let seeds =
-    1...(ProcessInfo.processInfo.environment["SEEDS"].flatMap { UInt64($0) } ?? 8)
+    TestScale.seeds(full: 8)
 
   private func check(_ states: [SpecState]) throws -> [String] {
     let symbols = TraceSymbols()
@@ -46,7 +46,7 @@ struct StateSequenceCheckTests {
     }
   }
 
-  @Test("Random behaviors of raft.tla conform", arguments: [false, true])
+  @Test("Random behaviors of raft.tla conform", .long, arguments: [false, true])
   func raftTLA(namesActions: Bool) throws {
     for seed in Self.seeds {
       var walk = RaftTLAWalk(serverCount: seed % 3 == 0 ? 2 : 3, seed: seed, namesActions: namesActions)
@@ -55,7 +55,7 @@ struct StateSequenceCheckTests {
     }
   }
 
-  @Test("Voters that forget their vote do not conform")
+  @Test("Voters that forget their vote do not conform", .long)
   func votesTwice() throws {
     var found = 0
     for seed in 1...10 as ClosedRange<UInt64> {

@@ -61,7 +61,7 @@ struct UnreadVariableTests {
     try TraceChecker.check(sources: [ByteSource(bytes: Array(text.utf8), name: "behavior")]).report
   }
 
-  @Test(arguments: 1...2 as ClosedRange<UInt64>, Disguise.allCases)
+  @Test(.long, arguments: 1...2 as ClosedRange<UInt64>, Disguise.allCases)
   func aDisguisedVariableRaisesNoAlarm(seed: UInt64, disguise: Disguise) throws {
     let states = try states(seed: seed)
     for name in try #require(states.first).variables.keys.sorted() {
@@ -73,7 +73,7 @@ struct UnreadVariableTests {
     }
   }
 
-  @Test(arguments: 1...4 as ClosedRange<UInt64>)
+  @Test(arguments: TestScale.sample(1...4 as ClosedRange<UInt64>))
   func statesThatAreLeftOutRaiseNoAlarm(seed: UInt64) throws {
     let states = try states(seed: seed)
     let tlc = StateSyntax.tlc.text(states).split(separator: "\nState ").map(String.init)

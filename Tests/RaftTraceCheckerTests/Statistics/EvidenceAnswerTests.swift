@@ -129,7 +129,7 @@ struct RealStatisticsTests {
   }
 
   @Test(
-    "the first leader was killed, or partitioned",
+    "the first leader was killed, or partitioned", .long,
     arguments: [
       ("etcd-3.5/s2-kill9-leader", [FindingReason.died]),
       // The partitioned leader stepped down only 0.9 s after it had been replaced.

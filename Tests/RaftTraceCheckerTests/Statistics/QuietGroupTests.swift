@@ -35,7 +35,7 @@ struct QuietGroupTests {
     return short.count { $0.answers.count < StatisticsQuestion.allCases.count }
   }
 
-  @Test("No beginning of a run with faults is taken for quiet at the cost of a warning or a leader")
+  @Test("No beginning of a run with faults is taken for quiet at the cost of a warning or a leader", .long)
   func simulated() throws {
     for seed: UInt64 in 1...6 {
       let trace = SimulatedCluster.run(seed: seed)
@@ -60,7 +60,7 @@ struct QuietGroupTests {
   }
 
   @Test(
-    "No beginning of a real cluster's logs loses a warning or a leader",
+    "No beginning of a real cluster's logs loses a warning or a leader", .long,
     arguments: ["etcd-two-leaders", "etcd-leader-killed"])
   func recorded(sample: String) throws {
     let folder = "samples/\(sample)"

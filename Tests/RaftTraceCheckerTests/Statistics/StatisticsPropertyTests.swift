@@ -40,7 +40,7 @@ struct StatisticsPropertyTests {
 
   @Test(
     "a server's clock does not affect the servers, reasons and counts",
-    arguments: 1...20 as ClosedRange<UInt64>)
+    arguments: TestScale.sample(1...20 as ClosedRange<UInt64>))
   func clocks(seed: UInt64) {
     var (events, symbols) = simulated(seed)
     for i in events.indices { events[i].time = .known(WallTime(nanoseconds: Int64(i) * 50_000_000)) }

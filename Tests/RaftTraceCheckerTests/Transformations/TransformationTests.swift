@@ -7,9 +7,9 @@ import TraceFormat
 @Suite("Neutral transformations change no verdict on real logs, traces and samples")
 struct TransformationTests {
   /// As many as the variable SEEDS says.
-  private static let seeds = 1...(ProcessInfo.processInfo.environment["SEEDS"].flatMap { UInt64($0) } ?? 1)
+  private static let seeds = TestScale.seeds(full: 1)
 
-  @Test("There are traces to change, faulty ones among them")
+  @Test("There are traces to change, faulty ones among them", .long)
   func sources() throws {
     #expect(TraceSource.all.count > 40)
     let verdicts = try TraceSource.all.map { try $0.read().check().verdict }
@@ -23,7 +23,7 @@ struct TransformationTests {
 
   @Test(
     "The order in which files are named changes no status",
-    arguments: TraceSource.all.filter { $0.paths.count > 1 })
+    arguments: TestScale.sample(TraceSource.all.filter { $0.paths.count > 1 }))
   func orderOfFiles(_ source: TraceSource) throws {
     let expected = statuses(try source.read().check())
     for seed in Self.seeds {
@@ -33,7 +33,8 @@ struct TransformationTests {
     }
   }
 
-  @Test("The order of lines of different servers changes no status", arguments: TraceSource.all)
+  @Test(
+    "The order of lines of different servers changes no status", arguments: TestScale.sample(TraceSource.all))
   func orderOfServers(_ source: TraceSource) throws {
     var trace = try source.read()
     let expected = statuses(trace.check())
@@ -46,7 +47,8 @@ struct TransformationTests {
   }
 
   @Test(
-    "Clocks that are minutes apart change nothing, or put a violation in doubt", arguments: TraceSource.all)
+    "Clocks that are minutes apart change nothing, or put a violation in doubt",
+    arguments: TestScale.sample(TraceSource.all))
   func clocks(_ source: TraceSource) throws {
     var trace = try source.read()
     let expected = trace.check()
@@ -69,7 +71,7 @@ struct TransformationTests {
     #expect(report.violations == expected.violations)
   }
 
-  @Test("Diagnostics that servers report change nothing", arguments: TraceSource.all)
+  @Test("Diagnostics that servers report change nothing", arguments: TestScale.sample(TraceSource.all))
   func troubles(_ source: TraceSource) throws {
     var trace = try source.read()
     let expected = trace.check()
@@ -95,15 +97,16 @@ struct TransformationTests {
   }
 
   @Test(
-    "Hiding what a conforming trace shows makes no violation", arguments: TraceSource.conforming,
-    Hiding.Extent.allCases)
+    "Hiding what a conforming trace shows makes no violation",
+    arguments: TestScale.sample(TraceSource.conforming), TestScale.sample(Hiding.Extent.allCases))
   func hiding(_ source: TraceSource, _ extent: Hiding.Extent) throws {
     try expectNoAlarms(source) { Hiding(extent, seed: $0) }
   }
 
   @Test(
     "Hiding fields, or all events of some kinds, makes no violation if the trace remains complete",
-    arguments: TraceSource.conforming, [Hiding.Extent.fields, .details, .kinds])
+    arguments: TestScale.sample(TraceSource.conforming),
+    TestScale.sample([Hiding.Extent.fields, .details, .kinds]))
   func hidingInCompleteTraces(_ source: TraceSource, _ extent: Hiding.Extent) throws {
     try expectNoAlarms(source) { Hiding(extent, seed: $0, keepsCompleteness: true) }
   }
@@ -119,7 +122,8 @@ struct TransformationTests {
     }
   }
 
-  @Test("Other names of servers change no status and no witness", arguments: TraceSource.all)
+  @Test(
+    "Other names of servers change no status and no witness", arguments: TestScale.sample(TraceSource.all))
   func names(_ source: TraceSource) throws {
     let (plain, renamed) = try Renaming.twins(of: source.read())
     let (expected, report) = (plain.check(), renamed.check())

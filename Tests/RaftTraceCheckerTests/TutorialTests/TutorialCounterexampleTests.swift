@@ -29,7 +29,7 @@ struct TutorialCounterexampleTests {
   }
 
   @Test(
-    "A shortest way to break it",
+    "A shortest way to break it", .long,
     arguments: [
       (PropertyKind.leaderAppendOnly, 20), (.logWellFormed, 22), (.leaderCompleteness, 24),
       (.logMatching, 28),
@@ -47,7 +47,7 @@ struct TutorialCounterexampleTests {
     }
   }
 
-  @Test("Election Safety holds, and so does everything with one action at a time")
+  @Test("Election Safety holds, and so does everything with one action at a time", .long)
   func oneAtATime() {
     #expect(!Self.exploration.broken.contains { $0.summary.name == "ElectionSafety" })
     var bounds = TutorialBounds(of: .replication)
@@ -63,7 +63,7 @@ struct TutorialCounterexampleTests {
   }
 
   @Test(
-    "The trace of a counterexample, written and read, breaks the same property",
+    "The trace of a counterexample, written and read, breaks the same property", .long,
     arguments: [
       PropertyKind.leaderAppendOnly, .logWellFormed, .leaderCompleteness, .logMatching,
       .committedNeverOverwritten, .commitMonotonic, .stateMachineSafety,

@@ -27,7 +27,7 @@ struct TutorialTraceTests {
   }
 
   @Test(
-    "The tutorial is correct with one action at a time, or with elections only, even with crashes",
+    "The tutorial is correct with one action at a time, or with elections only, even with crashes", .long,
     arguments: TutorialSpecification.allCases)
   func correctRuns(_ specification: TutorialSpecification) throws {
     var bounds = TutorialBounds(of: specification)

@@ -103,7 +103,7 @@ struct ClientHistoryTests {
     #expect(guess("raft: term 1\n") != "jepsen")
   }
 
-  @Test("Cut and changed histories are read without a crash", arguments: [UInt64(1), 2, 3])
+  @Test("Cut and changed histories are read without a crash", .long, arguments: [UInt64(1), 2, 3])
   func fuzz(seed: UInt64) {
     var random = SeededRandom(seed: seed)
     let edn = Array(

@@ -50,7 +50,7 @@ struct OVSDBFileTests {
     #expect(reading.story == Array(Self.story.prefix(7)))
   }
 
-  @Test("Changed bytes never crash the reader", arguments: [UInt64(6), 7])
+  @Test("Changed bytes never crash the reader", .long, arguments: [UInt64(6), 7])
   func fuzz(seed: UInt64) {
     var random = SeededRandom(seed: seed)
     let whole = Array(Self.file(Self.records).utf8)

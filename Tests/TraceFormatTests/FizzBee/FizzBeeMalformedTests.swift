@@ -80,7 +80,7 @@ struct FizzBeeMalformedTests {
     #expect(reading.errors.first?.line == 5)
   }
 
-  @Test("A wrong protobuf is an error, not a crash", arguments: 1...UInt64(6))
+  @Test("A wrong protobuf is an error, not a crash", arguments: TestScale.sample(1...UInt64(6)))
   func bundles(seed: UInt64) throws {
     var random = ReadingRandom(seed: seed)
     let (nodes, links) = path.bundle
@@ -100,7 +100,7 @@ struct FizzBeeMalformedTests {
     }
   }
 
-  @Test("Mutilated paths end with positions and without a crash", arguments: 1...UInt64(6))
+  @Test("Mutilated paths end with positions and without a crash", arguments: TestScale.sample(1...UInt64(6)))
   func mutilated(seed: UInt64) {
     var random = ReadingRandom(seed: seed)
     for text in [path.json, path.console] {

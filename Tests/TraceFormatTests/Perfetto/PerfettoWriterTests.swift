@@ -69,7 +69,8 @@ struct PerfettoWriterTests {
     #expect(drawn(wall, "C").map { $0["name"] } == [.string("term"), .string("commitIndex")])
   }
 
-  @Test("Any events make valid JSON, with slices that do not overlap", arguments: 1...UInt64(8))
+  @Test(
+    "Any events make valid JSON, with slices that do not overlap", arguments: TestScale.sample(1...UInt64(8)))
   func anything(seed: UInt64) throws {
     let symbols = TraceSymbols()
     var generator = EventGenerator(seed: seed, symbols: symbols)

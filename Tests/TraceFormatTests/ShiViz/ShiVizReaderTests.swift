@@ -1,3 +1,4 @@
+import RaftTraceTestSupport
 import Testing
 
 import TraceFormat
@@ -159,7 +160,7 @@ struct ShiVizReaderTests {
     #expect(reading.events.count == 1)
   }
 
-  @Test("Mutilated logs end with positions and without a crash", arguments: 1...UInt64(6))
+  @Test("Mutilated logs end with positions and without a crash", arguments: TestScale.sample(1...UInt64(6)))
   func mutilated(seed: UInt64) {
     var random = ReadingRandom(seed: seed)
     let (log, _) = ShiVizFixtures.random(seed: seed, count: 12, symbols: TraceSymbols())

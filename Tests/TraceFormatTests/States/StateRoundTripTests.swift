@@ -11,8 +11,8 @@ struct StateRoundTripTests {
   }
 
   @Test(
-    "gives the same events, and its format is recognized", arguments: StateSyntax.allCases,
-    [1, 2, 3, 4] as [UInt64])
+    "gives the same events, and its format is recognized", arguments: TestScale.sample(StateSyntax.allCases),
+    TestScale.sample([1, 2, 3, 4] as [UInt64]))
   func same(_ syntax: StateSyntax, seed: UInt64) throws {
     let states = states(seed: seed)
     let expected = try StateFixtures.interpret(states)
@@ -43,7 +43,7 @@ struct StateRoundTripTests {
 
   @Test(
     "with bytes changed, cut or doubled ends in events and errors with a line",
-    arguments: StateSyntax.allCases)
+    arguments: TestScale.sample(StateSyntax.allCases))
   func fuzz(_ syntax: StateSyntax) throws {
     let format =
       switch syntax {

@@ -33,7 +33,9 @@ import Testing
     keywords.contains { line.span.contains(phrase: Array($0)) }
   }
 
-  @Test("The scan agrees with a plain search of each line", arguments: ["etcd", "nats", "hashicorp", "tikv"])
+  @Test(
+    "The scan agrees with a plain search of each line", .long,
+    arguments: ["etcd", "nats", "hashicorp", "tikv"])
   func randomLines(name: String) throws {
     let filter = try #require(LogMappings.mapping(named: name)?.filter)
     let keywords = filter.words + CauseFilter.builtIn.routineKeywords
@@ -67,7 +69,7 @@ import Testing
   }
 
   @Test(
-    "A long log gives the same events, counts and errors with and without the scan",
+    "A long log gives the same events, counts and errors with and without the scan", .long,
     arguments: [("\n", 0), ("\r\n", 0), ("\n", 600)])
   func longLog(newline: String, blankCount: Int) throws {
     let mapping = try #require(LogMappings.mapping(named: "etcd"))

@@ -59,7 +59,7 @@ import Testing
     (.observed, [[" lost leader "], [" starts to transfer leadership"], ["applied incoming Raft snapshot"]]),
   ]
 
-  @Test("Each line with a fact of Raft is one event, and no other line is any")
+  @Test("Each line with a fact of Raft is one event, and no other line is any", .long)
   func countsAreThoseOfTheTexts() throws {
     var lineCount = 0
     for file in Self.files {
@@ -110,7 +110,7 @@ import Testing
     }
   }
 
-  @Test("The two leaders of term 2 are found where the wiped majority elected the second")
+  @Test("The two leaders of term 2 are found where the wiped majority elected the second", .long)
   func twoLeaders() throws {
     let symbols = TraceSymbols()
     var leaders: [String] = []
@@ -131,7 +131,8 @@ import Testing
       ])
   }
 
-  @Test("No server's term falls within an incarnation, and each begins with the state that it recovered")
+  @Test(
+    "No server's term falls within an incarnation, and each begins with the state that it recovered", .long)
   func incarnationsBeginWithTheirStart() throws {
     for file in Self.files {
       var reader = TextLogReader(

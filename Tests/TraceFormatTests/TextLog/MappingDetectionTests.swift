@@ -54,7 +54,9 @@ import Testing
     #expect(rejects("etcd", #"{"msg":"x","local-member-id":"2a"}"#) == false)
   }
 
-  @Test("The keyword search agrees with a plain search", arguments: [4, 5, 7, 12], [false, true])
+  @Test(
+    "The keyword search agrees with a plain search", arguments: TestScale.sample([4, 5, 7, 12]),
+    TestScale.sample([false, true]))
   func search(shortest: Int, isTuned: Bool) {
     var random = SeededRandom(seed: 29)
     func text(_ count: Int) -> [UInt8] { (0..<count).map { _ in random.element(of: Array("ab Z".utf8)) } }

@@ -1,3 +1,4 @@
+import RaftTraceTestSupport
 import Testing
 
 @testable import ServerLogs
@@ -102,7 +103,9 @@ import Testing
     #expect(throws: MappingError.self) { try LogMapping(yaml: long, file: "x") }
   }
 
-  @Test("The library's own mappings pass every check", arguments: LogMappings.files.map(\.name))
+  @Test(
+    "The library's own mappings pass every check",
+    arguments: TestScale.sample(LogMappings.files.map(\.name), quick: 3))
   func builtInMappings(name: String) throws {
     let file = try #require(LogMappings.files.first { $0.name == name })
     _ = try LogMapping(yaml: file.yaml, file: name)

@@ -1,4 +1,5 @@
 import Foundation
+import RaftTraceTestSupport
 import Testing
 
 @testable import TraceFormat
@@ -21,7 +22,7 @@ import Testing
     }
   }
 
-  @Test("A log that begins with long chatter is known by its first lines with words of Raft")
+  @Test("A log that begins with long chatter is known by its first lines with words of Raft", .long)
   func chatter() throws {
     let path = NSTemporaryDirectory() + "raft-trace-chatter-\(getpid()).log"
     let noise = String(

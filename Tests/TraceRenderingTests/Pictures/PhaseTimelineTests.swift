@@ -1,4 +1,5 @@
 import RaftTraceChecker
+import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
@@ -8,7 +9,7 @@ import TraceFormat
 struct PhaseTimelineTests {
   @Test(
     "A run is drawn with what happened to which server",
-    arguments: [
+    arguments: TestScale.sample([
       (
         "Clusters/Recordings/etcd-7-kill", ["|n2 crashed or was killed", "|2 of 3 work|", "starts again"],
         "NO FAULT"
@@ -42,7 +43,7 @@ struct PhaseTimelineTests {
         ["|prevLog-|Index|11|9|", "|AppendEntries, prevLogIndex 10|"], "crash"
       ),
       ("Fixtures/Labs/commit-stalled", ["|does not commit entry 2|", "|the trace ends|"], "the test fails"),
-    ])
+    ]))
   func texts(_ path: String, _ drawn: [String], _ absent: String) throws {
     let texts = try #require(try CheckedRun(at: "Tests/\(path)").timelineTexts)
     for text in drawn { #expect(texts.contains(text), "\(texts)") }
@@ -50,7 +51,7 @@ struct PhaseTimelineTests {
   }
 
   @Test(
-    "A guess has a dashed outline and a key, and a diagram without one has neither",
+    "A guess has a dashed outline and a key, and a diagram without one has neither", .long,
     arguments: [("consul-5306-partition", true), ("etcd-101-healthy", false)])
   func guesses(_ name: String, hasGuess: Bool) throws {
     let result = try CheckedRun(at: "Tests/Clusters/Recordings/\(name)").result

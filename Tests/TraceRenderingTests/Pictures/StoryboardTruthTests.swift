@@ -43,7 +43,9 @@ struct StoryboardTruthTests {
     }
   }
 
-  @Test("A model's cells are the values of its states", arguments: BehaviorPictureTests.counterexamples)
+  @Test(
+    "A model's cells are the values of its states",
+    arguments: TestScale.sample(BehaviorPictureTests.counterexamples))
   func behavior(_ path: String) throws {
     let run = try CheckedRun(at: path)
     let states = try #require(run.result.symbols.run.behaviors[TraceSymbols.defaultGroup]).states
@@ -71,7 +73,7 @@ struct StoryboardTruthTests {
     }
   }
 
-  @Test("A trace's cells are what its lines have shown until the beat", arguments: traces)
+  @Test("A trace's cells are what its lines have shown until the beat", arguments: TestScale.sample(traces))
   func trace(_ path: String) throws {
     let run = try CheckedRun(at: path)
     guard let board = run.storyboard else { return #expect(run.result.verdict != .violates) }

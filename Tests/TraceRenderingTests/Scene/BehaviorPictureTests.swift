@@ -36,7 +36,9 @@ import TraceFormat
     node.title.firstMatch(of: /State (\d+)/).flatMap { Int($0.1) }
   }
 
-  @Test("Each box shows the state that it names, and the last state has one", arguments: counterexamples)
+  @Test(
+    "Each box shows the state that it names, and the last state has one",
+    arguments: TestScale.sample(counterexamples))
   func boxes(_ path: String) throws {
     let result = try check(path)
     let states = try #require(result.symbols.run.behaviors[TraceSymbols.defaultGroup]).states

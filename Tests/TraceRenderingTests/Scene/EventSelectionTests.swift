@@ -1,4 +1,5 @@
 import RaftTraceChecker
+import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
@@ -107,7 +108,7 @@ struct EventSelectionTests {
     #expect(selection.events[1].before.commitIndex == .exactly(LogIndex(9)))
   }
 
-  @Test("The selector keeps no more of 100,000 events than its buffers hold")
+  @Test("The selector keeps no more of 100,000 events than its buffers hold", .long)
   func longStream() {
     let trace = Self.longTrace(1_000)
     var selector = EventSelector(for: .stateGraph)

@@ -1,5 +1,6 @@
 import Foundation
 import RaftTraceChecker
+import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
@@ -33,7 +34,7 @@ struct PastedPictureTests {
 
   @Test(
     "A cluster's graph has at most eight states, and no leader before the state that lists its election",
-    arguments: ["etcd-120-rolling-restart", "nomad-102-pause", "consul-5306-partition"])
+    .long, arguments: ["etcd-120-rolling-restart", "nomad-102-pause", "consul-5306-partition"])
   func clusterGraph(_ recording: String) throws {
     let graph = try Self.graph(recording)
     #expect(graph.nodes.count <= 8)
@@ -89,7 +90,7 @@ struct PastedPictureTests {
   }
 
   @Test(
-    "With several files, every place names its file",
+    "With several files, every place names its file", .long,
     arguments: ["etcd-7-kill", "nats-3-kill", "vault-251-sealed"])
   func places(_ recording: String) throws {
     let graph = try Self.graph(recording)
@@ -100,7 +101,7 @@ struct PastedPictureTests {
   }
 
   @Test(
-    "A current fault is one period, with the report's word, length and line",
+    "A current fault is one period, with the report's word, length and line", .long,
     arguments: [
       ("down-and-starved-crash-loop", 3, "down for 60 min", "n2.log.gz:1540"),
       ("nomad-week-two-faults", 5, "failing for 31 min", "n1.log.gz:1410"),

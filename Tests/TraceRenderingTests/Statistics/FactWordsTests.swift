@@ -28,7 +28,7 @@ struct FactWordsTests {
     return types
   }
 
-  @Test func everyFactHasASentence() throws {
+  @Test(.long) func everyFactHasASentence() throws {
     let facts = try Self.types(conformingTo: ["Fact", "ServerFact"])
     #expect(facts.isSuperset(of: ["Outage", "Isolation", "StatedClaim"]))
     #expect(try facts.symmetricDifference(Self.types(conformingTo: ["WordedFact"])) == [])

@@ -19,7 +19,9 @@ struct StatisticsRenderingTests {
     try JSONSchema(PackageFile.text("Documentation/stats.schema.json"))
   }
 
-  @Test("the JSON document conforms to the published schema", arguments: 1...10 as ClosedRange<UInt64>)
+  @Test(
+    "the JSON document conforms to the published schema",
+    arguments: TestScale.sample(1...10 as ClosedRange<UInt64>))
   func schema(seed: UInt64) throws {
     let (report, context) = Self.report(SimulatedCluster.run(seed: seed))
     let document = try JSONValue(StatisticsJSON(report, context: context).text)
@@ -117,7 +119,7 @@ struct StatisticsRenderingTests {
     #expect(followed.end.time.value?.nanoseconds == 6_000_000_000)
   }
 
-  @Test("the diagram is bounded however many elections there are")
+  @Test("the diagram is bounded however many elections there are", .long)
   func size() {
     func length(_ terms: UInt64) -> Int {
       var trace = TraceBuilder()

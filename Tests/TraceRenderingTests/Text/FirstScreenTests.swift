@@ -118,7 +118,7 @@ struct FirstScreenTests {
     #expect(fixture.wholeText.hasSuffix(" raft-trace explain voteIsKept\n"))
   }
 
-  @Test("24 lines hold it, whatever was found", arguments: 0..<50)
+  @Test("24 lines hold it, whatever was found", arguments: TestScale.sample(0..<50, quick: 5))
   func height(seed: Int) {
     var random = SeededRandom(seed: UInt64(seed))
     let fixture = CrowdedReport.fixture(&random)
@@ -133,9 +133,7 @@ struct FirstScreenTests {
     #expect(text.contains("\nAlso violated"))
   }
 
-  @Test(
-    "the whole report keeps all of twelve properties violated twenty times and 900 causes"
-  )
+  @Test("the whole report keeps all of twelve properties violated twenty times and 900 causes", .long)
   func nothingLost() throws {
     var random = SeededRandom(seed: 1)
     let fixture = CrowdedReport.fixture(&random, refutations: 3)

@@ -12,7 +12,7 @@ struct LogExcerptCheckTests {
   }
 
   @Test(
-    "Excerpts of whole logs show the same violation",
+    "Excerpts of whole logs show the same violation", .long,
     arguments: ["etcd-3.5/s8-wipe-majority", "etcd-3.4/s8b-wipe-one-loses-commits"])
   func cluster(name: String) throws { try expectSameViolations(RealCluster(name).logs) }
 

@@ -15,7 +15,7 @@ struct RealFirstScreenTests {
 
   private static let second: Int64 = 1_000_000_000
 
-  @Test(arguments: RealCluster.all)
+  @Test(arguments: TestScale.sample(RealCluster.all))
   func scenario(_ cluster: RealCluster) throws {
     let name = cluster.name
     let result = try TraceChecker.check(paths: cluster.logs)
@@ -67,7 +67,7 @@ struct RealFirstScreenTests {
   }
 
   @Test(
-    "The servers that restarted with empty state are named",
+    "The servers that restarted with empty state are named", .long,
     arguments: [
       ("etcd-3.4/s8b-wipe-one-loses-commits", ["n1"]), ("etcd-3.5/s8-wipe-majority", ["n2", "n3"]),
       ("pysyncobj/s8-default-no-journal", ["n1"]),

@@ -126,7 +126,7 @@ struct ReportFilesTests {
     #expect(text.contains("[a] (b)") && !text.contains("]("))
   }
 
-  @Test("A SARIF run has at most 25,000 results, and says how many it omits")
+  @Test("A SARIF run has at most 25,000 results, and says how many it omits", .long)
   func manyResults() {
     let runs = Array(repeating: SARIFRun("a", unread: "b"), count: 25_002)
     let lines = SARIFRun(joining: runs).document(version: "1").utf8.split(separator: UInt8(ascii: "\n"))
