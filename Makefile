@@ -8,7 +8,9 @@ TRACE  = $(DEMO)/raft-trace
 TUNED  = RAFT_TRACE_TUNED=1
 OPTIMIZED = --configuration release -debug-info-format none
 # Compiling whole modules without optimization is the fastest build. `make demo` and `make test` share it.
-UNOPTIMIZED = $(OPTIMIZED) -Xswiftc -Onone -Xswiftc -enable-testing --scratch-path .build-demo
+# A separate job for the module would check each source, and expand each macro, a second time.
+UNOPTIMIZED = $(OPTIMIZED) --scratch-path .build-demo \
+  $(addprefix -Xswiftc ,-Onone -enable-testing -no-emit-module-separately-wmo -Xfrontend -disable-llvm-verify)
 PYTOOL = .build-browser/bin
 IMAGES = Documentation/images
 SAMPLE = samples/etcd-two-leaders

@@ -171,7 +171,7 @@ let package = Package(
       inlined + [
         "TraceFormat", "RaftModel", "RaftExploration", "TraceReplay", "TraceProperties", "TLCBridge",
       ]),
-    library("RaftTraceChecker", analyses),
+    library("RaftTraceChecker", analyses, settings: runsOnce),
 
     library("Output/TraceWording", checker, settings: runsOnce),
     library("Output/TraceReports", checker + ["TraceWording"], settings: runsOnce),
@@ -183,7 +183,7 @@ let package = Package(
         "TraceRendering", "WhiteboardAssets",
         .product(name: "FlyingSocks", package: "FlyingFox"),
       ], settings: runsOnce),
-    library("Output/GraphvizLayout", [.target(name: "CGraphviz", condition: graphviz)]),
+    library("Output/GraphvizLayout", [.target(name: "CGraphviz", condition: graphviz)], settings: runsOnce),
     .executableTarget(
       name: "raft-trace",
       dependencies: rendering + [

@@ -31,7 +31,9 @@ struct CodeTests {
     #expect(try PackageFile.text("Documentation/Properties.md").contains("\n| `\(kind.name)`"))
   }
 
-  @Test("The manual lists each warning, and explain describes it", arguments: WarningKind.all)
+  @Test(
+    "The manual lists each warning, and explain describes it",
+    arguments: TestScale.sample(WarningKind.all, quick: 2))
   func warningPage(_ kind: WarningKind) throws {
     #expect(try PackageFile.text("Documentation/Warnings.md").contains("`\(kind.name)`"))
     let outcome = try Sandbox().run("raft-trace explain \(kind.name)")

@@ -25,7 +25,8 @@ struct RandomHistoryTests {
         #expect((report.verdict == .conforms) == history.isLinearizable(), "seed \(seed)\n\(history.text)")
       }
     }
-    #expect(counts[.violates, default: 0] > 30 && counts[.conforms, default: 0] > 300, "\(counts)")
+    #expect(counts[.violates, default: 0] > TestScale.value(quick: 0, full: 30))
+    #expect(counts[.conforms, default: 0] > TestScale.value(quick: 30, full: 300), "\(counts)")
   }
 
   @Test(

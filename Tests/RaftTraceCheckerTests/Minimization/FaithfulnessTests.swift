@@ -60,7 +60,8 @@ struct FaithfulnessTests {
   }
 
   @Test(
-    "For a run with one edited line, the result violates nothing that the run satisfies", arguments: seeds)
+    "For a run with one edited line, the result violates nothing that the run satisfies", .long,
+    arguments: seeds)
   func editedLine(seed: UInt64) throws {
     var random = SplitMix64(seed: seed)
     var options = SimulationOptions()

@@ -56,7 +56,7 @@ struct LogReplayAlarmTests {
   }
 
   @Test(
-    "Real runs have no suspicion when whole, and no violation with lines dropped at random",
+    "Real runs have no suspicion when whole, and no violation with lines dropped at random", .long,
     arguments: TestScale.sample(RealCluster.all.filter { !$0.losesData }))
   func real(cluster: RealCluster) throws {
     try expectNoAlarm(cluster.logs, seeds: 3)
