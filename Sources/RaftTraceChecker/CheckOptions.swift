@@ -8,6 +8,8 @@ public struct CheckOptions: Sendable {
   public var layers: Set<CheckLayer>
   /// The properties to report; nil reports all.
   public var propertyKinds: [PropertyKind]?
+  /// The names of the rules and properties whose departures are accepted, as with `--allow`; damage never is.
+  public var allowed: Set<String> = []
   /// The properties to check.
   package var catalogue = PropertyKind.all
   /// How to analyze leaders, elections and progress in the same pass; nil checks only safety, which is faster.

@@ -12,6 +12,7 @@ struct CheckPass {
 
   init(_ options: CheckOptions, symbols: TraceSymbols) {
     (self.options, self.symbols) = (options, symbols)
+    symbols.run.allowedNames = options.allowed
     checker = EventChecker(symbols: symbols, layers: options.layers, catalogue: options.catalogue)
     halfSteps = HalfStepFilter(symbols: symbols)
     collector = options.statistics.map { StatisticsCollector(symbols: symbols, options: $0) }

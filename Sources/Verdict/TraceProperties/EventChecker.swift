@@ -78,31 +78,34 @@ package struct EventChecker {
 
   /// Ends the check of all events of an input, and also draws the conclusions from a model's states.
   package mutating func finishInput(isStrict: Bool = false) -> CheckReport {
-    var report = finish()
-    report.addFindings(ofBehaviorsIn: symbols, isStrict: isStrict)
-    return report
+    var ruling = conclude()
+    ruling.considerBehaviors(isStrict: isStrict)
+    return ruling.report
   }
 
   /// Ends the check and draws the conclusions.
-  package mutating func finish() -> CheckReport {
+  package mutating func finish() -> CheckReport { conclude().report }
+
+  private mutating func conclude() -> Ruling {
     if usesStage {
       stage.finish()
       checkReleased()
     }
     let lifetimes = usesStage ? stage.lifetimes : symbols.run.lifetimes
-    var report = joined.findings()
+    var ruling = joined.findings()
     excuses = joined.excuses
-    report.withdraw(across: lifetimes.periods, symbols)
-    if report.verdict == .violates, proven != nil || !lifetimes.groupsDecidedLate.isEmpty {
-      var narrower = proven?.findings() ?? report
-      narrower.withdraw(across: lifetimes.periods, symbols)
-      report.keep(provenBy: narrower, lifetimes, symbols)
+    ruling.object(across: lifetimes.periods)
+    if ruling.hasProof, proven != nil || !lifetimes.groupsDecidedLate.isEmpty {
+      var narrower = proven?.findings() ?? ruling
+      narrower.object(across: lifetimes.periods)
+      ruling.prefer(narrower, lifetimes)
     }
-    for violation in report.violations where lifetimes.groupsWithAssumedSurvivor.contains(violation.group) {
-      excuses[violation] = .clusterRecreated
+    for violation in ruling.standingViolations
+    where lifetimes.groupsWithAssumedSurvivor.contains(violation.group) {
+      excuses[violation.alone] = .clusterRecreated
     }
-    joined.complete(&report, lifetimes, doubts)
-    return report
+    joined.complete(&ruling, lifetimes, doubts)
+    return ruling
   }
 }
 

@@ -9,6 +9,7 @@ struct LayerChecker {
   private var partialReplay: PartialReplay?
   /// Serves both layers.
   private var messages: MessageReplay
+  private var preCandidates = PreCandidates()
   private var joiner = StepJoiner()
   private var killedInstances = KilledInstances()
   /// Whether the events name their processes, so that the reader has already dropped those of killed ones.
@@ -19,6 +20,7 @@ struct LayerChecker {
   private var nameless = NamelessServers()
   private var suspicions = Suspicions()
   private var clients = ClientEvents()
+  private var serverHistories = ServerHistories()
   private var voteTerms = VoteTerms()
   private var events = 0
   private var hasGuessedEvents = false
@@ -85,10 +87,12 @@ struct LayerChecker {
       var event = event
       if clients.accepts(&event, dialect: dialect, input: input, symbols) {
         takeClients(event, dialect, input)
+      } else if properties != nil {
+        serverHistories.consider(event, dialect: dialect, followsGap: clients.hasGap(input: input))
       }
       // Clients are not servers, and nothing about a server follows from their lines.
       if symbols.areClients(event.server) { return suspicions.consider(ofServerOrClient: event) }
-      checkLayers(event, dialect, input)
+      check(event, slot: slots.slot(of: event, input: input), dialect, input)
     default: takeStep(event, dialect, input)
     }
   }
@@ -99,6 +103,13 @@ struct LayerChecker {
     if !batchNamesProcesses { killedInstances.consider(event, slot: slot, dialect: dialect) }
     messages.namesProcesses = batchNamesProcesses
     separateRuns.consider(event, slot: slot, dialect: dialect)
+    guard let lines = preCandidates.lines(for: event, slot: slot, dialect: dialect, input: input) else {
+      return join(event, slot: slot, dialect, input)
+    }
+    for line in lines { join(line.event, slot: slot, line.dialect, line.input) }
+  }
+
+  private mutating func join(_ event: TraceEvent, slot: Int, _ dialect: SourceDialect, _ input: Int) {
     var released: [StepJoiner.Held] = []
     let isHeld = joiner.holds(event, slot: slot, dialect: dialect, input: input, released: &released)
     for line in released { check(line.event, slot: slot, line.dialect, line.input) }
@@ -120,6 +131,9 @@ struct LayerChecker {
 
   /// Checks the lines that are held back, because nothing will complete their step.
   private mutating func releaseHeldLines() {
+    for line in preCandidates.releaseAll() {
+      join(line.event, slot: slots.slot(of: line.event, input: line.input), line.dialect, line.input)
+    }
     for line in joiner.releaseAll() {
       check(line.event, slot: slots.slot(of: line.event, input: line.input), line.dialect, line.input)
     }
@@ -196,47 +210,62 @@ struct LayerChecker {
     partialReplay?.noteGap(input: input)
   }
 
-  /// Ends the check, and returns the results of both layers.
-  mutating func findings() -> CheckReport {
+  /// Ends the check, and returns the findings of both layers with the objections that the recording gives rise to.
+  mutating func findings() -> Ruling {
     releaseHeldLines()
-    let names = ServerNames(symbols: symbols, nameless: nameless)
-    let findings = properties?.finish(names, adding: MessageProperties(messages)) ?? []
-    for found in findings { excuses.merge(found.excuses) { first, _ in first } }
-    let results = findings.map { PropertyResult($0) }
-    let ofCompleteSources = replay?.result
-    let conformance = ofCompleteSources.map { messages.result(with: partialReplay?.result(with: $0) ?? $0) }
-    var report = CheckReport(
-      verdict: Verdict(results, conformance), events: events, servers: slots.servers,
-      groups: slots.groupCount,
-      properties: results, violations: findings.flatMap(\.violations), conformance: conformance)
-    report.lineOrder = LineOrder(symbols)
-    report.excuse(messages.outdatedTerms)
-    report.excuse(killedInstances.found)
-    if let files = separateRuns.files(symbols) { report.separate(runs: files) }
-    return report
+    let names = ServerNames(symbols: symbols, nameless: nameless, quorums: messages.quorums)
+    let ofMessages = messages.result
+    var findings = properties?.finish(names) ?? []
+    let doubtedOperation = serverHistories.add(to: &findings, names)
+    for i in findings.indices {
+      MessageProperties(ofMessages, symbols).add(to: &findings[i], of: findings[i].property)
+      excuses.merge(findings[i].excuses) { first, _ in first }
+    }
+    let conformance = (replay?.result).map {
+      messages.adding(ofMessages, to: partialReplay?.result(with: $0) ?? $0)
+    }
+    var found = CheckReport(
+      verdict: .inconclusive, events: events, servers: slots.servers, groups: slots.groupCount,
+      properties: findings.map { PropertyResult(testsOf: $0) }, violations: findings.flatMap(\.violations),
+      conformance: conformance)
+    found.lineOrder = LineOrder(symbols)
+    found.reservation = doubtedOperation.map { .unorderedOperations($0) }
+    for unused in ofMessages.unusedEvidence + (conformance?.unusedEvidence ?? [])
+      + serverHistories.unusedEvidence
+    {
+      found.unusedEvidence.note(unused.reason, server: unused.server, at: unused.position)
+    }
+    var ruling = Ruling(found, symbols: symbols)
+    ruling.mayHideFinding = ofMessages.mayHideFinding
+    ruling.isInOrder = replay?.isInOrder != false && conformance?.partial == nil
+    ruling.object(by: names)
+    ruling.object(by: messages.outdatedTerms)
+    ruling.object(by: killedInstances.found)
+    if let files = separateRuns.files(symbols) { ruling.object(toComparing: files) }
+    return ruling
   }
 
-  /// Adds what the events suggest without proving it, and applies the doubts about the input.
-  mutating func complete(_ report: inout CheckReport, _ lifetimes: ClusterLifetimes, _ doubts: InputDoubts) {
-    if replay?.isInOrder == false || report.conformance?.partial != nil { report.leadWithLowestTerm() }
-    if report.conformance?.refutations.isEmpty ?? true { report.leadWithLoss() }
-    report.doubtfulServers = report.servers.filter(symbols.isDoubtful)
-    report.serversInSeveralFiles = slots.serversInSeveralFiles
-    report.serversInParts = slots.serversInParts
-    suspicions.complete(&report, lifetimes, symbols)
-    report.limit(by: doubts, symbols)
-    if hasGuessedEvents || symbols.hasGuesses { report.markAsGuess() }
+  /// Adds what the events suggest without proving it, and the doubts about the input.
+  mutating func complete(_ ruling: inout Ruling, _ lifetimes: ClusterLifetimes, _ doubts: InputDoubts) {
+    ruling.frame.doubtfulServers = slots.servers.filter(symbols.isDoubtful)
+    ruling.frame.serversInSeveralFiles = slots.serversInSeveralFiles
+    ruling.frame.serversInParts = slots.serversInParts
+    ruling.frame.isGuess = hasGuessedEvents || symbols.hasGuesses
+    suspicions.complete(&ruling, lifetimes)
+    ruling.object(by: doubts)
   }
 }
 
 extension PropertyResult {
-  fileprivate init(_ findings: Findings) {
-    let status: PropertyStatus =
-      findings.violationCount > 0 ? .violated : findings.facts > 0 ? .held : .notObservable
+  /// The result if no violation stands.
+  fileprivate init(testsOf findings: Findings) {
+    // Conflicting lines may belong to one cluster after all, so the property cannot count as held.
+    let isHeld = findings.facts > 0 && !findings.lacking.contains(ServerNames.clusterNeed)
+    let needs = findings.lacking.isEmpty ? findings.property.text.needs : findings.lacking
     self.init(
-      kind: findings.property, status: status, facts: findings.facts, violationCount: findings.violationCount,
-      missing: status != .notObservable
-        ? [] : findings.lacking.isEmpty ? findings.property.text.needs : findings.lacking)
-    if status == .notObservable { gaveUp = findings.abandonment }
+      kind: findings.property, status: isHeld ? .held : .notObservable,
+      facts: isHeld || findings.violationCount > 0 ? findings.facts : 0, violationCount: 0,
+      missing: isHeld ? [] : needs)
+    if !isHeld { gaveUp = findings.abandonment }
   }
 }

@@ -6,6 +6,7 @@ struct ConfigurationEntries {
     var group: GroupID
     var position: LogPosition
     var configuration: ConfigurationID
+    var mayChangeVoters: Bool
   }
 
   private static let entryMaximum = 256
@@ -17,9 +18,20 @@ struct ConfigurationEntries {
   /// Notes that an entry was added whose position is unknown.
   mutating func lose() { isPartial = true }
 
-  mutating func note(_ configuration: ConfigurationID, at position: LogPosition, _ group: GroupID) {
-    entries.append(Entry(group: group, position: position, configuration: configuration))
+  mutating func note(
+    _ configuration: ConfigurationID, at position: LogPosition, mayChangeVoters: Bool, _ group: GroupID
+  ) {
+    entries.append(
+      Entry(group: group, position: position, configuration: configuration, mayChangeVoters: mayChangeVoters))
     if entries.count > Self.entryMaximum { entries.removeFirst() }
+  }
+
+  /// The last change of voters that a log holds after an index.
+  func changeOfVoters(in log: ReplayedLog, after index: LogIndex, _ group: GroupID) -> LogPosition? {
+    entries.last {
+      $0.group == group && $0.mayChangeVoters && $0.position.index > index
+        && log.contains($0.position.term, at: $0.position.index) == true
+    }?.position
   }
 
   /// Whether a log may hold one of these entries.

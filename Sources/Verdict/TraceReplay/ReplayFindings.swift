@@ -5,8 +5,15 @@ struct ReplayFindings {
   /// The result without its deviations and its status.
   private var found = ConformanceResult(status: .inconclusive)
   private var deviations = DeviationTally()
-  /// The line of the last refutation, to which further failures on that line are added.
-  private var lastRefuted: SourcePosition?
+  private var sample = FindingSample<Refutation>()
+  /// The latest refutation, to which further failures on its line are added.
+  private var latest: Refutation?
+
+  mutating func add(_ backing: Backing) { found.backings.add(backing) }
+
+  mutating func note(_ reason: UnusedEvidence.Reason, _ line: ReplayLine) {
+    found.unusedEvidence.note(reason, at: line.event)
+  }
 
   mutating func countEvent() { found.replayedEvents += 1 }
 
@@ -26,21 +33,17 @@ struct ReplayFindings {
     for miss in misses where miss.isHarmless { deviations.add(miss, at: event) { refutation([miss]) } }
     let nearMisses = misses.filter { !$0.isHarmless }
     if nearMisses.isEmpty { return }
-    if lastRefuted == event.position, let last = found.refutations.indices.last,
-      found.refutations[last].server == event.server
-    {
-      let known = found.refutations[last].nearMisses.map(\.rule)
-      found.refutations[last].nearMisses += nearMisses.filter { !known.contains($0.rule) }
+    if let known = latest, known.position == event.position, known.server == event.server {
+      latest?.nearMisses += nearMisses.filter { miss in !known.nearMisses.contains { $0.rule == miss.rule } }
       return
     }
-    lastRefuted = event.position
-    found.refutationCount += 1
-    guard found.refutations.count < ConformanceResult.refutationMaximum else { return }
-    found.refutations.append(refutation(nearMisses))
+    if let latest { sample.add(latest) }
+    latest = refutation(nearMisses)
   }
 
   var result: ConformanceResult {
     var result = found
+    result.refutations = sample.findings + [latest].compactMap { $0 }
     result.deviations = deviations.deviations()
     result.settleStatus()
     return result

@@ -163,7 +163,7 @@ struct ReplayedElection {
   /// Whether the campaign has been seen from its beginning.
   var isWhole = false
   /// The voters whose votes have arrived, with the lines.
-  var votes: [Backing] = []
+  var votes: [Supporter] = []
 }
 
 /// A leadership of the current term: Raft Figure 2 (Leaders: matchIndex).
@@ -171,9 +171,9 @@ struct ReplayedLeadership {
   /// Whether the trace shows the leadership from its beginning, and so every acknowledgement.
   var isWhole = false
   /// What each follower has acknowledged.
-  var acknowledgements: [Backing] = []
+  var acknowledgements: [Supporter] = []
   /// The `matchIndex` that the trace showed last for each follower.
-  var shownMatches: [Backing] = []
+  var shownMatches: [Supporter] = []
   var reads: [ReplayedRead] = []
 
   /// The highest index that a server has acknowledged; nil where none has arrived.
@@ -182,12 +182,12 @@ struct ReplayedLeadership {
   }
 
   mutating func note(_ server: ServerID, through index: LogIndex, at position: SourcePosition) {
-    let backing = Backing(server: server, index: index, position: position)
+    let supporter = Supporter(server: server, index: index, position: position)
     guard let known = acknowledgements.firstIndex(where: { $0.server == server }) else {
-      acknowledgements.append(backing)
+      acknowledgements.append(supporter)
       return
     }
-    if acknowledgements[known].index < index { acknowledgements[known] = backing }
+    if acknowledgements[known].index < index { acknowledgements[known] = supporter }
   }
 }
 
@@ -219,23 +219,6 @@ struct ReplayedFollowing {
   mutating func refuse(_ refusal: Refusal) {
     refusals.append(refusal)
     if refusals.count > Self.requestMaximum { refusals.removeFirst() }
-  }
-}
-
-/// A server that voted, or acknowledged entries, with the line in which its reply arrived.
-struct Backing: Hashable {
-  var server: ServerID
-  var index = LogIndex.zero
-  var position: SourcePosition
-
-  /// The line in which a candidate receives the vote.
-  func vote(for candidate: ServerID, in term: Term) -> Witness {
-    Witness(position: position, server: candidate, statement: .countedVote(voter: server, term))
-  }
-
-  /// The line in which a leader receives the acknowledgement.
-  func acknowledgement(to leader: ServerID) -> Witness {
-    Witness(position: position, server: leader, statement: .hearsAcknowledgement(from: server, index))
   }
 }
 

@@ -83,7 +83,10 @@ struct ClientPropertyTests {
     }
     expectViolations([.linearizability], try check(trace(true, "1")))
     expectHeld(.linearizability, try check(trace(true, "2")))
-    expectNotObservable(.linearizability, try check(trace(false, "1")))
+    // The lines of one server are always in order, and those of two are not.
+    expectViolations([.linearizability], try check(trace(false, "1")))
+    let elsewhere = trace(false, "1").replacing(#""n1","client":"c""#, with: #""n2","client":"c""#)
+    expectNotObservable(.linearizability, try check(elsewhere))
     let overlapping = server(
       true, writes[0], writes[1], writes[2], writes[3], "clientCalled c read 1", "clientReturned c read 1")
     expectHeld(.linearizability, try check(overlapping))

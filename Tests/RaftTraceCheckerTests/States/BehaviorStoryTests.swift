@@ -3,6 +3,8 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
+@testable import TraceProperties
+
 @Suite("The first wrong step of a behavior")
 struct BehaviorStoryTests {
   private static let written = "Elect a L1 b F1\nWrite a =1\n"
@@ -154,10 +156,10 @@ struct BehaviorStoryTests {
     #expect(result.verdict == .conforms)
     #expect(result.diagnosis.behaviorStory?.steps == [2, 5, 6, 7])
     #expect(result.diagnosis.statistics?.clusters.isEmpty == true)
-    var report = result.report
+    var ruling = Ruling(result.report, symbols: result.symbols)
     result.symbols.run.behaviors[TraceSymbols.defaultGroup]?.missingParts = ["log"]
-    report.addFindings(ofBehaviorsIn: result.symbols)
-    #expect(report.verdict == .inconclusive)
+    ruling.considerBehaviors()
+    #expect(ruling.report.verdict == .inconclusive)
   }
 
   @Test("A simulation by TLC")

@@ -23,5 +23,8 @@ package final class RunDescription {
   package var behaviors: [GroupID: CheckedBehavior] = [:]
   package var lifetimes = ClusterLifetimes()
 
+  /// The rules and properties whose departures the user accepts, for every check of this run or of a part of it.
+  package var allowedNames: Set<String> = []
+
   init(gate: ChangeGate) { self.gate = gate }
 }

@@ -22,6 +22,8 @@ package struct ProgressWatch {
   package private(set) var firstPartialLine: SourcePosition?
   private var servers: [ServerID: WatchedServer] = [:]
   private var voters: [ServerID] = []
+  /// The voters by which each server of a recording counts.
+  private var ownVoters: [ServerID: [ServerID]] = [:]
   private var showsVoters = false
   private var latestLeaderTerm = Term.zero
   /// Whether the trace shows every step, and not only every message.
@@ -71,12 +73,21 @@ package struct ProgressWatch {
     }
     isComplete = isComplete || dialect.isComplete
     if case .start = event.kind, servers[event.server] != nil { hasRestart = true }
-    if isWhole { event.forEachConfiguration { voters = symbols[$0].voters } }
+    if isWhole {
+      event.forEachConfiguration { shown in
+        voters = symbols[shown].voters
+        // Two majorities are needed in a joint configuration, so one of them shows no missing step.
+        ownVoters[event.server] = symbols[shown].isJoint ? [] : voters
+      }
+    }
+    let own = voters(of: event.server)
     if let message = event.message, message.body.isReplication, let term = message.term.value {
       latestLeaderTerm = max(latestLeaderTerm, term)
     }
-    servers[event.server, default: WatchedServer(event)].consider(event, voters: voters, isWhole: isWhole)
+    servers[event.server, default: WatchedServer(event)].consider(event, voters: own, isWhole: isWhole)
   }
+
+  private func voters(of server: ServerID) -> [ServerID] { ownVoters[server] ?? voters }
 
   /// What did not happen: first what lasts to the end of the trace, and within that the earliest.
   ///
@@ -90,7 +101,7 @@ package struct ProgressWatch {
 
   /// The followers that kept rejecting requests, the commits that were overdue, and each server's longest pause in applying.
   package var standstills: [ProgressFailure] {
-    let own = servers.values.flatMap { $0.standstills(voters) }
+    let own = servers.flatMap { $1.standstills(voters(of: $0)) }
     let seenByFollowers = servers.values.flatMap(\.rejections).filter { run in
       !own.contains { $0.kind == run.kind && $0.peer == run.peer && $0.term == run.term }
     }
@@ -115,7 +126,7 @@ package struct ProgressWatch {
   private func missingSteps(_ test: TestNotes) -> [ProgressFailure] {
     let wait = servers.values.map(\.election.longestWait).max() ?? .zero
     let patience = max(Thresholds.idle, wait * 2)
-    let all = servers.values.flatMap { $0.failures(patience: patience, voters: voters) } + slowBackoffs(test)
+    let all = servers.flatMap { $1.failures(patience: patience, voters: voters(of: $0)) } + slowBackoffs(test)
     var failures = all.compactMap { settled($0, among: all, test) }
     failures = failures.filter { failure in !failures.contains { $0.explains(failure) } }
     failures.sort { ranks($0, before: $1, test) }

@@ -260,6 +260,7 @@ struct WatchedServer {
       voting.noteLeader(in: received)
       election.follow(stamp)
     case .requestVoteResponse(let response):
+      guard voters.isEmpty || voters.contains(message.source) else { break }
       election.count(response, from: message.source, in: received, voters: voters.count, stamp)
       // A leader appends entries without a line. A vote of another term may have been counted too.
       if response.voteGranted != .known(false), received != term || election.mayLead(term) {

@@ -102,6 +102,18 @@ package struct InconclusiveReason {
           "and \(VisibleText.name(Redaction.path(second))) each start the same servers from nothing, "
           + "so their terms and logs cannot be compared.")
     case .undecidedRestart(let restart, let property): self.init(restart, violating: property, symbols)
+    case .tooManyFindings:
+      self.init(
+        "tooManyFindings", "too many lines looked wrong to examine them all",
+        detail: "Other lines explain those that were examined. Check a shorter run.")
+    case .unorderedOperations(let position):
+      let line = symbols.located(position)
+      self.init(
+        "unknownOrder", "a client got a wrong result, if the lines are in order",
+        at: Place(file: symbols[line.file], line: Int(line.line)),
+        detail:
+          "contradicts the operations in earlier lines. "
+          + "If all servers' lines are in the order in which they happened, add --dialect isOrdered=true.")
     case .lifetimesDecidedLate:
       self.init(
         "undecidedLifetime", "the logs may hold two lifetimes of the cluster",

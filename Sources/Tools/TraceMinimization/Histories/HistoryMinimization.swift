@@ -11,7 +11,7 @@ struct HistoryMinimization {
   private var events: [TraceEvent] = []
   private var histories = KeyHistories()
 
-  /// Returns nil unless the target is a property of clients.
+  /// Returns nil unless the target is a property of clients, whose operations are in one order.
   init?(_ trace: RecordedTrace, symbols: TraceSymbols, target: ViolationTarget) {
     guard case .property(let name, _) = target, name.isAboutClients else { return nil }
     self.trace = trace
@@ -28,6 +28,7 @@ struct HistoryMinimization {
       histories.consider(event, followsGap: selection.hasGap(input: line.input))
       events.append(event)
     }
+    if events.isEmpty { return nil }
   }
 
   /// - Parameter report: the check of the whole trace.

@@ -44,6 +44,11 @@ struct CommitLedger {
   /// The state on each server's previous line, if its commits came from that state alone.
   private var settled = SlotArray<State?>(nil)
 
+  /// The highest term that each server has shown.
+  private var highestTerms = SlotArray<Term>(.zero)
+  /// The term that a restart lost, and the last index that the server recovered; it may know such a commit from that term.
+  private var lostTerms = SlotArray<(term: Term, through: LogIndex)?>(nil)
+
   /// The commits whose term an event bounds: the one with the highest index, and the one with the latest entry term.
   struct Bounded {
     var highest: CommitFact?
@@ -97,15 +102,25 @@ struct CommitLedger {
   }
 
   private mutating func settle(_ event: TraceEvent, _ context: EventContext) -> Bounded {
-    guard let bound = event.observation.currentTerm.value else { return Bounded() }
+    guard let shown = event.observation.currentTerm.value else { return Bounded() }
+    if event.isStart, shown < highestTerms[context.slot] {
+      let recovered = event.observation.lastHeldIndex ?? event.observation.commitIndex.value ?? .zero
+      lostTerms[context.slot] = (highestTerms[context.slot], recovered)
+    }
+    highestTerms[context.slot] = max(highestTerms[context.slot], shown)
+    let lost = lostTerms[context.slot]
+    func bound(_ index: LogIndex) -> Term {
+      lost.map { index <= $0.through ? max($0.term, shown) : shown } ?? shown
+    }
     defer { pending[context.slot] = Pending() }
     var bounded = Bounded()
     if let (index, entryTerm, witness) = pending[context.slot].highest {
-      bounded.highest = CommitFact(index: index, entryTerm: entryTerm, bound: bound, witness: witness)
+      bounded.highest = CommitFact(index: index, entryTerm: entryTerm, bound: bound(index), witness: witness)
       if witness.position == event.position { bounded.highest?.logEnd = event.observation.lastLog.value }
     }
     if let (term, index, witness) = pending[context.slot].latest {
-      bounded.latest = CommitFact(index: index, entryTerm: .known(term), bound: bound, witness: witness)
+      bounded.latest = CommitFact(
+        index: index, entryTerm: .known(term), bound: bound(index), witness: witness)
     }
     return bounded
   }

@@ -1,12 +1,13 @@
 import TraceCore
 
-/// Gathers the violations of one property; counts all and keeps the first few.
+/// Gathers the violations of one property; counts all and keeps the first few of each sort.
 struct Findings {
-  /// The most violations that are kept for one property.
+  /// The most violations that a report lists for one property.
   static let violationMaximum = 20
 
   let property: PropertyKind
-  private(set) var violations: [Violation] = []
+  private var sample = FindingSample<Violation>(maximum: violationMaximum)
+  var violations: [Violation] { sample.findings }
   private(set) var violationCount = 0
   /// The number of checks performed.
   private(set) var facts = 0
@@ -37,11 +38,22 @@ struct Findings {
   private(set) var excuses: [Violation: PossibleExcuse] = [:]
 
   mutating func violate(_ violation: @autoclosure () -> Violation, unless excuse: PossibleExcuse? = nil) {
-    violationCount += 1
-    guard violations.count < Self.violationMaximum else { return }
+    // What clients saw is neither void nor allowed, and its proof is costly.
+    if property.isAboutClients, violationCount >= Self.violationMaximum {
+      violationCount += 1
+      return sample.countAnother()
+    }
     let violation = violation()
-    violations.append(violation)
-    excuses[violation] = excuse
+    violationCount += 1 + violation.unlistedCount
+    if sample.add(violation) { excuses[violation.alone] = excuse }
+  }
+
+  /// Takes in the findings about another part of the trace.
+  mutating func add(_ other: Findings) {
+    facts += other.facts
+    abandonment = abandonment ?? other.abandonment
+    for need in other.lacking { lacks(need) }
+    for violation in other.violations { violate(violation) }
   }
 
   /// Records a violation for which an event's line is to blame.
@@ -75,12 +87,5 @@ struct Findings {
   mutating func retract(_ count: Int, forWantOf reason: String) {
     facts = max(0, facts - count)
     lacks(reason)
-  }
-
-  /// Removes the violations that prove nothing; if no kept one remains, the count is reset to 0.
-  mutating func dropViolations(where isVoid: (Violation) -> Bool) {
-    let kept = violations.filter { !isVoid($0) }
-    violationCount = kept.isEmpty ? 0 : violationCount - (violations.count - kept.count)
-    violations = kept
   }
 }

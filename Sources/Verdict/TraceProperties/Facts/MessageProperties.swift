@@ -9,26 +9,44 @@ struct MessageProperties {
     .termMonotonic: ReplayRule(.termDoesNotFall),
   ]
 
-  private let replay: MessageReplay
-  private let found: [MessageFinding]
+  private let replay: MessageResult
+  private let symbols: TraceSymbols
 
-  init(_ replay: MessageReplay) { (self.replay, found) = (replay, replay.provenFindings) }
+  init(_ replay: MessageResult, _ symbols: TraceSymbols) {
+    self.replay = replay
+    self.symbols = symbols
+  }
+
+  /// What kept a property about quorums from being checked at every step, as a phrase that follows "no event shows".
+  private func need(of name: PropertyKind) -> String? {
+    let isAboutQuorums = name == .leaderHasQuorum || name == .commitQuorum
+    for unused in replay.unusedEvidence {
+      let server = unused.server.map(symbols.displayName)
+      switch unused.reason {
+      case .unrecordedChange where isAboutQuorums || name == .commitCurrentTerm || name == .prevLogConform:
+        return server.map { "the membership that includes \($0), with which messages are exchanged" }
+          ?? "when the membership changes"
+      case .unknownConfiguration where isAboutQuorums: return "the configuration of each leader"
+      default: continue
+      }
+    }
+    return nil
+  }
 
   /// Adds the checks and violations of a property.
   func add(to findings: inout Findings, of name: PropertyKind) {
     guard let rule = Self.rules[name] else { return }
     findings.tested(replay.testCount(of: rule))
-    if let stranger = replay.stranger(hindering: rule) {
-      findings.lacks("the membership that includes \(stranger), with which messages are exchanged")
-    }
+    if let need = need(of: name) { findings.retract(findings.facts, forWantOf: need) }
     let known = Set(findings.violations.compactMap(\.firstUnexplained))
-    for finding in found where finding.refutation.nearMisses.first?.rule == rule {
+    for finding in replay.findings where finding.refutation.nearMisses.first?.rule == rule {
       let line = finding.refutation
       guard !known.contains(line.position), let clash = Self.clash(finding, name) else { continue }
-      findings.violate(
-        Violation(
-          property: name, group: line.group, clash: clash, witnesses: line.causes + [line.witness],
-          firstUnexplained: line.position))
+      var violation = Violation(
+        property: name, group: line.group, clash: clash, witnesses: line.causes + [line.witness],
+        firstUnexplained: line.position)
+      violation.unlistedCount = line.unlistedCount
+      findings.violate(violation)
     }
   }
 

@@ -53,14 +53,14 @@ struct PropertySet {
   }
 
   /// Ends every property, in the order of the catalogue.
-  mutating func finish(_ names: ServerNames, adding messages: MessageProperties) -> [Findings] {
+  mutating func finish(_ names: ServerNames) -> [Findings] {
     makeUnique()
     return storage.checks.map { check in
       check.finish(names)
-      check.findings.dropUnproven(names)
-      var findings = check.findings
-      messages.add(to: &findings, of: check.kind)
-      return findings
+      for violation in check.findings.violations {
+        names.nameless.identify(voterOf: violation.clash, names.symbols)
+      }
+      return check.findings
     }
   }
 }
@@ -94,22 +94,5 @@ private final class Checked<Property: FactProperty>: Check {
 
   override func consider(_ event: TraceEvent, _ context: EventContext) {
     property.consider(event, context, &findings)
-  }
-}
-
-extension Findings {
-  /// Drops the violations that rest on names of one server, or on a name of several.
-  fileprivate mutating func dropUnproven(_ names: ServerNames) {
-    for violation in violations { names.nameless.identify(voterOf: violation.clash, names.symbols) }
-    dropViolations { $0.clash.isVoid(names.symbols) }
-    let clashCount = violationCount
-    dropViolations(where: names.isAmbiguous)
-    if violationCount < clashCount {
-      retract(clashCount - violationCount, forWantOf: ServerNames.clusterNeed)
-    }
-    // The lines may belong to one cluster after all, so the property cannot count as held.
-    if lacking.contains(ServerNames.clusterNeed), violationCount == 0 {
-      retract(facts, forWantOf: ServerNames.clusterNeed)
-    }
   }
 }

@@ -25,25 +25,37 @@ struct Suspicions {
   }
 
   /// Adds the suspicions that no violation covers, and leaves open the properties that they put in doubt.
-  mutating func complete(_ report: inout CheckReport, _ lifetimes: ClusterLifetimes, _ symbols: TraceSymbols)
-  {
+  mutating func complete(_ ruling: inout Ruling, _ lifetimes: ClusterLifetimes) {
+    let (symbols, violations) = (ruling.symbols, ruling.standingViolations)
+    var report = ruling.frame
     report.properties = report.properties.map { claims.completing($0, symbols) }
-    report.verdict = Verdict(report.properties, report.conformance)
     report.troubles = diagnostics
     if report.layers.contains(.facts) {
-      report.rivals = claims.rivals(unreportedBy: report.violations, symbols)
-      if report.verdict != .violates {
+      report.rivals = claims.rivals(unreportedBy: violations, symbols)
+      if !ruling.hasProof {
         report.possibleLosses = missingEntries.all(symbols) { claims.hasLed($1, $2, of: $0, symbols) }
           .filter(\.seemAcknowledged)
       }
     }
-    report.setbacks = regressions.unreported(by: report.violations, lifetimes).sorted { a, b in
+    report.setbacks = regressions.unreported(by: violations, lifetimes).sorted { a, b in
       let (first, second) = (symbols.sortingName(a.server), symbols.sortingName(b.server))
       return first == second ? a.position < b.position : first < second
     }
-    report.leaveDoubtsOpen()
-    for name in [PropertyKind.termMonotonic, .commitMonotonic] where hasAssumedStarts {
-      report.leaveOpen(name, forWantOf: "whether a reset term or commit index means a restart")
+    ruling.frame = report
+    ruling.doubtedProperties = doubtedProperties(in: report)
+  }
+
+  private func doubtedProperties(in report: CheckReport) -> [PropertyKind: String] {
+    var needs: [PropertyKind: String] = [:]
+    if !report.rivals.isEmpty { needs[.electionSafety] = "which of a term's suspected leaders was elected" }
+    if !diagnostics.secondVotes.isEmpty { needs[.oneVotePerTerm] = "the term of a suspected second vote" }
+    for kind in [PropertyKind.termMonotonic, .commitMonotonic] where hasAssumedStarts {
+      needs[kind] = "whether a reset term or commit index means a restart"
     }
+    for kind in [PropertyKind.termMonotonic, .identityStable]
+    where report.setbacks.contains(where: \.suggestsLostDisk) {
+      needs[kind] = "whether a term lost in a restart had been persisted"
+    }
+    return needs
   }
 }

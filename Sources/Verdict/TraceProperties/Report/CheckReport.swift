@@ -36,6 +36,11 @@ public struct CheckReport: Sendable {
   public var conformance: ConformanceResult?
   /// Why the verdict cannot be `conforms`, whatever the properties say.
   @Indirect package internal(set) var reservation: Reservation?
+  /// The departures from Raft that the user has accepted, and the properties that only they violate.
+  package internal(set) var allowed: [AllowedDeparture] = []
+  var allowedProperties: Set<PropertyKind> = []
+  /// The first line for each reason why evidence was not used.
+  package internal(set) var unusedEvidence: [UnusedEvidence] = []
   /// The places in server logs at which the order of the lines is in doubt.
   package internal(set) var orderDoubts: [OrderDoubts.Place] = []
   /// The collector's labels of the clusters that were checked separately, if there are several.
@@ -81,16 +86,38 @@ public struct CheckReport: Sendable {
     report.decide()
     if !kinds.contains(.electionSafety) { report.rivals = [] }
     if !kinds.contains(.leaderCompleteness) { report.possibleLosses = [] }
-    if isGuess, report.verdict == .conforms { report.verdict = .inconclusive }
     return report
+  }
+
+  /// Marks a property that held as not observable, because lines suggest a violation without proving it.
+  ///
+  /// - Parameter missing: the evidence that would decide it, as a phrase that follows "no event shows".
+  public mutating func leaveOpen(_ kind: PropertyKind, forWantOf missing: String) {
+    guard let i = properties.firstIndex(where: { $0.kind == kind && $0.status == .held }) else { return }
+    properties[i] = PropertyResult(kind, lacking: missing)
+    decide()
+  }
+
+  /// Derives the verdict from the results; nothing else assigns it.
+  mutating func decide() {
+    let found = Verdict(properties, conformance)
+    let lacksEvidence = reservation != nil || isGuess || lacksVariables || lacksGuarantees
+    verdict = found == .conforms && lacksEvidence ? .inconclusive : found
   }
 
   /// Whether every property was observable, and the replay, where it was asked for, came to a verdict.
   ///
   /// Server logs cannot show what clients saw, so the properties about clients count only if they were requested by name.
-  public var decidesAll: Bool {
-    !properties.contains { $0.status == .notObservable && (isRestricted || !$0.kind.isAboutClients) }
-      && (conformance.map { $0.status == .violates || $0.decidesConformity && !$0.isPartial } ?? true)
+  public var decidesAll: Bool { undecidedProperties.isEmpty && decidesReplay }
+
+  package var undecidedProperties: [PropertyKind] {
+    properties.filter { $0.status == .notObservable }.map(\.kind).filter {
+      (isRestricted || !$0.isAboutClients) && !allowedProperties.contains($0)
+    }
+  }
+
+  package var decidesReplay: Bool {
+    conformance.map { $0.status == .violates || $0.decidesConformity && !$0.isPartial } ?? true
   }
 
   /// Whether none of the five properties of Figure 3 could be checked in a model's behavior.
@@ -156,5 +183,12 @@ public struct PropertyResult: Sendable {
     self.facts = facts
     self.violationCount = violationCount
     self.missing = missing
+  }
+}
+
+extension PropertyResult {
+  /// A property that is not observable.
+  init(_ kind: PropertyKind, lacking need: String) {
+    self.init(kind: kind, status: .notObservable, facts: 0, violationCount: 0, missing: [need])
   }
 }

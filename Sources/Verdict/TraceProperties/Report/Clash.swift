@@ -46,12 +46,16 @@ public enum Clash: Hashable, Sendable {
 extension Clash {
   /// Whether it relies on two names that turned out to denote one server.
   func isVoid(_ symbols: TraceSymbols) -> Bool {
+    let servers = distinctServers
+    return !servers.isEmpty && symbols.canonical(servers[0]) == symbols.canonical(servers[1])
+  }
+
+  /// The two servers that it assumes to be different, if there are such.
+  var distinctServers: [ServerID] {
     switch self {
-    case .twoLeaders(let a, let b, _), .twoVotes(_, let a, let b, _):
-      symbols.canonical(a) == symbols.canonical(b)
-    case .voteForgotten(_, let given, let now, _): now.map(symbols.canonical) == symbols.canonical(given)
-    case .candidateVotesForOther(let candidate, let votedFor, _):
-      votedFor.map(symbols.canonical) == symbols.canonical(candidate)
+    case .twoLeaders(let a, let b, _), .twoVotes(_, let a, let b, _): [a, b]
+    case .voteForgotten(_, let a, let b, _), .candidateVotesForOther(let a, let b, _):
+      b.map { [a, $0] } ?? []
     case .termFell, .voteForStaleLog, .campaignWithoutNewTerm, .logTermNotBelowCampaign, .entryTermFalls,
       .entryTermAheadOfServer, .entryGap, .leaderShortensLog, .entriesDiffer, .predecessorsDiffer,
       .commitFell,
@@ -61,7 +65,7 @@ extension Clash {
       .committedBeyondVerified, .electedWithoutQuorum,
       .committedWithoutQuorum, .durableTermLost, .durableEntriesLost,
       .acknowledgedWriteLost, .notLinearizable:
-      false
+      []
     }
   }
 }

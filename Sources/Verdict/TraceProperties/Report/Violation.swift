@@ -17,6 +17,7 @@ public struct Violation: Hashable, Sendable {
   public var firstUnexplained: SourcePosition?
   /// For a read that is not linearizable, what it could have returned.
   package var readChoice: ReadChoice?
+  package var unlistedCount = 0
 
   public init(
     property: PropertyKind, group: GroupID, clash: Clash, witnesses: [Witness],
@@ -31,4 +32,12 @@ public struct Violation: Hashable, Sendable {
 
   /// The contradiction, if a report may put it into words.
   package var wordedClash: Clash? { words == nil ? clash : nil }
+}
+
+extension Violation: SampledFinding {
+  package var sort: FindingSort {
+    FindingSort(
+      rules: twinRules.map(\.rawValue), group: group,
+      servers: clash.distinctServers + witnesses.map(\.server).uniqued.sorted())
+  }
 }

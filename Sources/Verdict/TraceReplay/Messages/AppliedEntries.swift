@@ -76,7 +76,7 @@ extension MessageReplay {
     if let sent = blamed.sent, sent.payload != other.entry.payload { return }
     refutation.causes += [first.witness, witness].filter { $0.position != refutation.position }
     var finding = MessageFinding(refutation: refutation, term: servers[line.slot].following.term)
-    (finding.index, finding.needsFixedMembership) = (entry.index, true)
+    (finding.index, finding.needsConfiguration) = (entry.index, true)
     record(finding, line)
   }
 
@@ -94,7 +94,7 @@ extension MessageReplay {
         shown: source.response.statement, nearMisses: [NearMiss(of: .logAfterAccept, found: .index(index))],
         causes: [source.request.witness(at: line.event.server)])
     }
-    guard case let bound = followerCommitBound(line), index > bound, index > server.ownCommit else {
+    guard case let bound = followerCommitBound(line), index > bound, index > ownCommit(line) else {
       return nil
     }
     if let unfounded = server.commits.unfounded, unfounded.previous.index >= index {

@@ -77,7 +77,7 @@ extension MessageReplay {
       suspects[.appliedInOrder] = step(after: order.last)
     }
     guard isOwn, let last = order.own else { return }
-    tested(.appliedInOrder, line)
+    tested(.appliedInOrder)
     guard index <= last.index, !order.hasGoneBack else { return }
     let refutation = step(after: last)
     guard !isOvertaken, index < last.index || order.outdatedSnapshot != nil else {

@@ -12,7 +12,7 @@ extension MessageReplay {
     guard mayBeUnsent || mayHold(claimed, line) else {
       let miss = NearMiss(of: .requestShowsOwnLog, found: .position(claimed))
       var finding = finding(line, request.statement, miss, term: term, because: [])
-      finding.needsFixedMembership = true
+      finding.needsConfiguration = true
       return record(finding, line)
     }
     guard let held = server.held, held.isAcknowledged, held.restart == nil, held.term < term,

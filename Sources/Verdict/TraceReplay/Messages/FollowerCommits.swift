@@ -91,11 +91,11 @@ extension MessageReplay {
       return record(finding, line)
     }
     // With an entry of the leader's term, the whole log matches the leader's (Raft §5.3).
-    guard commit > earlier?.index ?? .zero, commit > servers[s].ownCommit, commit <= servers[s].learnedCommit,
+    guard commit > earlier?.index ?? .zero, commit > ownCommit(line), commit <= servers[s].learnedCommit,
       term == servers[s].following.term, commit <= line.event.observation.lastLogIndex.value ?? .zero,
       line.event.observation.lastLogTerm.value ?? term < term, commit >= servers[s].firstNewIndex
     else { return }
-    tested(.followerCommitBound, line)
+    tested(.followerCommitBound)
     let bound = followerCommitBound(line)
     guard commit > bound else { return }
     servers[s].commits.settled = commit
@@ -107,7 +107,7 @@ extension MessageReplay {
     } else {
       finding.refutation.add(trigger: servers[s].inputs.request { $0.leaderCommit.value ?? commit >= commit })
     }
-    (finding.index, finding.needsFixedMembership) = (commit, true)
+    (finding.index, finding.needsConfiguration) = (commit, true)
     record(finding, line)
   }
 
@@ -133,7 +133,7 @@ extension MessageReplay {
   ) {
     let s = line.slot
     guard let snapshot = servers[s].commits.snapshot, last.index == snapshot.last.index else { return }
-    tested(.installKeepsTerm, line)
+    tested(.installKeepsTerm)
     guard last.term != snapshot.last.term, isCommitted || last.term == .zero || !mayHaveHeld(last, line)
     else { return }
     // A vote request that understates the log proves nothing about the log itself.

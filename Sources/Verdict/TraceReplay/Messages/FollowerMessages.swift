@@ -45,6 +45,7 @@ extension MessageReplay {
         (LogPosition(term: $0, index: reach), line.event.witness(.received(message)))
       }
     }
+    if reach > groups[line.group].sentIndices[term] ?? .zero { groups[line.group].hasEarlyReceipt = true }
     offerOpenRequests(line)
     // Another leader of the term may change the log of a candidate that wins later.
     if let k = servers[s].campaigns.lastIndex(where: { $0.term == term && $0.leads == nil }) {
@@ -94,7 +95,7 @@ extension MessageReplay {
 
   func mayHold(_ entry: LogPosition, _ line: Line) -> Bool {
     entry.index == .zero || servers[line.slot].possible.mayHaveGot(entry) || mayPredate(entry.term, line)
-      || mayBeBootstrap(entry, line)
+      || mayBeBootstrap(entry, line) || quorums.servers[line.slot].mayHaveLedAlone(entry.term)
   }
 
   /// Whether a cluster may have been founded with an entry: it is of term 1, and no leader of that term can have created it.
@@ -144,6 +145,7 @@ extension MessageReplay {
       noteMatch(response.matchIndex.value, of: requests, witness, line)
     }
     guard let term = message.term.value else { return }
+    if case .appendEntriesResponse(let response) = message.body { noteReply(response, term, requests, line) }
     // After a restart, a response without a request may come from the killed process.
     guard !requests.isEmpty || servers[s].restart == nil else { return }
     switch message.body {
@@ -167,6 +169,20 @@ extension MessageReplay {
     enter(term, witness, line)
   }
 
+  /// Notes how much of its log a follower's reply may report.
+  private mutating func noteReply(
+    _ response: AppendEntriesResponse, _ term: Term, _ requests: [OpenRequest], _ line: Line
+  ) {
+    let key = MessageGroup.ServerTerm(server: line.event.server, term: term)
+    var replies = groups[line.group].replies[key] ?? .init(input: line.input)
+    let reach = requests.lazy.compactMap { $0.append?.reach }.max()
+    let stated = [response.matchIndex.value, reach].compactMap { $0 }.min()
+    let index = response.success == .known(false) ? .zero : stated ?? .zero
+    if index < replies.acknowledged { replies.implied = replies.acknowledged }
+    replies.acknowledged = max(replies.acknowledged, index)
+    groups[line.group].replies[key] = replies
+  }
+
   mutating func enter(_ term: Term, _ witness: Witness, _ line: Line) {
     let known = servers[line.slot].promises.entered
     // A line that carries the term replaces one that only consents to it.
@@ -177,7 +193,7 @@ extension MessageReplay {
   /// A server consents only to a request whose term is not below its own.
   private mutating func checkTerm(of requests: [OpenRequest], _ response: Witness, _ line: Line) {
     guard let request = requests.last, let entered = request.promises.entered else { return }
-    tested(.staleRequestIsRejected, line)
+    tested(.staleRequestIsRejected)
     guard requests.allSatisfy({ $0.term < $0.promises.entered?.term ?? .zero }) else { return }
     let restart = entered.isFromEarlierProcess ? servers[line.slot].restart : nil
     let miss = NearMiss(
@@ -194,11 +210,12 @@ extension MessageReplay {
     let s = line.slot
     guard let candidate = message.destination.value, let request = requests.last else { return }
     if let k = servers[s].campaign(term) {
-      if let leads = servers[s].campaigns[k].leads {
+      let needsOwnVote = servers[s].campaigns[k].needsOwnVote
+      if needsOwnVote, let leads = servers[s].campaigns[k].leads {
         let miss = NearMiss(of: .voteIsKept, expected: .server(line.event.server), found: .server(candidate))
         let causes = [servers[s].campaigns[k].request, leads, request.witness(at: line.event.server)]
         record(finding(line, witness.statement, miss, term: term, because: causes), line)
-      } else if let own = servers[s].campaigns[k].request,
+      } else if needsOwnVote, let own = servers[s].campaigns[k].request,
         servers[s].restart.map({ $0.position < own.position }) ?? true
       {
         let miss = NearMiss(of: .voteIsKept, expected: .server(line.event.server), found: .server(candidate))
@@ -215,7 +232,7 @@ extension MessageReplay {
     guard let held = servers[s].held, held.term < term, let entryTerm = held.entryTerm,
       logs.count == requests.count, let best = logs.max()
     else { return }
-    tested(.voteLogUpToDate, line)
+    tested(.voteLogUpToDate)
     let own = LogPosition(term: entryTerm, index: held.index)
     guard !RaftCondition.isUpToDate(best, comparedWith: own) else { return }
     let miss = NearMiss(of: .voteLogUpToDate, expected: .position(own), found: .position(best))
@@ -253,7 +270,10 @@ extension MessageReplay {
       let request = requests.compactMap(\.append).min(by: { $0.reach ?? .zero < $1.reach ?? .zero }),
       let reach = request.reach, match ?? reach >= reach
     else { return }
-    if requests.count == 1 { servers[s].applied.accept(requests[0], with: witness) }
+    if requests.count == 1 {
+      servers[s].applied.accept(requests[0], with: witness)
+      noteReplacedEntries(by: requests[0], line)
+    }
     let last = request.entries.entries.last
     let promise = Promises.Match(
       term: term, index: reach, entryTerm: last?.index == reach ? last?.term.value : nil,
@@ -274,14 +294,14 @@ extension MessageReplay {
     guard let request = requests.last, let previous = request.append?.prevLog.value,
       requests.allSatisfy({ $0.append?.hasEntries == true && $0.term == term })
     else { return }
-    tested(.acceptNeedsPrevious, line)
+    tested(.acceptNeedsPrevious)
     guard requests.allSatisfy({ $0.append?.prevLog.value.map { !mayHold($0, line) } ?? false }) else {
       return
     }
     var finding = finding(
       line, response.statement, NearMiss(of: .acceptNeedsPrevious, expected: .position(previous)), term: term,
       because: [request.witness(at: line.event.server)])
-    (finding.index, finding.needsFixedMembership) = (request.append?.reach ?? previous.index, true)
+    (finding.index, finding.needsConfiguration) = (request.append?.reach ?? previous.index, true)
     record(finding, line)
     for request in requests { servers[line.slot].possible.offer(request.message) }
   }
@@ -290,7 +310,7 @@ extension MessageReplay {
     _ match: LogIndex, _ term: Term, _ request: OpenRequest, _ response: Witness, _ line: Line
   ) {
     let s = line.slot
-    tested(.acknowledgesOnlyVerified, line)
+    tested(.acknowledgesOnlyVerified)
     let reach = servers[s].following.reach
     // What is committed agrees with every leader, and may be older than the trace.
     let firstNew = min(
@@ -315,7 +335,7 @@ extension MessageReplay {
     guard let request = requests.last, let promise = request.promises.acknowledged, promise.term == term,
       let previous = request.append?.prevLogIndex.value, servers[s].promises.acknowledged != nil
     else { return }
-    tested(.acknowledgedEntryIsKept, line)
+    tested(.acknowledgedEntryIsKept)
     guard requests.allSatisfy({ contradictsPromise($0, response, term, line) }) else { return }
     let short = servers[s].following.term == term ? servers[s].following.shortRequest : nil
     let cause = promise.restart ?? short.flatMap { $0.reach < previous ? $0.witness : nil }
@@ -342,7 +362,7 @@ extension MessageReplay {
       request.prevLogTerm.agrees(with: Observed(previous == promise.index ? promise.entryTerm : nil))
     else { return false }
     // The request's own commit index counts only once the request is accepted.
-    let compacted = max(servers[line.slot].learnedCommit(besides: open), servers[line.slot].ownCommit)
+    let compacted = max(servers[line.slot].learnedCommit(besides: open), ownCommit(line))
     // Some followers reject a request that a later one has overtaken, as its lower commit index shows.
     if let commit = request.leaderCommit.value, commit < servers[line.slot].following.leaderCommit {
       return false
@@ -365,6 +385,7 @@ extension MessageReplay {
     }
     defer { servers[s].shown = (shown, line.event.witness(.logEnd(shown.logEnd))) }
     checkShownMembership(term, line)
+    checkShownRole(term, line)
     checkShownLog(term, line)
     checkShownSnapshot(term, line)
     checkShownVote(term, line)
@@ -373,7 +394,7 @@ extension MessageReplay {
       checkFollowerCommit(commit, term, line)
     }
     if let held = servers[s].held, held.isAcknowledged, let last = shown.lastHeldIndex {
-      tested(.acknowledgedEntryIsKept, line)
+      tested(.acknowledgedEntryIsKept)
       if last < held.index { reportLoss(of: held, endingAt: last, term, line) }
     }
     guard let restart = servers[s].restart else { return }

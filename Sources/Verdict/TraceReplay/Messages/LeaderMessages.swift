@@ -61,6 +61,12 @@ extension MessageReplay {
       }
     }
     servers[s].campaigns[k].moment = moment(line)
+    quorums.noteCampaign(
+      in: servers[s].campaigns[k].term, lastLog: servers[s].campaigns[k].lastLog, line.event, slot: s,
+      dialect: line.dialect)
+    let isVoter = configurations(line).allSatisfy { symbols[$0].hasVoter(line.event.server) }
+    servers[s].campaigns[k].needsOwnVote = isVoter
+    countVotes(k, line)
     if request.lastLogIndex == .known(.zero), servers[s].restart == nil {
       servers[s].possible.limitInitialTerm(to: .zero)
       servers[s].firstNewIndex = LogIndex(1)
@@ -70,12 +76,15 @@ extension MessageReplay {
   private mutating func noteSent(_ reach: LogIndex, to peer: ServerID, _ k: Int, _ line: Line) {
     let s = line.slot
     servers[s].campaigns[k].sent[peer] = max(servers[s].campaigns[k].sent[peer] ?? .zero, reach)
+    let term = servers[s].campaigns[k].term
+    groups[line.group].sentIndices[term] = max(groups[line.group].sentIndices[term] ?? .zero, reach)
     guard let rpc = line.event.rpc else { return }
-    if servers[s].campaigns[k].reaches.count == Self.recentRequestMaximum {
-      servers[s].campaigns[k].reaches = [:]
+    if servers[s].campaigns[k].requests.count == Self.recentRequestMaximum {
+      servers[s].campaigns[k].requests = [:]
     }
     let call = MessageServer.Call(peer: peer, rpc: rpc)
-    servers[s].campaigns[k].reaches[call] = max(servers[s].campaigns[k].reaches[call] ?? .zero, reach)
+    let earlier = servers[s].campaigns[k].requests[call]?.reach ?? .zero
+    servers[s].campaigns[k].requests[call] = (max(earlier, reach), line.event.position)
   }
 
   /// The first request of a leader, or its role, shows that it has won the election.
@@ -92,7 +101,7 @@ extension MessageReplay {
     {
       servers[s].campaigns[k].lastOlder = last
     }
-    if let other = campaign.otherVote {
+    if campaign.needsOwnVote, let other = campaign.otherVote {
       let miss = NearMiss(of: .voteIsKept, expected: .server(other.candidate), found: .server(server))
       var finding = finding(
         line, witness.statement, miss, term: campaign.term, because: [other.witness, other.restart])
@@ -101,38 +110,7 @@ extension MessageReplay {
       }
       record(finding, line)
     }
-    guard let configuration = groups[line.group].configuration else { return }
-    tested(.leaderHasVotes, line)
-    let hasVoted = { (voter: ServerID) in voter == server || campaign.votes.contains { $0.server == voter } }
-    guard let voters = Quorum.votersWithoutMajority(in: symbols[configuration], by: hasVoted) else { return }
-    let miss = NearMiss(of: .leaderHasVotes, voters: voters, agrees: hasVoted)
-    let votes = campaign.votes.map { $0.vote(for: server, in: campaign.term) }
-    var finding = finding(
-      line, witness.statement, miss, term: campaign.term, because: [campaign.request] + votes)
-    (finding.voterCount, finding.needsFixedMembership) = (voters.count, true)
-    // A leader that enters a term without a campaign has taken it from a message.
-    let hasCampaigned = campaign.request != nil || !votes.isEmpty
-    finding.refutation.add(
-      trigger: hasCampaigned ? lastReply(line) : servers[s].inputs.source(of: campaign.term))
-    record(finding, line)
-  }
-
-  /// The server's latest message, if that is a reply.
-  private func lastReply(_ line: Line) -> Witness? {
-    guard let input = servers[line.slot].inputs.last, case .received(let message) = input.statement else {
-      return nil
-    }
-    return message.body.isResponse ? input : nil
-  }
-
-  /// The latest reply, unless it rightly counts toward a commit or a state since then shows that it changed nothing.
-  private func uncountedReply(for commit: LogIndex, _ k: Int, _ line: Line) -> Witness? {
-    guard let reply = lastReply(line), case .received(let message) = reply.statement else { return nil }
-    if isFromEarlierTerm(commit, k, line) { return reply }
-    let isPassed = servers[line.slot].shown.map {
-      reply.position < $0.witness.position && $0.state.commitIndex.isKnown
-    }
-    return isPassed == true || holds(message.source, commit, k, line) ? nil : reply
+    checkVotes(k, witness, line)
   }
 
   /// A leader sends only entries that it was elected with, and after them only entries of its own term.
@@ -152,7 +130,7 @@ extension MessageReplay {
       previous.flatMap { $0.term == term ? $0 : nil }
       ?? entries.first { $0.term == .known(term) }?.position.value
     if older != nil || own != nil, !servers[s].campaigns[k].hasWrongEntry {
-      tested(.entriesSentAreOwn, line)
+      tested(.entriesSentAreOwn)
       var miss: NearMiss?
       if let older, !mayHold(older, line) {
         miss = NearMiss(of: .entriesSentAreOwn, found: .position(older))
@@ -165,7 +143,7 @@ extension MessageReplay {
       if let miss {
         var finding = finding(
           line, witness.statement, miss, term: term, because: [servers[s].campaigns[k].request])
-        finding.needsFixedMembership = true
+        finding.needsConfiguration = true
         record(finding, line)
         servers[s].campaigns[k].hasWrongEntry = true
       }
@@ -184,8 +162,8 @@ extension MessageReplay {
       for k in servers[s].campaigns.indices { count(message, k, line) }
       return
     }
-    guard message.body.mayBeConsent, let k = servers[s].campaign(term) else { return }
-    count(message, k, line)
+    if message.body.mayBeConsent, let k = servers[s].campaign(term) { count(message, k, line) }
+    if message.body.type == .appendEntriesResponse { noteReportedEnd(of: message.source, in: term, line) }
   }
 
   private mutating func count(_ message: Message, _ k: Int, _ line: Line) {
@@ -196,14 +174,15 @@ extension MessageReplay {
     case .requestVoteResponse:
       servers[s].possible.noteMayLead(term)
       if !servers[s].campaigns[k].votes.contains(where: { $0.server == peer }) {
-        servers[s].campaigns[k].votes.append(Backing(server: peer, position: line.event.position))
+        servers[s].campaigns[k].votes.append(Supporter(server: peer, position: line.event.position))
       }
+      countVotes(k, line)
       return noteDelivery(of: message, through: nil, line)
     case .appendEntriesResponse(let response): match = response.matchIndex.value
     case .installSnapshotResponse(let response): match = response.matchIndex.value
     default: return
     }
-    let reach = line.event.rpc.flatMap { servers[s].campaigns[k].reaches[.init(peer: peer, rpc: $0)] }
+    let reach = line.event.rpc.flatMap { servers[s].campaigns[k].requests[.init(peer: peer, rpc: $0)]?.reach }
     if line.dialect.divergences.contains(.acknowledgesLastIndex) { match = nil }
     if message.body.type == .appendEntriesResponse {
       noteDelivery(of: message, through: match ?? reach, line)
@@ -213,14 +192,24 @@ extension MessageReplay {
     guard index > known.map({ servers[s].campaigns[k].acknowledgements[$0].index }) ?? .zero else { return }
     if let known { servers[s].campaigns[k].acknowledgements.remove(at: known) }
     servers[s].campaigns[k].acknowledgements.append(
-      Backing(server: peer, index: index, position: line.event.position))
-    // The new acknowledgement may also complete the quorum of a lower index.
-    for lower in servers[s].campaigns[k].acknowledgements.map(\.index)
-    where lower <= index && lower > groups[line.group].commitLimits[term] ?? .zero {
-      guard votersWithoutQuorum(lower, k, line) == nil, !isFromEarlierTerm(lower, k, line) else { continue }
-      groups[line.group].commitLimits[term] = lower
-      servers[s].ownCommit = max(servers[s].ownCommit, lower)
-    }
+      Supporter(server: peer, index: index, position: line.event.position))
+    countAcknowledgements(k, line)
+  }
+
+  /// Any reply may report the end of its sender's log, and so stand in for an acknowledgement that was lost.
+  private mutating func noteReportedEnd(of peer: ServerID, in term: Term, _ line: Line) {
+    let s = line.slot
+    guard let k = servers[s].campaigns.lastIndex(where: { $0.term == term }),
+      let sent = servers[s].campaigns[k].sent[peer], !holds(peer, sent, k, line)
+    else { return }
+    let replies = groups[line.group].replies[.init(server: peer, term: term)]
+    if replies?.input != line.input { servers[s].campaigns[k].possibleEnds[peer] = sent }
+    let end = min(replies?.implied ?? .zero, sent)
+    guard end > .zero, !holds(peer, end, k, line) else { return }
+    servers[s].campaigns[k].reportedEnds.removeAll { $0.server == peer }
+    servers[s].campaigns[k].reportedEnds.append(
+      Supporter(server: peer, index: end, position: line.event.position))
+    countAcknowledgements(k, line)
   }
 
   private mutating func noteDelivery(of message: Message, through index: LogIndex?, _ line: Line) {
@@ -237,115 +226,6 @@ extension MessageReplay {
     } else if index ?? .zero > groups[line.group].deliveredAcknowledgements[key]?.index ?? .zero {
       groups[line.group].deliveredAcknowledgements[key] = delivery
     }
-  }
-
-  func holds(_ server: ServerID, _ index: LogIndex, _ k: Int, _ line: Line) -> Bool {
-    server == line.event.server
-      || servers[line.slot].campaigns[k].acknowledgements.contains {
-        $0.server == server && $0.index >= index
-      }
-  }
-
-  private func votersWithoutQuorum(_ index: LogIndex, _ k: Int, _ line: Line) -> [ServerID]? {
-    guard let configuration = groups[line.group].configuration else { return nil }
-    return Quorum.votersWithoutMajority(in: symbols[configuration]) { holds($0, index, k, line) }
-  }
-
-  /// Whether an entry is from an earlier term and not on every voter, so that counting replicas does not commit it (§5.4.2).
-  private func isFromEarlierTerm(_ index: LogIndex, _ k: Int, _ line: Line) -> Bool {
-    guard let last = servers[line.slot].campaigns[k].lastOlder, index <= last.index,
-      let configuration = groups[line.group].configuration
-    else { return false }
-    return !symbols[configuration].voters.allSatisfy { holds($0, index, k, line) }
-  }
-
-  /// Whether the server can know that an index is committed without having committed it itself.
-  private func mayHaveLearned(_ commit: LogIndex, _ line: Line) -> Bool {
-    commit <= servers[line.slot].learnedCommit || commit < servers[line.slot].firstNewIndex
-  }
-
-  private mutating func checkCommit(_ commit: LogIndex, _ k: Int, _ shown: Statement, _ line: Line) {
-    let s = line.slot
-    guard groups[line.group].configuration != nil,
-      !mayHaveLearned(commit, line),
-      // A commit of an earlier leadership was checked then.
-      !servers[s].campaigns.contains(where: { $0.checkedCommit >= commit })
-    else { return }
-    servers[s].campaigns[k].checkedCommit = commit
-    let term = servers[s].campaigns[k].term
-    tested(.commitNeedsQuorum, line)
-    tested(.commitNeedsCurrentTerm, line)
-    guard commit > groups[line.group].commitLimits[term] ?? .zero else {
-      checkCounted(commit, k, shown, line)
-      return noteCounted(commit, k, shown, line)
-    }
-    let voters = votersWithoutQuorum(commit, k, line)
-    let campaign = servers[s].campaigns[k]
-    let miss =
-      if let voters {
-        NearMiss(of: .commitNeedsQuorum, voters: voters) { holds($0, commit, k, line) }
-      } else {
-        NearMiss(
-          of: .commitNeedsCurrentTerm, expected: .term(term),
-          found: campaign.lastOlder.flatMap { $0.index == commit ? .term($0.term) : nil })
-      }
-    guard voters != nil || isFromEarlierTerm(commit, k, line) else { return }
-    let acknowledgements = campaign.acknowledgements.map { $0.acknowledgement(to: line.event.server) }
-    var finding = finding(line, shown, miss, term: term, because: [campaign.request] + acknowledgements)
-    (finding.index, finding.voterCount, finding.needsFixedMembership) = (commit, voters?.count ?? 0, true)
-    finding.refutation.add(trigger: uncountedReply(for: commit, k, line))
-    // Some implementations pass on the commit index in other messages too.
-    if term > .zero { finding.condition = .neverCommitted(commit, through: Term(term.rawValue - 1)) }
-    record(finding, line)
-  }
-
-  /// Blames a follower if a commit needs its acknowledgement of an entry that it cannot have.
-  private mutating func checkCounted(_ commit: LogIndex, _ k: Int, _ shown: Statement, _ line: Line) {
-    let term = servers[line.slot].campaigns[k].term
-    let claims = groups[line.group].unfounded.filter { $0.key.term == term && $0.value.matched < commit }
-    guard
-      let first = claims.values.filter({ $0.previous.index >= commit }).min(by: {
-        $0.response.position < $1.response.position
-      }),
-      let configuration = groups[line.group].configuration,
-      Quorum.votersWithoutMajority(
-        in: symbols[configuration],
-        by: { holds($0, commit, k, line) && claims[.init(server: $0, term: term)] == nil }) != nil
-    else { return }
-    var finding = MessageFinding(
-      refutation: first.refutation(in: line.event.group, effect: line.event.witness(shown)), term: term)
-    (finding.index, finding.needsFixedMembership) = (commit, true)
-    record(finding, line)
-    groups[line.group].unfounded[.init(server: first.response.server, term: term)] = nil
-  }
-
-  /// Records a committed entry of the leader's term that its followers alone do not give a majority.
-  private mutating func noteCounted(_ commit: LogIndex, _ k: Int, _ shown: Statement, _ line: Line) {
-    let campaign = servers[line.slot].campaigns[k]
-    guard let last = campaign.lastLog, commit > last.index,
-      let configuration = groups[line.group].configuration,
-      Quorum.votersWithoutMajority(
-        in: symbols[configuration], by: { $0 != line.event.server && holds($0, commit, k, line) }) != nil
-    else { return }
-    servers[line.slot].counted = Promises.Match(
-      term: campaign.term, index: commit, entryTerm: campaign.term, witness: line.event.witness(shown),
-      isCounted: true)
-  }
-
-  /// Tests the commit index in a server's state.
-  mutating func checkShownCommit(_ commit: LogIndex, _ term: Term, _ line: Line) {
-    let s = line.slot
-    guard commit > servers[s].checkedCommit, !mayHaveLearned(commit, line) else { return }
-    servers[s].checkedCommit = commit
-    if let k = servers[s].campaigns.lastIndex(where: { $0.term == term && $0.leads != nil }) {
-      return checkCommit(commit, k, .commitIs(commit), line)
-    }
-    tested(.commitNeedsCause, line)
-    let miss = NearMiss(
-      of: .commitNeedsCause, expected: .index(servers[s].learnedCommit), found: .index(commit))
-    var finding = finding(line, .commitIs(commit), miss, term: term, because: [])
-    (finding.condition, finding.needsFixedMembership) = (.neverCommitted(commit, through: term), true)
-    record(finding, line)
   }
 }
 

@@ -21,7 +21,37 @@ package struct MessageFinding {
   package internal(set) var index = LogIndex.zero
   /// The number of voters, if a quorum is missing.
   package internal(set) var voterCount = 0
-  /// Whether the finding is void if the membership changes.
-  var needsFixedMembership = false
+  /// Whether the finding assumes that its server got each entry and commit index by a message or from a known quorum.
+  var needsConfiguration = false
+  var shortfall: Shortfall?
   var condition: Condition?
+}
+
+extension MessageFinding {
+  /// A backing that is no quorum by the lines so far; the finding is void if other lines make it one.
+  struct Shortfall {
+    let backing: Backing
+    let slot: Int
+    let dialect: SourceDialect
+    /// The end of a log that may hold a configuration which the server has not reported.
+    var lastLog: LogPosition?
+    /// The followers whose replies may have reported the entry, which only their own lines can show.
+    var possibleSupporters: [ServerID] = []
+    /// Whether the server may report the configuration that it used after the line.
+    var awaitsReports = true
+  }
+}
+
+extension MessageFinding: SampledFinding {
+  package var sort: FindingSort {
+    let awaitsDelivery = condition != nil && shortfall == nil
+    return FindingSort(
+      rules: refutation.nearMisses.map(\.rule.name) + (awaitsDelivery ? ["if delivered"] : []),
+      group: refutation.group, servers: [refutation.server])
+  }
+
+  package var unlistedCount: Int {
+    get { refutation.unlistedCount }
+    set { refutation.unlistedCount = newValue }
+  }
 }

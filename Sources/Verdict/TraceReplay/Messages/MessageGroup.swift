@@ -14,11 +14,19 @@ struct MessageGroup {
     var input: Int
   }
 
-  private(set) var configuration: ConfigurationID?
-  /// Whether the membership may have changed; messages do not show which configuration is in use then.
-  private(set) var isChanging = false
-  /// A non-member whose messages suggest that the membership changed.
-  private(set) var stranger: ServerID?
+  /// What one follower's replies of one term say about its log.
+  struct Replies {
+    var input: Int
+    /// The highest index that it has acknowledged.
+    var acknowledged = LogIndex.zero
+    /// The highest index that it had acknowledged when it sent a reply that shows less.
+    var implied = LogIndex.zero
+  }
+
+  /// The highest index that the leader of each term has sent, and whether a line shows the receipt of more.
+  var sentIndices: [Term: LogIndex] = [:]
+  var hasEarlyReceipt = false
+  var replies: [ServerTerm: Replies] = [:]
   /// The last entry of term 1 that a server showed before that term had a leader, so that the cluster was founded with it.
   var lastFoundingIndex = LogIndex.zero
   /// When the campaign of each term's leader began, in an ordered input.
@@ -41,24 +49,6 @@ struct MessageGroup {
   var deliveredVotes: [ServerTerm: Delivery] = [:]
   /// The latest term in which a vote or acknowledgement of each server was delivered.
   var deliveredTerms: [ServerID: (term: Term, delivery: Delivery)] = [:]
-
-  mutating func note(_ shown: ConfigurationID, _ symbols: TraceSymbols) {
-    guard shown != configuration else { return }
-    // A sole voter leads and commits without messages.
-    if configuration != nil || symbols[shown].voters.count < 2 { isChanging = true }
-    configuration = shown
-  }
-
-  mutating func noteChange() { isChanging = true }
-
-  /// Takes in that a server sends or receives messages, which shows a change if it is not a member.
-  mutating func noteMember(_ server: ServerID, _ symbols: TraceSymbols) {
-    guard !isChanging, let configuration else { return }
-    let members = symbols[configuration]
-    if !members.voters.contains(server), !members.learners.contains(server) {
-      (isChanging, stranger) = (true, server)
-    }
-  }
 
   /// Whether the leader of a term up to this one may have committed an index.
   func mayHaveCommitted(_ index: LogIndex, through term: Term) -> Bool {

@@ -36,36 +36,32 @@ package struct MessageReplay {
   private static let unsupported = DivergenceSet(
     .rollsBackAtElection, .rollsBackAtStepDown, .comparesCommittableLogs, .quorumsInEveryConfiguration,
     .untracedVoteAnswers, .refusesInTermOfMatch, .firstLeaderUnelected, .handlesInSteps, .asksItself)
-  private static let findingMaximum = 200
-  /// The rules that can be tested only while the membership is fixed.
-  private static let rulesOfQuorums: [RuleTable] = [
-    .leaderHasVotes, .commitNeedsQuorum, .commitNeedsCurrentTerm, .acceptNeedsPrevious,
-  ]
-
-  /// For some rules, the deviation that the same defect causes.
-  private static let milderForms: [RuleTable: RuleTable] = [
-    .requestShowsOwnLog: .requestShowsOwnLog, .appliedInOrder: .appliedInOrder, .voteIsKept: .voteIsKept,
-    .termDoesNotFall: .responseOfRequestTerm, .higherTermIsAdopted: .responseOfRequestTerm,
-  ]
 
   let symbols: TraceSymbols
   var servers: [MessageServer] = []
   var groups: [MessageGroup] = []
   package private(set) var outdatedTerms = OutdatedTerms()
-  private var findings: [MessageFinding] = []
+  /// It follows every source that shows all messages or all steps, because the properties read it too.
+  package internal(set) var quorums: QuorumRecord
+  var backings = Backings()
+  var findings = FindingSample<MessageFinding>(maximum: 200)
+  var unusedEvidence: [UnusedEvidence] = []
   var deviations = DeviationTally()
   /// For some rules, the latest step that probably breaks it.
   var suspects: [RuleTable: Refutation] = [:]
-  /// How often each rule was tested, by group.
-  private var testCounts: [[RuleTable: Int]] = []
+  /// How often each rule was tested.
+  var testCounts: [RuleTable: Int] = [:]
   /// Whether the lines name their process, so that those of a killed one are already left out.
   package var namesProcesses = false
   var showsStates = false
-  private var unsupportedDivergence: Divergence?
-  private var messageCount = 0
+  private(set) var unsupportedDivergence: Divergence?
+  private(set) var messageCount = 0
   private var lineCount = 0
 
-  package init(symbols: TraceSymbols) { self.symbols = symbols }
+  package init(symbols: TraceSymbols) {
+    self.symbols = symbols
+    quorums = QuorumRecord(symbols: symbols)
+  }
 
   /// Takes in the next event of a server.
   ///
@@ -77,11 +73,23 @@ package struct MessageReplay {
     case .start, .messageSent, .messageReceived:
       while servers.count <= slot { servers.append(MessageServer()) }
     default:
-      guard dialect.showsEveryMessage, slot < servers.count, servers[slot].isFollowed else { return nil }
+      guard dialect.showsEveryMessage, slot < servers.count, servers[slot].isFollowed else {
+        if dialect.isComplete { noteConfiguration(event, slot: slot, dialect) }
+        return nil
+      }
     }
     let line = Line(event: event, dialect: dialect, slot: slot, input: input)
     if event.isStart { start(line) }
     if servers[slot].isFollowed { prepare(line) }
+    if servers[slot].isFollowed {
+      followMembership(line)
+      followReads(line)
+      followTransfer(line)
+    } else if dialect.isComplete {
+      noteConfiguration(event, slot: slot, dialect)
+    } else if !event.isStart, !servers[slot].wasFollowed {
+      noteUnfollowed(line)
+    }
     if servers[slot].isFollowed, event.observation.moment == .before { checkState(line) }
     var corrected: EventKind?
     switch event.kind {
@@ -89,7 +97,6 @@ package struct MessageReplay {
       corrected = send(message, line).map { .messageSent($0) }
     case .messageReceived(let message) where message.source != event.server:
       corrected = receive(message, line).map { .messageReceived($0) }
-    case .configurationProposed(let change) where servers[slot].isFollowed: propose(change, line)
     case .applied(let entry) where servers[slot].isFollowed: checkApplied(entry, line)
     case .entriesAppended: servers[slot].hasOwnLogLines = true
     case .snapshotInstalled(let snapshot) where servers[slot].isFollowed: checkOrder(of: snapshot, line)
@@ -103,11 +110,21 @@ package struct MessageReplay {
   }
 
   /// Takes in a diagnostic, which may report a change of membership.
-  package mutating func consider(diagnostic event: TraceEvent) {
-    guard case .troubleReported(let report) = event.kind, Int(event.group.rawValue) < groups.count,
-      [.memberAdded, .memberRemoved, .membershipForced, .newClusterForced].contains(report.trouble)
+  package mutating func consider(diagnostic event: TraceEvent) { quorums.consider(diagnostic: event) }
+
+  /// Passes the line of a server that `Replay` checks to the record.
+  private mutating func noteConfiguration(_ event: TraceEvent, slot: Int, _ dialect: SourceDialect) {
+    quorums.include(slot: slot, group: Int(event.group.rawValue))
+    quorums.consider(event, slot: slot, dialect: dialect)
+  }
+
+  /// Notes why the messages of a server are not replayed; a divergence or a gap has a remark of its own.
+  private mutating func noteUnfollowed(_ line: Line) {
+    let dialect = line.dialect
+    guard dialect.coverage != .partial, dialect.divergences.isDisjoint(with: Self.unsupported),
+      !dialect.reusesIdentities, !dialect.mixesClusters
     else { return }
-    groups[Int(event.group.rawValue)].noteChange()
+    unusedEvidence.note(dialect.showsEveryMessage ? .missingStart : .undeclaredMessages, at: line.event)
   }
 
   /// Stops following the servers of an input in which a line could not be read.
@@ -119,54 +136,7 @@ package struct MessageReplay {
     }
   }
 
-  /// The messages that break a rule, in the order of reading.
-  package var provenFindings: [MessageFinding] {
-    findings.compactMap { finding in
-      let group = groups[Int(finding.refutation.group.rawValue)]
-      return finding.needsFixedMembership && group.isChanging ? nil : Self.settle(finding, group)
-    }
-  }
-
-  /// How often a rule was tested with a result that counts.
-  package func testCount(of rule: ReplayRule) -> Int {
-    let needsMembership = Self.rulesOfQuorums.contains(rule.entry)
-    return groups.indices.reduce(0) {
-      $0 + (needsMembership && groups[$1].isChanging ? 0 : testCounts[$1][rule.entry] ?? 0)
-    }
-  }
-
-  /// The server outside the membership whose messages keep a rule from being tested.
-  package func stranger(hindering rule: ReplayRule) -> String? {
-    guard Self.rulesOfQuorums.contains(rule.entry) else { return nil }
-    return groups.lazy.compactMap(\.stranger).first.map(symbols.displayName)
-  }
-
-  /// Adds the findings to the result of the other replays.
-  package func result(with other: ConformanceResult) -> ConformanceResult {
-    var result = other
-    result.deviations += deviations.deviations { symbols.isDoubtful($0) }
-    (result.showsStates, result.unsupportedDivergence) = (showsStates, unsupportedDivergence)
-    guard messageCount > 0 else { return result }
-    let known = Set(other.refutations.map(\.position))
-    let refutations = provenFindings.map(\.refutation).filter { !known.contains($0.position) }
-    var all = other.refutations + refutations
-    if all.allSatisfy({ $0.position.file == all[0].position.file }) { all.sort { $0.position < $1.position } }
-    result.refutations = Array(all.prefix(ConformanceResult.refutationMaximum))
-    result.refutationCount += refutations.count
-    result.checkedMessages = messageCount
-    result.suspects = RuleTable.allCases.compactMap { suspects[$0] }
-    // A deviation is not called harmless once one like it has done harm.
-    let harmful = Set(
-      refutations.compactMap { $0.nearMisses.first.flatMap { Self.milderForms[$0.rule.entry] } })
-    result.withdraw(
-      refutations: { _ in false },
-      deviations: { $0.nearMisses.contains { harmful.contains($0.rule.entry) } })
-    result.facts += ReplayRule.all.reduce(0) { $0 + testCount(of: $1) }
-    result.settleStatus()
-    return result
-  }
-
-  mutating func tested(_ rule: RuleTable, _ line: Line) { testCounts[line.group][rule, default: 0] += 1 }
+  mutating func tested(_ rule: RuleTable) { testCounts[rule, default: 0] += 1 }
 
   /// The place of the current line, if the order of its input can be trusted.
   func moment(_ line: Line) -> MessageServer.Moment? {
@@ -177,49 +147,6 @@ package struct MessageReplay {
     _ line: Line, _ shown: Statement, _ miss: NearMiss, term: Term, because causes: [Witness?]
   ) -> MessageFinding {
     MessageFinding(refutation: Self.refutation(line.event, shown, miss, causes), term: term)
-  }
-
-  /// Keeps a finding; in an ordered input, the earlier lines decide its condition.
-  mutating func record(_ finding: MessageFinding, _ line: Line) {
-    guard findings.count < Self.findingMaximum else { return }
-    guard line.dialect.isOrdered else { return findings.append(finding) }
-    if let settled = Self.settle(finding, groups[line.group]) { findings.append(settled) }
-  }
-
-  func hasFinding(at position: SourcePosition) -> Bool {
-    findings.contains { $0.refutation.position == position }
-  }
-
-  /// Drops the findings that wait for an old acknowledgement's delivery, if this new one would pass for it.
-  mutating func noteAcknowledged(_ index: LogIndex, in term: Term, _ line: Line) {
-    findings.removeAll {
-      guard case .acknowledgementDelivered(term, let needed, mustBeFirst: true)? = $0.condition else {
-        return false
-      }
-      return needed <= index && $0.refutation.server == line.event.server
-        && $0.refutation.group == line.event.group
-    }
-  }
-
-  /// The finding with the line that meets its condition; nil if the condition fails.
-  private static func settle(_ finding: MessageFinding, _ group: MessageGroup) -> MessageFinding? {
-    var finding = finding
-    let server = finding.refutation.server
-    var delivery: MessageGroup.Delivery?
-    switch finding.condition.take() {
-    case nil: return finding
-    case .neverCommitted(let index, let term):
-      return group.mayHaveCommitted(index, through: term) ? nil : finding
-    case .acknowledgementDelivered(let term, let index, _):
-      delivery = group.deliveredAcknowledgements[.init(server: server, term: term)]
-      if delivery?.index ?? .zero < index { return nil }
-    case .voteDelivered(let term, let candidate):
-      delivery = group.deliveredVotes[.init(server: server, term: term)]
-      if delivery?.witness.server != candidate { return nil }
-    }
-    guard let delivery else { return nil }
-    finding.refutation.causes.insert(delivery.witness, at: min(1, finding.refutation.causes.count))
-    return finding
   }
 
   private static func refutation(
@@ -242,6 +169,9 @@ package struct MessageReplay {
     let (bound, commit) = (followerCommitBound(line), shown.commitIndex.value ?? .zero)
     (servers[s].commits.settled, servers[s].commits.shown) = (max(bound, commit), nil)
     servers[s].inputs = RecentInputs()
+    servers[s].reads = []
+    servers[s].removedEntry = nil
+    servers[s].soleChange = nil
     servers[s].input = line.input
     servers[s].open = OpenRequests()
     servers[s].sender = OutdatedTerms.Sender()
@@ -251,6 +181,7 @@ package struct MessageReplay {
       line.dialect.showsEveryMessage && line.dialect.divergences.isDisjoint(with: Self.unsupported)
       && !line.dialect.reusesIdentities && !line.dialect.mixesClusters
       && shown.role != .known(.leader) && shown.role != .known(.candidate)
+    servers[s].wasFollowed = servers[s].isFollowed
     if line.dialect.showsEveryMessage, !line.dialect.isComplete {
       unsupportedDivergence = line.dialect.divergences.intersection(Self.unsupported).all.first
     }
@@ -278,24 +209,22 @@ package struct MessageReplay {
     for k in servers[s].campaigns.indices { servers[s].campaigns[k].otherVote?.restart = restart }
   }
 
-  /// Records the membership; stops following a server whose messages show too little or go to `Replay`.
+  /// Stops following a server whose messages show too little or go to `Replay`.
   private mutating func prepare(_ line: Line) {
     let event = line.event
     lineCount += 1
-    while groups.count <= line.group {
-      groups.append(MessageGroup())
-      testCounts.append([:])
-    }
-    event.forEachConfiguration { groups[line.group].note($0, symbols) }
+    while groups.count <= line.group { groups.append(MessageGroup()) }
+    quorums.include(slot: line.slot, group: line.group)
     if !line.dialect.showsEveryMessage { servers[line.slot].isFollowed = false }
     guard let message = event.message else { return }
     if line.dialect.isComplete && event.observation.currentTerm.isKnown {
       servers[line.slot].isFollowed = false
     } else if let destination = message.destination.value, message.term.isKnown || !message.body.isRequest {
-      groups[line.group].noteMember(message.source == event.server ? destination : message.source, symbols)
+      quorums.notePeer(message.source == event.server ? destination : message.source, of: event)
       messageCount += 1
-    } else {
+    } else if message.body.isChecked {
       servers[line.slot].isFollowed = false
+      unusedEvidence.note(.incompleteMessage, at: event)
     }
   }
 

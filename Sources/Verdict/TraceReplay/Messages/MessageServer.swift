@@ -23,16 +23,30 @@ struct MessageServer {
     var lastLog: LogPosition?
     var request: Witness?
     var moment: Moment?
-    var votes: [Backing] = []
+    var votes: [Supporter] = []
+    /// False if it may be no voter of its own configuration (dissertation §4.2.2).
+    var needsOwnVote = true
     /// The line in which the server votes for another server in this term.
     var otherVote: (candidate: ServerID, witness: Witness, restart: Witness?)?
     /// The first request that it sends as leader.
     var leads: Witness?
     /// For each follower, the highest index that it may have acknowledged, and the highest that it was sent.
-    var acknowledgements: [Backing] = []
+    var acknowledgements: [Supporter] = []
     var sent: [ServerID: LogIndex] = [:]
-    /// The last index of each recent request, kept after its response because that may be duplicated.
-    var reaches: [Call: LogIndex] = [:]
+    /// For each follower, the end of its log that a reply may have reported, beyond what the line shows.
+    var reportedEnds: [Supporter] = []
+    /// For each follower whose own lines may still be unread, the highest index that it was sent before its last reply.
+    var possibleEnds: [ServerID: LogIndex] = [:]
+    /// The configurations in which its votes were a quorum; nil if they never were.
+    var winningConfigurations: [ConfigurationID]?
+    /// The highest index that it may have committed, and the configurations by which it did.
+    var committable = LogIndex.zero
+    var committingConfigurations: [ConfigurationID] = []
+    /// Its latest change of membership, and its latest change of voters.
+    var lastChange: MessageReplay.Change?
+    var lastChangeOfVoters: MessageReplay.Change?
+    /// The last index and the line of each recent request, kept after its response because that may be duplicated.
+    var requests: [Call: (reach: LogIndex, line: SourcePosition)] = [:]
     /// The highest index of an entry that is known to be from an earlier term.
     var lastOlder: LogPosition?
     var checkedCommit = LogIndex.zero
@@ -60,6 +74,7 @@ struct MessageServer {
 
   /// Whether the trace has every message of the server since a start, and `Replay` does not check them against its state.
   var isFollowed = false
+  var wasFollowed = false
   var startCount = 0
   var firstStart: Moment?
   /// The line of the latest restart; nil during the first incarnation.
@@ -83,7 +98,12 @@ struct MessageServer {
   /// The latest term below which a response was reported.
   var refutedTerm: Term?
   var proposal: MessageReplay.Proposal?
-  var lastChange: (term: Term, index: LogIndex, witness: Witness)?
+  /// The latest change that it proposed as the sole voter, in a term that no line has shown yet.
+  var soleChange: MessageReplay.Change?
+  var removedEntry: MessageReplay.RemovedEntry?
+  var reads: [MessageReplay.Read] = []
+  /// The TimeoutNow of the highest term that it has received, and whether a campaign has followed it.
+  var timeoutNow: (term: Term, witness: Witness, isObeyed: Bool)?
   var inputs = RecentInputs()
   /// The latest entry that it has committed as leader by counting its own copy, which was therefore on its disk.
   var counted: Promises.Match?

@@ -26,7 +26,7 @@ extension MessageReplay {
     guard servers[line.slot].refutedTerm != entered.term else { return true }
     servers[line.slot].refutedTerm = entered.term
     let rule: RuleTable = entered.isShown ? .termDoesNotFall : .higherTermIsAdopted
-    tested(rule, line)
+    tested(rule)
     var finding = finding(
       line, .sent(response), NearMiss(of: rule, expected: .term(entered.term), found: .term(term)),
       term: term, because: causes)

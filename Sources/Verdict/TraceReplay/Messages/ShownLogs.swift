@@ -16,7 +16,7 @@ extension MessageReplay {
     servers[s].hasWrongLog = true
     var finding = finding(line, .logEnd(shown.logEnd), miss, term: term, because: causes)
     if shown.role != .known(.leader) { finding.refutation.add(trigger: servers[s].inputs.last) }
-    finding.needsFixedMembership = causes.isEmpty
+    finding.needsConfiguration = causes.isEmpty
     record(finding, line)
   }
 
@@ -65,12 +65,12 @@ extension MessageReplay {
   mutating func checkShownSnapshot(_ term: Term, _ line: Line) {
     let (s, shown) = (line.slot, line.event.observation)
     guard let index = shown.snapshotIndex.value, let commit = shown.commitIndex.value, index > commit,
-      index > servers[s].learnedCommit, index > servers[s].ownCommit, index >= servers[s].firstNewIndex,
+      index > servers[s].learnedCommit, index > ownCommit(line), index >= servers[s].firstNewIndex,
       index != servers[s].shown?.state.snapshotIndex.value
     else { return }
     let miss = NearMiss(of: .snapshotIsCommitted, expected: .index(commit), found: .index(index))
     var finding = finding(line, .commitIs(commit), miss, term: term, because: [])
-    finding.needsFixedMembership = true
+    finding.needsConfiguration = true
     record(finding, line)
   }
 

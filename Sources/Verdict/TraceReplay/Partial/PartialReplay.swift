@@ -20,6 +20,7 @@ package struct PartialReplay {
   private var serversWithMissingLines: Set<ServerID> = []
   /// The inputs with a line that could not be read, which are not whole whatever their dialect says.
   private var inputsWithGaps: Set<Int> = []
+  private var backings = Backings()
 
   package init(symbols: TraceSymbols) { self.symbols = symbols }
 
@@ -69,15 +70,14 @@ package struct PartialReplay {
   package func result(with complete: ConformanceResult) -> ConformanceResult {
     guard summary.events > 0 else { return complete }
     var (conformance, partial) = (complete, summary)
-    (partial.unexplained, partial.unexplainedCount) = unexplained.ofDistinctServers(symbols)
-    let ofAllInputs = refuted.sorted { $0.key < $1.key }.reduce(into: Rejections()) { $0.add($1.value) }
-    let (refutations, count) = ofAllInputs.ofDistinctServers(symbols)
+    let open = unexplained.ofDistinctServers(symbols)
+    partial.unexplained = Array(open.prefix(ConformanceResult.refutationMaximum))
+    partial.unexplainedCount = open.totalCount
     conformance.partial = partial
     conformance.replayedEvents += summary.events
     conformance.facts += facts
-    conformance.refutations = Array(
-      (conformance.refutations + refutations).prefix(ConformanceResult.refutationMaximum))
-    conformance.refutationCount += count
+    conformance.refutations += refuted.sorted { $0.key < $1.key }.flatMap { $1.ofDistinctServers(symbols) }
+    conformance.backings.add(backings)
     conformance.deviations += deviations.deviations {
       symbols.isDoubtful($0) || serversWithMissingLines.contains($0)
     }
@@ -93,6 +93,7 @@ package struct PartialReplay {
     _ check: LineCheck, _ event: TraceEvent, _ dialect: SourceDialect, _ input: Int
   ) {
     facts += check.facts
+    if let backing = check.backing { backings.add(backing) }
     // A reader may learn late that lines are missing or out of order, which also explains the earlier rejections.
     if dialect.coverage == .partial, hasRejectedWholeInput {
       if let earlier = refuted.removeValue(forKey: input) { unexplained.add(earlier) }
@@ -122,52 +123,29 @@ package struct PartialReplay {
 
 /// The first rejected lines, and the number of all.
 private struct Rejections {
-  /// The servers on whose identity a rejection rests.
-  private struct Subjects: Hashable {
-    let server: ServerID
-    /// Two servers that the failed requirement assumes to be different.
-    var distinct: [ServerID] = []
-
-    init(_ refutation: Refutation) {
-      server = refutation.server
-      if case .server(let expected?)? = refutation.nearMisses.first?.expected,
-        case .server(let found?)? = refutation.nearMisses.first?.found
-      {
-        distinct = [expected, found]
-      }
-    }
-
-    /// False if the server's name was also another's, or if the two servers may be one.
-    ///
-    /// A server's ID may appear after the rejected line, or never, if only its file names it.
-    func areCertain(_ symbols: TraceSymbols) -> Bool {
-      !symbols.isDoubtful(server) && Set(distinct.map(symbols.canonical)).count == distinct.count
-        && !distinct.contains(where: symbols.isNamedByFile)
-    }
-  }
-
-  private var first: [Refutation] = []
-  private var counts: [Subjects: Int] = [:]
+  private var sample = FindingSample<Refutation>()
   private var lastPosition: SourcePosition?
 
   mutating func add(_ refutation: Refutation) {
     guard refutation.position != lastPosition else { return }
     lastPosition = refutation.position
-    counts[Subjects(refutation), default: 0] += 1
-    if first.count < ConformanceResult.refutationMaximum { first.append(refutation) }
+    sample.add(refutation)
   }
 
   mutating func add(_ other: Rejections) {
-    first += other.first.prefix(ConformanceResult.refutationMaximum - first.count)
-    counts.merge(other.counts, uniquingKeysWith: +)
+    for refutation in other.sample.findings { sample.add(refutation) }
   }
 
-  /// Omits the rejections that rest on an identity which is not certain at the end of the input.
-  func ofDistinctServers(_ symbols: TraceSymbols) -> (first: [Refutation], count: Int) {
-    (
-      first.filter { Subjects($0).areCertain(symbols) },
-      counts.reduce(0) { $1.key.areCertain(symbols) ? $0 + $1.value : $0 }
-    )
+  /// Omits the rejections whose server shared its name with another, or whose two servers may be one.
+  ///
+  /// A server's ID may appear after the rejected line, or never, if only its file names it.
+  func ofDistinctServers(_ symbols: TraceSymbols) -> [Refutation] {
+    sample.findings.filter { refutation in
+      let distinct = refutation.distinctServers
+      return !symbols.isDoubtful(refutation.server)
+        && Set(distinct.map(symbols.canonical)).count == distinct.count
+        && !distinct.contains(where: symbols.isNamedByFile)
+    }
   }
 }
 

@@ -158,7 +158,9 @@ extension PartialServer {
     let (symbols, server) = (check.symbols, event.server)
     let voted = Set((votes.map(\.server) + [server]).map(symbols.canonical))
     let hasVoted = { (voter: ServerID) in voted.contains(symbols.canonical(voter)) }
-    guard let voters = Quorum.votersWithoutMajority(in: symbols[configuration.value], by: hasVoted) else {
+    check.backing = Backing(
+      .leadership, at: event, in: election.value, configurations: [configuration.value], supporters: votes)
+    guard case .missed(let voters) = QuorumCount(in: [configuration.value], symbols, by: hasVoted) else {
       return
     }
     let counted = votes.map { $0.vote(for: server, in: election.value) }

@@ -30,7 +30,7 @@ struct PartialServer {
   var request: Fact<Ballot>?
   /// The term of the election that the server has started, and the lines in which its votes arrived.
   var election: Fact<Term>?
-  var votes: [Backing] = []
+  var votes: [Supporter] = []
   var configuration: Fact<ConfigurationID>?
   /// The line of the process's start; nil once the process may have been leader.
   var startWithoutLeadership: Witness?
@@ -111,6 +111,7 @@ struct LineCheck {
   let isWhole: Bool
   /// The number of requirements that were tested.
   var facts = 0
+  var backing: Backing?
   /// The first requirement that failed, other than a deviation.
   var rejection: Rejection?
   /// The harmless failures in a whole input.

@@ -15,7 +15,7 @@ extension PartialServer {
         message.term.value ?? election.value == election.value,
         !votes.contains(where: { $0.server == message.source })
       else { return }
-      votes.append(Backing(server: message.source, position: event.position))
+      votes.append(Supporter(server: message.source, position: event.position))
     case .preVoteRequest, .preVoteResponse, .appendEntriesRequest, .appendEntriesResponse,
       .installSnapshotRequest, .installSnapshotResponse, .timeoutNow, .readIndexRequest, .readIndexResponse:
       break

@@ -30,7 +30,11 @@ public struct ConformanceResult: Sendable {
   /// The steps that a correct server may also take, but that would explain a test's failure; at most one for each rule.
   package internal(set) var suspects: [Refutation] = []
 
-  /// The most refutations that are kept.
+  /// The servers on which the replayed leaderships and the latest commits rest.
+  package internal(set) var backings = Backings()
+  package internal(set) var unusedEvidence: [UnusedEvidence] = []
+
+  /// The most refutations that a report lists.
   public static let refutationMaximum = 20
 
   public init(status: ConformanceStatus) { self.status = status }
@@ -47,25 +51,19 @@ public struct ConformanceResult: Sendable {
   /// The listed lines that break a rule: first the violations, then the deviations.
   package var departures: [Refutation] { refutations + deviations.flatMap(\.lines) }
 
-  /// Removes the lines that prove nothing; if no listed line remains, the unlisted ones are dropped too.
-  package mutating func withdraw(
-    refutations isVoid: (Refutation) -> Bool, deviations isExplained: (Refutation) -> Bool
-  ) {
+  /// Removes the deviations that the recording explains; if no listed line remains, the unlisted ones are dropped too.
+  package mutating func removeDeviations(where isExplained: (Refutation) -> Bool) {
     for i in deviations.indices {
       let listed = deviations[i].lines.count
       deviations[i].lines.removeAll(where: isExplained)
       deviations[i].count -= listed - deviations[i].lines.count
     }
     deviations.removeAll(where: \.lines.isEmpty)
-    let listed = refutations.count
-    refutations.removeAll(where: isVoid)
-    guard refutations.count < listed else { return }
-    refutationCount = refutations.isEmpty ? 0 : refutationCount - (listed - refutations.count)
-    if refutations.isEmpty { status = .inconclusive }
   }
 
-  /// Derives the status from the refutations and the number of tested requirements.
-  mutating func settleStatus() {
+  /// Derives the count and the status from all refutations and the number of tested requirements.
+  package mutating func settleStatus() {
+    refutationCount = refutations.totalCount
     let isExplained = facts > 0 && partial?.unexplainedCount ?? 0 == 0
     status = refutationCount > 0 ? .violates : isExplained ? .conforms : .inconclusive
   }

@@ -15,6 +15,7 @@ public struct Refutation: Hashable, Sendable {
   public var missingStep: MissingStep?
   /// The one of the causes that is the message on which the server probably acted.
   package private(set) var trigger: Witness?
+  package var unlistedCount = 0
 
   public init(
     group: GroupID, server: ServerID, position: SourcePosition, shown: Statement, nearMisses: [NearMiss],
@@ -43,6 +44,20 @@ public struct Refutation: Hashable, Sendable {
     self.init(
       group: event.group, server: event.server, position: event.position, shown: shown,
       nearMisses: nearMisses, causes: causes.filter { $0.position != event.position })
+  }
+}
+
+extension Refutation: SampledFinding {
+  package var sort: FindingSort {
+    FindingSort(rules: nearMisses.map(\.rule.name), group: group, servers: [server] + distinctServers)
+  }
+
+  /// Two servers that the failed requirement assumes to be different.
+  var distinctServers: [ServerID] {
+    guard case .server(let expected?)? = nearMisses.first?.expected,
+      case .server(let found?)? = nearMisses.first?.found
+    else { return [] }
+    return [expected, found]
   }
 }
 

@@ -574,7 +574,8 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
           "after a read arrives, the leader sends heartbeats, and serves the read only once a quorum has answered",
         formula: "a quorum of voters(i) answered a request sent after the read arrived",
         reference: "dissertation §6.4", relation: .atLeast, harm: "A deposed leader can serve a stale read.",
-        files: ["ReplayReads"], sharedCondition: "majority", needsVolatileState: true,
+        files: ["ReplayReads"], messageFile: "ConfirmedReads", sharedCondition: "majority",
+        needsVolatileState: true,
         releasedAs: .commitNeedsQuorum)
     case .readWaitsForApply:
       Row(

@@ -80,7 +80,7 @@ extension Replay {
     {
       misses.append(NearMiss(of: .commitNeedsCurrentTerm, expected: .term(term), found: .term(entry)))
     }
-    if let voters = votersWithoutQuorum(for: shown, line) {
+    if let voters = votersWithoutQuorum(for: shown, in: term, line) {
       misses.append(NearMiss(of: .commitNeedsQuorum, voters: voters) { holds($0, shown, line) })
     }
     guard !misses.isEmpty else { return }
@@ -89,21 +89,22 @@ extension Replay {
   }
 
   /// The set of voters in which no majority can have acknowledged an index; nil if a quorum may have.
-  private mutating func votersWithoutQuorum(for index: LogIndex, _ line: ReplayLine) -> [ServerID]? {
+  private mutating func votersWithoutQuorum(for index: LogIndex, in term: Term, _ line: ReplayLine)
+    -> [ServerID]?
+  {
     let s = line.slot
     let isFollowed = line.dialect.isOrdered && line.kinds.showsLogs
     guard line.dialect.showsMessages ? servers[s].leadership.isWhole : isFollowed else { return nil }
     let shown = line.event.observation.configuration.value
     let known = [line.configurationBefore ?? servers[s].configuration, shown].compactMap { $0 }
+    findings.add(
+      Backing(
+        .commit(index), at: line.event, in: term, configurations: known,
+        supporters: servers[s].leadership.acknowledgements.filter { $0.index >= index }))
+    if known.isEmpty { findings.note(.unknownConfiguration, line) }
     guard !known.isEmpty, line.kinds.showsCommits || Set(known).count == 1 else { return nil }
     findings.tested()
-    var failing: [ServerID]?
-    for configuration in known {
-      let voters = Quorum.votersWithoutMajority(in: symbols[configuration]) { holds($0, index, line) }
-      if voters == nil { return nil }
-      failing = voters
-    }
-    return failing
+    return QuorumCount(in: known, symbols) { holds($0, index, line) }.votersWithoutMajority
   }
 
   /// Whether a server may have acknowledged the leader's entry at an index.

@@ -11,8 +11,12 @@ extension Replay {
     defer { servers[s].configuration = change.configuration }
     guard let index = change.index.value, let term = servers[s].term else { return configurations.lose() }
     let position = LogPosition(term: term, index: index)
-    configurations.note(change.configuration, at: position, servers[s].group)
     let misses = misses(of: change, line)
+    let keepsVoters = servers[s].configuration.map {
+      symbols[$0].hasVoters(of: symbols[change.configuration])
+    }
+    configurations.note(
+      change.configuration, at: position, mayChangeVoters: keepsVoters != true, servers[s].group)
     findings.tested()
     if !misses.isEmpty {
       findings.refute(
@@ -61,8 +65,10 @@ extension Replay {
     if let last = servers[s].configurationEntry, last.index > commit,
       servers[s].log.contains(last.term, at: last.index) == true
     {
-      let miss = NearMiss(of: .changeWaitsForCommit, expected: .index(last.index), found: .index(commit))
-      misses.append(miss.harmless(if: old.voters == new.voters && old.outgoingVoters == new.outgoingVoters))
+      let pending = configurations.changeOfVoters(in: servers[s].log, after: commit, servers[s].group)
+      let miss = NearMiss(
+        of: .changeWaitsForCommit, expected: .index((pending ?? last).index), found: .index(commit))
+      misses.append(miss.harmless(if: pending == nil || old.hasVoters(of: new)))
     }
     let committed = commit == .zero ? .zero : servers[s].log.term(at: commit)
     if !new.isJoint, !old.isJoint, old.voters != new.voters, let committed,
@@ -104,14 +110,5 @@ extension Replay {
       .observed:
       false
     }
-  }
-}
-
-extension Configuration {
-  /// Whether the change is a single step: it changes learners or one voter, or enters or leaves a joint configuration.
-  func isOneStep(to new: Configuration) -> Bool {
-    if isJoint { return !new.isJoint && new.voters == voters }
-    if new.isJoint { return new.outgoingVoters == voters }
-    return RaftCondition.isSingleServerChange(from: voters, to: new.voters)
   }
 }

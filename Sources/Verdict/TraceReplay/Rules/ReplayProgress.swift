@@ -21,7 +21,7 @@ extension Replay {
     }
     servers[s].leadership.shownMatches.removeAll { $0.server == follower }
     servers[s].leadership.shownMatches.append(
-      Backing(server: follower, index: match, position: line.event.position))
+      Supporter(server: follower, index: match, position: line.event.position))
     guard !misses.isEmpty else { return }
     var shown = Statement.leads(term)
     if case .messageReceived(let message) = line.event.kind { shown = .received(message) }
@@ -87,10 +87,10 @@ extension Replay {
   }
 
   private func acknowledgementWitness(of follower: ServerID, _ line: ReplayLine) -> Witness? {
-    let backing = servers[line.slot].leadership.acknowledgements.first { $0.server == follower }
+    let supporter = servers[line.slot].leadership.acknowledgements.first { $0.server == follower }
     // The largest index stands for an acknowledgement whose index is not shown.
-    guard let backing, backing.index < LogIndex(.max) else { return nil }
-    return backing.acknowledgement(to: line.event.server)
+    guard let supporter, supporter.index < LogIndex(.max) else { return nil }
+    return supporter.acknowledgement(to: line.event.server)
   }
 }
 

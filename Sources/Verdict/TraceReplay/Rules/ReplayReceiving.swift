@@ -97,7 +97,7 @@ extension Replay {
         servers[s].following.leaderCommit, request.snapshot.lastIncludedIndex)
     case .requestVoteResponse(let response):
       if response.voteGranted == .known(false) { return }
-      servers[s].election.votes.append(Backing(server: message.source, position: line.event.position))
+      servers[s].election.votes.append(Supporter(server: message.source, position: line.event.position))
     case .appendEntriesResponse(let response):
       if response.success == .known(false) { return }
       servers[s].leadership.note(

@@ -121,12 +121,16 @@ extension Replay {
 
   private mutating func checkVotes(_ term: Term, _ line: ReplayLine) {
     let s = line.slot
-    guard let configuration = servers[s].configuration ?? line.event.observation.configuration.value,
-      let mayHaveVoted = voteTest(term, line)
-    else { return }
+    let configuration = servers[s].configuration ?? line.event.observation.configuration.value
+    let known = configuration.map { [$0] } ?? []
+    findings.add(
+      Backing(
+        .leadership, at: line.event, in: term, configurations: known, supporters: servers[s].election.votes))
+    guard let mayHaveVoted = voteTest(term, line) else { return }
+    guard !known.isEmpty else { return findings.note(.unknownConfiguration, line) }
     findings.tested()
     let test = { (server: ServerID) in server == line.event.server || mayHaveVoted(server) }
-    guard let voters = Quorum.votersWithoutMajority(in: symbols[configuration], by: test) else { return }
+    guard case .missed(let voters) = QuorumCount(in: known, symbols, by: test) else { return }
     let votes = servers[s].election.votes.map { $0.vote(for: line.event.server, in: term) }
     let miss = NearMiss(of: .leaderHasVotes, voters: voters, agrees: test)
     findings.refute(line, .becameLeader(term), [miss], because: [servers[s].lines.role] + votes)

@@ -30,6 +30,11 @@ package struct ClientEvents {
     }
     calls.complete(&event)
     return symbols.areClients(event.server)
-      || dialect.isOrdered && dialect.isComplete && requests.isNew(event)
+      || dialect.isOrdered && dialect.showsEveryOperation && requests.isNew(event)
   }
+}
+
+extension SourceDialect {
+  /// Whether no call or return is missing from the lines of servers.
+  var showsEveryOperation: Bool { isComplete || coverage == .whole }
 }

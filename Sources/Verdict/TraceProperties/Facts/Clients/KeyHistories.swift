@@ -39,6 +39,9 @@ package struct KeyHistories {
   /// Whether operations were ignored because there were too many.
   private(set) var isFull = false
 
+  /// Whether the events come in an order that holds across files.
+  var joinsFiles = false
+
   package init() {}
 
   /// Takes in a call or a return.
@@ -79,7 +82,8 @@ package struct KeyHistories {
         needs.append("the relative order of histories that use the same key")
         continue
       }
-      let unknown = [entry.history.firstUnknownEffect, unknownKeys[entry.file]].compactMap { $0 }.min()
+      let unknownKey = joinsFiles ? unknownKeys.values.min() : unknownKeys[entry.file]
+      let unknown = [entry.history.firstUnknownEffect, unknownKey].compactMap { $0 }.min()
       if unknown != nil { needs.append("the effect of every operation on a key that is read") }
       if gaps[entry.file] != nil { needs.append("the operations in the lines that could not be read") }
       let end = min(unknown ?? .max, gaps[entry.file] ?? .max)
@@ -99,7 +103,7 @@ package struct KeyHistories {
       numbers[key] = number
       entries.append(Entry(key: key, file: event.position.file))
     }
-    if entries[number].file != event.position.file { entries[number].isInSeveralFiles = true }
+    if !joinsFiles, entries[number].file != event.position.file { entries[number].isInSeveralFiles = true }
     return number
   }
 }

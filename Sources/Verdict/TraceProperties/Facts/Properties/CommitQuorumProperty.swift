@@ -36,7 +36,6 @@ struct CommitQuorumProperty: FactProperty {
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
     guard context.dialect.isComplete else { return }
-    violations.noteMemberships(of: event)
     unwritten.consider(event, context)
     if event.isStart { acknowledgements[context.slot] = ResponseTally() }
     if let term = event.observation.currentTerm.value { acknowledgements[context.slot].enter(term) }
@@ -159,6 +158,6 @@ struct CommitQuorumProperty: FactProperty {
         findings.violate(violation, unless: isPresumed ? .writesAreNotLogged : nil)
       }
     }
-    violations.publish(&findings)
+    violations.publish(&findings, names.quorums)
   }
 }

@@ -158,5 +158,7 @@ struct FollowerCommitBoundProperty: FactProperty {
         witnesses: [follower.verified.witness, proof].compactMap { $0 }, firstUnexplained: event.position))
   }
 
-  mutating func finish(_ names: ServerNames, _ findings: inout Findings) { violations.publish(&findings) }
+  mutating func finish(_ names: ServerNames, _ findings: inout Findings) {
+    violations.publish(&findings, names.quorums)
+  }
 }

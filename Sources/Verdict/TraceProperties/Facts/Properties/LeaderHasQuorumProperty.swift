@@ -40,7 +40,6 @@ struct LeaderHasQuorumProperty: FactProperty {
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
     guard context.dialect.isComplete else { return }
-    violations.noteMemberships(of: event)
     switch event.kind {
     case .start:
       candidates[context.slot] = Candidate()
@@ -102,5 +101,7 @@ struct LeaderHasQuorumProperty: FactProperty {
         firstUnexplained: event.position), by: configuration)
   }
 
-  mutating func finish(_ names: ServerNames, _ findings: inout Findings) { violations.publish(&findings) }
+  mutating func finish(_ names: ServerNames, _ findings: inout Findings) {
+    violations.publish(&findings, names.quorums)
+  }
 }

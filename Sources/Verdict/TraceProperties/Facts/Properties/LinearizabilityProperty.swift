@@ -39,6 +39,8 @@ package struct LinearizabilityProperty: FactProperty {
   mutating func prepare(followsGap: Bool) { self.followsGap = followsGap }
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
+    // Unordered lines of servers come only from `ServerHistories`, which has arranged them.
+    histories.joinsFiles = !context.dialect.isOrdered && !context.symbols.areClients(event.server)
     histories.consider(event, followsGap: followsGap)
   }
 

@@ -17,6 +17,8 @@ extension PropertyKind {
 /// By induction it is enough that an entry's index and term determine its payload and the term of the entry before it; both are
 /// compared whenever a line shows them. In a complete trace, earlier lines give the predecessor of an append. Old entries are
 /// forgotten, so memory does not grow with the log.
+///
+/// A request's prevLogTerm shows a log only if the request is accepted. Some leaders send term 0 for an entry that they have compacted.
 struct LogMatchingProperty: FactProperty {
   private struct Key: MixedKey {
     var group: Int
@@ -48,6 +50,18 @@ struct LogMatchingProperty: FactProperty {
     }
   }
 
+  /// A request that a server has received and not answered yet.
+  private struct Request {
+    var first: LogEntry?
+    var previousTerm: Term?
+    var leader: ServerID
+    var rpc: UInt64?
+    var position: SourcePosition
+    /// Whether an earlier request may still be unanswered.
+    var overlaps: Bool
+  }
+
+  private var latestRequests = SlotArray<Request?>(nil)
   private var entries = BoundedTable<Key, Known>(capacity: 1 << 17)
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
@@ -55,11 +69,37 @@ struct LogMatchingProperty: FactProperty {
     case .entriesAppended(let batch):
       note(batch, after: context.end(before: batch, of: event), event, context, &findings)
     case .applied(let entry): note(entry, previous: nil, event, context, &findings)
-    default:
-      guard let message = event.message, case .appendEntriesRequest(let request) = message.body else {
-        return
-      }
-      note(request.entries, after: request.prevLog.value, event, context, &findings)
+    case .start: latestRequests[context.slot] = nil
+    default: if let message = event.message { note(message, event, context, &findings) }
+    }
+  }
+
+  private mutating func note(
+    _ message: Message, _ event: TraceEvent, _ context: EventContext, _ findings: inout Findings
+  ) {
+    switch message.body {
+    case .appendEntriesRequest(let request):
+      let previous = request.prevLog.value.flatMap { $0.term > .zero || $0.index == .zero ? $0 : nil }
+      // Where responses have no lines, a request is all that shows its leader's log.
+      let awaitsResponse = context.dialect.showsMessages
+      note(request.entries, after: awaitsResponse ? nil : previous, event, context, &findings)
+      guard awaitsResponse, event.kind.name == .messageReceived else { return }
+      let first = request.entries.entries.first
+      latestRequests[context.slot] = Request(
+        first: first?.index == previous?.index.next ? first : nil, previousTerm: previous?.term,
+        leader: message.source, rpc: event.rpc, position: event.position,
+        overlaps: latestRequests[context.slot] != nil)
+    case .appendEntriesResponse(let response) where event.kind.name == .messageSent:
+      guard let request = latestRequests[context.slot].take(), var first = request.first,
+        response.success == .known(true), response.matchIndex.value ?? first.index >= first.index,
+        message.destination == .known(request.leader), event.rpc == request.rpc,
+        request.rpc != nil || !request.overlaps
+      else { return }
+      var receipt = event
+      receipt.position = request.position
+      first.payload = .unknown
+      note(first, previous: request.previousTerm, receipt, context, &findings)
+    default: break
     }
   }
 

@@ -1,40 +1,38 @@
 package import TraceCore
 
-extension CheckReport {
+extension Ruling {
   /// Adds what the states of a model's behaviors show, and puts the wrong step of the first faulty one in front.
   ///
-  /// The report must be that of all events of the behaviors.
+  /// The findings must be those of all events of the behaviors.
   ///
   /// - Parameter isStrict: whether odd steps without consequences stay violations.
-  package mutating func addFindings(ofBehaviorsIn symbols: TraceSymbols, isStrict: Bool = false) {
-    lacksVariables = symbols.run.behaviors.values.contains { !$0.missingParts.isEmpty }
-    if lacksVariables, verdict == .conforms { verdict = .inconclusive }
+  mutating func considerBehaviors(isStrict: Bool = false) {
+    frame.lacksVariables = symbols.run.behaviors.values.contains { !$0.missingParts.isEmpty }
     guard symbols.run.kind == .model else { return }
-    isAboutStates = !symbols.run.behaviors.isEmpty
+    frame.isAboutStates = !symbols.run.behaviors.isEmpty
     for (group, behavior) in symbols.run.behaviors.sorted(by: { $0.key > $1.key }) {
       for id in behavior.states.lazy.flatMap(\.servers).compactMap(\.observation.configuration.value) {
-        configurations[id] = symbols[id]
+        frame.configurations[id] = symbols[id]
       }
-      withdrawUnread(in: behavior, of: group)
+      objectToUnread(in: behavior, of: group)
       if behavior.resemblesRaft { addFindings(of: behavior, isStrict: isStrict) }
     }
-    decide()
   }
 
-  /// Withdraws the findings that need a variable which was not read (law 1).
-  private mutating func withdrawUnread(in behavior: CheckedBehavior, of group: GroupID) {
+  /// A finding must not need a variable which was not read (law 1).
+  private mutating func objectToUnread(in behavior: CheckedBehavior, of group: GroupID) {
     // Two leaders of one epoch are a fault in any protocol that has both.
     guard behavior.resemblesRaft else {
-      withdraw(forWantOf: "a variable or a message that only Raft has") {
-        $0.group == group && $0.kind != .electionSafety
-      }
-      conformance?.withdraw(refutations: { $0.group == group }, deviations: { $0.group == group })
+      raise(
+        Objection(need: "a variable or a message that only Raft has", coversSort: true),
+        toViolations: { $0.group == group && $0.kind != .electionSafety }, toSteps: { $0.group == group })
+      frame.conformance?.removeDeviations { $0.group == group }
       return
     }
     // Without the messages, the replay counts the votes and entries that servers still have, but they may have lost some since.
     let (showsVotes, showsMessages) = (behavior.showsVotes, behavior.showsMessages)
     guard !showsVotes || !showsMessages else { return }
-    let index = BehaviorIndex(behavior, configurations: configurations)
+    let index = BehaviorIndex(behavior, configurations: frame.configurations)
     let confirmed = Set(
       StateRules(index).findings.filter { $0.lacksMajority || $0.breaks(.countedVotesArrived) }
         .map { index.states[$0.step].position })
@@ -50,33 +48,33 @@ extension CheckReport {
       refutation.group == group
         && isUnproven(refutation.nearMisses.map(\.rule.entry), at: refutation.position)
     }
-    withdraw(forWantOf: "the servers' votes and messages") { violation in
+    func lacksProof(_ violation: Violation) -> Bool {
       violation.group == group
         && isUnproven(
           BehaviorFinding.rules[violation.kind].map { [$0] } ?? [], at: violation.witnesses.last?.position)
     }
-    conformance?.withdraw(refutations: isVoid, deviations: isVoid)
+    raise(Objection(need: "the servers' votes and messages"), toViolations: lacksProof, toSteps: isVoid)
+    frame.conformance?.removeDeviations(where: isVoid)
   }
 
   /// Makes the violations that a wrong step leads to cite it as their first unexplained line.
   private mutating func blame(_ cause: BehaviorFinding, _ search: BehaviorCause) {
     let later = search.findings.filter { $0.step >= cause.step && ($0.isSymptom || $0.lacksMajority) }
       .compactMap(\.violation)
-    for i in violations.indices where later.contains(violations[i]) {
-      violations[i].firstUnexplained = search.index.states[cause.step].position
-    }
+    for violation in later { blamedLines[violation] = search.index.states[cause.step].position }
   }
 
   private mutating func addFindings(of behavior: CheckedBehavior, isStrict: Bool) {
-    for violation in BehaviorIndex(behavior, configurations: configurations).violationsInLogs {
-      guard let i = properties.firstIndex(where: { $0.kind == violation.kind && $0.status != .violated })
+    for violation in BehaviorIndex(behavior, configurations: frame.configurations).violationsInLogs {
+      guard let i = frame.properties.firstIndex(where: { $0.kind == violation.kind }),
+        !standingViolations.contains(where: { $0.kind == violation.kind })
       else { continue }
-      properties[i] = PropertyResult(
-        kind: violation.kind, status: .violated, facts: properties[i].facts + 1, violationCount: 1,
-        missing: [])
-      violations.append(violation)
+      frame.properties[i].facts += 1
+      add(violations: [violation])
     }
-    guard let search = BehaviorCause(behavior, self) else { return }
+    let found = report
+    let conformance = found.conformance
+    guard let search = BehaviorCause(behavior, found) else { return }
     let proven = search.findings.filter(\.isProven)
     guard let cause = search.cause ?? search.firstFault else { return }
     // A trace that was only converted to states has no failure against which to weigh its steps.
@@ -90,33 +88,33 @@ extension CheckReport {
     if search.cause != nil { blame(cause, search) }
     // A violated property stays the subject of the report unless the replay has refuted a step.
     let isWhole = behavior.missingParts.isEmpty && behavior.origin != .excerpt
-    guard conformance?.status == .violates || isWhole && violations.isEmpty else { return }
-    if case .refuted(let refutation) = cause.fault {
-      conformance?.lead(with: refutation)
-    } else if let refutation = cause.refutation {
-      conformance?.lead(with: refutation)
+    guard let conformance, conformance.status == .violates || isWhole && found.violations.isEmpty else {
+      return
     }
+    if case .refuted(let refutation) = cause.fault {
+      lead(with: refutation)
+    } else if let refutation = cause.refutation {
+      lead(with: refutation)
+    }
+  }
+
+  /// Puts a step in front, and adds it if the replay has no refutation for its line and rule.
+  private mutating func lead(with step: Refutation) {
+    let known = standingRefutations.first {
+      $0.position == step.position && $0.nearMisses.first?.rule == step.nearMisses.first?.rule
+    }
+    if known == nil { add(refutations: [step]) }
+    leadingSteps = leadingSteps.suffix(ConformanceResult.refutationMaximum) + [known?.alone ?? step]
   }
 
   /// Lists odd steps apart from the violations; their properties neither hold nor count as violated.
   private mutating func tolerate(_ findings: [BehaviorFinding], _ search: BehaviorCause) {
     let faults = Set(findings.map(\.fault))
-    oddSteps[search.index.group] = search.unrelated(to: nil).map(search.index.wrongStep)
-    withdraw(forWantOf: "harm from the steps that depart from it") { faults.contains(.violated($0)) }
-    conformance?.withdraw(refutations: { faults.contains(.refuted($0)) }, deviations: { _ in false })
-  }
-}
-
-extension ConformanceResult {
-  /// Moves a refutation to the front, or adds it there if the replay has none for its step and rule.
-  fileprivate mutating func lead(with refutation: Refutation) {
-    let known = refutations.firstIndex {
-      $0.position == refutation.position && $0.nearMisses.first?.rule == refutation.nearMisses.first?.rule
-    }
-    let first = known.map { refutations.remove(at: $0) } ?? refutation
-    refutations = [first] + refutations.prefix(Self.refutationMaximum - 1)
-    if known == nil { refutationCount += 1 }
-    status = .violates
+    frame.oddSteps[search.index.group] = search.unrelated(to: nil).map(search.index.wrongStep)
+    raise(
+      Objection(need: "harm from the steps that depart from it", coversSort: true),
+      toViolations: { faults.contains(.violated($0.alone)) }, toSteps: { faults.contains(.refuted($0.alone)) }
+    )
   }
 }
 

@@ -1,0 +1,50 @@
+package import TraceCore
+
+/// Lines that could have decided something, and that a check could not use.
+package struct UnusedEvidence: Hashable, Sendable {
+  package enum Reason: String, CaseIterable, Sendable {
+    /// A server leads or commits while its configuration is unknown.
+    case unknownConfiguration
+    /// The membership seems to change, and no line shows when.
+    case unrecordedChange
+    /// The index of a configuration's entry is needed.
+    case unknownChangeIndex
+    /// A server proposes a change, and no line shows which term it leads.
+    case unknownChangeTerm
+    /// The header does not declare that every message has a line.
+    case undeclaredMessages
+    /// A server's messages come without a start as a follower before them.
+    case missingStart
+    /// A message lacks its receiver, or a request its term.
+    case incompleteMessage
+    /// The header does not declare that every operation of a client has a line.
+    case undeclaredOperations
+    /// Clients' operations at different servers have no known order.
+    case unorderedOperations
+  }
+
+  package let reason: Reason
+  package let server: ServerID?
+  /// The first such line.
+  package let position: SourcePosition
+
+  package init(_ reason: Reason, server: ServerID?, at position: SourcePosition) {
+    self.reason = reason
+    self.server = server
+    self.position = position
+  }
+}
+
+extension [UnusedEvidence] {
+  /// Keeps the first line for each reason.
+  package mutating func note(_ reason: UnusedEvidence.Reason, server: ServerID?, at position: SourcePosition)
+  {
+    if !contains(where: { $0.reason == reason }) {
+      append(UnusedEvidence(reason, server: server, at: position))
+    }
+  }
+
+  package mutating func note(_ reason: UnusedEvidence.Reason, at event: TraceEvent) {
+    note(reason, server: event.server, at: event.position)
+  }
+}

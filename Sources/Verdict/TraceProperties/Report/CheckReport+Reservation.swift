@@ -1,0 +1,30 @@
+package import TraceCore
+
+extension CheckReport {
+  /// Why a check that would have ended otherwise is inconclusive.
+  package enum Reservation: Sendable {
+    /// `count` lines about elections were not read in all files; `first` describes those in `file`.
+    case unreadElectionLines(count: Int, file: String, first: UnreadElectionLines)
+    /// A violation appeared that another order of the file's events might explain.
+    case unknownOrder(file: String)
+    /// The proof of a violation relies on the order of lines around this one, and that order is in doubt.
+    case timeGoesBack(file: String, line: Int)
+    /// A violation appeared that the lines of a killed process would explain.
+    case killedInstance(KilledInstance)
+    /// The recorder could not read some messages, for this reason.
+    case unrecorded(String)
+    /// The files seem to be traces of separate runs.
+    case separateRuns(String, String)
+    /// Restarts violate a property, or a step of the replay if it is nil, unless they began a new lifetime.
+    case undecidedRestart(UndecidedRestart, violates: PropertyKind?)
+    /// A violation appeared among events that were checked before a line showed that they may be of two lifetimes.
+    case lifetimesDecidedLate
+    /// The listed findings of some sort are void, and further ones were only counted.
+    case tooManyFindings
+    /// What clients saw at this line is wrong only if the lines of different servers are in order.
+    case unorderedOperations(SourcePosition)
+  }
+
+  /// Why a guess decides nothing, as a clause.
+  package static let guessReason = "a guess from the log's wording"
+}

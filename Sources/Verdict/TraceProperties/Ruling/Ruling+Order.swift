@@ -1,0 +1,97 @@
+import TraceCore
+
+/// Objects to the findings that rest on an order which is in doubt.
+extension Ruling {
+  private static let lackOfOrder = Objection(need: "the order of the events")
+
+  /// The properties whose violations compare what servers state, in whatever order they state it.
+  private static let orderIndependent: Set<PropertyKind> = [
+    .electionSafety, .stateMachineSafety, .stateHashAgrees,
+  ]
+
+  /// Also withholds a `conforms` that would rest on unread lines.
+  mutating func object(by doubts: InputDoubts) {
+    frame.orderDoubts = doubts.places
+    frame.separateScopes = doubts.separateScopes
+    if symbols.firstUnorderedFile != nil { frame.conformance?.deviations = [] }
+    if let file = symbols.firstUnorderedFile, hasProof {
+      raise(Self.lackOfOrder, toViolations: { !Self.orderIndependent.contains($0.kind) })
+      objectToReplay()
+      frame.reservation = .unknownOrder(file: file)
+    } else if let place = objectAcrossSteps().map(symbols.located) {
+      frame.reservation = .timeGoesBack(file: symbols.path(of: place.file), line: Int(place.line))
+    } else if frame.reservation == nil, let first = doubts.unread.min(by: { $0.file < $1.file }) {
+      let count = doubts.unread.reduce(0) { $0 + $1.lines.count }
+      frame.reservation = .unreadElectionLines(count: count, file: first.file, first: first.lines)
+    } else if frame.reservation == nil, let reason = symbols.run.testNotes.unrecorded.first {
+      frame.reservation = .unrecorded(reason)
+    }
+  }
+
+  private mutating func objectToReplay() {
+    raise(Self.lackOfOrder, toSteps: { _ in true })
+    frame.conformance = nil
+  }
+
+  /// Objects to the findings that rely on a doubtful order of lines, and returns the first position that caused this.
+  ///
+  /// A step is a line at which a server's timestamps go back. A violation that depends on order is void if its witnesses span a
+  /// step or contain a tie. The replay's whole result is void if it rejects an event in a file with any doubt about order.
+  private mutating func objectAcrossSteps() -> SourcePosition? {
+    guard hasProof else { return nil }
+    let (symbols, order, orderDoubts) = (symbols, frame.lineOrder, frame.orderDoubts)
+    let steps = orderDoubts.filter { $0.cause == .timeGoesBack }
+    // Finds a step whose server has witnesses both before it and at or after it, in the step's file. If
+    // the step stands for later ones, two witnesses at or after it also count.
+    func step(within witnesses: [Witness]) -> SourcePosition? {
+      steps.first { step in
+        let lines = witnesses.filter {
+          $0.position.file == step.position.file
+            && symbols.canonical($0.server) == symbols.canonical(step.server)
+        }
+        let later = lines.count { order.rank($0.position) >= order.rank(step.position) }
+        return later > 0 && (later < lines.count || later > 1 && step.representsLaterOnes)
+      }?.position
+    }
+    // In an export, or a log that is known to be out of order, two lines of one instant may have been written in either order.
+    let disordered = Set(
+      orderDoubts.filter { $0.cause != .filesNotAdjacent }.map { symbols.path(of: $0.position.file) })
+    func isReversed(_ a: SourcePosition, _ b: SourcePosition) -> Bool {
+      guard a.file == b.file, let first = a.time, let second = b.time else { return false }
+      return order.rank(a) < order.rank(b) && second < first
+    }
+    // Finds a tie: two witnesses of one server whose timestamps do not confirm their order, one of them in such a log.
+    func tie(within witnesses: [Witness]) -> SourcePosition? {
+      witnesses.first { a in
+        a.position.time != nil
+          && (disordered.contains(symbols.path(of: a.position.file))
+            || symbols.unorderedEvents(in: a.position.file) == .ties)
+          && witnesses.contains {
+            symbols.canonical($0.server) == symbols.canonical(a.server) && $0.position != a.position
+              && ($0.position.time == a.position.time || isReversed(a.position, $0.position))
+          }
+      }?.position
+    }
+    var first: SourcePosition?
+    func isInDoubt(_ violation: Violation) -> Bool {
+      guard !Self.orderIndependent.contains(violation.kind) else { return false }
+      let doubt = step(within: violation.witnesses) ?? tie(within: violation.witnesses)
+      first = first ?? doubt
+      return doubt != nil
+    }
+    raise(Self.lackOfOrder, toViolations: isInDoubt)
+    // The pages of an export that could not be joined may divide the lines of one instant at random.
+    let hasSeveralFiles = !frame.serversInSeveralFiles.isEmpty
+    func isOnPage(_ position: SourcePosition) -> Bool {
+      hasSeveralFiles && symbols.entryLocator(ofFile: symbols.path(of: position.file)) != nil
+    }
+    // The replay of a complete source carries a server's whole state from line to line.
+    let refuted = standingRefutations.map(\.position)
+    let refutedFiles = Set(refuted.map { symbols.path(of: $0.file) })
+    let doubt =
+      orderDoubts.first { refutedFiles.contains(symbols.path(of: $0.position.file)) }?.position
+      ?? refuted.first { symbols.unorderedEvents(in: $0.file) == .ties || isOnPage($0) }
+    if doubt != nil { objectToReplay() }
+    return first ?? doubt
+  }
+}

@@ -1,0 +1,85 @@
+import TraceCore
+
+/// Objects to the findings that are artifacts of how the trace was recorded.
+extension Ruling {
+  /// A finding must not rest on two names of one server, or on one name of several.
+  mutating func object(by names: ServerNames) {
+    raise(Objection(coversSort: true), toViolations: { $0.clash.isVoid(names.symbols) })
+    raise(Objection(need: ServerNames.clusterNeed, coversSort: true), toViolations: names.isAmbiguous)
+  }
+
+  /// A finding must not rely on a server's lines after a restart that its old process seems to have survived.
+  mutating func object(by killed: [KilledInstance]) {
+    guard !killed.isEmpty else { return }
+    var first: KilledInstance?
+    func isAffected(_ lines: [Witness], _ group: GroupID, isViolation: Bool = true) -> Bool {
+      let instance = killed.first { instance in
+        instance.group == group
+          && lines.contains {
+            $0.server == instance.server && $0.position.file == instance.start.file
+              && $0.position >= instance.start
+          }
+      }
+      if isViolation { first = first ?? instance }
+      return instance != nil
+    }
+    frame.conformance?.removeDeviations { isAffected($0.lines, $0.group, isViolation: false) }
+    raise(
+      Objection(need: "which process wrote each line"), toViolations: { isAffected($0.witnesses, $0.group) },
+      toSteps: { isAffected($0.lines, $0.group) })
+    if let first { frame.reservation = .killedInstance(first) }
+  }
+
+  /// A finding must not compare the files of separate runs.
+  mutating func object(toComparing files: (String, String)) {
+    frame.conformance?.removeDeviations(where: \.spansFiles)
+    raise(
+      Objection(need: ServerNames.clusterNeed),
+      toViolations: { Set($0.witnesses.map(\.position.file)).count > 1 }, toSteps: \.spansFiles)
+    frame.reservation = .separateRuns(files.0, files.1)
+  }
+
+  /// A finding must not rely on a received message whose term the sender's later lines show to be outdated.
+  mutating func object(by terms: OutdatedTerms) {
+    let counting = [.leaderHasVotes, .commitNeedsQuorum, .acknowledgesOnlyVerified] as [ReplayRequirement]
+    func countsOutdated(_ line: Refutation) -> Bool {
+      line.nearMisses.allSatisfy { counting.contains($0.requirement) }
+        && terms.mayHaveCountedOutdatedResponse(line.server, in: line.group)
+    }
+    func reliesOnOutdated(_ violation: Violation) -> Bool {
+      guard let clash = violation.wordedClash else { return false }
+      switch clash {
+      case .electedWithoutQuorum(let server, _, _, _), .committedWithoutQuorum(let server, _, _, _, _):
+        return terms.mayHaveCountedOutdatedResponse(server, in: violation.group)
+      case .entryTermAheadOfServer(_, _, let term):
+        return terms.mayBeMixed(term: term, in: violation.group)
+      case .leaderLacksCommitted(_, _, _, let index, _, let term):
+        // The last three witnesses are the commit, the campaign and the election.
+        if let commit = violation.witnesses.dropLast(2).last,
+          terms.mayHaveMixedCommit(index, term: term, at: commit.server, in: violation.group)
+        {
+          return true
+        }
+      default: break
+      }
+      return violation.witnesses.contains { line in
+        guard case .countedVote = line.statement else { return false }
+        return terms.mayHaveCountedOutdatedResponse(line.server, in: violation.group)
+      }
+    }
+    let need = "the term in which each message was built"
+    raise(
+      Objection(need: need, coversSort: true),
+      toViolations: { [.leaderHasQuorum, .commitQuorum].contains($0.kind) && reliesOnOutdated($0) },
+      toSteps: countsOutdated)
+    raise(Objection(need: need), toViolations: reliesOnOutdated)
+  }
+}
+
+extension Refutation {
+  fileprivate var lines: [Witness] {
+    causes + [Witness(position: position, server: server, statement: shown)]
+  }
+
+  fileprivate var spansFiles: Bool { causes.contains { $0.position.file != position.file } }
+}
