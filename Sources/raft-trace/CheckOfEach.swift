@@ -41,7 +41,8 @@ struct CheckOfEach {
     } else if command.output == .json {
       for row in rows { try Console.write(row.json) }
     } else {
-      let options = command.input.readingOptions + command.judgement.arguments
+      let options =
+        command.input.readingOptions + command.judgement.arguments + command.failure.allowance.arguments
       try Console.write(ClusterTable(rows, checkOptions: options, options: command.textOptions).text)
     }
     if command.input.files.count == 1, Folder.names(in: paths[0]).count > 3, Platform.isFolder(paths[0]) {

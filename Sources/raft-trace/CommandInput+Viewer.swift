@@ -8,13 +8,13 @@ extension CommandInput {
   /// - Returns: whether the input was read to its end.
   func writeViewer(
     to output: String, limit: Int?, lineLimit: Int = ViewerTrace.defaultLineLimit, filter: FilterOptions,
-    notes: PictureOptions
+    notes: PictureOptions, allowed: Set<String>
   ) throws -> Bool {
     let marks = try notes.readMarks()
     // The check reads the files once and the lines twice, and composing the page takes as long as a pass.
     let (result, trace, page) = try ProgressMeter.reading(files.paths, passes: 4) {
       let files = try RereadableFiles(files.paths)
-      let result = try check(files, statistics: filter.window.statistics)
+      let result = try check(files, statistics: filter.window.statistics, allowed: allowed)
       guard result.hasSteps else {
         throw Console.fail("the trace has no events to show", .undecided)
       }

@@ -83,11 +83,12 @@ struct CommandInput {
   /// Under `--redact`, the result's symbols show pseudonyms.
   func check(
     _ rereadable: RereadableFiles? = nil, layers: Set<CheckLayer> = Set(CheckLayer.allCases),
-    properties: [PropertyKind]? = nil, statistics: StatisticsOptions? = nil
+    properties: [PropertyKind]? = nil, statistics: StatisticsOptions? = nil, allowed: Set<String> = []
   ) throws -> CheckResult {
     var checking = CheckOptions(reading: options, layers: layers)
     checking.propertyKinds = properties
     checking.statistics = statistics
+    checking.allowed = allowed
     let result = try ProgressMeter.reading(files.paths) {
       let symbols = TraceSymbols()
       var trace = try open(rereadable, symbols: symbols)

@@ -76,9 +76,9 @@ struct ResultTrace {
   }
 
   func checked(as name: String) throws -> CheckResult {
-    try TraceChecker.check(
-      sources: [ByteSource(bytes: native, name: name)],
-      options: CheckOptions(reading: ReadingOptions(format: .native)))
+    var options = CheckOptions(reading: ReadingOptions(format: .native))
+    options.allowed = symbols.run.allowedNames
+    return try TraceChecker.check(sources: [ByteSource(bytes: native, name: name)], options: options)
   }
 
   private var native: [UInt8] {

@@ -89,6 +89,7 @@ package struct Headline {
       case (true, false): "no violation of \(chosen)"
       case (true, true): "no proven violation of \(chosen)"
       }
+    if !report.allowed.isEmpty, context.unfinishedCount == 0 { return "\(claim) apart from what is allowed" }
     if context.unfinishedCount > 0 { return "\(claim) in the part that was read" }
     return report.serversInParts.isEmpty ? claim : "\(claim) where the order is known"
   }

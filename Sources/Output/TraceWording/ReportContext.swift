@@ -94,6 +94,15 @@ public struct ReportContext {
     return Diagnosis(report, assumedStarts: assumedStarts)
   }
 
+  /// Whether the command fails unless everything is decided.
+  package var isStrict = false
+
+  /// The options with which another command accepts the same departures.
+  package var allowingOptions: [String] {
+    let names = symbols.run.allowedNames.filter { name in !WarningKind.all.contains { $0.name == name } }
+    return names.isEmpty ? [] : ["--allow", names.sorted().joined(separator: ",")]
+  }
+
   /// The phases of the cluster that some statistics are about; nil for a test.
   package func course(of statistics: StatisticsReport) -> ClusterCourse? {
     symbols.run.kind == .test ? nil : ClusterCourse(statistics, symbols)

@@ -22,12 +22,7 @@ struct FailureOptions: ParsableArguments {
     completion: .names(levels + states.map(\.name) + names + causes, inLists: true))
   var failOn: [String] = []
 
-  @Option(
-    help: ArgumentHelp(
-      "Do not fail on the warning or deviation with this name; it is still reported. May be repeated.",
-      valueName: "name"),
-    completion: .names(names, inLists: true))
-  var allow: [String] = []
+  @OptionGroup var allowance: AllowanceOptions
 
   @Flag(help: "Exit with status 2 when any property was not observable, or the replay was inconclusive.")
   var strict = false
@@ -37,23 +32,15 @@ struct FailureOptions: ParsableArguments {
   private static var causes: [String] { CauseTable.builtIn.causes.filter(\.isProblem).map(\.name) }
 
   func validate() throws {
-    guard !failOn.isEmpty || !allow.isEmpty else { return }
-    for (option, values, known) in [
-      ("--fail-on", failOn, Self.levels + Self.states.map(\.name) + Self.names + Self.causes),
-      ("--allow", allow, Self.names),
-    ] {
-      for value in Self.split(values) where !known.contains(where: { $0.lowercased() == value.lowercased() })
-      {
-        let levels =
-          option == "--allow" ? "" : "violation, step, warning, degraded, outage, the name of a cause, "
-        throw ValidationError(
-          "The value '\(value)' is invalid for \(option). Give \(levels)the name of a deviation, or one of these warnings: "
-            + WarningKind.all.map(\.name).joined(separator: ", ") + ".")
-      }
-    }
+    guard !failOn.isEmpty else { return }
+    let known = (Self.levels + Self.states.map(\.name) + Self.names + Self.causes).map { $0.lowercased() }
+    guard let value = Self.split(failOn).first(where: { !known.contains($0.lowercased()) }) else { return }
+    throw ValidationError(
+      "The value '\(value)' is invalid for --fail-on. Give violation, step, warning, degraded, outage, the name of a cause, the name of a deviation, or one of these warnings: "
+        + WarningKind.all.map(\.name).joined(separator: ", ") + ".")
   }
 
-  private static func split(_ values: [String]) -> [String] {
+  static func split(_ values: [String]) -> [String] {
     values.flatMap { $0.split(separator: ",", omittingEmptySubsequences: false).map(String.init) }
   }
 
@@ -64,17 +51,20 @@ struct FailureOptions: ParsableArguments {
   }
 
   var failingWarnings: Set<String> {
-    let (chosen, allowed) = (
-      Self.split(failOn).map { $0.lowercased() }, Self.split(allow).map { $0.lowercased() }
-    )
+    let allowed = allowance.names
+    return selectedWarnings.subtracting(allowed).subtracting(allowed.map(ReportContext.failureName(ofStep:)))
+  }
+
+  /// What `--fail-on` selects, before `--allow` exempts some of it.
+  var selectedWarnings: Set<String> {
+    let chosen = Self.split(failOn).map { $0.lowercased() }
     let level = chosen.last { Self.levels.contains($0) && $0 != "step" }
-    func isAllowed(_ name: String) -> Bool { allowed.contains(name.lowercased()) }
     let causes = chosen.isEmpty ? [] : Self.causes.filter { chosen.contains($0.lowercased()) }
     let named = Self.names.filter { level == "warning" || chosen.contains($0.lowercased()) }
     let (deviations, steps) =
       chosen.contains("step") ? (ReplayRule.all.map(\.name), WarningKind.all.map(\.name)) : ([], [])
     return Set(
-      causes.map(ReportContext.failureName(ofCause:)) + (named + deviations).filter { !isAllowed($0) }
-        + steps.filter { !isAllowed($0) }.map(ReportContext.failureName(ofStep:)))
+      causes.map(ReportContext.failureName(ofCause:)) + named + deviations
+        + steps.map(ReportContext.failureName(ofStep:)))
   }
 }

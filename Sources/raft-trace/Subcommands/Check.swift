@@ -122,12 +122,14 @@ struct Check: Subcommand {
     var options = try CheckOptions(reading: input.reading(), layers: judgement.layers)
     options.propertyKinds = try judgement.properties
     options.statistics = statistics
+    options.allowed = failure.allowance.names
     return options
   }
 
   func context(of result: CheckResult) -> ReportContext {
     var context = ReportContext(result)
     context.readingOptions = input.readingOptions
+    context.isStrict = failure.strict
     if !mode.each, !Redaction.isActive { context.arguments = input.files }
     (context.failingWarnings, context.failingState) = (failure.failingWarnings, failure.failingState)
     if failure.failingState != nil || mode.follow {
@@ -137,6 +139,7 @@ struct Check: Subcommand {
   }
 
   func run() throws {
+    failure.allowance.warnOfIdleNames(failing: failure.selectedWarnings)
     if mode.each { return try CheckOfEach(command: self).run() }
     if mode.follow {
       var following = try FollowingCheck(self)
@@ -146,7 +149,8 @@ struct Check: Subcommand {
     // The Markdown report has a diagram, which needs a second pass once the violation is known.
     let rereadable = output == .markdown ? try RereadableFiles(files.files.paths) : nil
     let result = try files.check(
-      rereadable, layers: judgement.layers, properties: judgement.properties, statistics: statistics)
+      rereadable, layers: judgement.layers, properties: judgement.properties, statistics: statistics,
+      allowed: failure.allowance.names)
     try window.requireApplied(by: result.diagnosis.statistics)
     let report = result.report
     let context = context(of: result)

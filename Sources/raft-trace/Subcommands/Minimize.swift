@@ -74,6 +74,8 @@ struct Minimize: Subcommand {
 
   @OptionGroup var colour: ColourOptions
 
+  @OptionGroup var allowance: AllowanceOptions
+
   @OptionGroup var overwrite: OverwriteOptions
 
   func validate() throws {
@@ -102,12 +104,14 @@ struct Minimize: Subcommand {
   }
 
   func run() throws {
+    allowance.warnOfIdleNames()
     if let path = specification.spec { return try shorten(specification: path) }
     let input = try input.resolved(output: overwrite.output(counterexample))
     // Reject protected output paths before the search starts.
     for path in possibleOutputs(of: input) { try input.protected.requireUnprotected(path) }
     let files = writesLogs ? try RereadableFiles(input.files.paths) : nil
     let symbols = TraceSymbols()
+    symbols.run.allowedNames = allowance.names
     let (trace, whole, source) = try read(input, files, symbols)
     let wanted = try target(
       in: whole, preferring: Counterexample(trace, report: whole, symbols: symbols)?.target,

@@ -32,7 +32,7 @@ extension Render {
     for paths in each ? self.input.files.map({ [$0] }) : [self.input.files] {
       let trace = each ? try CommandInput(paths, options: input.options, mappings: []) : input
       let files = try RereadableFiles(trace.files.paths)
-      let result = try trace.check(files, statistics: filter.window.statistics)
+      let result = try trace.check(files, statistics: filter.window.statistics, allowed: allowance.names)
       let selector = StorySelector(
         for: .stateGraph, of: result, filter: try filter.resolved(result), extent: extent)
       let selection = try trace.select(selector, files, result.symbols)

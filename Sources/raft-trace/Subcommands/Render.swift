@@ -69,6 +69,8 @@ struct Render: Subcommand {
 
   @OptionGroup(title: "State graph") var layout: LayoutOptions
 
+  @OptionGroup var allowance: AllowanceOptions
+
   @OptionGroup var overwrite: OverwriteOptions
 
   func validate() throws {
@@ -98,17 +100,19 @@ struct Render: Subcommand {
   }
 
   func run() throws {
+    allowance.warnOfIdleNames()
     let format = try format
     let input = try input.resolved(output: overwrite.output(output), marks: picture.marks)
     if format == .html {
-      let wasReadToEnd = try input.writeViewer(to: output, limit: max, filter: filter, notes: picture)
+      let wasReadToEnd = try input.writeViewer(
+        to: output, limit: max, filter: filter, notes: picture, allowed: allowance.names)
       if !wasReadToEnd { throw ExitStatus.malformedInput.code }
       return
     }
     if isFolded { return try drawFolded(input, as: format) }
     let marks = try picture.readMarks()
     let files = try RereadableFiles(input.files.paths)
-    let result = try input.check(files, statistics: filter.window.statistics)
+    let result = try input.check(files, statistics: filter.window.statistics, allowed: allowance.names)
     guard result.hasSteps else { throw Console.fail("the trace has no events to draw", .undecided) }
 
     let notes = try picture.notes(marks, in: result)

@@ -50,6 +50,8 @@ struct View: Subcommand {
 
   @OptionGroup(title: "Filters") var filter: FilterOptions
 
+  @OptionGroup var allowance: AllowanceOptions
+
   @OptionGroup var overwrite: OverwriteOptions
 
   private static let defaultOutput = "raft-trace.html"
@@ -78,10 +80,11 @@ struct View: Subcommand {
   }
 
   func run() throws {
+    allowance.warnOfIdleNames()
     if output == Self.defaultOutput, !overwrite.force { try Self.requireReplaceableDefault() }
     let input = try input.resolved(output: overwrite.output(output), marks: picture.marks)
     let wasReadToEnd = try input.writeViewer(
-      to: output, limit: max, lineLimit: maxLines, filter: filter, notes: picture)
+      to: output, limit: max, lineLimit: maxLines, filter: filter, notes: picture, allowed: allowance.names)
     if !noOpen, output != "-", Platform.status(of: output)?.kind == .regular {
       if let problem = Browser.open(file: output) { Console.say("Open the file in a browser; \(problem).") }
     }

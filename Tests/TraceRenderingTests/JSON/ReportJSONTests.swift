@@ -26,6 +26,9 @@ struct ReportJSONTests {
           "layers": [
             "facts"
           ],
+          "damage": [
+            "twoLeaders"
+          ],
           "properties": [
             {
               "name": "ElectionSafety",

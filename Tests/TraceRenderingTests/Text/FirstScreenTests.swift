@@ -30,6 +30,7 @@ struct FirstScreenTests {
 
         Cause: n2 voted for n3, although it had already voted for n1 in term 1.
         Rule: A server casts at most one vote per term (Raft §5.2, Figure 2).
+        Damage: A term has two leaders.
         Also violated: ElectionSafety, OneVotePerTerm
 
         Read 18,204 events.

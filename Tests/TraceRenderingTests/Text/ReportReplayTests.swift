@@ -40,6 +40,7 @@ struct ReportReplayTests {
           all.ndjson:34  n3 becomes leader in term 1, in which n1 was leader too.
 
         Cause: n2 voted for n3, although it had already voted for n1 in term 1.
+        Damage: A term has two leaders.
 
         Read 40 lines from 1 file
           all.ndjson  raft-trace  40 lines  40 events

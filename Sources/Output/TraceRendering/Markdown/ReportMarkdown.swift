@@ -68,6 +68,7 @@ public struct ReportMarkdown {
     blocks += paragraphs(story.remarks)
     blocks += story.cause.map { labelled($0.label, $0.text) }.asList
     blocks += story.rule.map { labelled("Rule:", $0) }.asList + paragraphs(story.advice.asList)
+    blocks += story.damage.map { labelled("Damage:", $0) }.asList
     guard !story.alsoViolated.isEmpty else { return blocks }
     return blocks + [labelled("Also violated:", story.alsoViolated.joined(separator: ", "))]
   }

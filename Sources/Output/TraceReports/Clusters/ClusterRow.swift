@@ -32,6 +32,10 @@ package struct ClusterRow: Sendable {
   /// The line of JSON, if it was asked for.
   package private(set) var json = ""
 
+  /// The rules that the run breaks, and those from which it departs with `--allow`.
+  private(set) var brokenRules: [String] = []
+  private(set) var allowedRules: [String] = []
+  private(set) var showsDamage = false
   private(set) var isModel = false
   /// Nil unless the report is about the state of a cluster.
   package private(set) var state: Phase.State?
@@ -73,6 +77,12 @@ package struct ClusterRow: Sendable {
       (word, state) = (headline.spans[0], headline.state)
     }
     isModel = result.symbols.run.kind == .model
+    if standing == .violates {
+      let steps = (result.report.conformance?.refutations ?? []).flatMap(\.nearMisses).map(\.rule.name)
+      brokenRules = (finding.asList + steps).uniqued
+      showsDamage = !result.report.damage.isEmpty
+    }
+    allowedRules = result.report.allowed.map(\.name)
     guard withJSON else { return }
     json = line(
       errors: result.readErrors, notes: result.omissions.map(\.description),
@@ -123,6 +133,10 @@ package struct ClusterRow: Sendable {
       parts.append("See the deviation at \(place): \(words.sentence(line)).")
     }
     parts += omissions(of: result, context).asList
+    if result.verdict != .violates {
+      let input = InputAccount(result.report, context: context)
+      parts += input.unusedEvidence.map(input.sentence)
+    }
     parts += headline.cluster?.remarks ?? []
     if headline.cluster?.needsMore == false, let past = headline.cluster?.earlier(atMost: 1).first {
       parts.append("Earlier: \(past.sentence)")

@@ -50,6 +50,7 @@ package struct ClusterTable {
     }
     if rows.count > options.heightMaximum / 2 { writeFindingCounts(to: &page) }
     page.blank()
+    RuleSummary(rows: rows, folder: folder, isDetailed: options.isDetailed).write(to: &page)
     write(rows.prefix(rowCount), linesPerRow: linesPerRow, to: &page)
     if rowCount < rows.count {
       page.paragraph("and \(Numerals.grouped(rows.count - rowCount)) more (--details lists all)", indent: 2)

@@ -62,12 +62,32 @@ public struct ReportJSON {
     writeIdentities(to: &writer)
     writer.member("groups", report.groups)
     writer.member("layers", report.layers.map(\.rawValue))
+    writeExceptions(to: &writer)
     writeRivals(to: &writer)
     writePossibleLosses(to: &writer)
     writeTermRegressions(to: &writer)
     writeSecondVotes(to: &writer)
     if case let remarks = ReadingRemark.all(report, context, sentences), !remarks.isEmpty {
       writer.objects("readingRemarks", remarks) { $1.write(to: &$0, context.symbols) }
+    }
+  }
+
+  /// Writes the damage, and what the verdict leaves out.
+  private func writeExceptions(to writer: inout JSONWriter) {
+    if report.verdict == .violates { writer.member("damage", report.damage.map(\.rawValue)) }
+    if !report.allowed.isEmpty {
+      writer.objects("allowed", report.allowed) { writer, departure in
+        writer.member("name", departure.name)
+        writer.member("count", departure.count)
+        writer.evidence([departure.first], context.symbols)
+      }
+    }
+    let input = InputAccount(report, context: context)
+    guard !input.unusedEvidence.isEmpty else { return }
+    writer.objects("unusedEvidence", input.unusedEvidence) { writer, unused in
+      writer.member("reason", unused.reason.rawValue)
+      writer.member("says", input.sentence(unused))
+      writer.evidence([unused.position], context.symbols)
     }
   }
 

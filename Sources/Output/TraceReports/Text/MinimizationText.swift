@@ -46,7 +46,7 @@ public struct MinimizationText {
     page.flow([TextSpan("Size:", .heading)] + TextSpan.list(sizes), hanging: 2)
     if account == nil || summary.isVerified || summary.ending != .finished { writeProof(to: &page) }
     if let hint = summary.original?.behavior.specificationHint { page.labelled("Hint:", hint) }
-    page.next(commands: Self.next(for: file))
+    page.next(commands: Self.next(for: file, options: summary.context.allowingOptions))
   }
 
   private func method(for behavior: CheckedBehavior) -> String {
@@ -215,19 +215,21 @@ public struct MinimizationText {
       return others.isEmpty ? [] : [section { $0.labelled("Also violated:", others.joined(separator: ", ")) }]
     }
     story.alsoViolated = others
+    // The shorter run may end before the damage.
+    story.damage = nil
     let screen = StoryScreen(frame)
     return [frame.heading, screen.steps(of: story, .standard), screen.conclusion(of: story, .standard)]
   }
 
-  static func next(for file: String?) -> [[String]] {
+  static func next(for file: String?, options: [String] = []) -> [[String]] {
     guard let file else { return [] }
     let name = file.split(separator: "/").last.map(String.init) ?? file
     let stem =
       [".ndjson", ".out"].first(where: name.hasSuffix).map { String(name.dropLast($0.count)) } ?? name
     let picture = (stem.hasPrefix("-") ? "./" : "") + stem + ".svg"
     return [
-      ["raft-trace", "check", file],
-      ["raft-trace", "render", "-o", ShellCommand.quote(picture), file],
+      ["raft-trace", "check"] + options + [file],
+      ["raft-trace", "render", "-o", ShellCommand.quote(picture)] + options + [file],
     ]
   }
 }

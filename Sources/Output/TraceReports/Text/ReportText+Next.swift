@@ -40,11 +40,13 @@ extension ReportText {
   /// A command on the same input; none if the input includes standard input, which cannot be read again.
   func onInput(_ words: [String]) -> [ShellCommand] {
     let files = context.inputs.map(\.file)
+    let judges = ["check", "view", "render", "minimize"].contains(words.first)
     return files.contains(where: InputPath.isFromStandardInput)
       ? []
       : [
         ShellCommand(
-          ["raft-trace"] + words, options: context.readingOptions, files: context.arguments ?? files)
+          ["raft-trace"] + words, options: context.readingOptions + (judges ? context.allowingOptions : []),
+          files: context.arguments ?? files)
       ]
   }
 

@@ -32,16 +32,17 @@ struct ShellCommand {
 
   /// As many files as fit on one line; `…` stands for the others.
   private func abridged(_ arguments: [String], width: Int) -> String {
-    var text = words.joined(separator: " ")
-    for argument in arguments {
+    var text = words.first ?? ""
+    for argument in Array(words.dropFirst()) + arguments {
       guard text.count + 1 + argument.count + 2 <= width else { break }
       text += " " + argument
     }
     return text + " …"
   }
 
-  private func continued(_ arguments: [String], width: Int) -> [String] {
-    var lines = [words.joined(separator: " ")]
+  private func continued(_ files: [String], width: Int) -> [String] {
+    var lines = Array(words.prefix(1))
+    let arguments = Array(words.dropFirst()) + files
     for (i, argument) in arguments.enumerated() {
       let end = i == arguments.count - 1 ? "" : Self.continuation
       if lines[lines.count - 1].count + 1 + argument.count + end.count <= width {

@@ -4,7 +4,7 @@ import TraceFormat
 /// What was guessed, skipped or left unread.
 extension InputAccount {
   /// The remarks that qualify the verdict.
-  package var qualifications: [String] { [guessRemark, unreadSteps].compactMap { $0 } }
+  package var qualifications: [String] { [guessRemark, unreadSteps].compactMap { $0 } + exceptions }
 
   /// What the verdict does not cover; if there are too many sentences, the last one counts the rest.
   package func caveats(atMost limit: Int = .max) -> [String] {

@@ -46,7 +46,7 @@ package struct InputAccount {
     .map { "\($0) Safety was checked on the whole trace." }
   }
 
-  /// Names what makes the command fail under `--fail-on`.
+  /// Names what makes the command fail under `--fail-on` or `--strict`.
   package var failure: String? {
     let warnings =
       diagnosis.warnings.filter { context.fails(on: $0) }.map(\.kind.name)
@@ -54,7 +54,7 @@ package struct InputAccount {
     let causes = diagnosis.incidents.filter { context.fails(on: $0) }.compactMap(\.cause?.name)
     let states = context.fails(on: course?.phase.state) ? ["the state \((course?.phase.state).word)"] : []
     let names = (states + warnings + causes).uniqued
-    guard !names.isEmpty, report.verdict != .violates else { return nil }
+    guard !names.isEmpty, report.verdict != .violates else { return strictFailure }
     return "The check fails because --fail-on matches \(Numerals.list(names, "and"))."
   }
 

@@ -309,6 +309,8 @@ extension BrokenRule {
       "\(n) proposed a new configuration when it had committed no entry of term \(term)."
     case (.configurationIsLatest, .configuration(let latest)?, .configuration(let used)?, _):
       "\(n) used a configuration of \(sentences.phrase(used)), but the latest one in its log had \(sentences.phrase(latest))."
+    case (.configurationIsLatest, nil, .configuration(let used)?, _):
+      "\(n) kept a configuration of \(sentences.phrase(used)), although its log no longer had that entry."
     case (.removedLeaderStepsDown, _, .role?, _):
       "\(n) committed its own removal, but remained leader\(inTerm)."
     case (.transferTargetIsCaughtUp, .index(let last)?, .index(let match)?, _):

@@ -50,7 +50,10 @@ extension RunStory {
       opening += fault.asList + DeviationSentences.summary(of: report).map { "The trace has \($0)." }.asList
       describe(deviation)
     } else if failed.isEmpty {
-      if report.verdict == .conforms { opening.append("The check found no wrong step.") }
+      if report.verdict == .conforms {
+        opening.append(
+          report.allowed.isEmpty ? "The check found no wrong step." : "The check found no other wrong step.")
+      }
       // The table below the headline shows a single leader at a glance.
       if opening.isEmpty || groups.flatMap(\.history.leaderships).count > 1 {
         opening += Self.leaders(of: groups, words).asList

@@ -25,6 +25,8 @@ extension RunStory {
       (grave.map { $0.sentence(words) } + DeviationSentences.all(in: report, sentences).map(\.brief)).uniqued
     switch story.cause {
     case .lostState, .restarts: cause = words.cause(of: story)
+    case .unknown where !report.allowed.isEmpty:
+      remarks = ["An allowed departure may have caused this. Check again without --allow."]
     case .unknown: remarks = ["The trace proves the violation but does not show its cause."]
     case .wrongStep:
       let parts =

@@ -23,6 +23,8 @@ package struct RunStory {
   /// Nil if the trace does not show it, or if the headline says all.
   package internal(set) var cause: StatisticsSentences.CauseWords?
   package internal(set) var rule: String?
+  /// Whether the run shows damage, and if not, how to accept the departure; nil for a cluster.
+  package var damage: String?
   /// Where an implementer should look.
   package internal(set) var advice: String?
   /// Sentences that qualify the steps.
@@ -52,6 +54,7 @@ package struct RunStory {
     }
     if let story = diagnosis.story {
       describe(story, in: report, warnings: diagnosis.warnings, words)
+      if context.symbols.run.kind != .cluster, !context.isFromLogs { damage = Self.damage(in: report, story) }
     } else if !failed.isEmpty || Self.isTest(report, diagnosis, context) {
       describeTest(report, diagnosis, failed: failed, words)
     }

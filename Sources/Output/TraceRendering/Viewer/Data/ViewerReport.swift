@@ -106,7 +106,8 @@ struct ViewerReport {
     let conclusion: [[Item]] = [
       text(story.cause?.label ?? "", story.cause?.text),
       text("", (story.remarks + story.testerFaults.asList).joined(separator: " ")),
-      text("Values:", values), text("Rule:", story.rule), text("Hint:", story.advice),
+      text("Values:", values), text("Rule:", story.rule), text("Damage:", story.damage),
+      text("Hint:", story.advice),
       text("Also violated:", story.alsoViolated.joined(separator: ", ")),
       text("Also seen:", story.alsoSeen.joined(separator: " ")),
     ]

@@ -85,7 +85,9 @@ struct BehaviorScreen {
     let verdict = section { page in
       page.flow(Headline(whole.report, context: whole.context).spans, hanging: 4)
       let input = InputAccount(whole.report, context: whole.context, nameWidth: page.width / 2)
-      for remark in input.indecision.asList + input.caveats(atMost: limits.remarks) {
+      for remark in input.indecision.asList + input.strictFailure.asList + input.exceptions
+        + input.caveats(atMost: limits.remarks)
+      {
         page.paragraph(remark, .undecided, indent: 2, hanging: 4)
       }
     }

@@ -25,7 +25,10 @@ struct StoryScreen {
       ReportedViolation.leading(in: frame.report, frame.diagnosis)?.witnesses.map(\.position) ?? [])
     let addsLines = !proof.isSuperset(of: story.steps.compactMap(\.line))
     return (addsLines ? [steps(of: story, .unlimited)] : []) + [
-      frame.section { writeCause(of: story, to: &$0) }
+      frame.section { page in
+        writeCause(of: story, to: &page)
+        if let damage = story.damage { page.labelled("Damage:", damage) }
+      }
     ]
   }
 
@@ -65,6 +68,7 @@ struct StoryScreen {
     frame.section { page in
       writeCause(of: story, to: &page)
       if let rule = story.rule { page.labelled("Rule:", rule) }
+      if let damage = story.damage { page.labelled("Damage:", damage) }
       if let advice = story.advice { page.labelled("Hint:", advice) }
       if !story.alsoViolated.isEmpty {
         page.flow(

@@ -1,0 +1,33 @@
+import RaftTraceChecker
+import TraceFormat
+
+extension RunStory {
+  /// Nil if the headline states the only damage, or if damage was not looked for.
+  static func damage(in report: CheckReport, _ story: ViolationStory) -> String? {
+    let shown = report.damage
+    let name: String?
+    switch story.subject {
+    case .violation(let violation):
+      if shown.count == 1, Damage(violation.kind) != nil { return nil }
+      name = violation.kind.name
+    case .refutation(let refutation):
+      name =
+        refutation.nearMisses.isEmpty ? nil : refutation.nearMisses.map(\.rule.name).joined(separator: ",")
+    }
+    guard shown.isEmpty else { return shown.map(\.sentence).joined(separator: " ") }
+    guard !report.isRestricted, !report.properties.isEmpty else { return nil }
+    return "None is shown." + (name.map { " If intended, use --allow \($0)." } ?? "")
+  }
+}
+
+extension Damage {
+  fileprivate var sentence: String {
+    switch self {
+    case .twoLeaders: "A term has two leaders."
+    case .differentEntries: "Conflicting entries are committed."
+    case .differentStates: "State machines differ."
+    case .lostEntry: "A committed entry is missing from a log."
+    case .wrongResult: "A client got a wrong result."
+    }
+  }
+}
