@@ -18,9 +18,10 @@ type Process struct {
 	// The recorder's lock guards the rest.
 	isStopped bool
 	lastRPC   uint64
-	// version counts the sent messages, the applied entries and the states, which a state that is being read must not be older than.
+	// version counts the sent messages, applied entries, configurations and states, which a state that is being read must not be older than.
 	version   uint64
 	lastState map[string]interface{}
+	lastUse   event
 }
 
 // State is a server's state at one moment.
@@ -80,22 +81,19 @@ func (s State) fields() map[string]interface{} {
 	return fields
 }
 
-type configuration struct {
-	Voters []string `json:"voters"`
-}
-
 type event struct {
-	Event   string                 `json:"event"`
-	Server  string                 `json:"server"`
-	Index   uint64                 `json:"index,omitempty"`
-	Term    uint64                 `json:"term,omitempty"`
-	Payload string                 `json:"payload,omitempty"`
-	Message map[string]interface{} `json:"message,omitempty"`
-	After   map[string]interface{} `json:"after,omitempty"`
-	RPC     uint64                 `json:"rpc,omitempty"`
-	Caller  string                 `json:"caller,omitempty"`
-	Process string                 `json:"process"`
-	Time    string                 `json:"time"`
+	Event         string                 `json:"event"`
+	Server        string                 `json:"server"`
+	Index         uint64                 `json:"index,omitempty"`
+	Term          uint64                 `json:"term,omitempty"`
+	Payload       string                 `json:"payload,omitempty"`
+	Configuration *Configuration         `json:"configuration,omitempty"`
+	Message       map[string]interface{} `json:"message,omitempty"`
+	After         map[string]interface{} `json:"after,omitempty"`
+	RPC           uint64                 `json:"rpc,omitempty"`
+	Caller        string                 `json:"caller,omitempty"`
+	Process       string                 `json:"process"`
+	Time          string                 `json:"time"`
 }
 
 // Exchange ties a request to its response in the lines of one process.

@@ -30,6 +30,8 @@ type Recorder struct {
 	processes int
 	latest    map[string]*Process
 	isPartial bool
+	// configurationUse is empty for the default.
+	configurationUse string
 
 	unrecorded   map[string]bool
 	downLinks    map[[2]string]bool
@@ -37,9 +39,10 @@ type Recorder struct {
 }
 
 type dialect struct {
-	Coverage      string `json:"coverage"`
-	IsOrdered     bool   `json:"isOrdered"`
-	ShowsMessages bool   `json:"showsMessages"`
+	Coverage         string `json:"coverage"`
+	IsOrdered        bool   `json:"isOrdered"`
+	ShowsMessages    bool   `json:"showsMessages"`
+	ConfigurationUse string `json:"configurationUse,omitempty"`
 }
 
 // New begins a trace. Each line is one call of out.Write, so a test that exits abruptly leaves a readable trace.
@@ -50,7 +53,7 @@ func New(out io.Writer) *Recorder {
 		Version  int     `json:"version"`
 		Dialect  dialect `json:"dialect"`
 		Producer string  `json:"producer"`
-	}{"raft-trace", 4, dialect{"whole", true, true}, "rafttrace (Go)"})
+	}{"raft-trace", 4, r.dialect(), "rafttrace (Go)"})
 	return r
 }
 
@@ -70,7 +73,7 @@ func (r *Recorder) Close() error {
 	return r.err
 }
 
-// MarkPartial declares that messages are missing from here on, or that the membership changes.
+// MarkPartial declares that messages are missing from here on, or that the membership changes without being recorded.
 // No violation then rests on the absence of a message.
 // It returns whether this is the first such call.
 func (r *Recorder) MarkPartial() bool {
@@ -80,16 +83,36 @@ func (r *Recorder) MarkPartial() bool {
 		return false
 	}
 	r.isPartial = true
+	r.writeDialect()
+	return true
+}
+
+func (r *Recorder) dialect() dialect {
+	if r.isPartial {
+		return dialect{Coverage: "partial", ConfigurationUse: r.configurationUse}
+	}
+	return dialect{"whole", true, true, r.configurationUse}
+}
+
+func (r *Recorder) writeDialect() {
 	r.write(struct {
 		Directive string  `json:"directive"`
 		Dialect   dialect `json:"dialect"`
-	}{"source", dialect{Coverage: "partial"}})
-	return true
+	}{"source", r.dialect()})
 }
 
 // Start records that a process of a server starts or restarts. It stops the server's previous process.
 // voters are all voting members of the cluster; without them, quorums are not checked.
 func (r *Recorder) Start(server string, voters []string) *Process {
+	return r.start(server, &Configuration{Voters: voters})
+}
+
+// StartWithConfiguration is Start with the configuration that the server has recovered, which is empty if it waits to be added.
+func (r *Recorder) StartWithConfiguration(server string, recovered Configuration) *Process {
+	return r.start(server, recovered.sorted())
+}
+
+func (r *Recorder) start(server string, recovered *Configuration) *Process {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.processes++
@@ -99,8 +122,8 @@ func (r *Recorder) Start(server string, voters []string) *Process {
 	}
 	r.latest[server] = p
 	start := event{Event: "start"}
-	if len(voters) > 0 {
-		start.After = map[string]interface{}{"configuration": configuration{voters}}
+	if len(recovered.Voters) > 0 {
+		start.After = map[string]interface{}{"configuration": recovered}
 	}
 	p.write(start)
 	return p

@@ -19,6 +19,7 @@ type etcdNode struct {
 	storage *raft.MemoryStorage
 	trace   *etcd.Node
 	applied uint64
+	members *raftpb.ConfState
 }
 
 // etcdCluster runs nodes on one goroutine, so that a seed determines the whole run.
@@ -27,27 +28,18 @@ type etcdCluster struct {
 	random   *rand.Rand
 	recorder *rafttrace.Recorder
 	preVote  bool
-	voters   []uint64
-	nodes    map[uint64]*etcdNode
-	isCutOff map[uint64]bool
-	network  []raftpb.Message
+	hooks    hooks
+	// voters are the first members, and ids all nodes.
+	voters, ids []uint64
+	nodes       map[uint64]*etcdNode
+	isCutOff    map[uint64]bool
+	network     []raftpb.Message
 }
 
 func TestEtcd(t *testing.T) {
 	for seed := 0; seed < seedCount(24); seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			c := &etcdCluster{
-				t: t, random: rand.New(rand.NewSource(int64(seed))), recorder: rafttrace.ForTest(t), preVote: seed%4 == 3,
-				voters: []uint64{1, 2, 3, 4, 5}[:3+seed%3/2*2], nodes: map[uint64]*etcdNode{}, isCutOff: map[uint64]bool{},
-			}
-			for _, id := range c.voters {
-				storage := raft.NewMemoryStorage()
-				c.check(storage.ApplySnapshot(raftpb.Snapshot{
-					Metadata: raftpb.SnapshotMetadata{Index: 1, Term: 1, ConfState: raftpb.ConfState{Voters: c.voters}},
-				}))
-				c.check(storage.SetHardState(raftpb.HardState{Term: 1, Commit: 1}))
-				c.start(id, storage)
-			}
+			c := newEtcdCluster(t, seed, []uint64{1, 2, 3, 4, 5}[:3+seed%3/2*2], noHooks)
 			// A planted bug may trip one of the library's assertions, after the trace has shown it.
 			defer func() {
 				if reason := recover(); reason != nil {
@@ -61,6 +53,22 @@ func TestEtcd(t *testing.T) {
 	}
 }
 
+func newEtcdCluster(t *testing.T, seed int, voters []uint64, hooks hooks) *etcdCluster {
+	c := &etcdCluster{
+		t: t, random: rand.New(rand.NewSource(int64(seed))), recorder: rafttrace.ForTest(t), preVote: seed%4 == 3,
+		hooks: hooks, voters: voters, ids: voters, nodes: map[uint64]*etcdNode{}, isCutOff: map[uint64]bool{},
+	}
+	for _, id := range voters {
+		storage := raft.NewMemoryStorage()
+		c.check(storage.ApplySnapshot(raftpb.Snapshot{
+			Metadata: raftpb.SnapshotMetadata{Index: 1, Term: 1, ConfState: raftpb.ConfState{Voters: voters}},
+		}))
+		c.check(storage.SetHardState(raftpb.HardState{Term: 1, Commit: 1}))
+		c.start(id, storage)
+	}
+	return c
+}
+
 func (c *etcdCluster) start(id uint64, storage *raft.MemoryStorage) {
 	snapshot, err := storage.Snapshot()
 	c.check(err)
@@ -71,11 +79,23 @@ func (c *etcdCluster) start(id uint64, storage *raft.MemoryStorage) {
 		Logger: &raft.DefaultLogger{Logger: log.New(ioutil.Discard, "", 0)},
 	})
 	c.check(err)
-	c.nodes[id] = &etcdNode{raw, storage, etcd.Start(c.recorder, id, c.voters), snapshot.Metadata.Index}
+	node := &etcdNode{raw: raw, storage: storage, applied: snapshot.Metadata.Index, members: &snapshot.Metadata.ConfState}
+	if c.hooks == noHooks {
+		node.trace = etcd.Start(c.recorder, id, c.voters)
+	} else {
+		node.trace = etcd.StartWithConfState(c.recorder, id, snapshot.Metadata.ConfState)
+	}
+	c.nodes[id] = node
+}
+
+func (c *etcdCluster) compact(node *etcdNode) {
+	if _, err := node.storage.CreateSnapshot(node.applied, node.members, nil); err == nil {
+		c.check(node.storage.Compact(node.applied))
+	}
 }
 
 func (c *etcdCluster) step(step int) {
-	id := c.voters[c.random.Intn(len(c.voters))]
+	id := c.ids[c.random.Intn(len(c.ids))]
 	node := c.nodes[id]
 	switch dice := c.random.Intn(1000); {
 	case dice < 20:
@@ -86,9 +106,7 @@ func (c *etcdCluster) step(step int) {
 	case dice < 40:
 		c.isCutOff = map[uint64]bool{id: c.random.Intn(3) > 0}
 	case dice < 45:
-		if _, err := node.storage.CreateSnapshot(node.applied, &raftpb.ConfState{Voters: c.voters}, nil); err == nil {
-			c.check(node.storage.Compact(node.applied))
-		}
+		c.compact(node)
 	case dice < 150:
 		_ = node.raw.Propose([]byte(fmt.Sprint("x", step)))
 	case dice < 300:
@@ -127,7 +145,7 @@ func (c *etcdCluster) handleReady(node *etcdNode) {
 		ready := node.raw.Ready()
 		if !raft.IsEmptySnap(ready.Snapshot) {
 			c.check(node.storage.ApplySnapshot(ready.Snapshot))
-			node.applied = ready.Snapshot.Metadata.Index
+			node.applied, node.members = ready.Snapshot.Metadata.Index, &ready.Snapshot.Metadata.ConfState
 		}
 		c.check(node.storage.Append(ready.Entries))
 		if !raft.IsEmptyHardState(ready.HardState) {
@@ -140,7 +158,7 @@ func (c *etcdCluster) handleReady(node *etcdNode) {
 			c.network = append(c.network, m)
 		}
 		for _, entry := range ready.CommittedEntries {
-			node.applied = entry.Index
+			c.apply(node, entry)
 		}
 		node.raw.Advance(ready)
 	}

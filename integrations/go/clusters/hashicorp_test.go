@@ -22,10 +22,15 @@ type hashicorpNode struct {
 }
 
 type hashicorpCluster struct {
-	t         *testing.T
-	recorder  *rafttrace.Recorder
-	addresses []raft.ServerAddress
-	nodes     []*hashicorpNode
+	t        *testing.T
+	recorder *rafttrace.Recorder
+	// voters are the first members, and addresses all nodes.
+	voters, addresses []raft.ServerAddress
+	nodes             []*hashicorpNode
+	hooks             hooks
+
+	// isSteered is whether only the test begins elections.
+	isSteered bool
 }
 
 func TestHashicorp(t *testing.T) {
@@ -34,7 +39,8 @@ func TestHashicorp(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			random := rand.New(rand.NewSource(int64(seed)))
-			c := newHashicorpCluster(t, 3+seed%2*2)
+			c := &hashicorpCluster{t: t, recorder: rafttrace.ForTest(t), hooks: []hooks{noHooks, allHooks}[seed/2%2]}
+			c.bootstrap(3 + seed%2*2)
 			for round := 0; round < 12; round++ {
 				leader := c.commit(round)
 				victim := []int{leader, random.Intn(len(c.nodes))}[random.Intn(2)]
@@ -55,14 +61,14 @@ func TestHashicorp(t *testing.T) {
 	}
 }
 
-func newHashicorpCluster(t *testing.T, size int) *hashicorpCluster {
-	c := &hashicorpCluster{t: t, recorder: rafttrace.ForTest(t)}
+func (c *hashicorpCluster) bootstrap(size int) {
 	var members raft.Configuration
 	for i := 0; i < size; i++ {
 		address := raft.ServerAddress(fmt.Sprint("n", i))
 		c.addresses = append(c.addresses, address)
 		members.Servers = append(members.Servers, raft.Server{ID: raft.ServerID(address), Address: address})
 	}
+	c.voters = c.addresses
 	for i, address := range c.addresses {
 		node := &hashicorpNode{store: raft.NewInmemStore(), snapshots: raft.NewInmemSnapshotStore()}
 		c.nodes = append(c.nodes, node)
@@ -71,7 +77,6 @@ func newHashicorpCluster(t *testing.T, size int) *hashicorpCluster {
 		c.start(i)
 	}
 	c.connectAllBut(-1)
-	return c
 }
 
 func (c *hashicorpCluster) config(i int) *raft.Config {
@@ -79,15 +84,32 @@ func (c *hashicorpCluster) config(i int) *raft.Config {
 	config.LocalID, config.LogOutput, config.TrailingLogs = raft.ServerID(c.addresses[i]), ioutil.Discard, 1
 	config.HeartbeatTimeout, config.ElectionTimeout = 100*time.Millisecond, 100*time.Millisecond
 	config.LeaderLeaseTimeout, config.CommitTimeout = 100*time.Millisecond, 20*time.Millisecond
+	if c.isSteered {
+		config.HeartbeatTimeout, config.ElectionTimeout, config.LeaderLeaseTimeout = time.Hour, time.Hour, time.Hour
+	}
 	return config
 }
 
 func (c *hashicorpCluster) start(i int) {
 	node := c.nodes[i]
 	_, node.transport = raft.NewInmemTransport(c.addresses[i])
-	traced := hashicorp.Wrap(c.recorder, node.transport, c.addresses)
+	var transport raft.Transport = node.transport
+	if c.isSteered {
+		_, node.transport = raft.NewInmemTransportWithTimeout(c.addresses[i], time.Hour)
+		transport = steeredTransport{node.transport}
+	}
+	var logs raft.LogStore = node.store
 	var err error
-	node.raft, err = raft.NewRaft(c.config(i), machine{}, node.store, node.store, node.snapshots, traced)
+	switch c.hooks {
+	case noHooks:
+		transport = hashicorp.Wrap(c.recorder, transport, c.voters)
+	case startHookOnly:
+		transport, _, err = hashicorp.WrapWithStores(c.recorder, transport, logs, node.snapshots)
+	case allHooks:
+		transport, logs, err = hashicorp.WrapWithStores(c.recorder, transport, logs, node.snapshots)
+	}
+	c.check(err)
+	node.raft, err = raft.NewRaft(c.config(i), machine{}, logs, node.store, node.snapshots, transport)
 	c.check(err)
 }
 

@@ -4,6 +4,8 @@
 //	trace.Ready(rd)    // for each Ready, after its state is stored and before its messages are sent
 //	trace.Step(m)      // for each message from the network, before node.Step
 //
+// If the membership changes, use StartWithConfState and AppliedConfChange.
+//
 // It reads raft.Ready and raftpb.Message by their field names, so it does not depend on a version or an import path.
 package etcd
 
@@ -21,15 +23,14 @@ type Node struct {
 	recorder   *rafttrace.Recorder
 	process    *rafttrace.Process
 	voterCount uint64
+	// membership is nil if changes are not recorded.
+	membership *membership
 }
 
 // Start records that a node starts or restarts. voters are the IDs of the cluster's voting members.
+// A change of membership makes the trace partial.
 func Start(recorder *rafttrace.Recorder, id uint64, voters []uint64) *Node {
-	var names []string
-	for _, voter := range voters {
-		names = append(names, name(voter))
-	}
-	return &Node{recorder, recorder.Start(name(id), names), uint64(len(voters))}
+	return &Node{recorder: recorder, process: recorder.Start(name(id), names(voters)), voterCount: uint64(len(voters))}
 }
 
 // Stop records that the node was stopped.
@@ -43,14 +44,16 @@ func (n *Node) Step(message interface{}) {
 	}
 }
 
-// Ready records the messages of a raft.Ready.
+// Ready records the messages and configurations of a raft.Ready. Call it before the committed entries are applied.
 func (n *Node) Ready(ready interface{}) {
 	messages := fields.Of(reflect.ValueOf(ready)).Get("messages")
 	if messages.Kind() != reflect.Slice {
 		panic(fmt.Sprintf("rafttrace/etcd: Ready got a %T instead of a raft.Ready", ready))
 	}
-	for i := 0; i < messages.Len(); i++ {
-		m := fields.Of(messages.Index(i))
+	if n.membership != nil {
+		n.membership.ready(fields.Of(reflect.ValueOf(ready)))
+	}
+	for _, m := range structs(messages) {
 		// With AsyncStorageWrites, responses are attached to the write that must precede them.
 		if responses := m.Get("responses"); responses.Kind() == reflect.Slice && responses.Len() > 0 {
 			n.recorder.MarkPartial()
@@ -96,10 +99,9 @@ func (n *Node) convert(m fields.Struct) rafttrace.Message {
 
 func (n *Node) entries(list reflect.Value) []rafttrace.Entry {
 	var entries []rafttrace.Entry
-	for i := 0; i < list.Len(); i++ {
-		entry := fields.Of(list.Index(i))
+	for _, entry := range structs(list) {
 		// StartNode writes the first members as entries of term 1, one for each.
-		if number(entry, "type") != 0 && (number(entry, "term") > 1 || number(entry, "index") > n.voterCount) {
+		if n.membership == nil && number(entry, "type") != entryNormal && (number(entry, "term") > 1 || number(entry, "index") > n.voterCount) {
 			n.recorder.MarkPartial()
 		}
 		entries = append(entries, rafttrace.Entry{
@@ -112,6 +114,14 @@ func (n *Node) entries(list reflect.Value) []rafttrace.Entry {
 func number(s fields.Struct, name string) uint64 {
 	value, _ := s.Int(name)
 	return uint64(value)
+}
+
+func names(ids []uint64) []string {
+	var list []string
+	for _, id := range ids {
+		list = append(list, name(id))
+	}
+	return list
 }
 
 // name spells an ID as etcd's logs do.

@@ -3,6 +3,8 @@
 //	traced := hashicorp.Wrap(rafttrace.ForTest(t), transport, voters)
 //	node, err := raft.NewRaft(config, fsm, logs, stable, snapshots, traced)
 //
+// If the membership changes, use WrapWithStores.
+//
 // Servers are named by their addresses. The wrapper does not offer pre-votes, so a library that has them turns them off.
 package hashicorp
 
@@ -23,16 +25,25 @@ type Transport struct {
 	requests chan raft.RPC
 	stopped  chan struct{}
 	stop     sync.Once
+	// membership is nil after Wrap.
+	membership *membership
+	// installing counts the snapshots whose outcome is not yet recorded.
+	installing sync.WaitGroup
 }
 
 // Wrap records that a node starts or restarts. voters are the addresses of the cluster's voting members.
+// A change of membership makes the trace partial.
 func Wrap(recorder *rafttrace.Recorder, inner raft.Transport, voters []raft.ServerAddress) *Transport {
 	var names []string
 	for _, voter := range voters {
 		names = append(names, string(voter))
 	}
+	return newTransport(recorder, recorder.Start(string(inner.LocalAddr()), names), inner, nil)
+}
+
+func newTransport(recorder *rafttrace.Recorder, process *rafttrace.Process, inner raft.Transport, m *membership) *Transport {
 	t := &Transport{
-		Transport: inner, recorder: recorder, process: recorder.Start(string(inner.LocalAddr()), names),
+		Transport: inner, recorder: recorder, process: process, membership: m,
 		requests: make(chan raft.RPC), stopped: make(chan struct{}),
 	}
 	go t.forward()
@@ -98,12 +109,19 @@ func (t *Transport) AppendEntriesPipeline(id raft.ServerID, target raft.ServerAd
 	return p, nil
 }
 
-func (t *Transport) call(target raft.ServerAddress, request, response interface{}, send func() error) error {
+func (t *Transport) send(target raft.ServerAddress, request interface{}, caller string) *rafttrace.Exchange {
+	if t.membership != nil {
+		t.membership.sending(request)
+	}
 	message, _ := t.convert(request)
-	exchange := t.process.Send(string(target), message, rafttrace.Caller(2))
+	return t.process.Send(string(target), message, caller)
+}
+
+func (t *Transport) call(target raft.ServerAddress, request, response interface{}, send func() error) error {
+	exchange := t.send(target, request, rafttrace.Caller(2))
 	err := send()
 	if err == nil {
-		message, _ = t.convert(response)
+		message, _ := t.convert(response)
 		exchange.Return(message)
 	}
 	return err
@@ -115,6 +133,8 @@ func (t *Transport) forward() {
 		case rpc := <-t.Transport.Consumer():
 			select {
 			case t.requests <- t.receive(rpc):
+				// The entries of the next request must not overtake a snapshot's configuration.
+				t.installing.Wait()
 			case <-t.stopped:
 				return
 			}
@@ -133,17 +153,30 @@ func (t *Transport) receive(rpc raft.RPC) raft.RPC {
 	exchange := t.process.Receive(string(t.DecodePeer(sender)), request, "")
 	responses, original := make(chan raft.RPCResponse, 1), rpc.RespChan
 	rpc.RespChan = responses
+	if t.membership != nil {
+		t.membership.receiving(rpc.Command)
+	}
+	recorded := func() {}
+	if _, ok := request.(rafttrace.InstallSnapshot); ok {
+		t.installing.Add(1)
+		recorded = t.installing.Done
+	}
 	go func() {
 		select {
 		case response := <-responses:
 			if message, _ := t.convert(response.Response); message != nil && response.Error == nil {
+				if t.membership != nil {
+					t.membership.answered(rpc.Command, response.Response)
+				}
 				exchange.Respond(message)
 			}
+			recorded()
 			select {
 			case original <- response:
 			case <-t.stopped:
 			}
 		case <-t.stopped:
+			recorded()
 		}
 	}()
 	return rpc
@@ -166,7 +199,7 @@ func (t *Transport) convert(value interface{}) (rafttrace.Message, []byte) {
 	case *raft.AppendEntriesResponse:
 		return rafttrace.AppendEntriesResponse{Term: m.Term, Success: m.Success}, nil
 	case *raft.InstallSnapshotRequest:
-		if m.ConfigurationIndex > 1 {
+		if m.ConfigurationIndex > bootstrapIndex && !t.membership.isRecorded() {
 			t.recorder.MarkPartial()
 		}
 		return rafttrace.InstallSnapshot{Term: m.Term, LastIncludedIndex: m.LastLogIndex, LastIncludedTerm: m.LastLogTerm}, m.Leader
@@ -179,9 +212,7 @@ func (t *Transport) convert(value interface{}) (rafttrace.Message, []byte) {
 func (t *Transport) entries(logs []*raft.Log) []rafttrace.Entry {
 	var entries []rafttrace.Entry
 	for _, log := range logs {
-		// BootstrapCluster writes the first members as entry 1.
-		if log.Index > 1 && (log.Type == raft.LogConfiguration || log.Type == raft.LogAddPeerDeprecated ||
-			log.Type == raft.LogRemovePeerDeprecated) {
+		if log.Index > bootstrapIndex && isChange(log) && !t.membership.isRecorded() {
 			t.recorder.MarkPartial()
 		}
 		entries = append(entries, rafttrace.Entry{Term: log.Term, Payload: rafttrace.Payload(log.Data)})
@@ -200,8 +231,7 @@ type pipeline struct {
 }
 
 func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, response *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
-	request, _ := p.transport.convert(args)
-	p.exchanges.Store(args, p.transport.process.Send(string(p.target), request, rafttrace.Caller(1)))
+	p.exchanges.Store(args, p.transport.send(p.target, args, rafttrace.Caller(1)))
 	return p.inner.AppendEntries(args, response)
 }
 
