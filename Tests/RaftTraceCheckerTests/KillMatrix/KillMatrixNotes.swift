@@ -31,7 +31,8 @@ enum KillMatrixNotes {
     "removed-leader-stays": "no harm: it does not count itself",
     "learner-campaigns": "no harm: only votes of voters count",
     "timeout-now-of-old-term": "no harm: a campaign without need",
-    "transfer-takes-commands": "no harm: the target may lose",
+    "transfer-takes-commands":
+      "no harm: the target may lose; no recording of messages shows it, because a leader may abort a transfer silently",
     "transfer-to-laggard": "no harm: the target may lose",
     "pre-vote-raises-term": "no harm: terms rise without need",
     "read-without-heartbeat":

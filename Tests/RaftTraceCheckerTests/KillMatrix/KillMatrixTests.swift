@@ -25,6 +25,12 @@ struct KillMatrixTests {
     for row in rows where row.kill(.figure3)?.depth != nil {
       #expect(row.blame.distance != nil && !row.blame.isDeviation, "\(row.mutation.name) causes harm")
     }
+    for row in rows where row.withState == nil && row.deviationWithState == nil {
+      let options = row.mutation.model.rules.options
+      guard options.membershipChange != .none || options.hasLeadershipTransfer else { continue }
+      #expect(
+        KillMatrixNotes.notes[row.mutation.name]?.contains("no recording") == true, "\(row.mutation.name)")
+    }
     let text = KillMatrix(rows).report(notes: KillMatrixNotes.notes)
     try expectGolden(text, "Tests/Goldens/KillMatrix.txt")
     let documented = try PackageFile.text("Tests/RaftTraceCheckerTests/KillMatrix/README.md")

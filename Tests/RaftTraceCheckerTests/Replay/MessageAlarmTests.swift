@@ -35,6 +35,38 @@ import TraceFormat
     #expect(testedCommits > 0)
   }
 
+  @Test func `No way of recording configurations, pre-votes and reads raises an alarm`() {
+    var changes = 0
+    for seed in 1...Self.seedCount {
+      var random = SeededRandom(seed: seed)
+      let model = RaftModel.random(using: &random)
+      var walk = WeightedWalk(model, seed: seed)
+      var recording = MessageRecording(
+        (0..<400).compactMap { _ in walk.next() }, of: model, showsState: true, followsGuide: true)
+      func expectNoAlarm(_ form: String) {
+        let report = recording.check()
+        let found = "\(report.conformance?.departures.first as Any) \(report.violations.first as Any)"
+        #expect(report.verdict != .violates && report.deviations.isEmpty, "seed \(seed), \(form): \(found)")
+      }
+      changes += recording.events.count { $0.kind.name == .configurationProposed }
+      expectNoAlarm("as in the guide")
+      recording.hidePreCandidates()
+      if random.isOnce(in: 3) {
+        recording.hide(.configurationInUse)
+      } else {
+        recording.hideConfigurationsInStates()
+      }
+      if random.isOnce(in: 2) { recording.hide(.configurationProposed) }
+      expectNoAlarm("with fewer fields")
+      recording.hideSomeStates(using: &random)
+      recording.blurOrder(using: &random)
+      if random.isOnce(in: 3) { recording.hideMatchIndices() }
+      if random.isOnce(in: 3) { recording.groupByServer() }
+      expectNoAlarm("without the lock")
+    }
+    #expect(changes > 0)
+  }
+
   @Test func `The state after all steps, or after some, raises no alarm`() {
     for seed in 1...Self.seedCount {
       var random = SeededRandom(seed: seed)

@@ -23,7 +23,7 @@ extension KillMatrix {
   /// A fault inside a server shows only in its later messages, so a star marks a mutant that needs a continuation.
   static func cellOfMessages(_ runs: [[Step]], of model: RaftModel) -> String {
     func violation(_ steps: [Step]) -> String? {
-      finding(in: MessageRecording(steps, of: model).check())?.name
+      finding(in: MessageRecording(steps, of: model, followsGuide: true).check())?.name
     }
     return runs.lazy.compactMap(violation).first
       ?? continuations(of: runs, model).compactMap(violation).first.map { $0 + " \\*" } ?? "–"
@@ -32,7 +32,7 @@ extension KillMatrix {
   /// The result for the longest run in which `check` finds a violation, or else for the first such continuation.
   static func recorded(_ runs: [[Step]], of model: RaftModel) -> Recorded? {
     func recorded(_ steps: [Step]) -> Recorded? {
-      let recording = MessageRecording(steps, of: model, showsState: true)
+      let recording = MessageRecording(steps, of: model, showsState: true, followsGuide: true)
       let report = recording.check()
       guard let found = finding(in: report), let target = ViolationTarget.all(of: report).first else {
         return nil
@@ -49,6 +49,15 @@ extension KillMatrix {
     }
     return runs.sorted { $0.count > $1.count }.lazy.compactMap(recorded).first
       ?? continuations(of: runs, model).compactMap(recorded).first
+  }
+
+  /// The cell for a mutant that cannot break safety: the deviation that `check` finds in its messages and state.
+  static func cellOfDeviation(_ runs: [[Step]], of model: RaftModel) -> String? {
+    func deviation(_ steps: [Step]) -> String? {
+      let report = MessageRecording(steps, of: model, showsState: true, followsGuide: true).check()
+      return report.deviations.first.map { "\($0.rule.name) (deviation)" }
+    }
+    return runs.lazy.compactMap(deviation).first ?? continuations(of: runs, model).compactMap(deviation).first
   }
 
   /// The rule or property with which a report leads, and the line that it blames.

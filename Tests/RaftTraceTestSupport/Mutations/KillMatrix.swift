@@ -36,6 +36,8 @@ public struct KillMatrix: Sendable {
     public var inMessages = ""
     /// The same with the state after each step; nil if it finds nothing.
     public var withState: Recorded?
+    /// The deviation in that recording, if it has no violation.
+    public var deviationWithState: String?
     public var distinctCount: Int
 
     /// How a layer or an invariant sees it.
@@ -76,6 +78,9 @@ extension KillMatrix.Row {
     if withMessages {
       inMessages = KillMatrix.cellOfMessages(runs, of: mutation.model)
       withState = KillMatrix.recorded(runs, of: mutation.model)
+      if withState == nil, blame.isDeviation {
+        deviationWithState = KillMatrix.cellOfDeviation(runs, of: mutation.model)
+      }
     }
     guard mutation.model.rules.options.membershipChange == .none else { return }
     blameInEtcd = KillMatrix.Refuted(runs.map { Blame($0, of: mutation.model, as: .etcd) })
@@ -141,7 +146,7 @@ extension KillMatrix {
       }
       cells.append(row.blame.text)
       cells.append(row.blameInEtcd?.text ?? "")
-      cells += [row.inEtcdLogs, row.inMessages, row.withState?.text ?? "–"]
+      cells += [row.inEtcdLogs, row.inMessages, row.withState?.text ?? row.deviationWithState ?? "–"]
       let expected = row.mutation.description.expected.map { expectation in
         let here = row.kill(.invariant(expectation.invariant))?.depthText ?? "?"
         return "\(expectation.invariant) \(here)" + (expectation.depth.map { " (\($0))" } ?? "")

@@ -14,8 +14,13 @@ public struct MessageRecording {
   /// For each step, the number of events up to its end; the first element counts the starts.
   public private(set) var ends: [Int] = []
 
-  /// - Parameter showsState: whether each step is followed by its server's state, as a lab's `TraceState` gives it.
-  public init(_ steps: [Step], of model: RaftModel, showsState: Bool = false) {
+  private var followsGuide = false
+
+  /// - Parameters:
+  ///   - showsState: whether each step is followed by its server's state, as a lab's `TraceState` gives it.
+  ///   - followsGuide: whether it also has the configurations that come into use, and the operations of clients.
+  public init(_ steps: [Step], of model: RaftModel, showsState: Bool = false, followsGuide: Bool = false) {
+    self.followsGuide = followsGuide
     var trace = BehaviorTrace(of: model, symbols: symbols)
     (dialect.showsMessages, dialect.coverage, dialect.isOrdered) = (true, .whole, true)
     for i in model.initialState.allServers {
@@ -49,6 +54,7 @@ public struct MessageRecording {
         event.observation.configuration = whole.observation.configuration
         if !names.contains(whole.server) { names.append(whole.server) }
       case .messageSent, .messageReceived, .configurationProposed: break
+      case .configurationInUse, .clientCalled, .clientReturned: if !followsGuide { continue }
       default: continue
       }
       add(event)
@@ -96,6 +102,22 @@ public struct MessageRecording {
   /// Removes two thirds of the states, as a recorder that polls misses them.
   public mutating func hideSomeStates(using random: inout SeededRandom) {
     events.removeAll { $0.kind == .observed && Int.random(in: 0..<3, using: &random) > 0 }
+  }
+
+  /// Leaves the configurations to the starts and to the lines about them.
+  public mutating func hideConfigurationsInStates() {
+    for i in events.indices where events[i].kind == .observed {
+      events[i].observation.configuration = .unknown
+    }
+  }
+
+  public mutating func hide(_ name: EventName) { events.removeAll { $0.kind.name == name } }
+
+  /// Calls each pre-candidate a candidate.
+  public mutating func hidePreCandidates() {
+    for i in events.indices where events[i].observation.role == .known(.preCandidate) {
+      events[i].observation.role = .known(.candidate)
+    }
   }
 
   /// Removes the `matchIndex` that Figure 2's response does not have.
