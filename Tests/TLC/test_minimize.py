@@ -1,5 +1,6 @@
 """Runs `minimize --spec` with the real TLC. `make test-tlc` installs it."""
 
+import contextlib
 import gzip
 import json
 import os
@@ -95,6 +96,8 @@ def test_a_constraint_can_read_the_level(raft):
     # FewElections allows a second term only from level 30 on.
     assert minimize(raft, "SmallRaft").returncode == 0
     assert 30 < len(actions(raft)) < 52
+    if b"Implementation-Version: 2.0 2020-01" in zipfile.Path(JAR, "META-INF/MANIFEST.MF").read_bytes():
+        pytest.skip("the confirmation needs a newer TLC: that of January 2020 gives a constraint another level")
     assert is_confirmed(raft, "SmallRaft", "LeaderHasCommittedEntries")
 
 
@@ -214,19 +217,33 @@ def wait_until(condition):
         time.sleep(0.05)
 
 
+def reaches_endless_step(process, folder):
+    while process.poll() is None:
+        with contextlib.suppress(FileNotFoundError):
+            if any("7654321" in path.read_text() for path in folder.glob("tmp/*/output")):
+                return True
+        time.sleep(0.05)
+    return False
+
+
 @pytest.mark.parametrize("ending", ["budget", signal.SIGINT, signal.SIGKILL])
 def test_an_endless_evaluation_is_ended(climb, ending):
     # Only a shorter run leaps without a rope, and TLC then does not return.
     endless = r"Leap == (IF rope \/ height < 2 THEN TRUE ELSE PrintT(7654321) /\ \A a, b \in 1..999999 : a + b > 0) /\ "
     text = (climb / "Climb.tla").read_text().replace("Naturals", "Naturals, TLC").replace("Leap == ", endless)
     (climb / "Climb.tla").write_text(text)
-    seconds = "15" if ending == "budget" else "100"
-    command = [BINARY, "minimize", "--spec", "Climb.tla", "--max-seconds", seconds, "--output-format", "tlc", "-o", "small.out"]
-    with subprocess.Popen([*command, "MC.out"], cwd=climb, env=environment(climb), stdout=subprocess.PIPE, text=True) as process:
-        if ending != "budget":
-            wait_until(lambda: any("7654321" in path.read_text() for path in climb.glob("tmp/*/output")))
-            process.send_signal(ending)
-        report = process.communicate(timeout=60)[0]
+    # On a slow machine, a budget can end before TLC has reached that step.
+    for seconds in ["15", "60", "240"] if ending == "budget" else ["600"]:
+        words = ["--spec", "Climb.tla", "--max-seconds", seconds, "--output-format", "tlc", "--force", "-o", "small.out", "MC.out"]
+        command = [BINARY, "minimize", *words]
+        with subprocess.Popen(command, cwd=climb, env=environment(climb), stdout=subprocess.PIPE, text=True) as process:
+            is_endless = reaches_endless_step(process, climb)
+            if ending != "budget":
+                process.send_signal(ending)
+            report = process.communicate(timeout=300)[0]
+        if is_endless:
+            break
+    assert is_endless
     wait_until(lambda: not processes_in(climb))
     assert list((climb / "tmp").iterdir()) == []
     if ending != signal.SIGKILL:
