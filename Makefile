@@ -33,7 +33,7 @@ TARGET  = $(call home,$(DESTDIR))$(call home,$(PREFIX))
 .PHONY: demo test test-all unoptimized compiled-tests quick test-swift test-browser test-recordings test-clusters test-live-etcd test-spark spark-tools test-go go-tools test-tlc benchmark fuzz fuzz-briefly sanitize images tools release install uninstall package test-package client lint build without-graphviz protobuf dependencies clean
 
 unoptimized: dependencies
-	$(BUILD) $(UNOPTIMIZED) --product raft-trace
+	$(SWIFT) build $(SWIFT_FLAGS) $(UNOPTIMIZED) --product raft-trace
 
 demo: unoptimized
 	$(TRACE) check $(LOGS) || test $$? -eq 1
@@ -45,14 +45,15 @@ demo: unoptimized
 	@echo 'To run the examples of the README in this shell: export PATH="$$PWD/$(DEMO):$$PATH"'
 
 compiled-tests: unoptimized
-	$(BUILD) $(UNOPTIMIZED) --product raft-tracePackageTests
+	$(SWIFT) build $(SWIFT_FLAGS) $(UNOPTIMIZED) --product raft-tracePackageTests
 
 # The Swift tests of every stage, the samples and the README's commands, each with few inputs.
 test: compiled-tests
 	$(DEMO)/raft-tracePackageTests.xctest $(TESTING)
 
 # Everything at full size, on the program that is shipped.
-test-all: test-swift test-browser test-recordings
+test-all: test-swift
+	$(MAKE) --jobs 2 --assume-old=release test-browser test-recordings
 
 test-swift: compiled-tests release
 	Tests/link-optimized $(DEMO) .build/release
@@ -114,7 +115,7 @@ go-tools:
 
 # minimize --spec on the real TLC. It downloads a jar unless TLA2TOOLS names one.
 test-tlc: tools $(PROGRAM)
-	jar=$$(Tests/TLC/install) && TLA2TOOLS=$$jar $(PYTOOL)/pytest -q Tests/TLC
+	jar=$$(Tests/TLC/install) && TLA2TOOLS=$$jar $(PYTOOL)/pytest -q -rs Tests/TLC
 
 # The tables of Documentation/Contributing/Performance.md. Run it on an idle machine.
 benchmark: release
