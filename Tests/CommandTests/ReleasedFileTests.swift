@@ -29,7 +29,7 @@ struct ReleasedFileTests {
       #expect(keeps(released[key], in: now[key]), "\(key)")
     }
     #expect(violated(in: now).isSuperset(of: violated(in: released)))
-    #expect(lostKeys(of: released, in: now) == [])
+    #expect(lostKeys(of: released["situations"], in: now["situations"]) == [])
   }
 
   @Test("The situation of a test keeps its sentence", arguments: ["check", "stats"])

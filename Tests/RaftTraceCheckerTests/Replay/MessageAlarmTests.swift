@@ -58,7 +58,12 @@ import TraceFormat
       }
       if random.isOnce(in: 2) { recording.hide(.configurationProposed) }
       expectNoAlarm("with fewer fields")
-      recording.hideSomeStates(using: &random)
+      // A recording must show each change in some way.
+      if recording.events.contains(where: {
+        [.configurationInUse, .configurationProposed].contains($0.kind.name)
+      }) {
+        recording.hideSomeStates(using: &random)
+      }
       recording.blurOrder(using: &random)
       if random.isOnce(in: 3) { recording.hideMatchIndices() }
       if random.isOnce(in: 3) { recording.groupByServer() }

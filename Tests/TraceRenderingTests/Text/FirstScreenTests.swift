@@ -139,7 +139,7 @@ struct FirstScreenTests {
     var random = SeededRandom(seed: 1)
     let fixture = CrowdedReport.fixture(&random, refutations: 3)
     let short = fixture.text()
-    #expect(short.contains("\n  and 898 more lines (--details)\n"))
+    #expect(short.contains("\n  and 899 more lines (--details)\n"))
     #expect(
       short.contains("\nCause: ") && short.contains("\(1 << 40)"))
     #expect(short.contains("3 steps break a rule"))

@@ -32,8 +32,8 @@ struct ShellCommand {
 
   /// As many files as fit on one line; `…` stands for the others.
   private func abridged(_ arguments: [String], width: Int) -> String {
-    var text = words.first ?? ""
-    for argument in Array(words.dropFirst()) + arguments {
+    var text = words.prefix(2).joined(separator: " ")
+    for argument in Array(words.dropFirst(2)) + arguments {
       guard text.count + 1 + argument.count + 2 <= width else { break }
       text += " " + argument
     }

@@ -25,9 +25,9 @@ extension InputAccount {
     return report.unusedEvidence.filter { unused in
       switch (unused.reason, report.reservation) {
       case (.unorderedOperations, .unorderedOperations?): report.verdict == .violates
-      // A cluster's logs, and the excerpt of a run, cannot show every line.
+      // A cluster's logs, the excerpt of a run and a damaged trace cannot show every line.
       case (.undeclaredMessages, _), (.undeclaredOperations, _), (.missingStart, _):
-        context.symbols.run.kind != .cluster && report.verdict != .violates
+        context.symbols.run.kind != .cluster && report.verdict != .violates && context.tally.badLines == 0
       default: true
       }
     }

@@ -304,9 +304,9 @@ extension BrokenRule {
     case (.changeIsOneStep, .configuration(let old)?, .configuration(let new)?, _):
       "\(n) changed the members in one step, from \(sentences.phrase(old)) to \(sentences.phrase(new))."
     case (.changeWaitsForCommit, .index(let index)?, _, _):
-      "\(n) proposed a new configuration before it had committed the one in entry \(index)."
+      "\(n) proposed a new configuration before the one in entry \(index) was committed."
     case (.changeNeedsOwnCommit, .term(let term)?, _, _):
-      "\(n) proposed a new configuration when it had committed no entry of term \(term)."
+      "\(n) proposed a new configuration when no entry of term \(term) was committed."
     case (.configurationIsLatest, .configuration(let latest)?, .configuration(let used)?, _):
       "\(n) used a configuration of \(sentences.phrase(used)), but the latest one in its log had \(sentences.phrase(latest))."
     case (.configurationIsLatest, nil, .configuration(let used)?, _):

@@ -39,7 +39,7 @@ extension MessageReplay {
     let isReported = shown.configuration.isKnown || quorums.servers[s].isAnnounced
     guard line.dialect.configurationUse == .onAppend, hasReadEarlierChanges(line), isReported,
       let last = shown.lastLog.value, shown.lastHeldIndex == last.index, last.term > .zero,
-      var removed = earlier ?? removedEntry(last, term, line), removed.term == term,
+      var removed = earlier ?? removedEntry(last, term, line), servers[s].following.term <= removed.term,
       case let used = removed.entry.configuration, configurations(line) == [used]
     else { return }
     let group = quorums.groups[line.group]
