@@ -48,9 +48,12 @@ package struct ClusterTable {
     if let first = rows.first, first.standing >= .warned, first.exitStatus == Self.undecidedStatus {
       page.paragraph("The command fails because of --strict: not all properties are observable.", indent: 2)
     }
-    if rows.count > options.heightMaximum / 2 { writeFindingCounts(to: &page) }
+    let summary = RuleSummary(rows: rows, folder: folder, isDetailed: options.isDetailed)
+    if rows.count > options.heightMaximum / 2 {
+      writeFindingCounts(of: summary.isShown ? rows.filter(\.brokenRules.isEmpty) : rows, to: &page)
+    }
     page.blank()
-    RuleSummary(rows: rows, folder: folder, isDetailed: options.isDetailed).write(to: &page)
+    if summary.isShown { summary.write(to: &page) }
     write(rows.prefix(rowCount), linesPerRow: linesPerRow, to: &page)
     if rowCount < rows.count {
       page.paragraph("and \(Numerals.grouped(rows.count - rowCount)) more (--details lists all)", indent: 2)
@@ -78,7 +81,7 @@ package struct ClusterTable {
   }
 
   /// Counts the clusters by finding, which shows whether a flaky test fails in one way or in several.
-  private func writeFindingCounts(to page: inout TextPage) {
+  private func writeFindingCounts(of rows: [ClusterRow], to page: inout TextPage) {
     let names = rows.compactMap(\.finding)
     let counts = Dictionary(names.map { ($0, 1) }, uniquingKeysWith: +)
     let list = names.uniqued.map { "\($0) (\(Numerals.grouped(counts[$0] ?? 0)))" }

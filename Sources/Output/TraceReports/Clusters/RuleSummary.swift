@@ -10,11 +10,14 @@ struct RuleSummary {
   let folder: String
   let isDetailed: Bool
 
-  /// Writes nothing if the rows below say as much.
+  /// False if the rows below say as much.
+  var isShown: Bool {
+    rows.contains { !$0.allowedRules.isEmpty } || groups(by: \.brokenRules).contains { $0.runs.count > 1 }
+  }
+
   func write(to page: inout TextPage) {
     let broken = groups(by: \.brokenRules)
     let allowed = groups(by: \.allowedRules)
-    guard !allowed.isEmpty || broken.contains(where: { $0.runs.count > 1 }) else { return }
     let shown = broken.prefix(isDetailed ? .max : Self.ruleMaximum)
     let lines =
       shown.map { ($0.rule, text(of: $0)) }
