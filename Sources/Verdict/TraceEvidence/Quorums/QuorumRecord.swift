@@ -19,15 +19,21 @@ package struct QuorumRecord {
     package init?(_ event: TraceEvent) {
       switch event.kind {
       case .configurationProposed(let change):
-        (kind, configuration, index) = (.proposal, change.configuration, change.index.value)
+        kind = .proposal
+        configuration = change.configuration
+        index = change.index.value
       case .configurationInUse(let change):
-        (kind, configuration, index) = (.inUse, change.configuration, change.index.value)
+        kind = .inUse
+        configuration = change.configuration
+        index = change.index.value
       default:
         if let shown = event.observation.configuration.value {
-          (kind, configuration) = (.state, shown)
+          kind = .state
+          configuration = shown
         } else if case .snapshotInstalled(let snapshot) = event.kind, let shown = snapshot.configuration.value
         {
-          (kind, configuration) = (.snapshot, shown)
+          kind = .snapshot
+          configuration = shown
         } else {
           return nil
         }

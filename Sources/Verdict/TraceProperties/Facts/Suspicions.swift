@@ -26,7 +26,8 @@ struct Suspicions {
 
   /// Adds the suspicions that no violation covers, and leaves open the properties that they put in doubt.
   mutating func complete(_ ruling: inout Ruling, _ lifetimes: ClusterLifetimes) {
-    let (symbols, violations) = (ruling.symbols, ruling.standingViolations)
+    let symbols = ruling.symbols
+    let violations = ruling.standingViolations
     var report = ruling.frame
     report.properties = report.properties.map { claims.completing($0, symbols) }
     report.troubles = diagnostics

@@ -48,24 +48,18 @@ struct Allowance {
 }
 
 extension PropertyKind {
-  private static let twins: [PropertyKind: [RuleTable]] = [
-    .oneVotePerTerm: [.voteIsKept, .grantNeedsVote],
-    .voteDurable: [.restartKeepsVote, .voteIsKept],
-    .termMonotonic: [.termDoesNotFall, .restartKeepsTerm],
+  /// The twins beyond the one rule that `BehaviorFinding.rules` gives a property.
+  private static let furtherTwins: [PropertyKind: [RuleTable]] = [
+    .oneVotePerTerm: [.grantNeedsVote],
+    .voteDurable: [.voteIsKept],
+    .termMonotonic: [.restartKeepsTerm],
     .identityStable: [.restartKeepsTerm],
-    .voteUpToDate: [.voteLogUpToDate],
     .campaignWellFormed: [.candidateRaisesTerm],
-    .leaderAppendOnly: [.leaderKeepsLog],
-    .commitMonotonic: [.commitDoesNotFall],
-    .commitCurrentTerm: [.commitNeedsCurrentTerm],
-    .commitLeLast: [.commitWithinLog],
     .appliedLeCommit: [.appliedWithinCommit],
     .applyInOrder: [.appliedInOrder],
-    .prevLogConform: [.acceptNeedsPrevious],
-    .followerCommitBound: [.followerCommitBound, .commitNeedsCause],
-    .leaderHasQuorum: [.leaderHasVotes],
-    .commitQuorum: [.commitNeedsQuorum],
+    .followerCommitBound: [.commitNeedsCause],
   ]
+  private static let twins = BehaviorFinding.rules.mapValues { [$0] }.merging(furtherTwins) { $0 + $1 }
 
   /// The rules of the replay that state the same requirement.
   fileprivate var twinRules: [RuleTable] { Self.twins[self] ?? [] }

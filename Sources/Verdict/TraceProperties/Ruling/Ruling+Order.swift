@@ -39,7 +39,9 @@ extension Ruling {
   /// step or contain a tie. The replay's whole result is void if it rejects an event in a file with any doubt about order.
   private mutating func objectAcrossSteps() -> SourcePosition? {
     guard hasProof else { return nil }
-    let (symbols, order, orderDoubts) = (symbols, frame.lineOrder, frame.orderDoubts)
+    let symbols = symbols
+    let order = frame.lineOrder
+    let orderDoubts = frame.orderDoubts
     let steps = orderDoubts.filter { $0.cause == .timeGoesBack }
     // Finds a step whose server has witnesses both before it and at or after it, in the step's file. If
     // the step stands for later ones, two witnesses at or after it also count.

@@ -65,7 +65,8 @@ struct Ruling {
 
   var report: CheckReport {
     let allowance = Allowance(symbols.run.allowedNames)
-    let (standing, standingSteps) = (standingViolations, standingRefutations)
+    let standing = standingViolations
+    let standingSteps = standingRefutations
     let proven = standing.filter { allowance.name(of: $0) == nil }
     let steps = standingSteps.compactMap(allowance.remainder)
     var report = frame

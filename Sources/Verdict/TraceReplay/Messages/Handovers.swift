@@ -39,7 +39,9 @@ extension MessageReplay {
 
   /// A learner does not campaign, and a leader appends nothing after it has committed its own removal.
   mutating func checkShownRole(_ term: Term, _ line: Line) {
-    let (s, shown, server) = (line.slot, line.event.observation, line.event.server)
+    let s = line.slot
+    let shown = line.event.observation
+    let server = line.event.server
     let before = servers[s].shown
     if shown.role == .known(.candidate), !quorums.servers[s].wasVoter {
       let isReported = shown.configuration.isKnown || quorums.servers[s].isAnnounced

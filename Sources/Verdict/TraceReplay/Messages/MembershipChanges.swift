@@ -220,7 +220,8 @@ extension MessageReplay {
 
   /// Compares a leader's latest change with the state that follows it.
   mutating func checkShownMembership(_ term: Term, _ line: Line) {
-    let (s, shown) = (line.slot, line.event.observation)
+    let s = line.slot
+    let shown = line.event.observation
     checkRemovedEntry(term, line)
     defer { servers[s].proposal = nil }
     guard let proposal = servers[s].proposal, proposal.term == term, shown.role == .known(.leader),

@@ -34,7 +34,8 @@ extension MessageReplay {
   }
 
   mutating func checkRemovedEntry(_ term: Term, _ line: Line) {
-    let (s, shown) = (line.slot, line.event.observation)
+    let s = line.slot
+    let shown = line.event.observation
     let earlier = servers[s].removedEntry.take()
     let isReported = shown.configuration.isKnown || quorums.servers[s].isAnnounced
     guard line.dialect.configurationUse == .onAppend, hasReadEarlierChanges(line), isReported,
