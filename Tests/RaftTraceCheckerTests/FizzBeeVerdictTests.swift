@@ -8,6 +8,11 @@ import Testing
   "FizzBee's own counterexamples",
   .enabled(if: ExternalFolder.traces.isGiven, "\(ExternalFolder.traces.skipReason)"))
 struct FizzBeeVerdictTests {
+  /// What only the calls prove: a deposed leader sends AppendEntries, and a leader has received too few votes.
+  private static let provenByCalls = [
+    "c2_SMS": ["ElectionSafety", "FollowerCommitBound"], "le_no_quorum": ["LeaderHasQuorum"],
+  ]
+
   @Test(
     "Each form of a counterexample violates what FizzBee says it does",
     arguments: [
@@ -22,7 +27,9 @@ struct FizzBeeVerdictTests {
     for file in ["error-graph.json", "console.txt", "nodes_errors.pb"] {
       let path = try ExternalFolder.traces.path("fizzbee/\(run)/\(file)")
       let report = try TestTrace(paths: [path]).check()
-      #expect(Set(report.violations.map(\.kind.name)).sorted() == expected, "\(run)/\(file)")
+      let further = file == "console.txt" ? [] : Self.provenByCalls[run] ?? []
+      #expect(
+        Set(report.violations.map(\.kind.name)).sorted() == (expected + further).sorted(), "\(run)/\(file)")
       if expected.isEmpty { expectNoAlarm(report, "\(run)/\(file)") }
     }
   }

@@ -47,7 +47,8 @@ struct FizzBeeReaderTests {
     return path
   }()
 
-  @Test("A step has the number of its last state, and the action of its thread or the function that it calls")
+  @Test(
+    "A step has the number of its last state, and the action of its thread with the function that it calls")
   func actions() throws {
     let json = Self.election.json.replacing(
       #""Labels":null,"Messages":["#, with: #""Labels":["Vote.call"],"Messages":["#)
@@ -55,7 +56,7 @@ struct FizzBeeReaderTests {
     #expect(states.map(\.number) == [1, 4, 6, 7, 9, 10])
     #expect(
       states.map(\.action?.name) == [
-        "Init", "Server#0.Timeout", "Server#1.Vote", "Server#0.Timeout", "Server#0.Submit",
+        "Init", "Timeout", "Timeout › Vote", "Timeout", "Submit",
         "crash-role Server#0",
       ])
     let console = Self.election.console.replacing("failed", with: "failed. Transition Invariant: Grows")
@@ -90,7 +91,8 @@ struct FizzBeeReaderTests {
     }
   }
 
-  @Test("The dialect is that of a model whose steps are atomic and whose calls are no messages")
+  @Test(
+    "The dialect is that of a model whose steps are atomic and whose calls need not be all of its messages")
   func dialect() {
     let dialect = FizzBeeReading(Self.election.json).dialect
     #expect(dialect.durability == .atOnce)

@@ -54,6 +54,8 @@ struct FizzBeeBundle: FizzBeePath {
     if node.failsInvariant { failure = .init(.invariant) }
     link.findFunction(in: threads, labels: from.labels)
     link.crossesCall = !from.labels.isEmpty || !from.messages.isEmpty
+    link.calls = from.messages.flatMap { $0.calls(in: node.state) }
+    link.slot = from.slot
     threads = node.threads
     return link
   }

@@ -48,7 +48,9 @@ struct FizzBeeGraph: FizzBeePath {
       thread: FizzBeeThread.moved(from: threads, to: node.threads))
     if node.failsInvariant { failure = .init(.invariant) }
     link.findFunction(in: threads, labels: element.labels)
-    link.crossesCall = element.crossesCall
+    link.crossesCall = !element.labels.isEmpty || !element.messages.isEmpty
+    link.calls = element.messages.flatMap { $0.calls(in: node.state) }
+    link.slot = element.slot
     threads = node.threads
     return link
   }
@@ -58,7 +60,8 @@ struct FizzBeeGraph: FizzBeePath {
     var node: FizzBeeNode?
     var name = ""
     var type = ""
-    var crossesCall = false
+    var slot: Int64?
+    var messages: [FizzMessage] = []
     var labels: [String] = []
 
     init(_ scanner: inout JSONScanner, _ bytes: Span<UInt8>) throws(JSONError) {
@@ -68,11 +71,10 @@ struct FizzBeeGraph: FizzBeePath {
         case "Node": node = try FizzBeeNode(&scanner, bytes)
         case "Name": name = try scanner.string(bytes).text(in: bytes)
         case "Type": type = try scanner.string(bytes).text(in: bytes)
-        case "Messages", "Labels":
-          if case .sequence(let values) = try SpecValue.scan(&scanner, bytes), !values.isEmpty {
-            crossesCall = true
-            labels += values.compactMap(\.name)
-          }
+        case "ReqId": slot = try SpecValue.scan(&scanner, bytes).integer
+        case "Labels": labels = try SpecValue.scan(&scanner, bytes).elements?.compactMap(\.name) ?? []
+        case "Messages":
+          messages = try SpecValue.scan(&scanner, bytes).elements?.map { FizzMessage(json: $0) } ?? []
         default: try scanner.skipValue(bytes)
         }
       }

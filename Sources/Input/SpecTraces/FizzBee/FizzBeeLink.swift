@@ -6,6 +6,12 @@ struct FizzBeeLink {
   var beginsAction: Bool
   /// Whether a function of another role is called here, or returns.
   var crossesCall = false
+  /// The calls and returns in their order; console output has none.
+  var calls: [SpecCall] = []
+  /// The call of another role that the thread is in after the link.
+  var runningCall: SpecCall?
+  /// The number by which `thread-0` names the thread; a later thread may reuse it.
+  var slot: Int64?
   /// The thread that moved, if known.
   var thread: String?
   /// The function that the thread was in or calls, if it is known and is not the thread's action.
@@ -37,6 +43,18 @@ struct FizzBeeLink {
 
   /// Whether the link is a choice within the statement that the previous link began.
   var isChoice: Bool { name.hasPrefix("For:") || name.hasPrefix("Any:") }
+
+  var resumesThread: Bool { name.hasPrefix("thread-") }
+
+  /// The step's name in reports: `ElectionTimeout`, or `ElectionTimeout › RequestVote` within a call.
+  ///
+  /// Console output does not show which action a thread belongs to.
+  var title: String {
+    let ownAction = origin?.split(separator: ".").last.map(String.init)
+    let parts = [ownAction, function].compactMap(\.self)
+    guard parts.isEmpty else { return parts.joined(separator: " › ") }
+    return isChoice || resumesThread ? "step" : action
+  }
 
   var crashesRole: Bool { name.hasPrefix("crash-role") }
 

@@ -3,13 +3,14 @@
 /// `FizzBeeSteps` joins statements into Raft steps, and events come from the differences between consecutive states. A crash of a
 /// role becomes a crash and a start.
 ///
-/// Calls between roles are not messages: caller and callee are one thread, nothing is in flight, and each specification names and
-/// counts the arguments differently. The dialect therefore says that messages are not shown.
+/// Calls between servers and their returns are messages. The dialect does not promise all messages, because a role can also
+/// read another's fields, or call a function whose name is not Raft's.
 public struct FizzBeeReader: TraceReader {
   public var tally: ReadingTally { reader.tally }
   public var dialect: SourceDialect { reader.dialect }
 
   private var reader: BehaviorReader<FizzBeeSource>
+  private var lacksCounterexample = false
 
   /// Interns names in `symbols`, which all readers of an input share.
   public init(_ lines: LineReader, mapping: SpecMapping, symbols: TraceSymbols) {
@@ -17,8 +18,15 @@ public struct FizzBeeReader: TraceReader {
     reader.interpreter.readsProgress = false
   }
 
+  /// Reads any run; one that passed has no events, and is not an error.
+  package init(run lines: LineReader, mapping: SpecMapping, symbols: TraceSymbols) {
+    self.init(lines, mapping: mapping, symbols: symbols)
+    lacksCounterexample = FizzBeeRun.lacksCounterexample(lines)
+  }
+
   public mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
-    try reader.read(into: &events)
+    if lacksCounterexample { return false }
+    return try reader.read(into: &events)
   }
 }
 
@@ -31,41 +39,55 @@ protocol FizzBeePath {
   mutating func next(_ tally: inout ReadingTally) throws(ReadingError) -> FizzBeeLink?
 }
 
-private struct FizzBeeSource: StateSource {
-  /// Statements are joined into steps.
-  static let firstNumber: Int? = nil
-
-  private let termNames: [SpecWord]
-  private var path: any FizzBeePath
-  private var steps = FizzBeeSteps()
-  private var stutters = false
-
-  var outcome: CheckerOutcome {
-    CheckerOutcome(checker: "FizzBee", failure: path.failure, ending: stutters ? .stuttering : .finite)
-  }
-
-  init(_ lines: LineReader, file: FileID, _ mapping: SpecMapping, _ tally: inout ReadingTally)
-    throws(ReadingError)
+extension FizzBeeFile {
+  /// Opens the path in a file of any form.
+  static func path(in lines: LineReader, file: FileID, _ tally: inout ReadingTally) throws(ReadingError)
+    -> any FizzBeePath
   {
-    termNames = (mapping.variables[.currentTerm] ?? []).map { SpecWord($0) }
     switch FizzBeeFile(lines.prefix(LineReader.probeLength).span) {
     case .nodes:
       let bytes = try lines.readToEnd(lengthMaximum: StateDocument.lengthMaximum)
-      path = try FizzBeeBundle(bytes, name: lines.name, file: file)
+      return try FizzBeeBundle(bytes, name: lines.name, file: file)
     case .links:
       throw ReadingError(
         file: lines.name,
         kind: .malformed(
           found: "the links of a path without its states",
           expected: "nodes_errors.pb; specify that file, and this one is read with it"))
-    case .graph: path = try FizzBeeGraph(StateDocument(lines, tally: &tally), file: file)
-    case .console, nil: path = FizzBeeConsole(lines, file: file)
+    case .graph: return try FizzBeeGraph(StateDocument(lines, tally: &tally), file: file)
+    case .console, nil: return FizzBeeConsole(lines, file: file)
     }
+  }
+}
+
+private struct FizzBeeSource: StateSource {
+  /// Statements are joined into steps.
+  static let firstNumber: Int? = nil
+
+  private let termNames: [SpecWord]
+  private var path: any FizzBeePath
+  private let name: String
+  private var steps: FizzBeeSteps
+  private var links: [String] = []
+
+  var outcome: CheckerOutcome {
+    CheckerOutcome(
+      checker: "FizzBee", failure: FizzBeeRun.failure(beside: name, links: links) ?? path.failure,
+      ending: links.last == "stutter" ? .stuttering : .finite)
+  }
+
+  init(_ lines: LineReader, file: FileID, _ mapping: SpecMapping, _ tally: inout ReadingTally)
+    throws(ReadingError)
+  {
+    termNames = (mapping.variables[.currentTerm] ?? []).map { SpecWord($0) }
+    name = lines.name
+    steps = FizzBeeSteps(SpecVocabulary(mapping))
+    path = try FizzBeeFile.path(in: lines, file: file, &tally)
   }
 
   mutating func nextStates(_ tally: inout ReadingTally) throws(ReadingError) -> [SpecState]? {
     guard let link = try path.next(&tally) else { return nil }
-    stutters = link.name == "stutter"
+    links.append(link.action)
     return steps.add(link).map { [state(after: $0)] } ?? []
   }
 
@@ -75,13 +97,15 @@ private struct FizzBeeSource: StateSource {
     var state = SpecState(
       variables: step.state.variables(termNames: termNames), action: step.action, position: step.position)
     state.number = step.number
-    if step.number > 1 { state.definition = BehaviorState.Action(step.origin ?? step.action) }
+    if step.number > 1 { state.definition = BehaviorState.Action(step.title) }
+    state.calls = step.calls
+    state.runningCall = step.runningCall
     return state
   }
 }
 
 extension SpecMapping {
-  /// The mapping with FizzBee's additional names for the role, and without messages.
+  /// The mapping with FizzBee's additional names for the role, and without the promise of all messages.
   var forFizzBee: SpecMapping {
     var mapping = self
     mapping.variables[.role, default: []] += ["mode", "nodeMode", "raftMode"]

@@ -4,7 +4,7 @@
 /// step. Statements are joined if the same thread changes the same server in the same call, nothing else changes between them,
 /// and no field changes twice, so that no intermediate value is lost.
 ///
-/// States that equal the previous one are dropped, because loops and returns are not events.
+/// States that equal the previous one are dropped, unless their link has one of Raft's calls or returns.
 struct FizzBeeSteps {
   private struct Step {
     var link: FizzBeeLink
@@ -18,19 +18,16 @@ struct FizzBeeSteps {
   private var pending: Step?
   /// Whether a call or a return lies between the pending step and the next link.
   private var callIsBetween = false
-  /// The action that began each thread.
-  private var origins: [String: String] = [:]
+  private var threads = FizzBeeThreads()
+  private let vocabulary: SpecVocabulary
+
+  init(_ vocabulary: SpecVocabulary) { self.vocabulary = vocabulary }
 
   /// Takes a link and returns the step that it ends, if any.
   mutating func add(_ link: FizzBeeLink) -> FizzBeeLink? {
     var link = link
     link.number = (latest?.number ?? 0) + 1
-    if link.beginsAction || link.isChoice {
-      link.origin = link.isChoice ? latest?.origin : link.name
-      if let thread = link.thread { origins[thread] = link.origin }
-    } else if link.name.hasPrefix("thread-") {
-      link.origin = link.thread.flatMap { origins[$0] }
-    }
+    threads.follow(&link)
     let before = latest?.state
     latest = link
     callIsBetween = callIsBetween || link.crossesCall
@@ -39,10 +36,10 @@ struct FizzBeeSteps {
       return nil
     }
     var step = Self.step(link, from: before)
-    if let server = step.server, let function = link.function, link.origin?.hasPrefix(server + ".") == false {
-      step.link.origin = "\(server).\(function)"
+    step.link.function = Self.function(of: step)
+    guard !step.fields.isEmpty || link.crashesRole || link.calls.contains(where: isMessage) else {
+      return nil
     }
-    guard !step.fields.isEmpty || link.crashesRole else { return nil }
     defer { callIsBetween = false }
     if let first = pending, !callIsBetween, Self.continues(first, step) {
       pending?.link.state = link.state
@@ -60,6 +57,20 @@ struct FizzBeeSteps {
   mutating func finish() -> FizzBeeLink? {
     defer { pending = nil }
     return pending?.link
+  }
+
+  private func isMessage(_ call: SpecCall) -> Bool {
+    call.caller != call.callee && vocabulary.messageType(ofFunction: call.function) != nil
+  }
+
+  /// The function that makes a step's changes or is called in it; nil if the action changes its own server.
+  private static func function(of step: Step) -> String? {
+    let link = step.link
+    guard link.origin != nil else { return nil }
+    guard let server = step.server else { return step.fields.isEmpty ? link.calls.last?.function : nil }
+    guard link.origin?.hasPrefix(server + ".") == false else { return nil }
+    let call = link.calls.last { $0.callee == server } ?? link.runningCall
+    return link.calls.count > 1 ? call?.function : link.function ?? call?.function
   }
 
   private static func step(_ link: FizzBeeLink, from before: FizzBeeState) -> Step {

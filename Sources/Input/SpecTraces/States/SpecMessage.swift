@@ -35,6 +35,13 @@ struct SpecMessage {
     if let known = reading.vocabulary.messageType(SpecWord(type)) { message = message(known, path) }
   }
 
+  /// Builds a message from fields that are already identified.
+  init(_ type: MessageType, fields: [SpecMessageField: SpecValue], _ reading: SpecReading) {
+    self.reading = reading
+    self.fields = fields
+    message = message(type, [])
+  }
+
   /// Records the known fields; the first value of a field wins, so outer records override nested ones.
   private mutating func gather(_ pairs: [SpecValue.Pair]) {
     for pair in pairs {

@@ -88,6 +88,9 @@ extension [SpecPlace] {
     return nil
   }
 
-  /// The place, if there is exactly one.
-  var sole: SpecPlace? { count == 1 ? self[0] : nil }
+}
+
+extension Array {
+  /// The only element; nil if there is none or more than one.
+  var sole: Element? { count == 1 ? self[0] : nil }
 }

@@ -42,6 +42,10 @@ public struct SpecState: Sendable {
   package var printedText: String?
   /// Whether the source writes sets as sequences, as TLC's JSON does.
   package var hasSetsAsSequences = false
+  /// The calls and returns of the step that led here, in their order.
+  var calls: [SpecCall] = []
+  /// The call in whose function the step ends.
+  var runningCall: SpecCall?
 
   public init(variables: [String: SpecValue], action: String? = nil, position: SourcePosition) {
     self.variables = variables

@@ -34,6 +34,18 @@ struct SpecWord: Hashable, Sendable {
     bytes.count > 1 && bytes[0] == UInt8(ascii: "v") ? SpecWord(bytes: Array(bytes.dropFirst())) : nil
   }
 
+  /// The word itself, and what remains of it without one of these lowercase prefixes or suffixes.
+  func stems(without affixes: [String]) -> [SpecWord] {
+    var stems = [self]
+    for affix in affixes.map(\.utf8) {
+      if bytes.starts(with: affix) { stems.append(SpecWord(bytes: Array(bytes.dropFirst(affix.count)))) }
+      if bytes.suffix(affix.count).elementsEqual(affix) {
+        stems.append(SpecWord(bytes: Array(bytes.dropLast(affix.count))))
+      }
+    }
+    return stems
+  }
+
   func contains(anyOf parts: [String]) -> Bool { parts.contains { contains(SpecWord($0)) } }
 
   /// Whether another word is a part of this one.

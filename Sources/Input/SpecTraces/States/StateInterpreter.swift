@@ -47,6 +47,7 @@ public struct StateInterpreter {
     var initial: [String: SpecServer] = [:]
     var servers: SpecServers = []
     var network = SpecNetwork()
+    var calls = CallInterpreter()
     var progress: SpecProgress?
     var commitHistory: SpecCommitHistory?
     /// The unread variables of membership, as long as they name all servers and have not changed.
@@ -206,6 +207,8 @@ public struct StateInterpreter {
     step.volatileStates = progressChanges(&last, next.servers, next.network)
     step.unfinished = last.unfinished
     var known: [TraceEvent] = []
+    last.calls.emit(&step, last.reading, to: &known)
+    if last.calls.hidesSteps { dialect.isComplete = false }
     step.emit(to: &known)
     last.unfinished = step.unfinished
     emitCommitHistory(&last, next.servers, state, &known)

@@ -1,6 +1,6 @@
 /// Emits the events of one step of a specification: the servers' changes, and the messages delivered, sent and lost.
 struct StepInterpreter {
-  let before: SpecServers
+  var before: SpecServers
   var after: SpecServers
   /// The servers' initial states.
   let initial: [String: SpecServer]

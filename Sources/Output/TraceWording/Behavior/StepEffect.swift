@@ -20,7 +20,10 @@ struct StepEffect {
     (self.before, self.after, self.sentences) = (before, after, sentences)
     let ids = (after.servers.map(\.id) + after.events.map(\.server)).uniqued
     // An atomic election is told from its winner.
-    let ordered = (ids.filter { after[$0]?.observation.role == .known(.leader) } + ids).uniqued
+    let leaders = ids.filter { after[$0]?.observation.role == .known(.leader) }
+    // A call is sent and received in one step, and its sender comes first.
+    let inCalls = after.events.filter { $0.rpc != nil }.map(\.server)
+    let ordered = (inCalls + leaders + ids).uniqued
     all = ordered.map { (server: $0, deeds: deeds(of: $0)) }.filter { !$0.deeds.isEmpty }
   }
 
@@ -94,13 +97,13 @@ struct StepEffect {
     }
     if !kinds.contains(.start), kinds.contains(.crash) || kinds.contains(.stop) { return [Deed("stop")] }
     let votes = deeds.contains { $0.verb == "vote" }
-    let answers = sent.compactMap(answer).filter { !votes || $0.verb != "answer" }
+    let answers = sent.compactMap(answer).filter { !votes || !["answer", "grant"].contains($0.verb) }
     if answers.contains(where: { $0.verb == "vote" }) {
       deeds.removeAll { ["move", "keep"].contains($0.verb) }
     }
     deeds +=
       deeds.isEmpty
-      ? answers : answers.filter { ["vote", "answer"].contains($0.verb) && !deeds.contains($0) }
+      ? answers : answers.filter { ["vote", "grant", "answer"].contains($0.verb) && !deeds.contains($0) }
     // Without roles, the request is all that shows a campaign.
     if deeds.map(\.verb) == ["move"], let message = sent.first, message.body.type == .requestVoteRequest {
       deeds.append(request(message, among: sent))
@@ -247,6 +250,9 @@ struct StepEffect {
     guard let peer = message.destination.value else { return nil }
     switch message.body {
     case .requestVoteResponse(let response):
+      if response.voteGranted == .known(true), !message.term.isKnown {
+        return Deed("grant", "\(sentences.name(peer))'s RequestVote")
+      }
       let vote = vote(of: message.source, for: peer, in: message.term)
       let was = before?[message.source]?.observation
       let isRepeated = was?.votedFor == .known(peer) && was?.currentTerm == message.term

@@ -28,7 +28,8 @@ package struct Counterexample {
     if origin == .rerun { (other.failure, other.ending) = (nil, .finite) }
     var events = RecordedTrace(dialects: [dialect]).withdrawing(claims)
     // As in the reader, the trace omits the messages of a partly known network, and those from a server to itself.
-    let showsMessages = dialect.showsMessages
+    let hasCalls = behavior.checker == "FizzBee"
+    let showsMessages = dialect.showsMessages || hasCalls
     events.lines = states.flatMap(\.events)
       .filter { $0.kind.message.map { showsMessages && $0.destination != .known($0.source) } ?? true }
       .map { RecordedTrace.Line($0) }
