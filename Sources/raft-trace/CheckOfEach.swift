@@ -21,7 +21,8 @@ struct CheckOfEach {
 
   func run() throws {
     var options = try command.checkOptions()
-    let runs = TestedRun.all(among: command.input.files.uniqued, options: options.reading)
+    let files = FizzBeeRun.oneFilePerRun(among: command.input.files.uniqued)
+    let runs = TestedRun.all(among: files, options: options.reading)
     let paths = runs.map(\.path)
     // Pseudonyms are numbered in order of appearance, so parallel checks would number them unpredictably.
     let jobs = Redaction.isActive ? 1 : command.mode.jobs ?? Platform.processorCount

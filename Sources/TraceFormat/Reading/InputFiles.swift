@@ -37,7 +37,7 @@ public struct InputFiles: Sendable {
   ) throws(ReadingError) {
     tree = try InputTree(of: paths, limits: limits)
     var expanded: [String] = []
-    for path in paths {
+    for path in FizzBeeRun.oneFilePerRun(among: paths) {
       if let files = try tree.files(below: path) {
         // Messages name the other files too.
         defer { for file in files { _ = Redaction.path(file) } }
@@ -76,7 +76,8 @@ public struct InputFiles: Sendable {
     throws(ReadingError) -> [String]
   {
     let name = InputPath.name(of: root)
-    let selection = FileSelection(files, below: name, of: tree, options: options)
+    let selection = FileSelection(
+      FizzBeeRun.oneFilePerRun(among: files), below: name, of: tree, options: options)
     guard !selection.traces.isEmpty else {
       let kind = Platform.isFolder(root) ? "directory" : "archive"
       throw ReadingError(
@@ -85,6 +86,8 @@ public struct InputFiles: Sendable {
     if !selection.skippedNames.isEmpty {
       omissions.append(.unrecognized(names: selection.skippedNames, folder: name))
     }
+    // Each behavior is checked on its own, so runs of FizzBee cannot contradict each other.
+    if selection.traces.allSatisfy(FizzBeeRun.standsForRun) { return selection.traces }
     let run = try RunSelection(selection.traces, below: name, options: options)
     if !run.skippedFolders.isEmpty { omissions.append(.subfolders(names: run.skippedFolders, folder: name)) }
     return run.traces

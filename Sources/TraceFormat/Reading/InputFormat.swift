@@ -162,7 +162,7 @@ public enum InputFormat: Sendable {
     case .tlcModule(let mapping): TLAModuleReader(lines, mapping: mapping, symbols: symbols)
     case .tlcJSON(let mapping): TLCJSONReader(lines, mapping: mapping, symbols: symbols)
     case .itf(let mapping): ITFReader(lines, mapping: mapping, symbols: symbols)
-    case .fizzBee(let mapping): FizzBeeReader(lines, mapping: mapping, symbols: symbols)
+    case .fizzBee(let mapping): FizzBeeReader(run: lines, mapping: mapping, symbols: symbols)
     case .ccf: CCFTraceReader(lines, symbols: symbols)
     case .speculaRaft: SpeculaTraceReader(lines, symbols: symbols)
     case .clients: ClientHistoryReader(lines, symbols: symbols, syntax: .json)

@@ -93,12 +93,21 @@ struct InputOptions: ParsableArguments {
   }
 
   /// Loads the mappings and lists the files.
-  func resolved(output: PlannedOutput? = nil, marks: String? = nil, collector: StateCollector? = nil) throws
+  ///
+  /// - Parameter needsEvents: whether a passing run of FizzBee ends the command.
+  func resolved(
+    output: PlannedOutput? = nil, marks: String? = nil, collector: StateCollector? = nil,
+    needsEvents: Bool = true
+  ) throws
     -> CommandInput
   {
     let options = try reading(collector: collector)
     Redaction.learn(paths: marks.map { [$0] } ?? [])
-    return try CommandInput(files, options: options, mappings: mapping, marks: marks, output: output)
+    let input = try CommandInput(files, options: options, mappings: mapping, marks: marks, output: output)
+    if needsEvents, input.files.paths.allSatisfy(FizzBeeRun.isStateGraph) {
+      throw Console.fail("FizzBee wrote no counterexample, so there are no steps to read", .undecided)
+    }
+    return input
   }
 
   /// Starts the redaction, loads the mappings and converts the options for the readers.

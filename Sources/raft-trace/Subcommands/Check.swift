@@ -145,7 +145,7 @@ struct Check: Subcommand {
       var following = try FollowingCheck(self)
       return try following.run()
     }
-    let files = try input.resolved()
+    let files = try input.resolved(needsEvents: false)
     // The Markdown report has a diagram, which needs a second pass once the violation is known.
     let rereadable = output == .markdown ? try RereadableFiles(files.files.paths) : nil
     let result = try files.check(

@@ -44,7 +44,7 @@ extension ReportText {
     page.flow([TextSpan("INCONCLUSIVE", .undecided), TextSpan("– \(reason.clause)")], hanging: 4)
     if let explanation = reason.explanation(name: ReadingError.escape) {
       page.paragraph(explanation, indent: 2)
-    } else {
+    } else if !context.hasOnlyPassingRuns {
       writeWishes(to: &page)
     }
     page.blank()

@@ -47,6 +47,7 @@ public struct ReportText {
   private func wholePage(_ frame: ScreenFrame) -> TextPage {
     var page = TextPage(width: options.width)
     writeVerdict(frame, to: &page)
+    if context.hasOnlyPassingRuns { return page }
     for section in frame.details {
       page.append(section)
       page.blank()

@@ -36,6 +36,8 @@ package struct InconclusiveReason {
       self.init(
         "noEvents", "the journal has no entries",
         detail: "Check the name of the unit, the period, and that you may read the journal.")
+    } else if context.hasOnlyPassingRuns {
+      self.init("noEvents", "FizzBee wrote no counterexample, so nothing was checked")
     } else if let reservation = report.reservation {
       self.init(reservation, context.symbols)
     } else if report.lacksGuarantees {
@@ -235,6 +237,13 @@ extension InconclusiveReason {
     guard let place else { return }
     json.member("file", place.file)
     if let line = place.line { json.member("line", line) }
+  }
+}
+
+extension ReportContext {
+  /// Whether every input is a run of FizzBee that found no failure.
+  package var hasOnlyPassingRuns: Bool {
+    Set(inputs.map(\.format)) == ["fizzbee"] && behaviors.isEmpty && tally.events == 0 && tally.badLines == 0
   }
 }
 

@@ -38,10 +38,18 @@ struct BehaviorScreen {
     let end = section { page in
       // The mapping says what is missing.
       if !(isBrief && needsMapping) { page.paragraph(account.coverage(variableMaximum: isBrief ? 4 : 12)) }
+      if lacksCalls {
+        page.paragraph("FizzBee's output omits the calls; check the run's error-graph.json for them.")
+      }
       writeNext(to: &page)
     }
     let steps = table(account.rankedSteps.prefix(count).sorted())
     return beginning(.standard) + [steps] + (needsMapping ? [mapping] : [explanation]) + [end]
+  }
+
+  /// Whether the input is FizzBee's console output, the only one of its files that states a verdict.
+  private var lacksCalls: Bool {
+    whole.context.inputs.contains { $0.format == "fizzbee" && $0.tally.statedVerdict != nil }
   }
 
   private var details: [TextPage] {
