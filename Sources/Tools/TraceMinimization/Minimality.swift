@@ -34,10 +34,13 @@ struct Minimality {
   /// - Parameter mayTry: called before each candidate; false leaves the trace unverified.
   init(of trace: RecordedTrace, symbols: TraceSymbols, target: ViolationTarget, mayTry: () -> Bool) {
     let needs = EvidenceNeeds(trace, symbols: symbols)
+    let cause = KeptCause(of: target, in: trace.check(symbols: symbols))
     let all = Array(trace.lines.indices)
     for place in all {
       for rest in needs.leavings(of: all, without: [place]) {
-        guard mayTry(), !target.isShown(by: trace.part(rest).check(symbols: symbols)) else { return }
+        guard mayTry() else { return }
+        let report = trace.part(rest).check(symbols: symbols)
+        if target.isShown(by: report), cause.isShown(by: report) { return }
       }
     }
     isVerified = true

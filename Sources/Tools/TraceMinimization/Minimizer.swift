@@ -209,6 +209,7 @@ public struct Minimizer {
   ) -> Minimization {
     var reduction = EvidenceReduction(trace: trace, symbols: symbols, target: target, report: report)
     reduction.earlierCalls = effort.calls
+    reduction.keepsCause = true
     var hasStopped = false
     let (result, calls, seemsMinimal) = reduction.run { now in
       if !progress(now) { hasStopped = true }

@@ -22,6 +22,7 @@ struct LayerChecker {
   private var clients = ClientEvents()
   private var serverHistories = ServerHistories()
   private var voteTerms = VoteTerms()
+  private var keySteps = KeyStepRecorder()
   private var events = 0
   private var hasGuessedEvents = false
   /// After `findings()`, the violations that further lines could explain.
@@ -174,6 +175,7 @@ struct LayerChecker {
         input)
     }
     show(event, slot: slot, dialect)
+    keySteps.consider(event, slot: slot)
     incarnations[slot].advance(past: event)
     if event.isStart { partialReplay?.restart(slot: slot) }
     return slot
@@ -228,6 +230,7 @@ struct LayerChecker {
       verdict: .inconclusive, events: events, servers: slots.servers, groups: slots.groupCount,
       properties: findings.map { PropertyResult(testsOf: $0) }, violations: findings.flatMap(\.violations),
       conformance: conformance)
+    found.keySteps = keySteps.finish(symbols)
     found.lineOrder = LineOrder(symbols)
     found.reservation = doubtedOperation.map { .unorderedOperations($0) }
     for unused in ofMessages.unusedEvidence + (conformance?.unusedEvidence ?? [])

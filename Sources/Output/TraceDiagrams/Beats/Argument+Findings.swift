@@ -311,18 +311,6 @@ extension Statement {
     }
   }
 
-  /// The index up to which the server says that entries are committed.
-  var commitIndex: LogIndex? {
-    switch self {
-    case .commitIs(let index), .committed(let index, _): return index
-    case .applied(let entry): return entry.index
-    case .sent(let message):
-      guard case .appendEntriesRequest(let request) = message.body else { return nil }
-      return request.leaderCommit.value
-    default: return nil
-    }
-  }
-
   /// The entry that the server's log has.
   var entry: LogEntry? {
     switch self {

@@ -40,13 +40,14 @@ struct BehaviorJSON {
   func writeStory(of step: BehaviorStory.WrongStep, to writer: inout JSONWriter) {
     let names = UniqueNames(symbols)
     writer.member("cause", account.words.cause(step))
-    writer.member("causeIsCertain", step.fault.isCertain)
+    writer.member("causeIsCertain", step.isCertain)
     writer.objects("steps", account.steps.compactMap { account.words[$0] }.filter { !$0.events.isEmpty }) {
       element, state in
       let isWrong = state.number == step.state
       element.members(of: state.position, symbols)
       element.member("server", names[isWrong ? step.server : state.events[0].server])
       element.member("part", isWrong ? "cause" : step.evidence.contains(state.number) ? "proof" : "context")
+      element.member("role", account.told.steps.first { $0.state == state.number }?.part.rawValue)
       element.member("says", account.words.effect(of: state))
     }
   }

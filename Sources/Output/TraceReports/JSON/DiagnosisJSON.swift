@@ -99,10 +99,11 @@ struct DiagnosisJSON {
       writer.member("cause", cause.text)
       writer.member("causeIsCertain", cause.isCertain)
     }
-    writer.objects("steps", story.steps) { element, step in
+    writer.objects("steps", story.told.steps.flatMap(\.facts)) { element, step in
       element.members(of: step.position, symbols)
       element.member("server", names[step.server])
       element.member("part", step.part.rawValue)
+      element.member("role", story.told.steps.first { $0.position == step.position }?.part.rawValue)
       element.member("says", words.sentence(step))
     }
   }

@@ -10,11 +10,8 @@ package struct BehaviorAccount {
   @Indirect private var context: ReportContext
   /// The finding whose name follows VIOLATES.
   package let violation: ReportedViolation?
-  /// The states whose steps wrote values around the last step, the most relevant first; none if Raft explains the failure.
-  private let related: [Int]
-
-  /// The most steps that are chosen by their values.
-  private static let relatedMaximum = 14
+  /// The steps that every output shows.
+  package let told: Story
 
   /// Nil unless the input is the states of a model.
   package init?(_ report: CheckReport, context: ReportContext) {
@@ -31,7 +28,7 @@ package struct BehaviorAccount {
     var words = BehaviorSentences(behavior, sentences: Sentences(symbols: context.symbols))
     if needsValues { words.detail = .values }
     (self.story, self.words) = (story, words)
-    related = needsValues ? ValueSlice(behavior, count: Self.relatedMaximum).ranked : []
+    told = Story(of: behavior, story, report)
   }
 
   package var behavior: CheckedBehavior { words.behavior }
@@ -105,7 +102,7 @@ package struct BehaviorAccount {
   /// Why the check may not explain the model checker's verdict.
   private var doubt: String? {
     guard let failure = behavior.failure else { return nil }
-    let choice = steps.count < behavior.states.count - 1 && !related.isEmpty && behavior.ending == .finite
+    let choice = steps.count < behavior.states.count - 1 && steps.count > 1 && behavior.ending == .finite
     guard report.verdict != .inconclusive else {
       return choice ? "These steps wrote values related to the last one." : nil
     }
@@ -125,26 +122,8 @@ package struct BehaviorAccount {
   /// The states whose steps tell the story, in ascending order.
   package var steps: [Int] { rankedSteps.sorted() }
 
-  /// The same, the most important first: the wrong step, the last, the violation, the evidence, and then the related ones.
-  ///
-  /// Without a wrong step they include those of a loop, and the last restarts.
-  package var rankedSteps: [Int] {
-    let numbers = behavior.states.dropFirst().map(\.number)
-    var told = Set(story.steps)
-    if wrongStep == nil {
-      if case .loop(let first, _) = behavior.ending { told.formUnion(numbers.filter { $0 >= first }) }
-      if told.count < 2 && related.count < 2 || behavior.ending == .stuttering {
-        told.formUnion(numbers.suffix(4))
-      }
-      let restarts = behavior.states.dropFirst().filter { $0.events.contains { $0.kind == .crash } }
-      told.formUnion(restarts.suffix(2).map(\.number))
-    }
-    let first = [wrongStep?.state, told.max(), story.outcome?.state].compactMap { $0 }
-    let proof = (first + (wrongStep?.evidence ?? []).reversed()).filter(told.contains)
-    let leading = wrongStep == nil && behavior.ending == .finite ? Array(related.prefix(3)) : []
-    let rest = related.prefix(behavior.hasNoServers || report.verdict == .inconclusive ? .max : 8)
-    return (proof + leading + told.sorted(by: >) + (behavior.ending == .finite ? rest : [])).uniqued
-  }
+  /// The same, the most important first.
+  package var rankedSteps: [Int] { told.ranked.compactMap(\.state) }
 
   /// The labelled sentences that follow the steps.
   package var findings: [(label: String, text: String)] { findings(isBrief: false) }
@@ -152,7 +131,7 @@ package struct BehaviorAccount {
   package func findings(isBrief: Bool) -> [(label: String, text: String)] {
     guard let wrongStep else { return [] }
     var findings = [
-      (label: "Cause:", text: words.cause(wrongStep)), (label: "Rule:", text: words.rule(wrongStep)),
+      (label: wrongStep.traced?.isCertain == false ? "Probable cause:" : "Cause:", text: words.cause(wrongStep)), (label: "Rule:", text: words.rule(wrongStep)),
     ]
     if let outcome = story.outcome,
       outcome.state > wrongStep.state

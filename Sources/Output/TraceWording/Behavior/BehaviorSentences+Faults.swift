@@ -110,9 +110,11 @@ extension BehaviorSentences {
       )
     case .refuted(let refutation): return words(for: refutation, in: step.state)
     case .violated(let violation):
+      let place = definedAction(of: step.state) ?? "the step to state \(step.state)"
+      let traced = step.traced.map { "In \(place), \(sentences.words(for: $0).cause)" }
       return (
         violation.wordedClash.map { sentences.sentence($0) } ?? sentences.title(of: violation),
-        "\(action) violates \(violation.kind.name). The fault is in this step, or in one that enabled it."
+        traced ?? "\(action) violates \(violation.kind.name). The fault is in this step, or in one that enabled it."
       )
     }
   }

@@ -22,6 +22,8 @@ extension BehaviorSentences {
         else { continue }
         cause = step.mismatch(previous, own)
       }
+    case .followerCommitBound where cause == nil:
+      cause = "\(effect(of: state)), although it is not leader and no leader has reported that commit."
     default: break
     }
     return (headline, "In \(place), \(cause ?? "\(effect(of: state)).")")

@@ -36,6 +36,7 @@ extension RunStory {
     advice = failed.first?.testerMessage.flatMap(words.meaning(ofTesterMessage:))
     if let suspect = Self.suspect(in: report, for: failed) {
       opening.append("The probable cause is that \(words.sentences.fault(suspect)).")
+      told = Story(of: suspect, as: .probablyWrong, report)
       describe(suspect, words.sentences)
     } else if let first = warnings.first {
       if let outage, first.kind.category == .noLeader, first != outage, first.missingStep == nil {
@@ -49,6 +50,7 @@ extension RunStory {
       let fault = deviation.deviation.lines.first.map { words.sentences.fault($0) + "." }
       opening += fault.asList + DeviationSentences.summary(of: report).map { "The trace has \($0)." }.asList
       describe(deviation)
+      told = blamed.map { Story(of: $0, as: .deviation, report) }
     } else if failed.isEmpty {
       if report.verdict == .conforms {
         opening.append(
@@ -98,10 +100,11 @@ extension RunStory {
   private mutating func describe(_ suspect: Refutation, _ sentences: Sentences) {
     let explanation = sentences.explanation(of: suspect)
     blamed = suspect
-    steps = (suspect.causes + [suspect.witness]).map {
-      Step(
-        line: $0.position, sentence: sentences.sentence($0.statement, of: $0.server) + ".",
-        isWrong: $0.position == suspect.position)
+    steps = (told?.steps ?? []).map { step in
+      let facts = step.facts.compactMap { fact in fact.statement.map { sentences.sentence($0, of: fact.server) + "." } }
+      return Step(
+        line: step.position, sentence: facts.joined(separator: " "), isWrong: step.part == .wrongStep,
+        rank: step.rank, isContext: step.isContext)
     }
     cause = explanation.cause.map { .init(text: $0, isCertain: false) }
     rule = explanation.rule

@@ -10,7 +10,8 @@ extension RunStory {
     func group(_ group: GroupID) -> String { " (group \(sentences.name(group)))" }
     headline = explanation.headline + (report.groups > 1 ? group(story.group) : "")
     rule = explanation.rule
-    steps = Self.proof(story, words) + Self.damage(story, words)
+    told = story.told
+    steps = story.told.steps.map { Step($0, in: story, words) }
     func place(_ violation: Violation) -> Int {
       story.damage.firstIndex { $0.clash == violation.clash } ?? -1
     }
@@ -28,6 +29,7 @@ extension RunStory {
     case .unknown where !report.allowed.isEmpty:
       remarks = ["An allowed departure may have caused this. Check again without --allow."]
     case .unknown: remarks = ["The trace proves the violation but does not show its cause."]
+    case .wrongStep where story.traced != nil: cause = words.cause(of: story)
     case .wrongStep:
       let parts =
         words.fault(in: story).asList + story.refutation.flatMap { sentences.trigger(of: $0) }.asList
@@ -51,45 +53,20 @@ extension RunStory {
       rule = "\(explanation.rule) It is violated \(Numerals.times(count))."
     }
   }
+}
 
-  /// One step for each line; the last cause, its trigger and both ends of the proof rank first.
-  private static func proof(_ story: ViolationStory, _ words: StatisticsSentences) -> [Step] {
-    let proof = story.steps.filter { $0.part == .proof }.map(\.position)
-    let lastCause = story.steps.last { $0.part == .cause }?.position
-    let ends = [story.refutation?.trigger?.position, proof.first, proof.last]
-    let byLine = Dictionary(grouping: story.steps, by: \.position)
+extension RunStory.Step {
+  fileprivate init(_ step: Story.Step, in story: ViolationStory, _ words: StatisticsSentences) {
     // Restarts are only suspects if the logs do not show which of them lost state.
     let isSuspicion = if case .restarts = story.cause { true } else { false }
-    var lines = story.steps.map(\.position).uniqued
-    // The empty first start does not show what a restart lost.
-    if story.refutation != nil, lines.count > 2, case .restart? = story.steps.last?.content,
-      case .statement(.started(let state))? = story.steps.first?.content, state.term == .known(.zero)
-    {
-      lines.removeFirst()
+    let isLaterDamage = step.position != story.told.end
+    let events = step.facts.filter { fact in !step.facts.contains { $0.implies(fact) } }.map { fact in
+      let harm = isLaterDamage || story.traced != nil ? step.harm : nil
+      return harm.flatMap { words.damage($0, at: fact) } ?? words.event(fact, in: story) + "."
     }
-    return lines.map { line in
-      let facts = byLine[line] ?? []
-      let (isCause, isContext) = (
-        facts.contains { $0.part == .cause }, facts.allSatisfy { $0.part == .context }
-      )
-      let events = facts.filter { fact in !facts.contains { $0.implies(fact) } }.map {
-        words.event($0, in: story) + "."
-      }
-      return Step(
-        line: line, sentence: events.uniqued.joined(separator: " "), isWrong: isCause && !isSuspicion,
-        rank: line == lastCause ? 0 : ends.contains(line) ? 1 : isCause ? 2 : isContext ? 5 : 3,
-        isContext: isContext)
-    }
-  }
-
-  private static func damage(_ story: ViolationStory, _ words: StatisticsSentences) -> [Step] {
-    var lines = Set(story.steps.map(\.position))
-    return story.damage.compactMap { step, clash in
-      guard let sentence = words.damage(clash, at: step), lines.insert(step.position).inserted else {
-        return nil
-      }
-      return Step(line: step.position, sentence: sentence, rank: 4)
-    }
+    self.init(
+      line: step.position, sentence: events.uniqued.joined(separator: " "),
+      isWrong: step.part == .wrongStep && !isSuspicion, rank: step.rank, isContext: step.isContext)
   }
 }
 
@@ -109,7 +86,11 @@ extension StatisticsSentences {
     {
       return "\(event(step)), in which \(name(a == step.server ? b : a)) was leader too"
     }
+    if story.traced != nil, case .roleIs(.follower, let term)? = step.statement {
+      return "\(who) steps down\(sentences.phrase(term, after: "in"))"
+    }
     guard step.part == .cause, case .wrongStep = story.cause else { return event(step) }
+    if case .followerLeads(let term, _)? = story.traced?.fault { return "\(who) sends as leader of term \(term)" }
     switch (step.content, story.refutation) {
     case (.restart(let state), _) where state.votedFor == .known(nil) && story.isAboutKeptVote:
       return "\(who) restarts\(sentences.phrase(state.term, after: "in")) without a vote"
@@ -150,6 +131,10 @@ extension StatisticsSentences {
       return "\(event) without the committed entry \(index)."
     case (.committedEntryLost(_, let index, _), .truncated):
       return "\(event), although it has committed up to entry \(index)."
+    case (.leaderLacksCommitted(let leader, let term, _, let index, _, _), .committed):
+      return "\(event). \(name(leader)), the leader of term \(term), lacks entry \(index)."
+    case (.leaderShortensLog, .truncated): return "\(event), although it is leader."
+    case (.predecessorsDiffer, .entryFollows): return "\(event), unlike the same entry in another log."
     case (.committedWithoutQuorum, .committed): return "\(event) without a quorum."
     case (.differentEntriesCommitted(let index, _, _), _):
       return "\(event). Two different entries are now committed at index \(index)."
@@ -166,13 +151,8 @@ extension StatisticsSentences {
 }
 
 extension ViolationStory {
-  fileprivate var refutation: Refutation? {
-    if case .refutation(let refutation) = subject { refutation } else { nil }
-  }
-
-  fileprivate var clash: Clash? {
-    if case .violation(let violation) = subject { violation.wordedClash } else { nil }
-  }
+  fileprivate var refutation: Refutation? { subject.refutation }
+  fileprivate var clash: Clash? { subject.violation?.wordedClash }
 
   fileprivate func breaks(_ rule: ReplayRequirement) -> Bool {
     refutation?.nearMisses.first?.requirement == rule

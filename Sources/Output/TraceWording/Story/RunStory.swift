@@ -37,6 +37,8 @@ package struct RunStory {
   package internal(set) var alsoSeen: [String] = []
   /// The deviation or the unproven wrong step that the steps show, if nothing is violated.
   package internal(set) var blamed: Refutation?
+  /// The story of the violation, or of `blamed`.
+  package internal(set) var told: Story?
   /// The warning that the steps show.
   package internal(set) var warning: ClusterWarning?
 

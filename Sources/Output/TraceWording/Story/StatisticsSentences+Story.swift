@@ -16,6 +16,9 @@ extension StatisticsSentences {
     switch story.cause {
     case .unknown: return nil
     case .wrongStep(let witness):
+      if let traced = story.traced {
+        return CauseWords(text: sentences.words(for: traced).cause, isCertain: traced.isCertain)
+      }
       let step = sentences.sentence(witness.statement, of: witness.server)
       return CauseWords(text: fault(in: story) ?? "The first wrong step is that \(step).", isCertain: true)
     case .restarts(let servers):

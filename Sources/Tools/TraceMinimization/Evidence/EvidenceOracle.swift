@@ -17,6 +17,8 @@ struct EvidenceOracle {
   private let faults: Set<Fault>?
   private let progress: (MinimizationProgress) -> Bool
 
+  /// Nil until the whole trace has been checked with these layers.
+  var cause: KeptCause?
   /// The current pass, for progress reports.
   var pass: StaticString = "whole trace"
   private(set) var calls: Int
@@ -93,6 +95,7 @@ struct EvidenceOracle {
       return nil
     }
     if let faults, !faults.isSuperset(of: Fault.all(in: report)) { return nil }
+    if cause?.isShown(by: report) == false { return nil }
     smallest = min(smallest, places.count)
     return report
   }

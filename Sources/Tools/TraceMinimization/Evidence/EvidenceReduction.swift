@@ -20,6 +20,8 @@ public struct EvidenceReduction {
   private let report: CheckReport?
   /// The number of candidates that other approaches have already tested.
   var earlierCalls = 0
+  /// Whether the result must also show the violation's cause.
+  var keepsCause = false
 
   /// - Parameter target: the violation to keep; the check of the trace must show it.
   /// - Parameter report: the check of the trace; computed if nil.
@@ -60,6 +62,7 @@ public struct EvidenceReduction {
       calls = oracle.calls
       if oracle.isStopped { return named(whole, calls) ?? (trace, calls, false) }
       guard let report else { continue }
+      if keepsCause { oracle.cause = KeptCause(of: target, in: report) }
       let found = search(oracle, report)
       return (form.part(found.places), found.oracle.calls, found.isOneMinimal)
     }

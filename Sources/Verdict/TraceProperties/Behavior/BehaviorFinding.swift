@@ -12,6 +12,7 @@ struct BehaviorFinding {
   var refutation: Refutation?
   /// Whether the server holds a copy of an entry without having adopted its term, as in MongoDB.
   var pullsLaterEntry = false
+  var traced: TracedCause?
 
   var violation: Violation? { if case .violated(let violation) = fault { violation } else { nil } }
 

@@ -11,6 +11,10 @@ package struct BehaviorStory: Sendable {
     package var fault: BehaviorFault
     /// The earlier steps that show it to be wrong.
     package var evidence: [Int] = []
+    /// Why the step is wrong, if `fault` is only the violation that it leads to.
+    package var traced: TracedCause?
+
+    package var isCertain: Bool { traced?.isCertain ?? fault.isCertain }
   }
 
   /// The behavior's key in `TraceSymbols.run.behaviors`.
@@ -34,6 +38,7 @@ package struct BehaviorStory: Sendable {
   /// Whether the wrong step breaks a rule and explains the failure, so that the steps need no values beside them.
   package var namesCause: Bool {
     switch wrongStep?.fault {
+    case _ where wrongStep?.traced != nil: explainsFailure
     case nil, .probableSecondVote?: false
     case .violated(let violation)?: explainsFailure && !PropertyKind.guarantees.contains(violation.kind)
     default: explainsFailure
@@ -50,9 +55,10 @@ package struct BehaviorStory: Sendable {
     (group, followsRules) = (index.group, search.findings.isEmpty)
     var told = [last]
     let cause = search.cause
-    if report.verdict == .violates, let wrong = cause ?? search.firstFault {
+    if report.verdict == .violates, let found = cause ?? search.firstFault {
+      let wrong = index.tracedBack(found, in: report)
       wrongStep = index.wrongStep(wrong)
-      explainsFailure = cause != nil && search.failureDepends(on: wrong)
+      explainsFailure = cause != nil && search.failureDepends(on: found)
       unrelated = search.unrelated(to: wrong).map(index.wrongStep)
       told.append(wrong.step)
       if let end = search.outcome, let violation = end.violation {
@@ -93,7 +99,17 @@ extension BehaviorIndex {
   func wrongStep(_ finding: BehaviorFinding) -> BehaviorStory.WrongStep {
     BehaviorStory.WrongStep(
       state: states[finding.step].number, server: finding.server, fault: finding.fault,
-      evidence: numbers(finding.evidence.filter { $0 > 0 && $0 < finding.step }))
+      evidence: numbers(finding.evidence.filter { $0 > 0 && $0 < finding.step }), traced: finding.traced)
+  }
+
+  /// The step that the backings blame for a violated property; otherwise the finding itself.
+  fileprivate func tracedBack(_ finding: BehaviorFinding, in report: CheckReport) -> BehaviorFinding {
+    guard let cause = finding.violation.flatMap(report.tracedCause), !cause.restsOnAbsence,
+      let step = step(at: cause.step.position)
+    else { return finding }
+    let evidence = cause.evidence.compactMap { self.step(at: $0.position) }
+    return BehaviorFinding(
+      step: step, server: cause.step.server, fault: finding.fault, evidence: evidence + finding.evidence, traced: cause)
   }
 
   /// The steps of the loop, or else those that made the last state's leaders and candidates, and the latest commit.

@@ -47,6 +47,7 @@ public struct CheckReport: Sendable {
   package internal(set) var separateScopes: [String] = []
   /// The order in which the cited lines of each file happened.
   package internal(set) var lineOrder = LineOrder()
+  package internal(set) var keySteps = KeySteps()
   /// Whether a model's states lack a variable that the verdict `conforms` needs.
   var lacksVariables = false
   /// Whether the input is a model's behavior, which conforms only if a property of Figure 3 could be checked.

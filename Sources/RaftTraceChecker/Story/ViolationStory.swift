@@ -56,43 +56,68 @@ public struct ViolationStory: Sendable {
   /// The first violation of each remaining property.
   public let others: [Violation]
   /// The later lines at which the consequences show, in order.
-  package let damage: [(step: Step, clash: Clash)]
+  package let damage: [Consequence]
+  /// Why the wrong step is to blame, if the backings found it.
+  package let traced: TracedCause?
+  /// These steps, with the origins of their facts and the damage, as every output shows them.
+  package let told: Story
 
-  public var group: GroupID {
-    switch subject {
-    case .violation(let violation): violation.group
-    case .refutation(let refutation): refutation.group
-    }
+  /// The line at which a later violation shows.
+  package struct Consequence: Sendable {
+    let step: Step
+    package let clash: Clash
+    let violation: Violation
   }
+
+  public var group: GroupID { subject.group }
 
   /// Nil if the report has no proof of a violation.
   init?(_ report: CheckReport, _ statistics: StatisticsReport?) {
-    var seen: Set<PropertyKind> = []
-    let search: CauseSearch
+    guard let subject = report.leadingRefutation.map(Subject.refutation) ?? report.violations.first.map(Subject.violation)
+    else { return nil }
+    let search = CauseSearch(proof: subject.proof, in: subject.group, report, statistics)
+    var seen = Set(subject.violation.asList.map(\.kind))
     var isConsequence: (Violation) -> Bool
-    if let refutation = report.leadingRefutation {
+    switch subject {
+    case .refutation(let refutation):
       let wrong = refutation.witness
-      search = CauseSearch(proof: refutation.causes + [wrong], in: refutation.group, report, statistics)
-      (subject, cause) = (.refutation(refutation), .wrongStep(wrong))
+      cause = .wrongStep(wrong)
+      traced = nil
       steps = search.steps(cause, withContext: false)
       let later = Set(report.consequences(of: refutation).map(\.violation))
       isConsequence = {
         later.contains($0) || $0.firstUnexplained == wrong.position
           || $0.witnesses.contains { $0.position == wrong.position }
       }
-    } else if let violation = report.violations.first {
-      search = CauseSearch(proof: violation.witnesses, in: violation.group, report, statistics)
-      (subject, cause) = (.violation(violation), search.cause(of: violation))
-      steps = search.steps(cause, withContext: true)
-      seen = [violation.kind]
+    case .violation(let violation):
+      let found = report.tracedCause(of: violation)
+      cause = search.cause(of: violation, traced: found)
+      traced = if case .wrongStep = cause { found } else { nil }
+      steps = search.steps(cause, evidence: traced?.evidence ?? [], withContext: true)
       let lines = Set(steps.map(\.position))
-      isConsequence = { $0.witnesses.contains { lines.contains($0.position) } }
+      let ofGroup = report.violations.filter { $0.group == violation.group }
+      let later = traced == nil ? [] : search.damage(of: ofGroup).map(\.violation)
+      isConsequence = { later.contains($0) || $0.witnesses.contains { lines.contains($0.position) } }
       if case .unknown = cause { isConsequence = { _ in false } }
-    } else {
-      return nil
     }
+    self.subject = subject
     consequences = report.violations.filter { isConsequence($0) && seen.insert($0.kind).inserted }
     damage = search.damage(of: consequences)
     others = report.violations.filter { seen.insert($0.kind).inserted }
+    var builder = StoryBuilder(subject, lines: steps, traced: traced, report, search.order)
+    builder.add(damage: damage)
+    told = builder.story(blame: Self.blame(cause, traced, subject))
+  }
+
+  private static func blame(_ cause: Cause, _ traced: TracedCause?, _ subject: Subject) -> Story.Blame {
+    switch cause {
+    case .wrongStep(let step):
+      // Of a step that violates a property by itself, only the explanation is a guess.
+      let isProven = subject.violation.map { Damage($0.kind) == nil && $0.firstUnexplained == step.position }
+      return traced?.isCertain == false && isProven != true ? .probablyWrong : .wrong
+    case .lostState(_, isCertain: true): return .cause
+    case .lostState, .restarts: return .probableCause
+    case .unknown: return .nobody
+    }
   }
 }

@@ -19,8 +19,9 @@ struct CauseSearch {
   /// The restarts, losses of state and operator actions of that group.
   private let discontinuities: [any Fact]
   private let restartLines: Set<SourcePosition>
-  /// Whether one file may hold several servers' logs, one after the other, and so shows no order between them.
-  private let mayJoinLogs: Bool
+  /// The restarts that are shown to recover the same term, vote and log.
+  private let faithfulRestarts: Set<SourcePosition>
+  let order: StepOrder
 
   init(proof: [Witness], in group: GroupID, _ report: CheckReport, _ statistics: StatisticsReport?) {
     self.proof = proof
@@ -33,10 +34,12 @@ struct CauseSearch {
     events = own.flatMap(\.keyEvents)
     discontinuities = own.flatMap(\.discontinuities)
     restartLines = Set(discontinuities.all(ServerRestart.self).compactMap { $0.lines.first })
-    mayJoinLogs = statistics?.clusters.isEmpty == false
+    order = StepOrder(report, statistics)
+    faithfulRestarts = Set(report.keySteps.all.filter { $0.stateKept?.isAll == true }.map(\.position))
   }
 
-  func cause(of violation: Violation) -> ViolationStory.Cause {
+  /// - Parameter traced: what the backings say; a loss of state explains more.
+  func cause(of violation: Violation, traced: TracedCause?) -> ViolationStory.Cause {
     if Self.needsDurability.contains(violation.kind) {
       let story = proof + context
       let losses = discontinuities.filter { loss in
@@ -47,8 +50,9 @@ struct CauseSearch {
         return .lostState(losses.map { Finding($0) }, isCertain: losses.contains(where: isProven))
       }
       let servers = suspectRestarts.map(\.server).uniqued
-      if !servers.isEmpty { return .restarts(servers) }
+      if !servers.isEmpty, traced?.restsOnAbsence ?? true { return .restarts(servers) }
     }
+    if let traced { return .wrongStep(traced.step) }
     // A follower that truncates committed entries only obeys its leader, so its step is not the cause.
     if case .committedEntryLost = violation.clash, case .truncated? = proof.last?.statement {
       return .unknown
@@ -57,7 +61,7 @@ struct CauseSearch {
   }
 
   /// The proof, the lines of the cause and, if asked for, the elections and votes that connect them.
-  func steps(_ cause: ViolationStory.Cause, withContext: Bool) -> [ViolationStory.Step] {
+  func steps(_ cause: ViolationStory.Cause, evidence: [Witness] = [], withContext: Bool) -> [ViolationStory.Step] {
     var steps = proof.map { step($0, .proof) }
     func add(_ new: ViolationStory.Step) {
       guard let i = steps.lastIndex(where: { $0.position == new.position }) else {
@@ -71,13 +75,14 @@ struct CauseSearch {
     case .wrongStep(let witness): add(step(witness, .cause))
     case .unknown: break
     }
+    for line in evidence.reversed() { add(step(line, .proof)) }
     // Without timestamps or a common file, a reader could not tell where the context belongs.
     if withContext {
-      for event in context where Self.canOrder(steps.map(\.position) + [event.position]) {
+      for event in context where StepOrder.canOrder(steps.map(\.position) + [event.position]) {
         add(step(event, .context))
       }
     }
-    return ordered(steps)
+    return order.sorted(steps)
   }
 
   /// Whether a loss concerns the term or index that the violation is about.
@@ -99,23 +104,12 @@ struct CauseSearch {
       && hasLaterLine(proof + context, than: loss.line)
   }
 
-  private func hasLaterLine(_ witnesses: [Witness], than line: Line) -> Bool {
-    witnesses.contains { log(of: $0.line) == log(of: line) && isNotAfter(line, $0.line) }
-  }
-
-  private func log(of line: Line) -> Log {
-    Log(file: line.position.file, server: mayJoinLogs ? line.server : nil)
-  }
-
-  /// Compares lines of different logs by their timestamps, and otherwise by their order in a file; false if there is neither.
-  private func isNotAfter(_ line: Line, _ other: Line) -> Bool {
-    let (a, b) = (line.position, other.position)
-    if log(of: line) != log(of: other), let time = a.time, let otherTime = b.time { return time <= otherTime }
-    return a.file == b.file && report.lineOrder.rank(a) <= report.lineOrder.rank(b)
+  private func hasLaterLine(_ witnesses: [Witness], than line: StepOrder.Line) -> Bool {
+    witnesses.contains { order.log(of: $0.line) == order.log(of: line) && order.isNotAfter(line, $0.line) }
   }
 
   /// Whether a line is not after the last line of the proof.
-  private func precedes(_ line: Line) -> Bool { proof.contains { isNotAfter(line, $0.line) } }
+  private func precedes(_ line: StepOrder.Line) -> Bool { proof.contains { order.isNotAfter(line, $0.line) } }
 
   /// The elections that the proof rests on; if it names none, the last one before its end.
   private var elections: [Witness] {
@@ -126,7 +120,7 @@ struct CauseSearch {
   }
 
   /// Whether a line comes after the beginning of the proof.
-  private func follows(_ line: Line) -> Bool { proof.contains { isNotAfter($0.line, line) } }
+  private func follows(_ line: StepOrder.Line) -> Bool { proof.contains { order.isNotAfter($0.line, line) } }
 
   /// The `elections`, and the votes of other servers that decided them.
   private var context: [Witness] {
@@ -145,13 +139,13 @@ struct CauseSearch {
   /// There are none in a complete trace, because the replay would have found state that was lost.
   private var suspectRestarts: [Witness] {
     guard report.conformance?.completeEvents ?? 0 == 0,
-      let election = elections.max(by: { !isNotAfter($1.line, $0.line) })
+      let election = elections.max(by: { !order.isNotAfter($1.line, $0.line) })
     else { return [] }
     let restarts = events.filter { event in
       guard case .started(let recovered) = event.statement, isRestart(event.position),
-        !keepsDisputedTerm(recovered)
+        !keepsDisputedTerm(recovered), !faithfulRestarts.contains(event.position)
       else { return false }
-      return isNotAfter(event.line, election.line) && follows(event.line)
+      return order.isNotAfter(event.line, election.line) && follows(event.line)
     }
     return restarts.filter { restart in restarts.last { $0.server == restart.server } == restart }
   }
@@ -176,7 +170,7 @@ struct CauseSearch {
       isRestart(witness.position)
       || proof.contains {
         $0.server == witness.server && $0.position.file == witness.position.file
-          && !isNotAfter(witness.line, $0.line)
+          && !order.isNotAfter(witness.line, $0.line)
       }
     switch (witness.statement, event) {
     case (.started(let recovered), _) where hasRun: return .restart(recovered)
@@ -193,17 +187,17 @@ struct CauseSearch {
   }
 
   /// The lines that complete violations after the end of the proof, in order.
-  func damage(of violations: [Violation]) -> [(step: ViolationStory.Step, clash: Clash)] {
-    let ends = violations.compactMap { violation -> (step: ViolationStory.Step, clash: Clash)? in
+  func damage(of violations: [Violation]) -> [ViolationStory.Consequence] {
+    let ends = violations.compactMap { violation -> ViolationStory.Consequence? in
       let last = violation.witnesses.last { end in
-        (violation.witnesses + proof).allSatisfy { isNotAfter($0.line, end.line) }
+        (violation.witnesses + proof).allSatisfy { order.isNotAfter($0.line, end.line) }
       }
       guard let last, let clash = violation.wordedClash,
         !proof.contains(where: { $0.position == last.position })
       else { return nil }
-      return (step(last, .context), clash)
+      return ViolationStory.Consequence(step: step(last, .context), clash: clash, violation: violation)
     }
-    return ordered(ends.map(\.step)).map(\.position).uniqued.flatMap { line in
+    return order.sorted(ends.map(\.step)).map(\.position).uniqued.flatMap { line in
       ends.filter { $0.step.position == line }
     }
   }
@@ -216,34 +210,6 @@ struct CauseSearch {
     return loss.subject.map {
       ViolationStory.Step(position: line, server: $0, content: .finding(Finding(loss)), part: .cause)
     }
-  }
-
-  private static func canOrder(_ lines: [SourcePosition]) -> Bool {
-    lines.allSatisfy { $0.time != nil } || lines.allSatisfy { $0.file == lines[0].file }
-  }
-
-  /// Merges the logs by timestamp and keeps each log's lines in order; without timestamps, the proof keeps its own order.
-  private func ordered(_ steps: [ViolationStory.Step]) -> [ViolationStory.Step] {
-    guard Self.canOrder(steps.map(\.position)) else { return steps }
-    var latest: [Log: WallTime] = [:]
-    let byLine = steps.sorted { report.lineOrder.rank($0.position) < report.lineOrder.rank($1.position) }
-    guard steps.allSatisfy({ $0.position.time != nil }) else { return byLine }
-    let keyed = byLine.map { step -> (time: WallTime, step: ViolationStory.Step) in
-      let own = step.position.time ?? WallTime(nanoseconds: 0)
-      let log = log(of: (step.position, step.server))
-      let time = max(own, latest[log] ?? own)
-      latest[log] = time
-      return (time, step)
-    }
-    return keyed.sorted { $0.time < $1.time }.map(\.step)
-  }
-
-  fileprivate typealias Line = (position: SourcePosition, server: ServerID?)
-
-  /// Lines that a file lists in the order in which they happened.
-  private struct Log: Hashable {
-    var file: FileID
-    var server: ServerID?
   }
 
   /// A leader and its term.
@@ -271,12 +237,10 @@ extension Recovered {
 }
 
 extension Fact {
-  fileprivate var line: CauseSearch.Line { (datingLines[0], subject) }
+  fileprivate var line: StepOrder.Line { (datingLines[0], subject) }
 }
 
 extension Witness {
-  fileprivate var line: CauseSearch.Line { (position, server) }
-
   fileprivate var leadership: CauseSearch.Election? {
     switch statement {
     case .becameLeader(let term), .leads(let term): CauseSearch.Election(leader: server, term: term)

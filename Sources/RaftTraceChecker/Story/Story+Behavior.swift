@@ -1,0 +1,68 @@
+package import TraceFormat
+
+extension Story {
+  /// The most steps that are chosen by their values.
+  private static let relatedMaximum = 14
+
+  /// The story of a model checker's behavior.
+  package init(of behavior: CheckedBehavior, _ found: BehaviorStory, _ report: CheckReport) {
+    let wrong = report.verdict == .violates ? found.wrongStep : nil
+    let isCorrect = report.verdict == .conforms && behavior.failure == nil && behavior.ending == .finite
+    let highlights = isCorrect ? Story(ofCorrectRun: found.group, report)?.ranked ?? [] : []
+    let numbers = Dictionary(behavior.states.map { ($0.position, $0.number) }) { first, _ in first }
+    let ranked =
+      highlights.count > 2
+      ? highlights.compactMap { numbers[$0.position] } : Self.rankedStates(of: behavior, found, wrong, report)
+    let ranks = Dictionary(zip(ranked, 0...)) { first, _ in first }
+    let steps = behavior.states.compactMap { state -> Step? in
+      guard let rank = ranks[state.number] else { return nil }
+      var step = Step(position: state.position, state: state.number, rank: rank)
+      if state.number == wrong?.state {
+        step.part = .wrongStep
+      } else if let wrong, state.number > wrong.state, state.number == found.outcome?.state {
+        step.part = .damage
+        step.harm = found.outcome?.violation.wordedClash
+      }
+      return step
+    }
+    self.init(group: found.group, steps: steps, blame: wrong.map(Self.blame) ?? .nobody)
+  }
+
+  private static func blame(for step: BehaviorStory.WrongStep) -> Blame {
+    guard step.traced == nil, case .violated(let violation) = step.fault else {
+      return step.isCertain ? .wrong : .probablyWrong
+    }
+    return Damage(violation.kind) == nil ? .wrong : .nobody
+  }
+
+  /// The wrong step, the last, the violation, the evidence, and then the steps that wrote related values.
+  ///
+  /// Without a wrong step they include those of a loop, and the last restarts.
+  private static func rankedStates(
+    of behavior: CheckedBehavior, _ found: BehaviorStory, _ wrong: BehaviorStory.WrongStep?, _ report: CheckReport
+  ) -> [Int] {
+    let isExplained = wrong != nil && found.namesCause
+    let related = isExplained ? [] : ValueSlice(behavior, count: relatedMaximum).ranked
+    let numbers = behavior.states.dropFirst().map(\.number)
+    var told = Set(found.steps)
+    if wrong == nil {
+      if case .loop(let first, _) = behavior.ending { told.formUnion(numbers.filter { $0 >= first }) }
+      let isScant = told.count < 2 && related.count < 2
+      if isScant || behavior.ending == .stuttering { told.formUnion(numbers.suffix(4)) }
+      let restarts = behavior.states.dropFirst().filter { $0.events.contains { $0.kind == .crash } }
+      told.formUnion(restarts.suffix(2).map(\.number))
+    }
+    let isFinite = behavior.ending == .finite
+    let first = [wrong?.state, told.max(), found.outcome?.state].compactMap(\.self)
+    let proof = (first + (wrong?.evidence ?? []).reversed()).filter(told.contains)
+    let leading = wrong == nil && isFinite ? Array(related.prefix(3)) : []
+    let decisions = behavior.states.reversed().filter { told.contains($0.number) && $0.hasDecision }.map(\.number)
+    let rest = related.prefix(behavior.hasNoServers || report.verdict == .inconclusive ? .max : 8)
+    let tiers: [[Int]] = [proof, leading, wrong == nil ? [] : decisions, told.sorted(by: >), isFinite ? Array(rest) : []]
+    return Array(tiers.joined()).uniqued
+  }
+}
+
+extension BehaviorState {
+  fileprivate var hasDecision: Bool { events.contains { $0.isElection || $0.kind.name == .committed } }
+}

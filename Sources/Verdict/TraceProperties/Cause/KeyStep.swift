@@ -1,0 +1,115 @@
+package import TraceCore
+
+/// A step of a server from which a cause or a story can be built.
+///
+/// No verdict depends on one.
+package struct KeyStep: Hashable, Sendable {
+  package enum Kind: Hashable, Sendable {
+    indirect case restarted(Recovered, StateKept)
+    case stopped
+    /// A leader is shown as a follower, or in a later term.
+    case steppedDown(from: Term)
+    case campaigned
+    case voted(for: ServerID)
+    case refused(ServerID)
+    case elected
+    /// The first line that shows a leader whose election has no line.
+    case led(wasFollower: Bool)
+    /// A leader has new entries of its own term.
+    case created(ClosedRange<LogIndex>)
+    /// A follower's log grows up to this entry.
+    case stored(LogPosition)
+    /// `request` is kept only if the server had left the request's term.
+    case acknowledged(LogIndex, leader: ServerID, leaderTerm: Term, request: Witness?)
+    case rejected(leader: ServerID)
+    case truncated(from: LogIndex)
+    case installed(LogIndex)
+    /// A leader advances its commit index.
+    case committed(LogIndex)
+    case configured(ConfigurationID, isProposal: Bool)
+  }
+
+  /// Whether a restart recovers each part of the persistent state; nil if the lines do not show it.
+  package struct StateKept: Hashable, Sendable {
+    var term: Bool?
+    var vote: Bool?
+    var log: Bool?
+
+    package var isAll: Bool { term == true && vote == true && log == true }
+  }
+
+  /// How far a group has come, in the order of reading.
+  package struct Progress: Hashable, Sendable {
+    package var commitIndex = LogIndex.zero
+    package var elections = 0
+  }
+
+  package let kind: Kind
+  package let group: GroupID
+  package let server: ServerID
+  package let position: SourcePosition
+  /// The term that the server's own lines have shown last.
+  package let term: Term
+  /// The number of the event in the order of reading.
+  let ordinal: Int
+  package let progress: Progress
+
+  package var witness: Witness { Witness(position: position, server: server, statement: statement) }
+
+  package var beginsLeadership: Bool {
+    switch kind {
+    case .elected, .led: true
+    default: false
+    }
+  }
+
+  package var commitIndex: LogIndex? { if case .committed(let index) = kind { index } else { nil } }
+  var createdIndices: ClosedRange<LogIndex>? { if case .created(let range) = kind { range } else { nil } }
+  var truncatedIndex: LogIndex? { if case .truncated(let index) = kind { index } else { nil } }
+  var configuration: ConfigurationID? { if case .configured(let id, _) = kind { id } else { nil } }
+  package var stateKept: StateKept? { if case .restarted(_, let kept) = kind { kept } else { nil } }
+  var abandonedTerm: Term? { if case .steppedDown(let term) = kind { term } else { nil } }
+
+  /// The index that a follower acknowledges to the leader of a term.
+  func acknowledgedIndex(to leadership: KeyStep) -> LogIndex? {
+    guard case .acknowledged(let index, leadership.server, leadership.term, _) = kind else { return nil }
+    return index
+  }
+
+  /// Whether both are lines of one server in one file, and this one is the earlier.
+  func precedes(_ other: KeyStep) -> Bool {
+    server == other.server && position.file == other.position.file && ordinal < other.ordinal
+  }
+
+  /// The line that creates several entries, as the origin of one of them.
+  package func creation(of index: LogIndex) -> Witness {
+    Witness(position: position, server: server, statement: .appended(LogEntry(index: index, term: .known(term))))
+  }
+
+  private var statement: Statement {
+    switch kind {
+    case .restarted(let recovered, _): .started(recovered)
+    case .stopped: .stopped
+    case .steppedDown: .roleIs(.follower, .known(term))
+    case .campaigned: .becameCandidate(term)
+    case .voted(let candidate): .voted(candidate: candidate, term)
+    case .refused(let candidate):
+      reply(.requestVoteResponse(RequestVoteResponse(voteGranted: .known(false))), to: candidate)
+    case .elected: .becameLeader(term)
+    case .led: .leads(term)
+    case .created(let indices): creation(of: indices.lowerBound).statement
+    case .stored(let last): .appended(LogEntry(index: last.index, term: .known(last.term)))
+    case .acknowledged(let index, _, _, _): .acknowledged(index)
+    case .rejected(let leader):
+      reply(.appendEntriesResponse(AppendEntriesResponse(success: .known(false))), to: leader)
+    case .truncated(let index): .truncated(from: index)
+    case .installed(let index): .installedSnapshot(Snapshot(lastIncludedIndex: index, lastIncludedTerm: .unknown))
+    case .committed(let index): .committed(index, entryTerm: .unknown)
+    case .configured(let configuration, _): .configurationIs(configuration)
+    }
+  }
+
+  private func reply(_ body: MessageBody, to peer: ServerID) -> Statement {
+    .sent(Message(source: server, destination: .known(peer), term: .unknown, body: body))
+  }
+}
