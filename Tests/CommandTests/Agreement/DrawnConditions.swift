@@ -103,8 +103,8 @@ struct DrawnMoment {
   /// The bands at the height of each timestamp, by their colors.
   static func all(inSpaceTimeDiagram svg: String) -> [DrawnMoment] {
     let colors: [Substring: Standing] = [
-      "#27496D": .leader, "#A9B6C5": .probablyLeader, "#555555": .down, "#E6E6E6": .probablyDown,
-      "#E3B5CF": .cutOff, "#F3DEEA": .probablyCutOff,
+      "#27496D": .leader, "#A9B6C5": .probablyLeader, "#999999": .down, "#E6E6E6": .probablyDown,
+      "#E69F00": .cutOff, "#F5D899": .probablyCutOff,
     ]
     var lanes: [Double: String] = [:]
     var labels: [(time: Int, y: Double)] = []

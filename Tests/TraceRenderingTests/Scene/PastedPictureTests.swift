@@ -163,7 +163,7 @@ struct PastedPictureTests {
   @Test("The first election of a healthy cluster is not drawn as an outage")
   func startUp() throws {
     let svg = try Self.timeline(Self.check("etcd-101-healthy"))
-    #expect(svg.contains("leader, term") && !svg.contains(Palette.proof) && !svg.contains("no leader yet"))
+    #expect(svg.contains("leader, term") && !svg.contains(Palette.wrong) && !svg.contains("no leader yet"))
   }
 
   @Test("An incident is on its server's lane, and gets no row of its own")

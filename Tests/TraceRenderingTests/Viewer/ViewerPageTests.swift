@@ -20,11 +20,24 @@ struct ViewerPageTests {
     #expect(ViewerFiles.file(named: "../ViewerAssets.c") == nil)
   }
 
-  @Test("The page has the colours of the static diagrams")
-  func palette() {
+  @Test("The viewer and the whiteboard have the colours of the static diagrams")
+  func palette() throws {
     let palette = ViewerFiles.text("palette.css")
-    #expect(palette.contains("--leader: \(Palette.colour(of: .leader));"))
-    #expect(palette.contains("--proof: \(Palette.proof);"))
+    let tones: [(String, Lane.Tone)] = [
+      ("leader", .leader), ("candidate", .campaigning), ("healthy", .healthy), ("degraded", .degraded),
+      ("impaired", .impaired), ("out", .out), ("bad", .outage),
+    ]
+    for (name, tone) in tones { #expect(palette.contains("--\(name): \(tone.fill);")) }
+
+    let whiteboard = "Sources/Support/WhiteboardAssets/Page"
+    #expect(try PackageFile.text("\(whiteboard)/index.html").contains("/palette.css"))
+    var styles = try PackageFile.text("\(whiteboard)/whiteboard.css")
+    for name in ["components.css", "page.css", "report.css"] { styles += ViewerFiles.text(name) }
+    let lightRules = styles.split(separator: "}").filter { !$0.contains("prefers-color-scheme: dark") }
+    for (name, _) in Palette.variables {
+      let isOverridden = lightRules.contains { $0.contains("--\(name):") }
+      #expect(!isOverridden, "Only the dark theme may override --\(name)")
+    }
     #expect(ViewerFiles.text("log-table.js").contains("TERM_COLOURS = BigInt(\(Palette.termColours.count));"))
   }
 

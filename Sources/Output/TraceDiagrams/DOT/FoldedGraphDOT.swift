@@ -72,9 +72,8 @@ struct FoldedGraphDOT {
     label.add(caption, node.isInitial ? .bold : .faint, width: 200)
     label.add(space: 2)
     var attributes = DOTAttributes()
-    let border = (
-      node.isOnPath ? Palette.proof : Palette.grey, node.finding != nil ? 3 : node.isOnPath ? 2 : 1
-    )
+    let plainBorder = node.isOnPath ? (Palette.text, 2) : (Palette.grey, 1)
+    let border = node.finding == nil ? plainBorder : (Palette.wrong, 3)
     attributes.setHTML("label", label.markup(border: border))
     attributes.set("tooltip", node.finding?.locations.first ?? " ")
     if node.isOnPath, graph.paths.count == 1 { attributes.set("group", "path") }
@@ -84,7 +83,7 @@ struct FoldedGraphDOT {
   private func heading(_ finding: FoldedGraph.Finding, width: Int) -> Label {
     var label = Label()
     let title = Label.Cell("Violates \(finding.property)", LabelStyle(isBold: true, colour: Palette.white))
-    label.add([title], height: 16, background: Palette.proof)
+    label.add([title], height: 16, background: Palette.wrong)
     label.add(space: 2)
     label.add(finding.sentence, width: max(width, title.width), lineMaximum: 5)
     for location in finding.locations.prefix(Self.lineMaximum) {
@@ -99,9 +98,11 @@ struct FoldedGraphDOT {
     let cells = Self.rows(node).map { row in
       let text = Self.text(ofChip: row.server, graph.fold)
       let isChanged = node.before != nil && row.before != row.server
+      let colours = StateTable.colours(of: row.server)
       return Label.Cell(
-        text: text, width: LabelStyle.bold.width(of: text) + 2, style: isChanged ? .bold : LabelStyle(),
-        isCentred: true, background: StateTable.background(of: row.server) ?? Palette.paleGrey,
+        text: text, width: LabelStyle.bold.width(of: text) + 2,
+        style: LabelStyle(isBold: isChanged, colour: colours.ink),
+        isCentred: true, background: colours.fill ?? Palette.paleGrey,
         border: isChanged ? Palette.text : nil)
     }
     var label = Label()
@@ -146,7 +147,7 @@ struct FoldedGraphDOT {
     let tooltip = edge.lines.isEmpty ? " " : edge.lines.joined(separator: "\n")
     attributes.set("tooltip", tooltip)
     attributes.set("labeltooltip", tooltip)
-    attributes.set("color", edge.isOnPath ? Palette.proof : Palette.grey)
+    attributes.set("color", edge.isOnPath ? Palette.text : Palette.grey)
     if edge.isShortcut { attributes.set("style", "dashed") }
     if edge.isOnPath {
       attributes.set("penwidth", graph.paths.count == 1 ? 3 : 2)

@@ -20,7 +20,7 @@ struct GraphPage {
   mutating func add(headline: String, isViolation: Bool) {
     isBare = headline.isEmpty
     guard !isBare else { return }
-    let style = LabelStyle(size: 13, isBold: true, colour: isViolation ? Palette.proof : Palette.text)
+    let style = LabelStyle(size: 13, isBold: true, colour: isViolation ? Palette.wrong : Palette.text)
     heading.add(headline, style, width: textWidth, lineMaximum: 6)
   }
 

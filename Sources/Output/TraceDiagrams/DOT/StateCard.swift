@@ -20,7 +20,7 @@ struct StateCard {
     title: String, steps: [StateGraph.Step], table: Label, violated: [String], width: Int, listMaximum: Int
   ) {
     let isWrongStep = steps.last.map { $0.shortLocation == nil && $0.mark?.part == .cause } ?? false
-    let accent = !violated.isEmpty ? Palette.proof : isWrongStep ? Palette.cause : nil
+    let accent = isWrongStep || !violated.isEmpty ? Palette.wrong : nil
     border = accent.map { ($0, Self.borderMaximum) } ?? (Palette.grey, 1)
     self.width = width - 2 * (Label.inset + border.width)
     let heading = violated.isEmpty ? title : "\(title) violates \(Numerals.list(violated, "and"))"

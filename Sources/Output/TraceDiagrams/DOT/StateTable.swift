@@ -104,18 +104,18 @@ struct StateTable {
     return signs.filter(\.1).map(\.0)
   }
 
-  /// The background of a role; followers are pale, so that leaders and candidates stand out.
-  static func background(of server: StateSketch.Server) -> String? {
+  /// The background of a server's role, and the colour of the text on it.
+  static func colours(of server: StateSketch.Server) -> (fill: String?, ink: String) {
     if let condition = server.condition {
-      guard condition.state.isFault else { return condition.look.fill + "C0" }
-      return Palette.paleGrey
+      if condition.state.isFault { return (Palette.paleGrey, Palette.text) }
+      let isCertainLeader = condition.state == .leader && !condition.isGuess
+      return (condition.look.fill, isCertainLeader ? Palette.ink(on: .leader) : Palette.text)
     }
-    return switch server.role {
-    // The two hexadecimal digits after a colour are its opacity.
-    case .role(let role): Palette.colour(of: role) + (role == .leader || role == .candidate ? "C0" : "50")
-    case .campaigning: Palette.colour(of: Role.candidate) + "50"
-    case .down, .removed: Palette.paleGrey
-    case .unknown: nil
+    switch server.role {
+    case .role(let role): return (Palette.colour(of: role), Palette.ink(on: role))
+    case .campaigning: return (Palette.colour(of: Role.candidate), Palette.ink(on: .candidate))
+    case .down, .removed: return (Palette.paleGrey, Palette.text)
+    case .unknown: return (nil, Palette.text)
     }
   }
 
@@ -127,7 +127,13 @@ struct StateTable {
     let value = row[column]
     guard value.isKnown else { return centred("?", .faint, width: width) }
     var cell = centred(value.text, value.isChanged ? .bold : LabelStyle(), width: width)
-    cell.background = column == .role ? background(of: row.server) : value.isChanged ? Palette.changed : nil
+    if column == .role {
+      let (fill, ink) = colours(of: row.server)
+      cell.background = fill
+      cell.style.colour = ink
+    } else if value.isChanged {
+      cell.background = Palette.changed
+    }
     cell.isDashed = column == .role && row.server.condition?.isGuess == true
     cell.border = value.isChanged || cell.isDashed ? Palette.text : nil
     return cell

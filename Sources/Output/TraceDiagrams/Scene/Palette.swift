@@ -1,17 +1,18 @@
-package import TraceFormat
+import TraceFormat
 
-/// The colours of all diagrams and of the viewer, based on the palette of Okabe and Ito for colour-blind readers.
+/// The colours of all diagrams, the viewer and the whiteboard.
+///
+/// Healthy is pale, a leader is dark, degraded is amber, and only what is wrong is red. The plain hues are those of Okabe and Ito for
+/// colour-blind readers.
 ///
 /// Colour is never the only cue: a word, a mark or a line width says the same. A diagram paints its own background, so that it stays
 /// readable on a dark page.
 package enum Palette {
   static let orange = "#E69F00"
   static let skyBlue = "#56B4E9"
-  static let green = "#009E73"
   static let blue = "#0072B2"
   static let purple = "#CC79A7"
   static let paleOrange = "#F8DFA8"
-  static let lightPurple = "#E3B5CF"
   static let palePurple = "#F3DEEA"
   static let paleBlue = "#BBE1F6"
   static let faintBlue = "#E8F3FA"
@@ -33,28 +34,27 @@ package enum Palette {
   static let healthy = "#CDE6D8"
   static let idle = "#E6EAF0"
 
-  /// The events that prove a violation, and lost messages.
-  package static let proof = "#B84A00"
-  /// The events that caused a violation.
-  package static let cause = "#8E3B72"
   /// The evidence for a warning.
   static let warning = "#8A5A00"
   /// The background of a value that has just changed.
-  package static let changed = "#FBF6B8"
+  static let changed = "#FBF6B8"
 
   /// The colour of a role; grey if it is unknown.
-  package static func colour(of role: Role?) -> String {
+  static func colour(of role: Role?) -> String {
     switch role {
-    case .leader?: green
-    case .candidate?, .preCandidate?: orange
-    case .follower?: skyBlue
+    case .leader?: leader
+    case .candidate?, .preCandidate?: skyBlue
+    case .follower?: paleBlue
     case .learner?: purple
     case nil: grey
     }
   }
 
+  /// The colour of text on a role's colour.
+  static func ink(on role: Role?) -> String { role == .leader ? white : text }
+
   /// The backgrounds of log entries, which repeat after seven terms; all are light enough for dark text.
-  package static let termColours = [
+  static let termColours = [
     "#D9D9D9", "#BBE1F6", "#F8DFA8", "#A9E0D0", "#EBC9DC", "#F8F2A6", "#F2BF99",
   ]
 
@@ -66,4 +66,18 @@ package enum Palette {
   }
 
   static func colour(of term: Term) -> String { termColours[Int(term.rawValue % UInt64(termColours.count))] }
+
+  /// The colours that the viewer and the whiteboard use, by the names of their CSS variables.
+  package static var variables: [(name: String, colour: String)] {
+    var variables: [(name: String, colour: String)] = [
+      ("leader", colour(of: Role.leader)), ("ink-on-leader", ink(on: .leader)),
+      ("candidate", colour(of: Role.candidate)), ("follower", colour(of: Role.follower)),
+      ("learner", colour(of: Role.learner)), ("unknown", grey),
+      ("healthy", healthy), ("degraded", orange), ("impaired", paleOrange), ("out", lightWrong),
+      ("bad", wrong), ("warn", warning), ("changed", changed), ("user-mark", blue),
+      ("surface", background), ("ink", text),
+    ]
+    for (index, fill) in termColours.enumerated() { variables.append(("term-\(index)", fill)) }
+    return variables
+  }
 }

@@ -46,10 +46,10 @@ extension SpaceTimeScene.Band {
     }
     let stroke: (colour: String, width: Double, dashes: String?) =
       switch self {
-      case .role(.leader): (Palette.leader, 18, nil)
+      case .role(.leader): (Palette.colour(of: Role.leader), 18, nil)
       case .role(.candidate), .role(.preCandidate), .campaigning:
-        (Palette.skyBlue, 12, nil)
-      case .role(.follower): (Palette.paleBlue, 5, nil)
+        (Palette.colour(of: Role.candidate), 12, nil)
+      case .role(.follower): (Palette.colour(of: Role.follower), 5, nil)
       case .role(.learner): (Palette.colour(of: Role.learner), 3, nil)
       case .removed: (Palette.grey, 1.5, "8 6")
       case .unknown, .idle, .condition: (Palette.grey, 1.5, nil)
@@ -66,7 +66,7 @@ extension SpaceTimeScene.Band {
 
 extension SpaceTimeScene.Arrow {
   func draw(from start: (x: Double, y: Double), to end: (x: Double, y: Double), into canvas: inout Canvas) {
-    let colour = course == .lost ? Palette.proof : isDuplicate ? Palette.blue : Palette.darkGrey
+    let colour = course == .lost ? Palette.warning : isDuplicate ? Palette.blue : Palette.darkGrey
     canvas.line(
       x1: start.x, y1: start.y, x2: end.x, y2: end.y, stroke: colour, width: 1.2,
       dashes: isResponse ? "5 3" : nil)
@@ -99,16 +99,16 @@ extension ServerCondition {
       switch state {
       case .unknown, .up: (.unknown(Palette.darkGrey), nil)
       case .possiblyDown: (.unknown(Palette.darkGrey, thickness: 16), nil)
-      case .follower: (BarLook(Palette.paleBlue, thickness: 5), nil)
+      case .follower: (BarLook(Palette.colour(of: Role.follower), thickness: 5), nil)
       case .learner: (BarLook(Palette.colour(of: Role.learner), thickness: 3), Palette.palePurple)
-      case .leaderless: (BarLook(Palette.paleBlue, thickness: 9), nil)
-      case .candidate: (BarLook(Palette.skyBlue, thickness: 12), Palette.paleBlue)
+      case .leaderless: (BarLook(Palette.colour(of: Role.follower), thickness: 9), nil)
+      case .candidate: (BarLook(Palette.colour(of: Role.candidate), thickness: 12), Palette.paleBlue)
       case .removed: (BarLook(Palette.faintGrey, thickness: 16), nil)
-      case .silent, .failing: (BarLook(Palette.paleOrange, thickness: 16), nil)
-      case .cutOff, .unreachable: (BarLook(Palette.lightPurple, thickness: 16), Palette.palePurple)
-      case .paused: (BarLook(Palette.orange, border: Palette.darkGrey, thickness: 16), nil)
-      case .down: (BarLook(Palette.darkGrey, thickness: 16), Palette.paleGrey)
-      case .leader: (BarLook(Palette.leader, thickness: 18), Palette.paleLeader)
+      case .silent, .failing: (BarLook(Palette.paleOrange, thickness: 10), nil)
+      case .cutOff, .unreachable: (BarLook(Palette.orange, thickness: 16), Palette.faded(Palette.orange))
+      case .paused: (BarLook(Palette.paleOrange, border: Palette.darkGrey, thickness: 16), nil)
+      case .down: (BarLook(Palette.grey, thickness: 16), Palette.paleGrey)
+      case .leader: (BarLook(Palette.colour(of: Role.leader), thickness: 18), Palette.paleLeader)
       }
     return isGuess ? look.guessed(pale) : look
   }

@@ -102,8 +102,8 @@ extension Lane.Tone {
   var fill: String {
     switch self {
     case .idle: Palette.idle
-    case .campaigning: Palette.paleBlue
-    case .leader: Palette.leader
+    case .campaigning: Palette.colour(of: Role.candidate)
+    case .leader: Palette.colour(of: Role.leader)
     case .healthy: Palette.healthy
     case .degraded: Palette.orange
     case .outage: Palette.wrong
@@ -119,7 +119,7 @@ extension Lane.Tone {
     switch self {
     case .idle, .absent: .remark
     case .campaigning, .healthy: TextStyle()
-    case .leader: TextStyle(colour: Palette.white)
+    case .leader: TextStyle(colour: Palette.ink(on: .leader))
     case .outage: TextStyle(colour: Palette.white, isBold: true)
     case .degraded, .out, .impaired: TextStyle(isBold: true)
     }

@@ -158,7 +158,7 @@ export class LogTable {
     fill(this.container,
       html('table', { class: `logs${showsPayloads ? ' with-payloads' : ''}` },
         html('thead', {}, html('tr', {}, html('th', { scope: 'col' }, 'index'), ...headings)), html('tbody', {}, ...rows)),
-      html('p', { class: 'caption' }, 'A cell shows the entry’s term. A green bar means committed.',
+      html('p', { class: 'caption' }, 'A cell shows the entry’s term. A bar below it means committed.',
         servers.some((lane) => !run.lanes[lane].isComplete) && ' A log may have changed since the trace showed it.'));
   }
 }

@@ -23,17 +23,17 @@ const BESIDE_MAXIMUM = 40;
  * @type {Record<string, [colour: string, share: number, ink?: string]>}
  */
 const LOOKS = {
-  unknown: ['ink-muted', 0], follower: ['follower', 0.28], learner: ['learner', 0.2], leaderless: ['bar-leaderless', 0.45], candidate: ['candidate', 0.8, 'ink-on-colour'],
-  leader: ['leader', 0.86, 'ink-on-colour'],  down: ['ink-muted', 0.8, 'surface'], possiblyDown: ['ink-muted', 0.8],
-  removed: ['surface-hover', 0.8], silent: ['highlight', 0.8], paused: ['bar-paused', 0.8, 'ink-on-colour'], outage: ['bad', 0.8, 'ink-on-mark'],
-  possibleOutage: ['bad', 0.8], unreachable: ['bar-unreachable', 0.8], cutOff: ['bar-unreachable', 0.8],
-  failing: ['highlight', 0.8], problem: ['bar-problem', 0.8], read: ['bar-leaderless', 0.8], write: ['border', 0.8],
-  healthy: ['bar-healthy', 0.8], degraded: ['candidate', 0.8, 'ink-on-colour'], stopped: ['bad', 0.8, 'ink-on-mark'],
+  unknown: ['ink-muted', 0], follower: ['follower', 0.28], learner: ['learner', 0.2], leaderless: ['follower', 0.45], candidate: ['candidate', 0.8, 'ink-on-colour'],
+  leader: ['leader', 0.86, 'ink-on-leader'], down: ['down', 0.8, 'ink-on-fault'], possiblyDown: ['ink-muted', 0.8],
+  removed: ['surface-hover', 0.8], silent: ['impaired', 0.8], paused: ['impaired', 0.8], outage: ['bad', 0.8, 'ink-on-mark'],
+  possibleOutage: ['bad', 0.8], unreachable: ['cut-off', 0.8, 'ink-on-fault'], cutOff: ['cut-off', 0.8, 'ink-on-fault'],
+  failing: ['impaired', 0.8], problem: ['impaired', 0.8], read: ['follower', 0.8], write: ['border', 0.8],
+  healthy: ['healthy', 0.8], degraded: ['degraded', 0.8, 'ink-on-colour'], stopped: ['bad', 0.8, 'ink-on-mark'],
 };
 /** The styles of periods about which little is known. */
 const UNKNOWN = ['unknown', 'possiblyDown', 'possibleOutage'];
 /** The styles whose colours are pale already. */
-const PALE = ['silent', 'failing', 'problem', 'unreachable', 'cutOff'];
+const PALE = ['silent', 'failing', 'paused', 'problem'];
 const PIN_COLOURS = new Map([['crash', 'bad'], ['membership', 'accent']]);
 
 /**
@@ -310,7 +310,7 @@ export class TimelinePainter {
         const [x, width] = [layout.x(from), Math.max((to - from) / layout.perPixel - 0.5, 1)];
         const unit = (1 + (STRIP - 2) * Math.sqrt((errors + slow) / busiest)) / (errors + slow);
         const base = layout.tops[i] + layout.rowHeight + STRIP - 2;
-        this.box(x, base - unit * errors, width, unit * errors, 'bar-errors');
+        this.box(x, base - unit * errors, width, unit * errors, 'degraded');
         this.box(x, base - unit * (errors + slow), width, unit * slow, 'accent');
       }
     });

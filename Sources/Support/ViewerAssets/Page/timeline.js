@@ -228,6 +228,7 @@ export class Timeline {
 
   /** @private */
   draw() {
+    document.body.classList.toggle('with-phases', Boolean(this.state.run.data.timeline?.phases.length));
     const { canvas } = this;
     const { scale, marks, run: { zone } } = this.state;
     const context = canvas.getContext('2d');
@@ -261,7 +262,7 @@ export class Timeline {
     this.zones.dataset.local = String(zone.isLocal);
     this.axisButton.textContent = scale.isTime ? 'by time' : `by ${scale.run.unit}`;
     this.axisButton.hidden = !scale.hasTime;
-    const strips = rows.some((row) => row.rates.length > 0) ? 'The strip below a server counts its warnings and errors (purple) and slow operations (blue). ' : '';
+    const strips = rows.some((row) => row.rates.length > 0) ? 'The strip below a server counts its warnings and errors (amber) and slow operations (blue). ' : '';
     this.caption.textContent = `Drag to select a period. ${strips}${scale.caption}`;
   }
 }

@@ -1,4 +1,3 @@
-import TraceFormat
 import ViewerAssets
 
 /// The files of Sources/Support/ViewerAssets/Page, which are compiled into the program.
@@ -22,13 +21,7 @@ package enum ViewerFiles {
 
   /// The colours of the static diagrams as CSS variables.
   private static var palette: String {
-    let roles = [
-      ("leader", Palette.colour(of: .leader)), ("candidate", Palette.colour(of: .candidate)),
-      ("follower", Palette.colour(of: .follower)), ("learner", Palette.colour(of: .learner)),
-      ("unknown", Palette.colour(of: nil)),
-    ]
-    let marks = [("proof", Palette.proof), ("cause", Palette.cause), ("changed", Palette.changed)]
-    let terms = Palette.termColours.enumerated().map { ("term-\($0)", $1) }
-    return ":root {\n" + (roles + marks + terms).map { "  --\($0): \($1);\n" }.joined() + "}\n"
+    let declarations = Palette.variables.map { "  --\($0.name): \($0.colour);\n" }
+    return ":root {\n" + declarations.joined() + "}\n"
   }
 }
