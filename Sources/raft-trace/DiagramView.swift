@@ -2,6 +2,7 @@ import ArgumentParser
 
 /// The diagrams that `render` draws.
 enum DiagramView: String, CaseIterable, ExpressibleByArgument {
+  case storyboard
   case state
   case sequence = "space-time"
   case timeline
@@ -12,8 +13,8 @@ enum DiagramView: String, CaseIterable, ExpressibleByArgument {
   /// The file formats in which the diagram can be written.
   var formats: [PictureFile] {
     switch self {
-    case .state: [.svg, .png, .pdf, .dot]
-    case .sequence: [.svg, .png, .mmd]
+    case .state, .storyboard: [.svg, .png, .pdf, .dot]
+    case .sequence: [.svg, .png, .mmd, .md]
     case .timeline: [.svg, .png]
     }
   }

@@ -7,6 +7,15 @@ import TraceRendering
 
 /// Draws graphs with Graphviz.
 extension PictureFile {
+  /// A build without Graphviz can write a graph only as its source.
+  var canHoldGraph: Bool {
+    #if Graphviz
+      true
+    #else
+      self == .dot
+    #endif
+  }
+
   /// Draws a graph, and folds it further until its layout succeeds.
   ///
   /// - Parameter draw: makes a graph that has no more nodes than the budget allows.

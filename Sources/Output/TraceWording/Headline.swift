@@ -67,6 +67,16 @@ package struct Headline {
   /// The sentence after the word of the state, if there is one.
   package var title: String { state.map { "\($0.word): \(sentence)" } ?? sentence }
 
+  /// The story of Raft at work; nil if the report is about a fault, or the run shows no replication.
+  package func correctRun(of group: GroupID, _ result: CheckResult) -> Story? {
+    let isRoutine = story?.warning.map { $0.missingStep == nil && $0.kind.category == .unstableLeader } ?? true
+    let hasFault = story?.told != nil || story?.failures.isEmpty == false || cluster?.needsMore == true
+    guard result.verdict != .violates, isRoutine, !hasFault, behavior == nil, !result.symbols.hasServerLogs,
+      let correct = Story(ofCorrectRun: group, result.report)
+    else { return nil }
+    return correct.finalProgress?.commitIndex == .zero ? nil : correct
+  }
+
   /// False if the files may be of separate runs or clusters, which have no common state.
   private static func hasOneHistory(_ report: CheckReport) -> Bool {
     switch report.reservation {

@@ -12,6 +12,14 @@ struct OverwriteOptions: ParsableArguments {
   /// The protection for a command that reads no file.
   var protected: ProtectedFiles { ProtectedFiles(isForced: force) }
 
+  /// Refuses to replace a file that raft-trace did not write, for a name that the user did not choose or that of a document.
+  func requireEarlierOutput(at path: String) throws {
+    guard !force, let existing = ExistingFile(at: path), existing != .earlierOutput else { return }
+    throw Console.fail(
+      "\(ReadingError.escape(path)) exists and was not written by raft-trace; move it, or choose another name with -o",
+      .usage)
+  }
+
   func output(_ path: String?) -> PlannedOutput? { path.map { PlannedOutput(path: $0, isForced: force) } }
 }
 

@@ -192,7 +192,7 @@ struct Explore: Subcommand {
   private var graphFile: PictureFile? {
     get throws {
       guard let graph else { return nil }
-      if let file = PictureFile(path: graph), file != .mmd, file != .html { return file }
+      if let file = PictureFile(path: graph), !file.isMermaid, file != .html { return file }
       throw ValidationError("'\(graph)' must end in .svg, .png, .pdf or .dot.")
     }
   }

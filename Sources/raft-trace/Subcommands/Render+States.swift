@@ -8,18 +8,23 @@ extension Render {
   /// Whether the states are folded by a projection, instead of being drawn one after the other.
   var isFolded: Bool { each || layout.fold != nil || layout.maxNodes != nil }
 
-  /// Draws the states of one trace, as a storyboard or on one page unless the user has chosen the events.
+  /// Draws the states of one trace, as a graph or side by side; those of its story unless the user has chosen the events.
   func stateGraph(_ selection: EventSelection, _ symbols: TraceSymbols, as format: PictureFile) throws
     -> DrawnFile
   {
+    let isGraph = view.map { $0 == .state && format.canHoldGraph } ?? (format == .dot)
+    if isGraph, let graph = StoryGraph(selection, symbols: symbols) {
+      return try format.graph(layout) { _ in graph.drawing }
+    }
     if let board = Storyboard(selection, symbols: symbols) {
       return DrawnFile(bytes: try format.bytes(of: board.drawing), summary: board.summary)
     }
     let fitsPage = !selection.isExhaustive && max == nil && !filter.isNarrowing
     return try format.graph(layout) { budget in
-      fitsPage
-        ? StateGraph(selection, symbols: symbols).drawing
-        : StateGraph(selection, symbols: symbols, budget: budget).drawing
+      let graph = fitsPage ? StateGraph(selection, symbols: symbols) : StateGraph(selection, symbols: symbols, budget: budget)
+      // A longer path would be too high for a bitmap, so its states are wrapped into rows.
+      let isPath = isGraph && (format == .dot || graph.nodes.count <= LayoutBudget.safeNodeCount)
+      return isPath ? graph.path : graph.drawing
     }
   }
 

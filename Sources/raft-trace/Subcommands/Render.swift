@@ -7,33 +7,35 @@ import TraceRendering
 struct Render: Subcommand {
   static let configuration = CommandConfiguration(
     commandName: "render",
-    abstract: "Draw a state graph, a space-time diagram or a timeline.",
+    abstract: "Draw a storyboard, Mermaid diagram, state graph or timeline.",
     discussion: """
       Examples:
-        raft-trace render --view space-time -o trace.svg n1.log n2.log n3.log
+        raft-trace render trace.ndjson
+        raft-trace render -o sequence.md trace.ndjson
+        raft-trace render --view state -o states.svg trace.ndjson
         raft-trace render -o incident.png --since 1h logs/
-        raft-trace render -o storyboard.svg trace.ndjson
-        raft-trace render -o election.mmd --from t4 --to t6 trace.ndjson
 
-      The trace is checked first, and the finding chooses the diagram: a storyboard of at most five steps for a violation, and a \
-      timeline for a cluster's phases or a stuck test. --all, --max-events and the filters show more.
+      The trace is checked first. The storyboard, the Mermaid sequence diagram and the Graphviz state graph draw the story \
+      of its report. A cluster or a stuck test gets a timeline. --all, --max-events and the filters show more.
       """)
 
   static let commonOptions = [
     "--output", "--view", "--since", "--until", "--from", "--to", "--server", "--all", "--max-events",
     "--title", "--marks", "--redact",
   ]
-  static let outputFormats = PictureFile.allValueStrings
+  static let outputFormats = PictureFile.spellings
 
   @OptionGroup(title: "Input") var input: InputOptions
 
   @Option(
-    name: [.customShort("o"), .long],
+    name: [.customShort("o"), .customLong("output")],
     help: ArgumentHelp(
-      "The file: .svg, .png, .pdf, .dot, .mmd or .html. The extension selects the format: .svg or .png for any view, .pdf or .dot for a state graph, .mmd (Mermaid) for a space-time diagram, .html for the viewer.",
+      "The file: .svg, .png, .md or .mmd (Mermaid), .dot, .pdf or .html. The extension selects the format: .svg or .png for any view, .md or .mmd for a sequence diagram, .dot or .gv for a state graph, .pdf for that or a storyboard, .html for the viewer. (default: raft-trace.svg)",
       valueName: "file"),
     completion: .file())
-  var output: String
+  var chosenOutput: String?
+
+  var output: String { chosenOutput ?? "raft-trace.\((pictureFile ?? .svg).rawValue)" }
 
   @Option(
     name: .customLong("output-format"),
@@ -43,7 +45,7 @@ struct Render: Subcommand {
 
   @Option(
     help:
-      "The diagram: state, space-time or timeline. The name sequence also means space-time. (default: space-time for .mmd and for a client history, timeline for a cluster without a violation, for a stuck test and with --marks, otherwise state)"
+      "The diagram: storyboard, state, sequence or timeline. The name space-time also means sequence. (default: sequence for Mermaid and for a client history, state for .dot, timeline for a cluster without a violation, for a stuck test and with --marks, otherwise storyboard)"
   )
   var view: DiagramView?
 
@@ -102,6 +104,7 @@ struct Render: Subcommand {
   func run() throws {
     allowance.warnOfIdleNames()
     let format = try format
+    if chosenOutput == nil || format == .md { try overwrite.requireEarlierOutput(at: output) }
     let input = try input.resolved(output: overwrite.output(output), marks: picture.marks)
     if format == .html {
       let wasReadToEnd = try input.writeViewer(
@@ -119,7 +122,7 @@ struct Render: Subcommand {
     let isPicture = format == .svg || format == .png
     // A client history has no servers, and so no states.
     let isHistory = isPicture && result.report.servers.isEmpty && result.symbols.run.behaviors.isEmpty
-    let asked = view ?? (marks != nil ? .timeline : format == .mmd || isHistory ? .sequence : nil)
+    let asked = view ?? (marks != nil ? .timeline : format.isMermaid || isHistory ? .sequence : nil)
     let choosesEvents = all || max != nil || filter.from != nil || filter.to != nil || filter.key != nil
     let wantsTimeline =
       asked == .timeline || asked == nil && isPicture && !choosesEvents && result.isBestDrawnOverTime
@@ -164,9 +167,11 @@ struct Render: Subcommand {
     throws -> DrawnFile
   {
     let bytes =
-      format == .mmd
-      ? Array(SequenceDiagram(selection, symbols: symbols).mermaid().utf8)
-      : try format.bytes(of: SpaceTimeDiagram(selection, symbols: symbols).drawing)
+      switch format {
+      case .mmd: Array(SequenceDiagram(selection, symbols: symbols).mermaid().utf8)
+      case .md: Array(SequenceDiagram(selection, symbols: symbols).markdown().utf8)
+      default: try format.bytes(of: SpaceTimeDiagram(selection, symbols: symbols).drawing)
+      }
     return DrawnFile(bytes: bytes, summary: selection.omission.sentence)
   }
 

@@ -71,17 +71,9 @@ struct View: Subcommand {
     [".html", ".htm"].contains { path.lowercased().hasSuffix($0) }
   }
 
-  /// Refuses to replace a file at the default name, which the user did not choose, unless it is an earlier page.
-  private static func requireReplaceableDefault() throws {
-    guard let existing = ExistingFile(at: defaultOutput), existing != .earlierOutput else { return }
-    throw Console.fail(
-      "\(defaultOutput) exists and was not written by raft-trace; move it, or choose another name with -o",
-      .usage)
-  }
-
   func run() throws {
     allowance.warnOfIdleNames()
-    if output == Self.defaultOutput, !overwrite.force { try Self.requireReplaceableDefault() }
+    if output == Self.defaultOutput { try overwrite.requireEarlierOutput(at: output) }
     let input = try input.resolved(output: overwrite.output(output), marks: picture.marks)
     let wasReadToEnd = try input.writeViewer(
       to: output, limit: max, lineLimit: maxLines, filter: filter, notes: picture, allowed: allowance.names)

@@ -12,7 +12,11 @@ extension Argument {
       miss.flatMap { comparisons.of(refutation, $0) }
       ?? comparisons.fallback(refutation.proof, values: [miss?.expected, miss?.found].compactMap { $0 })
     (conclusion, rule) = (conclusion ?? words.cause, rule ?? words.rule)
-    code = refutation.position.caller.map { VisibleText.escaped(sentences.symbols[$0]) }
+    reason = words.cause?.firstSentence ?? words.headline
+    trigger = sentences.trigger(of: refutation)
+    let lines = [trigger == nil ? nil : refutation.trigger?.position, refutation.position]
+    let callers = lines.compactMap { $0?.caller }.uniqued.map { VisibleText.escaped(sentences.symbols[$0]) }
+    code = callers.isEmpty ? nil : callers.joined(separator: ", then ")
     if [.requestShowsOwnLog, .entriesSentAreOwn].contains(miss?.rule.entry) { distrustsMessage = true }
   }
 
@@ -26,6 +30,7 @@ extension Argument {
       violation.wordedClash.flatMap { Comparisons.of($0, violation.witnesses, sentences) }
       ?? Comparisons(server: last.server, sentences: sentences).fallback(violation.witnesses)
     (conclusion, rule, property) = (conclusion ?? words.cause, words.rule, violation.kind.name)
+    reason = words.cause?.firstSentence ?? words.headline
     code = (violation.firstUnexplained ?? last.position).caller.map {
       VisibleText.escaped(sentences.symbols[$0])
     }
@@ -66,6 +71,20 @@ extension Argument {
     }
     if sides.isEmpty { conclusion = words.cause(step).firstSentence }
     rule = words.rule(step)
+    reason = words.headline(step)
+    trigger = nil
+    if let traced = step.traced { take(traced, sentences) }
+  }
+
+  /// Points to the step to which the violation was traced back.
+  mutating func take(_ traced: TracedCause, _ sentences: Sentences) {
+    // This step is certainly wrong, and its explanation is a guess.
+    if case .commitsOutOfOrder = traced.fault {
+      reason = conclusion
+    } else {
+      reason = sentences.words(for: traced).fault
+    }
+    code = traced.step.position.caller.map { VisibleText.escaped(sentences.symbols[$0]) }
   }
 }
 
@@ -307,6 +326,13 @@ extension Statement {
     case .countedVote(let other, _), .hearsAcknowledgement(let other, _), .followsLeader(let other, _): other
     case .sent(let message): message.destination.value
     case .received(let message): message.source
+    default: nil
+    }
+  }
+
+  var ledTerm: Term? {
+    switch self {
+    case .becameLeader(let term), .leads(let term): term
     default: nil
     }
   }

@@ -26,6 +26,12 @@ struct Argument: Sendable {
   var namesVariables = false
   /// What follows from the comparison; without sides, the report's cause.
   var conclusion: String?
+  /// Why the step is wrong, in a sentence that needs no comparison beside it.
+  var reason: String?
+  /// The report's sentences on the message that led to the step.
+  var trigger: String?
+  /// The indices that a correct run's steps are about, the most important first.
+  var unframedIndices: [LogIndex] = []
   /// The rule with its reference, as a sentence.
   var rule: String?
   /// The violated property; nil for a step that no rule explains.
@@ -38,6 +44,12 @@ struct Argument: Sendable {
   var leader: ServerID?
   /// Whether the wrong step's own message misstates its sender's log.
   var distrustsMessage = false
+
+  var isAboutLogs: Bool { [.logs, .commands, .applied].contains(subject) }
+
+  var isAboutCommits: Bool {
+    sides.contains { if case .commit? = $0.value { true } else { false } } || leader != nil
+  }
 
   var comparesCommands: Bool {
     subject == .commands || subject == .applied && sides.count { $0.value != nil } == 2

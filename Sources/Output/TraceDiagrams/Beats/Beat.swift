@@ -1,17 +1,8 @@
 import RaftTraceChecker
 import TraceFormat
 
-/// One of the few steps that make the argument of a diagram.
-///
-/// The storyboard, the space-time diagram, Mermaid and the viewer's story all show the same beats.
+/// A step of the `Story` as a diagram draws it; neighbouring lines that are one action share a beat.
 struct Beat: Sendable {
-  enum Part: Sendable {
-    /// Where one of the clashing facts came from.
-    case origin
-    case wrongStep
-    case damage
-  }
-
   struct Arrow: Sendable {
     let from: ServerID
     let to: ServerID
@@ -19,25 +10,34 @@ struct Beat: Sendable {
     let label: String
   }
 
+  /// The columns of a storyboard.
   static let maximum = 5
+  /// The same limit for diagrams that grow downward.
+  static let rowMaximum = 9
 
   /// The step's place among the events, or among a behavior's states.
   var place: Int
   var position: SourcePosition
   var server: ServerID
-  var part = Part.origin
+  var part = Story.Part.origin
+  var rank = 0
+  /// What the caption says; nil for a step of a model or of a cluster.
+  var statement: Statement?
+  /// What a correct run does between the previous beat and this one.
+  var skipped: String?
   /// About eight words.
   var caption: String
   /// A model's action, or what the step is in the argument.
   var detail: String?
   var arrow: Arrow?
-  /// The places of the events that a diagram of messages draws for it.
+  /// The places of the earlier lines of the proof that it stands for.
   var places: [Int] = []
   /// The earlier steps of other servers that are part of it, as when several restart.
   var companions: [(place: Int, position: SourcePosition, server: ServerID)] = []
   /// Counted from 1, or the number of a model checker's state.
   var number = 0
   var values: [ServerID: ServerValues] = [:]
+  var valuesBefore: [ServerID: ServerValues] = [:]
 }
 
 /// The beats of a run in their order, with the comparison that they lead to.
@@ -50,8 +50,26 @@ struct Beats: Sendable {
   var damage: String?
   /// A model's variables that are drawn beside the servers, with a value for each beat.
   var variables: [(path: String, cells: [(text: String, isNew: Bool)?])] = []
-  /// Sentences on where the beats and their values come from.
+  /// Sentences on where the values come from.
   var sources: [String] = []
+  var blame = Story.Blame.nobody
+  /// What a correct run does after the last beat.
+  var ending: String?
+  /// Whether the numbers are those of a model checker's states.
+  var areStates = false
+
+  /// The beats of the first ranks.
+  func limited(to count: Int) -> Beats {
+    let kept = all.indices.reversed().sorted { all[$0].rank < all[$1].rank }.prefix(count).sorted()
+    var fewer = self
+    fewer.all = kept.map { all[$0] }
+    fewer.variables = variables.map { path, cells in (path, kept.map { cells[$0] }) }
+    for offset in fewer.all.indices where !areStates { fewer.all[offset].number = offset + 1 }
+    return fewer
+  }
+
+  /// The red caption of the wrong step.
+  var verdict: String? { argument.reason.map { "\(blame.label) \($0.withoutFullStop)" } }
 
   /// Gives the values that the check has established to the beat at a place.
   mutating func establish(at place: Int) {
@@ -63,7 +81,7 @@ struct Beats: Sendable {
   }
 }
 
-/// A change of one server's values, in which the origin of a fact is sought.
+/// A change of one server's values.
 struct ValueChange {
   let place: Int
   let server: ServerID
@@ -83,40 +101,9 @@ struct ValueChange {
     ]
     return values.compactMap { $0 }.filter(brings).map { (server, $0) }
   }
-
-  func commits(_ entry: LogEntry) -> Bool {
-    after.shows(.entry(entry)) && after.commit ?? .zero >= entry.index && before.commit ?? .zero < entry.index
-  }
 }
 
 extension [ValueChange] {
-  /// The changes from which the compared values came, the most telling first; each has the value that it brought.
-  func origins(of argument: Argument, before end: Int) -> [(change: ValueChange, value: ServerValues.Value)] {
-    let earlier = prefix { $0.place < end }
-    var (first, second): ([(ValueChange, ServerValues.Value)], [(ValueChange, ServerValues.Value)]) = ([], [])
-    for side in argument.sides + argument.details {
-      guard let value = side.value else { continue }
-      let own = earlier.last { $0.server == side.server ?? $0.server && $0.brings(value) }
-      guard case .entry(var entry) = value else {
-        if !side.isNow, let own { first.append((own, value)) }
-        continue
-      }
-      entry.term = entry.term.or(own?.after.log[entry.index].term ?? .unknown)
-      guard entry.term.isKnown else { continue }
-      if let creation = earlier.first(where: { $0.brings(.entry(entry)) }) {
-        first.append((creation, .entry(entry)))
-      }
-      if let commit = earlier.first(where: { $0.commits(entry) }) {
-        second.append((commit, .commit(entry.index)))
-      }
-    }
-    let election = earlier.last { change in
-      change.server == argument.leader && change.after.term.map { change.brings(.leads($0)) } == true
-    }
-    return first + second
-      + election.asList.compactMap { change in change.after.term.map { (change, .leads($0)) } }
-  }
-
   /// The first change after a place that replaces an entry which a server had committed.
   func overwrite(after start: Int, at indices: [LogIndex]) -> (change: ValueChange, index: LogIndex)? {
     var committed: [LogIndex: Observed<Term>] = [:]

@@ -6,7 +6,8 @@ struct BeatCaptions {
   let argument: Argument
   let sentences: Sentences
 
-  var isAboutLogs: Bool { [.logs, .commands, .applied].contains(argument.subject) }
+  private var isAboutLogs: Bool { argument.isAboutLogs }
+  private var isAboutCommits: Bool { argument.isAboutCommits }
 
   /// - Parameter before: the server's values before the line.
   func caption(_ statement: Statement, of server: ServerID, before: ServerValues) -> String {
@@ -16,22 +17,29 @@ struct BeatCaptions {
     return "\(sentences.name(server)) \(deed)"
   }
 
-  /// The step that brought a value.
-  func caption(_ change: ValueChange, bringing value: ServerValues.Value) -> String {
-    let statement: Statement
-    switch value {
-    case .entry(let entry):
-      let (name, term) = (sentences.name(change.server), sentences.phrase(entry.term, after: "of"))
-      let isOwn = change.after.leads && change.after.term == entry.term.value
-      return "\(name) \(isOwn ? "appends" : "has") entry \(entry.index)\(term)"
-    case .term(let term): statement = .inTerm(term)
-    case .vote(let candidate, let term): statement = .votedForIs(candidate, Observed(term))
-    case .leads(let term): statement = .becameLeader(term)
-    case .noEntry(let index): statement = .logEnd(LogEnd(index: .known(index.previous), term: .unknown))
-    case .commit(let index): statement = .committed(index, entryTerm: .unknown)
-    case .applied(let entry): statement = .applied(entry)
+  /// The same for a line of a trace, whose event can be more specific than its statement.
+  func caption(_ statement: Statement, of event: TraceEvent, before: ServerValues) -> String {
+    let name = sentences.name(event.server)
+    switch (statement, event.kind) {
+    case (.stopped, .crash): return "\(name) crashes"
+    case (.configurationIs(let members), .configurationProposed):
+      return "\(name) proposes the configuration {\(sentences.phrase(members))}"
+    default: return caption(statement, of: event.server, before: before)
     }
-    return caption(statement, of: change.server, before: change.before)
+  }
+
+  /// What a correct run does between two steps; nil if it does nothing that is counted.
+  ///
+  /// - Parameter next: the later step, which tells of itself.
+  static func skipped(from old: KeyStep.Progress, to new: KeyStep.Progress, before next: Statement?) -> String? {
+    let elections = new.elections - old.elections - (next?.ledTerm == nil ? 0 : 1)
+    let hasCommits = new.commitIndex > old.commitIndex && next?.commitIndex == nil
+    let entries = hasCommits ? Int(clamping: new.commitIndex.rawValue - old.commitIndex.rawValue) : 0
+    let parts = [
+      elections > 0 ? Numerals.count(elections, "other election is", "other elections are") + " won" : nil,
+      entries > 0 ? Numerals.count(entries, "more entry is", "more entries are") + " committed" : nil,
+    ]
+    return parts == [nil, nil] ? nil : parts.compactMap(\.self).joined(separator: ", and ")
   }
 
   /// What a restart has kept of the state that the argument is about, to follow "restarts".
@@ -55,6 +63,7 @@ struct BeatCaptions {
     case .differentEntriesCommitted(let index, _, _): "index \(index) has two committed entries"
     case .entriesDiffer(let index, _) where argument.comparesCommands:
       "two entries share index \(index) and a term"
+    case .leaderShortensLog: "a leader has removed its own entries"
     case .stateHashesDiffer: "the state machines differ"
     case .acknowledgedWriteLost: "an acknowledged write is lost"
     default: nil
@@ -68,7 +77,12 @@ struct BeatCaptions {
     case .inTerm(let term): before.term ?? term > term ? "goes back to term \(term)" : nil
     case .becameCandidate(let term): "campaigns in term \(term)"
     case .becameLeader(let term): "is elected in term \(term)"
-    case .leads(let term): "leads term \(term)"
+    case .leads(let term): before.role == .role(.follower) ? "acts as leader of term \(term)" : "leads term \(term)"
+    case .roleIs(.follower, let term): (before.leads ? "steps down" : "is follower") + sentences.phrase(term, after: "in")
+    case .entryFollows(let entry, let previous):
+      "has entry \(entry.index)\(sentences.phrase(entry.term, after: "of")) after one of term \(previous)"
+    case .configurationIs(let members):
+      "uses the configuration {\(sentences.phrase(members))}"
     case .followsLeader(let leader, let term): "follows \(name(leader)) in term \(term)"
     case .votedForIs(let candidate?, let term):
       "votes for \(name(candidate))" + sentences.phrase(term, after: "in")
@@ -86,7 +100,7 @@ struct BeatCaptions {
     case .committed(let index, _), .commitIs(let index):
       index < before.commit ?? .zero
         ? "lowers its commit index to \(index)"
-        : index == .zero ? "has commit index 0" : "commits entry \(index)"
+        : index == .zero ? "has commit index 0" : "commits \(index.previous > before.commit ?? .zero ? "up to " : "")entry \(index)"
     case .applied(let entry):
       entry.payload.value.flatMap { argument.comparesCommands ? sentences.text(of: $0) : nil }.map {
         "applies \(ClippedText.end($0, limit: 14)) as entry \(entry.index)"
@@ -99,10 +113,6 @@ struct BeatCaptions {
     case .installedSnapshot(let snapshot): "installs a snapshot up to entry \(snapshot.lastIncludedIndex)"
     default: nil
     }
-  }
-
-  private var isAboutCommits: Bool {
-    argument.sides.contains { if case .commit? = $0.value { true } else { false } } || argument.leader != nil
   }
 
   private func sending(_ message: Message, by server: ServerID) -> String? {

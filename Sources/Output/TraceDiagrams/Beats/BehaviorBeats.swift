@@ -1,7 +1,7 @@
 import RaftTraceChecker
 import TraceFormat
 
-/// Chooses the beats of a model checker's behavior; a "place" is an index into its steps.
+/// Makes beats of the story of a model checker's behavior; a "place" is an index into its steps.
 struct BehaviorBeats {
   private static let variableMaximum = 6
   private static let changeMaximum = 4
@@ -26,12 +26,12 @@ struct BehaviorBeats {
       let outcome = account?.story.outcome.flatMap { outcome in
         places[outcome.state].map { ($0, outcome.violation) }
       }
-      explain(
-        wrong, at: place, evidence: wrong.evidence.compactMap { places[$0] }, outcome: outcome, others: ranked
-      )
+      explain(wrong, at: place, outcome: outcome, ranked: ranked)
     } else {
-      explainLastStep(ranked + steps.indices.reversed().prefix(account == nil ? Beat.maximum : 1))
+      explainLastStep(account == nil ? steps.indices.reversed() : ranked)
     }
+    beats.blame = account?.told.blame ?? .nobody
+    beats.areStates = true
     let last = steps[steps.count - 1].state
     let end =
       "State \(last.number), the last, is at \(LinePlaces(sentences.symbols).location(last.position, isNamed: true))."
@@ -51,22 +51,15 @@ struct BehaviorBeats {
   }
 
   private mutating func explain(
-    _ wrong: BehaviorStory.WrongStep, at place: Int, evidence: [Int],
-    outcome: (place: Int, violation: Violation)?, others: [Int]
+    _ wrong: BehaviorStory.WrongStep, at place: Int,
+    outcome: (place: Int, violation: Violation)?, ranked: [Int]
   ) {
     beats.argument = Argument(wrong, words, sentences)
     beats.argument.code = code(at: place)
     beats.argument.addRivalEntries(in: values(at: place), of: wrong.server)
     let changes = changes
-    let origins = changes.origins(of: beats.argument, before: place).map(\.change.place)
     let damage = outcome.flatMap { $0.place > place ? $0 : nil }
-    let required = [place] + (damage?.place).asList
-    let telling = others.filter { other in changes.contains { $0.place == other && isVisible($0) } }
-    let between = damage.map { end in telling.filter { $0 > place && $0 < end.place } } ?? []
-    let wanted = (required + origins.prefix(2) + evidence.reversed().prefix(2) + origins + between.prefix(1))
-      .uniqued
-    // One or two steps are too few to show how the run got there.
-    choose(wanted.count < 3 ? Array((wanted + telling.filter { $0 < place }).uniqued.prefix(4)) : wanted)
+    show(ranked)
     for i in beats.all.indices {
       if beats.all[i].place == place { beats.all[i].part = .wrongStep }
       if beats.all[i].place == damage?.place {
@@ -104,7 +97,7 @@ struct BehaviorBeats {
     if own.contains(where: { $0.before.members != $0.after.members }), !isAboutLogs {
       beats.argument.subject = .members
     }
-    if words.behavior.ending == .finite {
+    if words.behavior.ending == .finite, ranked.contains(last) {
       let others = changed.filter { !isRaft || $0.part != SpecConcept.messages.rawValue }
       beats.argument.details = own.flatMap(\.news).map {
         Argument.Side(label: "", text: "", server: $0.server, value: $0.value, isNow: true)
@@ -115,34 +108,16 @@ struct BehaviorBeats {
       (beats.argument.namesVariables, beats.argument.code) = (true, code(at: last))
     }
     beats.argument.conclusion = words.continuation
-    let paths = changed.prefix(2).map(\.path)
-    let visible = (ranked + changes.map(\.place).reversed()).filter { place in
-      !isRaft || changes.contains { $0.place == place && isVisible($0) }
-        || steps[place].state.differences.contains { $0.part == nil && paths.contains($0.path) }
-    }
-    choose([last] + visible)
+    show(ranked)
     if words.behavior.failure != nil, words.behavior.ending == .finite {
       beats.all[beats.all.count - 1].part = .wrongStep
+      beats.argument.reason = words.failureClause
     }
     addVariables()
   }
 
-  /// Whether a storyboard would show the change.
-  private func isVisible(_ change: ValueChange) -> Bool {
-    let (before, after) = (change.before, change.after)
-    return switch beats.argument.subject {
-    case .logs, .commands, .applied:
-      before.log != after.log || before.commit != after.commit || after.leads && !before.leads
-    case .members: before.members != after.members || after.leads && !before.leads
-    case .terms, .votes:
-      (before.role, before.term, before.vote, before.counted) != (
-        after.role, after.term, after.vote, after.counted
-      )
-    }
-  }
-
-  private mutating func choose(_ places: [Int]) {
-    beats.all = places.uniqued.prefix(Beat.maximum).sorted().map { place in
+  private mutating func show(_ ranked: [Int]) {
+    beats.all = ranked.prefix(Beat.rowMaximum).sorted().map { place in
       let step = steps[place]
       let effect = isRaft ? words.caption(of: step.state, actor: step.event.server) : nil
       var beat = Beat(
@@ -156,7 +131,9 @@ struct BehaviorBeats {
       let own = step.messages.first { (isSending ? $0.departingMessage : $0.arrivingMessage) != nil }
       beat.arrow = (vote ?? own ?? step.messages.first)?.kind.message.flatMap(Beat.Arrow.init)
       beat.number = step.state.number
+      beat.rank = ranked.firstIndex(of: place) ?? 0
       beat.values = values(at: place)
+      if place > 0 { beat.valuesBefore = values(at: place - 1) }
       return beat
     }
   }

@@ -1,83 +1,84 @@
 import RaftTraceChecker
 import TraceFormat
 
-/// The wrong step that a report is about, with the lines that it cites.
+/// The story of a trace of events, with the report's words for it.
 struct CitedFinding: Sendable {
   struct Line: Sendable {
-    var position: SourcePosition
-    var server: ServerID
+    let step: Story.Step
+    let server: ServerID
     /// Nil for an operator's action or a loss of state.
-    var statement: Statement?
-    var sentence: String
-    var isCause = false
-    /// Whether the finding is proven without the line.
-    var isContext = false
+    let statement: Statement?
+    let sentence: String
+    let isCause: Bool
+
+    var position: SourcePosition { step.position }
   }
 
+  let story: Story
   private(set) var argument: Argument
-  let group: GroupID
   /// In the report's order.
-  private(set) var lines: [Line]
-  /// The line that completes the proof.
-  let end: SourcePosition?
-  /// The message on which the server acted.
-  private(set) var trigger: SourcePosition?
-  /// What the step is in the argument.
-  private(set) var verdict = "the wrong step"
-  /// The later lines at which properties are violated.
-  private(set) var damage: [(line: Line, clash: Clash)] = []
+  let lines: [Line]
+
+  var group: GroupID { story.group }
 
   /// Nil if the report blames no step, and for a history of clients, who have no state.
   init?(_ result: CheckResult, _ report: Headline, _ words: StatisticsSentences) {
-    guard let story = result.diagnosis.story else {
-      guard let blamed = report.story?.blamed else { return nil }
-      self.init(blamed, words.sentences)
-      verdict = report.story?.cause == nil ? "the deviation" : "probably the wrong step"
-      return
-    }
-    guard !story.steps.contains(where: { result.symbols.areClients($0.server) }) else { return nil }
-    switch story.subject {
-    case .refutation(let refutation): self.init(refutation, words.sentences)
-    case .violation(let violation): self.init(violation, story, words.sentences)
-    }
-    lines = story.steps.map { Line($0, words) }
-    damage = story.damage.map { (Line($0.step, words), $0.clash) }
-  }
-
-  private init(_ refutation: Refutation, _ sentences: Sentences) {
-    (argument, group) = (Argument(refutation, sentences), refutation.group)
-    (end, trigger) = (refutation.position, refutation.trigger?.position)
-    lines = refutation.proof.map {
-      Line(
-        position: $0.position, server: $0.server, statement: $0.statement,
-        sentence: sentences.sentence($0.statement, of: $0.server),
-        isCause: $0.position == refutation.position)
+    guard let story = report.story?.told,
+      !story.steps.flatMap(\.facts).contains(where: { result.symbols.areClients($0.server) })
+    else { return nil }
+    let violation = result.diagnosis.story
+    if let refutation = violation?.subject.refutation ?? report.story?.blamed {
+      self.init(story, Argument(refutation, words.sentences), words)
+    } else if let property = violation?.subject.violation {
+      self.init(story, Argument(property, words.sentences), words)
+      argument.reason = report.story?.cause?.text.firstSentence ?? argument.reason
+      if let traced = violation?.traced { argument.take(traced, words.sentences) }
+    } else {
+      return nil
     }
   }
 
-  private init(_ violation: Violation, _ story: ViolationStory, _ sentences: Sentences) {
-    (argument, group, lines) = (Argument(violation, sentences), violation.group, [])
-    end = story.steps.last { step in violation.witnesses.contains { $0.position == step.position } }?.position
-    verdict =
-      switch story.cause {
-      case .wrongStep: verdict
-      case .lostState(_, isCertain: true): "the cause"
-      case .lostState, .restarts: "probably the cause"
-      case .unknown: "the violation"
+  init(ofCorrectRun story: Story, _ words: StatisticsSentences) {
+    var argument = Argument(subject: .logs)
+    argument.unframedIndices = story.ranked.flatMap(\.facts).compactMap { $0.statement?.logIndex }
+    self.init(story, argument, words)
+  }
+
+  private init(_ story: Story, _ argument: Argument, _ words: StatisticsSentences) {
+    self.story = story
+    self.argument = argument
+    lines = story.steps.flatMap { step in
+      step.facts.map { fact in
+        Line(
+          step: step, server: words.sentences.symbols.canonical(fact.server), statement: fact.statement,
+          sentence: words.sentence(fact), isCause: fact.part == .cause)
       }
+    }
   }
 }
 
-extension CitedFinding.Line {
-  fileprivate init(_ step: ViolationStory.Step, _ words: StatisticsSentences) {
-    self.init(
-      position: step.position, server: words.sentences.symbols.canonical(step.server),
-      sentence: words.sentence(step),
-      isCause: step.part == .cause, isContext: step.part == .context)
-    switch step.content {
-    case .statement(let own): statement = own
-    case .restart(let recovered): statement = .started(recovered)
-    case .finding: break
+extension Story.Blame {
+  /// What the marked step is.
+  var noun: String {
+    switch self {
+    case .wrong: "the wrong step"
+    case .probablyWrong: "probably the wrong step"
+    case .cause: "the cause"
+    case .probableCause: "probably the cause"
+    case .deviation: "the deviation"
+    case .nobody: "the violation"
+    }
+  }
+
+  /// The beginning of the marked step's caption.
+  var label: String {
+    switch self {
+    case .wrong: "Wrong:"
+    case .probablyWrong: "Probably wrong:"
+    case .cause: "Cause:"
+    case .probableCause: "Probable cause:"
+    case .deviation: "Deviation:"
+    case .nobody: "Violation:"
     }
   }
 }

@@ -1,268 +1,228 @@
 import RaftTraceChecker
 import TraceFormat
 
-/// Chooses the beats of a trace of events: where each clashing fact came from, the wrong step, and the damage.
+/// Finds the steps of a story among the events of a trace, and gives each its caption and the servers' values.
 struct EventBeats {
-  /// A beat with the lines that it stands for; the one of the lowest rank is kept first.
-  private struct Candidate {
+  /// A beat with the lines that it stands for.
+  private struct Draft {
     var beat: Beat
-    var rank: Int
     var lines: [CitedFinding.Line] = []
+
+    var isCause: Bool { lines.contains(where: \.isCause) }
   }
 
   let ordered: OrderedEvents
   private(set) var beats = Beats()
   private let captions: BeatCaptions
   private let sentences: Sentences
-  private var candidates: [Candidate] = []
+  private var drafts: [Draft] = []
 
-  /// Nil if the lines of the finding are not among the events.
+  /// Nil if the lines of the story are not among the events.
   init?(_ finding: CitedFinding, in pool: [SelectedEvent], _ sentences: Sentences) {
     let argument = finding.argument
     self.init(
       OrderedEvents(pool, appliedAt: argument.comparesCommands ? argument.indices : [], sentences), argument,
       sentences)
-    addCitedLines(of: finding)
-    let end = candidates.last { $0.lines.contains { $0.position == finding.end } }?.beat.place
-    guard let end = end ?? candidates.last?.beat.place else { return nil }
-    let wrong =
-      candidates.lastIndex { $0.lines.contains(where: \.isCause) } ?? candidates.firstIndex {
-        $0.beat.place == end
-      } ?? 0
-    (candidates[wrong].beat.part, candidates[wrong].beat.detail, candidates[wrong].rank) = (
-      .wrongStep, finding.verdict, 0
-    )
-    let wrongPlace = candidates[wrong].beat.place
-    for i in candidates.indices where candidates[i].beat.place == end && i != wrong { candidates[i].rank = 0 }
-    addDamage(of: finding, after: max(wrongPlace, end))
-    addOrigins(before: end)
+    addLines(of: finding)
+    guard let last = drafts.indices.last else { return nil }
+    if let progress = finding.story.finalProgress {
+      countSkippedSteps(until: progress)
+      finish()
+      return
+    }
+    let end = drafts.lastIndex { $0.lines.contains { $0.position == finding.story.end } } ?? last
+    let wrong = drafts.lastIndex(where: \.isCause) ?? end
+    markParts(wrong: wrong, finding.story.blame)
+    beats.argument.addRivalEntries(in: ordered.values(at: drafts[end].beat.place), of: drafts[end].beat.server)
     finish()
-    if argument.distrustsMessage { distrust(from: wrongPlace) }
-    beats.establish(at: end)
+    if argument.distrustsMessage { distrust(from: drafts[wrong].beat.place) }
+    beats.establish(at: drafts[end].beat.place)
   }
 
-  /// The beats of a run in which no step is blamed.
+  /// The beats of a cluster's incident, or of a test that makes no progress.
   ///
   /// - Parameter ordinals: the events that may be beats, the most important first.
   init(of ordinals: [Int], in pool: [SelectedEvent], _ sentences: Sentences) {
     self.init(OrderedEvents(pool, appliedAt: [], sentences), Argument(subject: .terms), sentences)
     let places = Dictionary(zip(ordered.events.map(\.ordinal), 0...)) { first, _ in first }
     let labels = EventLabels(sentences)
-    for place in ordinals.compactMap({ places[$0] }) where candidates.count < Beat.maximum {
-      guard
-        !candidates.contains(where: { $0.beat.places.contains(place) }) || ordered.events[place].mark != nil
-      else { continue }
-      let (selected, change) = (ordered.events[place], ordered.changes[place])
-      let election = change.after.term.flatMap {
-        selected.becomes(.leader) ? captions.caption(change, bringing: .leads($0)) : nil
-      }
-      let caption = election ?? "\(labels.name(selected.event.server)) \(labels.label(selected))"
-      candidates.append(Candidate(beat: beat(at: place, caption), rank: candidates.count))
+    for place in ordinals.compactMap({ places[$0] }) where drafts.count < Beat.maximum {
+      let selected = ordered.events[place]
+      let isTold = drafts.contains { ordered.exchange(of: $0.beat.place).contains(place) }
+      guard !isTold || selected.mark != nil else { continue }
+      let term = selected.becomes(.leader) ? selected.after.term.value : nil
+      let election = term.map { captions.caption(.becameLeader($0), of: selected.event, before: ServerValues()) }
+      var beat = beat(at: place, election ?? "\(labels.name(selected.event.server)) \(labels.label(selected))")
+      beat.rank = drafts.count
+      drafts.append(Draft(beat: beat))
     }
+    drafts.sort { $0.beat.place < $1.beat.place }
     finish()
   }
 
   private init(_ ordered: OrderedEvents, _ argument: Argument, _ sentences: Sentences) {
-    (self.ordered, self.sentences) = (ordered, sentences)
+    self.ordered = ordered
+    self.sentences = sentences
     captions = BeatCaptions(argument: argument, sentences: sentences)
-    (beats.argument, beats.servers) = (argument, ordered.servers)
+    beats.argument = argument
+    beats.servers = ordered.servers
   }
 
   private func beat(at place: Int, _ caption: String) -> Beat {
     let selected = ordered.events[place]
-    var beat = Beat(
-      place: place, position: selected.event.position, server: selected.event.server, caption: caption)
-    beat.places =
-      ordered.exchange(of: place) + (selected.becomes(.leader) ? ordered.election(endingAt: place) : [])
+    var beat = Beat(place: place, position: selected.event.position, server: selected.event.server, caption: caption)
     guard !selected.becomes(.leader) || selected.mark?.part == .cause else { return beat }
     if case .voteDecided(let vote) = selected.event.kind {
-      beat.arrow = Beat.Arrow(
-        from: beat.server, to: vote.candidate, label: selected.event.kind.grantsVote ? "vote" : "refusal")
+      beat.arrow = Beat.Arrow(from: beat.server, to: vote.candidate, label: vote.isGranted ? "vote" : "refusal")
     }
     if let message = selected.event.kind.message {
       beat.arrow = Beat.Arrow(message)
       // Among logs, a follower's acceptance is drawn as the request whose entries it takes.
-      let request = beat.places.lazy.compactMap { ordered.events[$0].event.arrivingMessage }.first {
+      let request = ordered.exchange(of: place).compactMap { ordered.events[$0].event.arrivingMessage }.first {
         $0.body.comesFromLeader
       }
-      if captions.isAboutLogs, message.body.isResponse, message.source == beat.server, let request {
+      if beats.argument.isAboutLogs, message.body.isResponse, message.source == beat.server, let request {
         beat.arrow = Beat.Arrow(request)
       }
     }
     return beat
   }
 
-  // MARK: - The cited lines
-
-  private mutating func addCitedLines(of finding: CitedFinding) {
+  private mutating func addLines(of finding: CitedFinding) {
     let placed = finding.lines.compactMap { line in
       ordered.place(of: line.position, line.server, line.statement).map { (place: $0, line: line) }
     }
     let hasOnlyStarts = placed.allSatisfy { ordered.events[$0.place].event.kind == .start }
-    for (place, line) in placed.enumerated().sorted(by: { ($0.1.place, $0.0) < ($1.1.place, $1.0) }).map(\.1)
-    {
-      let before = ordered.changes[place].before
+    for (place, line) in placed.sorted(by: { $0.place < $1.place }) {
       // A first start shows nothing that a later beat would not.
       if case .started? = line.statement, !line.isCause, ordered.events[place].isFirst, !hasOnlyStarts {
         continue
       }
-      var statement = line.statement
-      // The replay's term after an arrival is the one that the server should have.
-      if case .inTerm? = statement, let message = ordered.events[place].event.arrivingMessage {
-        statement = .received(message)
-      }
-      let caption = statement.map { captions.caption($0, of: line.server, before: before) } ?? line.sentence
-      var next = Candidate(beat: beat(at: place, caption), rank: line.isContext ? 6 : 3, lines: [line])
-      while let last = candidates.last, let joined = joining(last, with: next, trigger: finding.trigger) {
+      var next = draft(of: line, at: place)
+      while let last = drafts.last, let joined = joining(last, with: next) {
         next = joined
-        candidates.removeLast()
+        drafts.removeLast()
       }
-      candidates.append(next)
-    }
-    // Of many lines, those that show a compared value count most, and then the latest.
-    for i in candidates.indices
-    where beats.argument.sides.contains(where: { shows($0, at: candidates[i].beat.place) }) {
-      candidates[i].rank = 1
+      drafts.append(next)
     }
   }
 
-  private func shows(_ side: Argument.Side, at place: Int) -> Bool {
-    let change = ordered.changes[place]
-    return side.value.map { change.server == side.server ?? change.server && change.after.shows($0) } == true
+  private func draft(of line: CitedFinding.Line, at place: Int) -> Draft {
+    var event = ordered.events[place].event
+    event.server = line.server
+    var statement = line.statement
+    // The replay's term after an arrival is the one that the server should have.
+    if case .inTerm? = statement, let message = event.arrivingMessage { statement = .received(message) }
+    let caption = statement.map { captions.caption($0, of: event, before: ordered.changes[place].before) }
+    var beat = beat(at: place, caption ?? line.sentence)
+    beat.rank = line.step.rank
+    beat.statement = statement
+    if !line.isCause, statement?.isAboutMessage == false, event.departingMessage?.body.isResponse == false {
+      beat.arrow = nil
+    }
+    return Draft(beat: beat, lines: [line])
   }
 
   /// One beat for two that follow each other and are one step: a request and its effect, an election, or several restarts.
-  private func joining(_ first: Candidate, with second: Candidate, trigger: SourcePosition?) -> Candidate? {
-    let (a, b) = (ordered.events[first.beat.place], ordered.events[second.beat.place])
-    let (hasCause, isCause) = (
-      first.lines.contains(where: \.isCause), second.lines.contains(where: \.isCause)
-    )
-    var joined = second
-    (joined.lines, joined.rank) = (first.lines + second.lines, min(first.rank, second.rank))
-    joined.beat.places += first.beat.places
-    if hasCause, isCause, a.event.server != b.event.server,
-      case .started(let state)? = second.lines[0].statement,
-      case .started(let other)? = first.lines[0].statement,
+  private func joining(_ first: Draft, with second: Draft) -> Draft? {
+    let a = ordered.events[first.beat.place]
+    let b = ordered.events[second.beat.place]
+    func joined(as main: Draft) -> Draft {
+      var joined = Draft(beat: main.beat, lines: first.lines + second.lines)
+      let proof = [first, second].filter { !$0.lines.allSatisfy(\.step.isContext) }
+      joined.beat.rank = min(first.beat.rank, second.beat.rank)
+      joined.beat.places = proof.flatMap { $0.beat.places + [$0.beat.place] }.filter { $0 != main.beat.place }
+      return joined
+    }
+    if first.isCause, second.isCause, a.event.server != b.event.server,
+      case .started(let state)? = second.beat.statement, case .started(let other)? = first.beat.statement,
       captions.recovery(state) == captions.recovery(other)
     {
-      joined.beat.companions =
-        first.beat.companions + [(first.beat.place, first.beat.position, first.beat.server)]
-      joined.beat.caption =
-        "\(sentences.names(joined.lines.map(\.server).uniqued)) restart\(captions.recovery(state))"
-      return joined
+      var restarts = joined(as: second)
+      restarts.beat.companions = first.beat.companions + [(first.beat.place, first.beat.position, first.beat.server)]
+      restarts.beat.caption = "\(sentences.names(restarts.lines.map(\.server).uniqued)) restart\(captions.recovery(state))"
+      return restarts
     }
     if a.event.position == b.event.position {
-      if hasCause || !isCause && b.event.kind.message != nil { joined.beat.caption = first.beat.caption }
-      return joined
+      let isDetail = b.event.kind.message != nil || first.beat.statement?.ledTerm != nil
+      return joined(as: first.isCause || !second.isCause && isDetail ? first : second)
     }
-    guard !hasCause else { return nil }
-    if a.event.server == b.event.server, ordered.exchange(of: first.beat.place).contains(second.beat.place),
-      a.event.kind.countedAs != .lifecycle || b.event.kind == .start
+    let isOneExchange = ordered.exchange(of: first.beat.place).contains(second.beat.place)
+    if case .followsLeader? = second.beat.statement, isOneExchange, !second.isCause { return joined(as: first) }
+    guard !first.isCause else { return nil }
+    let isOnlyMessage = first.beat.statement?.isAboutMessage == true
+    let isRestart = b.event.kind == .start
+    if a.event.server == b.event.server, isOneExchange, isOnlyMessage || isRestart {
+      var step = joined(as: second)
+      step.beat.arrow = second.beat.arrow ?? first.beat.arrow
+      return step
+    }
+    if case .messageReceived(let reply) = b.event.kind, !second.isCause, reply.term == b.before.term.exact,
+      a.event.departingMessage?.source == reply.source, isOneExchange, second.beat.statement?.isAboutMessage == true
     {
-      joined.beat.arrow = second.beat.arrow ?? first.beat.arrow
-      return joined
+      return joined(as: first)
     }
-    if case .messageReceived(let reply) = b.event.kind, !isCause, reply.term == b.before.term.exact,
-      a.event.departingMessage?.source == reply.source,
-      ordered.exchange(of: first.beat.place).contains(second.beat.place)
-    {
-      joined.beat = first.beat
-      return joined
-    }
-    let isWon = b.becomes(.leader) && !isCause
-    return isWon && a.election != nil && a.election == b.election ? joined : nil
+    let isWon = b.becomes(.leader) && !second.isCause && first.lines.allSatisfy { $0.step.harm == nil }
+    return isWon && a.election != nil && a.election == b.election && a.event.kind.message?.body.isPositive != false
+      ? joined(as: second) : nil
   }
 
-  // MARK: - What the report does not cite
-
-  private mutating func addDamage(of finding: CitedFinding, after end: Int) {
-    let cited = finding.damage.compactMap { line, clash -> Beat? in
-      guard let statement = line.statement,
-        let place = ordered.place(of: line.position, line.server, statement), place > end,
-        let harm = captions.harm(clash)
-      else { return nil }
-      var beat = beat(
-        at: place, captions.caption(statement, of: line.server, before: ordered.changes[place].before))
-      beat.detail = harm
-      return beat
+  private mutating func markParts(wrong: Int, _ blame: Story.Blame) {
+    beats.blame = blame
+    drafts[wrong].beat.part = .wrongStep
+    drafts[wrong].beat.detail = blame.noun
+    for i in drafts.indices[wrong...].dropFirst() {
+      guard let damage = drafts[i].lines.last(where: { $0.step.part == .damage }) else { continue }
+      drafts[i].beat.part = .damage
+      drafts[i].beat.detail = damage.step.harm.flatMap(captions.harm)
     }
-    guard var beat = cited.last ?? overwrite(after: end) ?? undeservedElection(after: end) else { return }
-    beat.part = .damage
-    if beat.detail != nil { beats.damage = "Later, \(beat.detail ?? "")." }
-    candidates.append(Candidate(beat: beat, rank: 2))
+    let gravest = drafts.map(\.beat).filter { $0.part == .damage }.min { $0.rank < $1.rank }
+    // If a property is the finding, the title states the damage.
+    if beats.argument.property == nil { beats.damage = gravest?.detail.map { "Later, \($0)." } }
   }
 
-  private func overwrite(after end: Int) -> Beat? {
-    guard let (change, index) = ordered.changes.overwrite(after: end, at: beats.argument.indices) else {
-      return nil
+  private mutating func countSkippedSteps(until end: KeyStep.Progress) {
+    var told = KeyStep.Progress()
+    for i in drafts.indices {
+      guard let progress = drafts[i].lines.last?.step.progress else { return }
+      drafts[i].beat.skipped = BeatCaptions.skipped(from: told, to: progress, before: drafts[i].beat.statement)
+      told = progress
     }
-    let term = sentences.phrase(change.after.log[index].term, after: "of")
-    var beat = beat(at: change.place, "\(sentences.name(change.server)) accepts entry \(index)\(term)")
-    beat.detail = "committed entry \(index) is overwritten"
-    return beat
+    beats.ending = BeatCaptions.skipped(from: told, to: end, before: nil)
   }
-
-  /// The election of a candidate that got a wrong vote.
-  private func undeservedElection(after end: Int) -> Beat? {
-    let vote = ordered.events[end]
-    guard vote.event.kind.grantsVote, let election = vote.election,
-      let won = ordered.changes[end...].first(where: {
-        $0.server == election.server && $0.brings(.leads(election.term))
-      })
-    else { return nil }
-    return beat(at: won.place, captions.caption(won, bringing: .leads(election.term)))
-  }
-
-  private mutating func addOrigins(before end: Int) {
-    beats.argument.addRivalEntries(in: ordered.values(at: end), of: ordered.events[end].event.server)
-    for (change, value) in ordered.changes.origins(of: beats.argument, before: end) {
-      // A cited line that shows the same value at the same server makes its origin redundant.
-      let isCited = candidates.contains { candidate in
-        let own = ordered.changes[candidate.beat.place]
-        return own.place == change.place
-          || candidate.beat.part == .origin && own.server == change.server && own.after.shows(value)
-      }
-      var beat = beat(at: change.place, captions.caption(change, bringing: value))
-      guard !isCited, !candidates.contains(where: { $0.beat.caption == beat.caption }) else { continue }
-      if ordered.events[change.place].event.departingMessage?.body.isResponse == false { beat.arrow = nil }
-      candidates.append(Candidate(beat: beat, rank: 4))
-    }
-  }
-
-  // MARK: - The choice
 
   private mutating func finish() {
-    let order = candidates.indices.sorted { a, b in
-      let (first, second) = (candidates[a], candidates[b])
-      return first.rank != second.rank ? first.rank < second.rank : first.lines.isEmpty ? a < b : a > b
-    }
-    let kept = order.prefix(Beat.maximum).map { candidates[$0] }.sorted { $0.beat.place < $1.beat.place }
-    beats.all = zip(1..., kept).map { number, candidate in
-      var beat = candidate.beat
-      (beat.number, beat.values) = (number, ordered.values(at: beat.place))
-      // Each of several restarts shows what its server recovered.
-      for line in candidate.lines where line.isCause && line.server != beat.server {
-        beat.values[line.server] = ordered.place(of: line.position, line.server, line.statement).map {
-          ordered.changes[$0].after
-        }
-      }
-      for line in candidate.lines {
-        if case .started? = line.statement {
-          beat.values[line.server, default: ServerValues()].hasJustStarted = true
-        }
-      }
-      for line in candidate.lines where line.server == beat.server && line.position == beat.position {
-        // The message of a vote or a leadership may carry a term other than the one that the check has established.
-        if case .voted(let candidate, let term)? = line.statement {
-          beat.values[beat.server]?.take(.vote(candidate, in: term))
-        }
-        if case .leads(let term)? = line.statement { beat.values[beat.server]?.take(.leads(term)) }
-        guard let entry = line.statement?.entry, entry.term.isKnown || beats.argument.subject == .commands
-        else { continue }
-        beat.values[beat.server]?.take(.entry(entry))
-      }
+    beats.all = drafts.map { draft in
+      var beat = draft.beat
+      beat.values = values(of: draft)
+      let first = beat.companions.first?.place ?? beat.place
+      if first > 0 { beat.valuesBefore = ordered.values(at: first - 1) }
       return beat
     }
+    beats = beats.limited(to: Beat.rowMaximum)
+  }
+
+  private func values(of draft: Draft) -> [ServerID: ServerValues] {
+    let beat = draft.beat
+    var values = ordered.values(at: beat.place)
+    // Each of several restarts shows what its server recovered.
+    for companion in beat.companions { values[companion.server] = ordered.changes[companion.place].after }
+    for line in draft.lines {
+      if case .started? = line.statement { values[line.server, default: ServerValues()].hasJustStarted = true }
+    }
+    for line in draft.lines where line.server == beat.server && line.position == beat.position {
+      // The message of a vote or a leadership may carry a term other than the one that the check has established.
+      if case .voted(let candidate, let term)? = line.statement {
+        values[beat.server]?.take(.vote(candidate, in: term))
+      }
+      if case .leads(let term)? = line.statement, values[beat.server]?.role != .role(.follower) {
+        values[beat.server]?.take(.leads(term))
+      }
+      guard let entry = line.statement?.entry, entry.term.isKnown || beats.argument.subject == .commands
+      else { continue }
+      values[beat.server]?.take(.entry(entry))
+    }
+    return values
   }
 
   /// Keeps what a message claims about its sender's log out of that log.
@@ -271,6 +231,18 @@ struct EventBeats {
     for i in beats.all.indices where beats.all[i].place >= place {
       let log = beats.all[i].place == place ? change.before.log : ShownLog()
       beats.all[i].values[change.server]?.log = log
+    }
+  }
+}
+
+extension Statement {
+  /// Whether the arrows of its exchange say all that it says.
+  var isAboutMessage: Bool {
+    switch self {
+    case .sent, .received, .voted, .countedVote, .candidateLog, .askedToAppend, .acknowledged,
+      .hearsAcknowledgement, .verified, .followsLeader:
+      true
+    default: false
     }
   }
 }

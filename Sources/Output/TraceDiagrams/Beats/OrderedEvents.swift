@@ -10,6 +10,7 @@ struct OrderedEvents {
   let changes: [ValueChange]
   /// Without clients, in natural order.
   let servers: [ServerID]
+  let pairing: MessagePairing
   /// For each event, the places of its exchange (see `Exchanges`).
   private let exchanges: [[Int]]
   private let partitions: [ServerID: [TestNotes.Partition]]
@@ -37,11 +38,13 @@ struct OrderedEvents {
       return ValueChange(place: place, server: server, before: before, after: after)
     }
     var exchanges = events.indices.map { [$0] }
-    for places in Exchanges.all(of: events, pairing: MessagePairing(events.map(\.event))) {
+    pairing = MessagePairing(withShortestDelays: events.map(\.event))
+    for places in Exchanges.all(of: events, pairing: pairing, joinsCopies: false) {
       for place in places { exchanges[place] = places }
     }
     let peers = events.compactMap(\.event.kind.message).flatMap { [$0.source] + $0.destination.value.asList }
-    let servers = (events.map(\.event.server) + peers).uniqued.filter { !sentences.symbols.areClients($0) }
+    let voters = changes.compactMap(\.after.members).uniqued.flatMap { sentences.symbols[$0].voters }
+    let servers = (events.map(\.event.server) + peers + voters.map(sentences.symbols.canonical)).uniqued.filter { !sentences.symbols.areClients($0) }
     let notes = sentences.symbols.run.testNotes
     partitions = Dictionary(
       uniqueKeysWithValues: servers.map { ($0, notes.partitions(of: $0, among: servers)) })
@@ -60,16 +63,6 @@ struct OrderedEvents {
   }
 
   func exchange(of place: Int) -> [Int] { exchanges[place] }
-
-  /// The candidacy and the granted votes that led to the election at a place.
-  func election(endingAt end: Int) -> [Int] {
-    guard let term = events[end].after.term.value else { return [] }
-    let election = ServerTerm(server: events[end].event.server, term: term)
-    let steps = (0..<end).filter { events[$0].election == election && !events[$0].isBookkeeping }
-    let votes = steps.filter { events[$0].event.kind.grantsVote }
-    return steps.filter { events[$0].becomes(.candidate) && events[$0].event.kind.message == nil }
-      + votes.flatMap(exchange).filter { $0 < end }
-  }
 
   /// Each server's values after the event at a place; none for a server whose events until then were not kept.
   func values(at place: Int) -> [ServerID: ServerValues] {

@@ -66,12 +66,26 @@ struct BehaviorSelector {
     ranked = (telling + needed + all).uniqued.filter { steps[$0].passes(filter, symbols) }
   }
 
-  /// The beats, and the steps that sent the messages which they receive.
-  func selectionOfBeats(context: WitnessContext) -> EventSelection {
-    let beats = behavior.beats.all.map(\.place)
-    let senders = beats.flatMap { place in messages[place].compactMap(\.partner).filter { $0 < place } }
-    var selection = selection(of: (beats + senders).uniqued, context: context)
+  /// The beats, with the messages behind them.
+  func selectionOfBeats(context: WitnessContext, _ sentences: Sentences) -> EventSelection {
+    var selection = selection(of: behavior.beats.all.map(\.place), context: context)
     selection.beats = behavior.beats
+    guard messages.contains(where: { !$0.isEmpty }) else { return selection }
+    let rows = rows(of: Set(behavior.steps.indices))
+    let ordered = OrderedEvents(rows.drawn + rows.background, appliedAt: [], sentences)
+    var beats = behavior.beats
+    beats.all = beats.all.compactMap { beat in
+      guard let place = ordered.events.firstIndex(where: { $0.step?.number == beat.number }) else { return nil }
+      var placed = beat
+      placed.place = place
+      return placed
+    }
+    let script = SequenceScript(beats, in: ordered, sentences)
+    selection.events = script.events
+    selection.fields = script.fields
+    let drawn = Set(selection.events.map(\.ordinal))
+    selection.background = ordered.events.filter { !drawn.contains($0.ordinal) && $0.event.kind.message == nil }
+    selection.omission.shown = Set(selection.events.map(\.event.position)).count
     return selection
   }
 
@@ -103,6 +117,8 @@ struct BehaviorSelector {
         event: event, ordinal: drawn.count + background.count + 1, before: before,
         after: step?.view(of: event.server) ?? before)
       row.displayRank = row.ordinal
+      row.logBefore = previous?.logAfter ?? ShownLog()
+      row.logAfter = step?.log(of: event.server) ?? row.logBefore
       row.earlierTurns = previous.map { $0.earlierTurns + ($0.isTurn ? 1 : 0) } ?? 0
       latest[event.server] = row
       return row
@@ -117,7 +133,7 @@ struct BehaviorSelector {
       if isDrawn {
         event.kind = step.isRestart ? .start : .observed
         var note = row(event, reaching: step)
-        (note.mark, note.logAfter) = (marks.mark(at: event.position), step.log(of: event.server))
+        note.mark = marks.mark(at: event.position)
         note.step = (step.state.number, step.sentence)
         drawn.append(note)
       }

@@ -7,6 +7,12 @@ struct DOTAttributes {
     text.append("\(name)=\(DOTText.quoted(value))")
   }
 
+  /// Adds lines that are escaped here, and aligned on the left.
+  mutating func set(_ name: StaticString, lines: [String]) {
+    let escaped = lines.map { DOTText.quoted($0).unicodeScalars.dropFirst().dropLast() }
+    text.append("\(name)=\"\(escaped.map { String($0) + "\\l" }.joined())\"")
+  }
+
   mutating func set(_ name: StaticString, _ value: Int) {
     text.append("\(name)=\(value)")
   }

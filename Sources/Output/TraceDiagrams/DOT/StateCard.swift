@@ -2,6 +2,7 @@
 struct StateCard {
   private var top = Label()
   private var bottom = Label()
+  private var heading = Label()
   private let width: Int
   let border: (colour: String, width: Int)
 
@@ -11,7 +12,7 @@ struct StateCard {
   static let margins = 2 * (Label.inset + borderMaximum)
 
   /// The least height of the card, with its border.
-  var height: Int { top.height + bottom.height + 2 * border.width }
+  var height: Int { heading.height + top.height + bottom.height + 2 * border.width }
 
   /// - Parameters:
   ///   - width: that of the card, with its border.
@@ -25,10 +26,10 @@ struct StateCard {
     self.width = width - 2 * (Label.inset + border.width)
     let heading = violated.isEmpty ? title : "\(title) violates \(Numerals.list(violated, "and"))"
     let background = accent ?? Palette.paleGrey
-    top.add(
+    self.heading.add(
       heading, LabelStyle(isBold: true, colour: accent == nil ? Palette.text : Palette.white),
       width: self.width, background: background)
-    top.add(space: accent == nil ? 4 : 2)
+    self.heading.add(space: accent == nil ? 4 : 2)
     list(steps, maximum: listMaximum, endsInViolation: !violated.isEmpty)
     bottom.add(space: 2)
     bottom.add(table)
@@ -37,11 +38,22 @@ struct StateCard {
 
   /// The label, stretched so that the tables of neighbouring cards are level.
   func markup(height: Int) -> String {
-    var label = top
+    var label = heading
+    label.add(top)
     label.add(space: height - self.height)
     label.add(bottom)
     return label.markup(width: width, border: border)
   }
+
+  /// The card without its events.
+  var stateMarkup: String {
+    var label = heading
+    label.add(bottom)
+    return label.markup(width: width, border: border)
+  }
+
+  /// The events as the label of an edge; nil if there are none.
+  var stepMarkup: String? { top.height > 0 ? top.markup() : nil }
 
   /// Lists the marked events and the most important others, and counts the rest.
   private mutating func list(_ steps: [StateGraph.Step], maximum: Int, endsInViolation: Bool) {

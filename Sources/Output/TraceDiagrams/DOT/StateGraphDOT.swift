@@ -7,6 +7,11 @@ extension StateGraph {
   package var drawing: GraphDrawing {
     GraphDrawing(dot: StateGraphDOT(self).text, nodeCount: nodes.count, summary: summary)
   }
+
+  /// The same states in one path, whose edges are labelled with the events.
+  package var path: GraphDrawing {
+    GraphDrawing(dot: StateGraphDOT(self).pathText, nodeCount: nodes.count, summary: summary)
+  }
 }
 
 /// Writes a state graph in the DOT language, as a grid whose size is known before the layout.
@@ -54,7 +59,7 @@ struct StateGraphDOT {
   var text: String {
     var statements: [String] = []
     for row in rows {
-      statements += row.map { "s\($0)\(attributes(ofNode: $0, height: height(of: row)).list);" }
+      statements += row.map { "s\($0)\(attributes(ofNode: $0, label: cards[$0].markup(height: height(of: row))).list);" }
       statements.append("{ rank=same; \(row.map { "s\($0);" }.joined(separator: " ")) }")
     }
     statements += graph.edges.flatMap(self.statements)
@@ -63,15 +68,28 @@ struct StateGraphDOT {
       name: "raft_trace", spacing: (nodes: Self.gap, ranks: Self.rowGap), statements: statements)
   }
 
+  var pathText: String {
+    var statements = cards.first?.stepMarkup != nil || cards.isEmpty ? ["start [shape=point, width=0.1];"] : []
+    for (i, card) in cards.enumerated() {
+      statements.append("s\(i)\(attributes(ofNode: i, label: card.stateMarkup).list);")
+      guard i > 0 || card.stepMarkup != nil else { continue }
+      var edge = DOTAttributes()
+      if let steps = card.stepMarkup { edge.setHTML("label", steps) }
+      if graph.edges.contains(where: { $0.target == i && $0.isCrash }) { edge.set("style", "dashed") }
+      statements.append("\(i == 0 ? "start" : "s\(i - 1)") -> s\(i)\(edge.list);")
+    }
+    return page.text(name: "raft_trace", spacing: (nodes: Self.gap, ranks: Self.gap), statements: statements)
+  }
+
   private var rows: [Range<Int>] {
     stride(from: 0, to: cards.count, by: perRow).map { $0..<min($0 + perRow, cards.count) }
   }
 
   private func height(of row: Range<Int>) -> Int { cards[row].map(\.height).max() ?? 0 }
 
-  private func attributes(ofNode i: Int, height: Int) -> DOTAttributes {
+  private func attributes(ofNode i: Int, label: String) -> DOTAttributes {
     var attributes = DOTAttributes()
-    attributes.setHTML("label", cards[i].markup(height: height))
+    attributes.setHTML("label", label)
     let lines = graph.steps(leadingTo: i).suffix(40).map { "\($0.location): \($0.label)" }
     attributes.set("tooltip", lines.isEmpty ? " " : lines.joined(separator: "\n"))
     return attributes

@@ -6,6 +6,9 @@ extension SequenceDiagram {
   ///
   /// Over that length Mermaid silently draws something else; elements are then left out of the middle, and counted.
   public func mermaid() -> String { SequenceDiagramMermaid(diagram: self).text() }
+
+  /// The same in a fenced block, which GitHub and GitLab draw.
+  package func markdown() -> String { MarkdownText.block(mermaid(), language: "mermaid").joined(separator: "\n") + "\n" }
 }
 
 /// Writes a sequence diagram in Mermaid's language.
@@ -71,7 +74,7 @@ private struct SequenceDiagramMermaid {
     var (previous, shownDate): (WallTime?, String?) = (nil, nil)
     return indices.map { i in
       let element = diagram.elements[i]
-      guard let time = diagram.times[i] else { return block(element, moment: "") }
+      guard let time = diagram.times[i] else { return staged(block(element, moment: ""), at: i) }
       let wait = previous.flatMap {
         Wait.words(from: $0.nanoseconds, to: time.nanoseconds, atLeast: Self.waitMinimum)
       }
@@ -80,13 +83,28 @@ private struct SequenceDiagramMermaid {
       if case .note = element, let date = diagram.clock.date(time), date != shownDate {
         moment = diagram.clock.stamp(time, after: &shownDate) + date.drop { $0 != " " }
       }
-      return (wait.map { over(MermaidText.escaped($0)) } ?? "") + block(element, moment: moment)
+      return (wait.map { over(MermaidText.escaped($0)) } ?? "") + staged(block(element, moment: moment), at: i)
     }
+  }
+
+  /// Adds a story's comment, its activation bars, and one rectangle around the rows of the wrong step.
+  private func staged(_ block: String, at i: Int) -> String {
+    let staging = diagram.stagings[i]
+    let opens = staging.isWrong && diagram.stagings[..<i].last?.isWrong != true
+    let closes = staging.isWrong && diagram.stagings.dropFirst(i + 1).first?.isWrong != true
+    let sources = ClippedText.end(staging.sources.uniqued.joined(separator: ", "), limit: 400)
+    var text = opens ? "  rect \(Self.witnessColor)\n" : ""
+    if !sources.isEmpty { text += "  %% \(MermaidText.escaped(sources))\n" }
+    text += block
+    for lane in staging.activates { text += "  activate \(ids[lane])\n" }
+    for lane in staging.deactivates { text += "  deactivate \(ids[lane])\n" }
+    return text + (closes ? "  end\n" : "")
   }
 
   private func block(_ element: SequenceDiagram.Element, moment: String) -> String {
     switch element {
     case .arrow(let arrow): highlighted(arrowLine(arrow), arrow.witness)
+    case .note(let note) where note.isAcross: over(joined(wrapped(note.lines)))
     case .note(let note): highlighted(noteLine(note, moment: moment), note.witness)
     case .violation(let violation): rect(over(violationText(violation)), Self.violationColor)
     }
@@ -108,12 +126,20 @@ private struct SequenceDiagramMermaid {
       case .lost: "x"
       case .unseen: ")"
       }
-    let label = ClippedText.end(arrow.label, limit: 80)
+    let label = ClippedText.end(arrow.label, limit: 140)
     let marks = [
       marks(arrow.witness), arrow.isDelayed ? "(sent earlier)" : "", arrow.fate == .lost ? "(lost)" : "",
     ]
     let text = ([label] + marks).filter { !$0.isEmpty }.joined(separator: " ")
-    return "  \(ids[arrow.source])\(line)\(tip)\(ids[arrow.destination]): \(MermaidText.escaped(text))\n"
+    return "  \(ids[arrow.source])\(line)\(tip)\(ids[arrow.destination]): \(joined(Self.lines(ofLabel: text)))\n"
+  }
+
+  /// Breaks a long label after a comma, because Mermaid would move the lanes apart for it.
+  private static func lines(ofLabel label: String) -> [String] {
+    label.split(separator: ", ").reduce(into: []) { lines, part in
+      guard let last = lines.popLast() else { return lines.append(String(part)) }
+      lines += last.count + part.count < 38 ? ["\(last), \(part)"] : ["\(last),", String(part)]
+    }
   }
 
   private func noteLine(_ note: SequenceDiagram.Note, moment: String) -> String {
@@ -188,10 +214,10 @@ private struct SequenceDiagramMermaid {
     "  rect \(color)\n  \(content)  end\n"
   }
 
-  /// The vermilion of `Palette`, translucent so that it suits Mermaid's light and dark themes; `rect` takes no hexadecimal colour.
-  private static let witnessColor = "rgba(213, 94, 0, 0.15)"
-  private static let originColor = "rgba(128, 128, 128, 0.15)"
-  private static let violationColor = "rgba(213, 94, 0, 0.35)"
+  /// These are translucent, so that they suit Mermaid's light and dark themes; `rect` takes no hexadecimal colour.
+  private static let witnessColor = Palette.translucent(Palette.wrong, opacity: 0.15)
+  private static let originColor = Palette.translucent(Palette.grey, opacity: 0.15)
+  private static let violationColor = Palette.translucent(Palette.wrong, opacity: 0.35)
 }
 
 extension SequenceDiagram.Element {

@@ -51,6 +51,12 @@ struct EventRanking {
     exchanges = Self.rank(events, marks: marks, marked: marked)
   }
 
+  /// All events of the pool, with their marks.
+  var markedPool: [SelectedEvent] {
+    let cited = Dictionary(marked.map { (events[$0].ordinal, events[$0]) }) { first, _ in first }
+    return pool.map { cited[$0.ordinal] ?? $0 }
+  }
+
   /// The places of the most relevant events; only a marked event is separated from its exchange.
   ///
   /// - Parameters:

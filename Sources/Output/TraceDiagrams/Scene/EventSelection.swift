@@ -26,6 +26,8 @@ public struct EventSelection: Sendable {
   var places: [Int] = []
   /// Nil unless the events are those of beats.
   var beats: Beats?
+  /// The fields that decide each message of a story.
+  var fields: [Message: SequenceWords.Fields] = [:]
   /// Whether the trace is known to lack no event.
   var isComplete = false
 
@@ -46,6 +48,12 @@ extension EventSelection {
 
   /// The marks of the beats, if these make an argument.
   package var beatMarks: [StoryMark]? { beats != nil && marks?.finding != nil ? marks?.all : nil }
+
+  /// The servers that get a lane although no arrow may reach them, so that a reader can count a quorum.
+  var voters: [ServerID] {
+    let hasStory = marks?.finding != nil || behavior != nil
+    return hasStory && !isFromLogs ? beats?.servers ?? [] : []
+  }
 
   /// Numbers the beats, whose events have these ordinals, in place of the report's lines.
   mutating func markOnlyBeats(at ordinals: [Int], _ lines: LinePlaces) {

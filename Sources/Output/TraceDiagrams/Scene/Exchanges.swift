@@ -6,15 +6,6 @@ import TraceFormat
 /// An exchange is a request with its arrival, its effect and its reply; a client's call with its return; or a crash with the restart.
 /// A "place" is the index of an event in the array of selected events.
 struct Exchanges {
-  /// A request is linked only with effects among this many following events of its receiver.
-  private static let patience = 12
-
-  private struct Channel: Hashable {
-    var server: ServerID
-    var peer: ServerID
-    var reply: MessageType
-  }
-
   private struct Call: Hashable {
     var client: NameID
     var request: UInt64
@@ -22,21 +13,19 @@ struct Exchanges {
 
   /// A union-find forest over the places, in which each exchange is one tree with its first event as the root.
   private var parents: [Int]
-  /// For each request that awaits a reply, its place and the receiver's count in `steps` when it arrived.
-  private var requests: [Channel: (place: Int, step: Int)] = [:]
-  /// The number of events of each server so far.
-  private var steps: [ServerID: Int] = [:]
-  /// For each server, the sender of the latest AppendEntries request that it received.
-  private var appendSources: [ServerID: ServerID] = [:]
+  /// The places of the requests that each server has not answered.
+  private var requests: [ServerID: PendingRequests<Int>] = [:]
   private var calls: [Call: Int] = [:]
   private var crashes: [ServerID: Int] = [:]
 
   /// The places of each exchange's events, in the order of reading.
-  static func all(of events: [SelectedEvent], pairing: MessagePairing) -> [[Int]] {
+  ///
+  /// - Parameter joinsCopies: whether a duplicate belongs to the exchange of its original.
+  static func all(of events: [SelectedEvent], pairing: MessagePairing, joinsCopies: Bool = true) -> [[Int]] {
     var exchanges = Exchanges(parents: Array(events.indices))
     for place in events.indices {
       exchanges.link(place, pairing.departures[place])
-      exchanges.link(place, pairing.originals[place])
+      if joinsCopies { exchanges.link(place, pairing.originals[place]) }
       exchanges.follow(place, in: events)
     }
     var members = [[Int]](repeating: [], count: events.count)
@@ -49,41 +38,35 @@ struct Exchanges {
   /// Links an event to the request, call or crash that it continues, or remembers it if it begins an exchange.
   private mutating func follow(_ place: Int, in events: [SelectedEvent]) {
     let server = events[place].event.server
-    let step = steps[server, default: 0] + 1
-    steps[server] = step
+    let rpc = events[place].event.rpc
+    let pending = requests[server]?.all ?? []
+    // A request must not be joined with a reply from beyond a gap in the events.
+    defer { if events[place].knownUntil != nil { requests[server] = nil } }
     switch events[place].event.kind {
-    case .messageReceived(let message):
-      guard let reply = message.body.replyType else { return }
-      requests[Channel(server: server, peer: message.source, reply: reply)] = (place, step)
-      if reply == .appendEntriesResponse { appendSources[server] = message.source }
+    case .messageReceived(let message) where message.body.replyType != nil:
+      requests[server, default: PendingRequests()].add(message, rpc: rpc, place)
     case .voteDecided(let vote):
-      let channel = Channel(
-        server: server, peer: vote.candidate, reply: vote.response(from: server).body.type)
-      if let request = request(on: channel), events[request].event.ownTerm.agrees(with: vote.term) {
-        link(place, request)
-      }
-      requests[channel] = (place, step)
-    case .entriesAppended, .logTruncated:
-      guard events[place].after.role != .known(.leader), let source = appendSources[server] else { return }
-      link(place, request(on: Channel(server: server, peer: source, reply: .appendEntriesResponse)))
-    case .messageSent(let message):
-      guard let peer = message.destination.value else { return }
-      let channel = Channel(server: server, peer: peer, reply: message.body.type)
-      link(place, request(on: channel))
-      requests[channel] = nil
+      let request = vote.request(to: server)
+      let arrival = pending.last { $0.message.agrees(with: request) && events[$0.value].event.kind.message != nil }
+      link(place, arrival?.value)
+      if arrival == nil { requests[server, default: PendingRequests()].add(request, rpc: nil, place) }
+    case .entriesAppended(let batch):
+      let leads = events[place].after.role == .known(.leader)
+      link(place, pending.last { $0.message.mayCarry(batch, isSure: leads) }?.value)
+    case .logTruncated: link(place, pending.last { $0.message.body.isReplication }?.value)
+    case .snapshotInstalled: link(place, pending.last { $0.message.body.type == .installSnapshotRequest }?.value)
+    case .messageSent(let message) where message.body.isResponse:
+      link(place, requests[server]?.answer(with: message, rpc: rpc)?.value)
     case .clientCalled(let operation):
       calls[Call(client: operation.client, request: operation.request)] = place
     case .clientReturned(let operation):
       link(place, calls.removeValue(forKey: Call(client: operation.client, request: operation.request)))
     case .crash, .stop: crashes[server] = place
-    case .start: link(place, crashes.removeValue(forKey: server))
+    case .start:
+      link(place, crashes.removeValue(forKey: server))
+      requests[server] = nil
     default: break
     }
-  }
-
-  private func request(on channel: Channel) -> Int? {
-    guard let request = requests[channel] else { return nil }
-    return steps[channel.server, default: 0] - request.step <= Self.patience ? request.place : nil
   }
 
   private mutating func link(_ place: Int, _ other: Int?) {
@@ -102,18 +85,13 @@ struct Exchanges {
   }
 }
 
-extension MessageBody {
-  /// The type of the message that answers this one, if it is a request.
-  var replyType: MessageType? {
-    switch self {
-    case .requestVoteRequest: .requestVoteResponse
-    case .preVoteRequest: .preVoteResponse
-    case .appendEntriesRequest: .appendEntriesResponse
-    case .installSnapshotRequest: .installSnapshotResponse
-    case .readIndexRequest: .readIndexResponse
-    case .requestVoteResponse, .preVoteResponse, .appendEntriesResponse, .installSnapshotResponse,
-      .readIndexResponse, .timeoutNow:
-      nil
-    }
+extension Message {
+  /// Whether appended entries can come from this request.
+  ///
+  /// - Parameter isSure: whether the request must list them.
+  fileprivate func mayCarry(_ batch: EntryBatch, isSure: Bool) -> Bool {
+    guard case .appendEntriesRequest(let request) = body else { return false }
+    guard request.entries.isWhole, let last = batch.entries.last else { return !isSure }
+    return request.entries.entries.contains { $0.index == last.index && $0.term.agrees(with: last.term) }
   }
 }

@@ -1,3 +1,4 @@
+import RaftTraceChecker
 package import TraceFormat
 
 /// Pairs the send and the receipt of each message in a trace.
@@ -44,6 +45,27 @@ package struct MessagePairing {
     }
     join(requests, &index, rounds)
     join(arriving.filter { departures[$0.0] == nil && $0.1.body.isVoteAnswer }, &answers, rounds)
+  }
+
+  /// Pairs events that are in the order of display, and gives each arrival the latest of several equal sendings.
+  ///
+  /// The earlier ones may have been lost without a line, and a story must not show a delay that is not proven.
+  init(withShortestDelays events: [TraceEvent]) {
+    self.init(events)
+    var inFlight: [Message: [Int]] = [:]
+    arrivals = Array(repeating: nil, count: events.count)
+    for (place, event) in events.enumerated() {
+      if let message = event.departingMessage { inFlight[message, default: []].append(place) }
+      guard let first = departures[place] else { continue }
+      guard let message = events[first].departingMessage, message.destination.isKnown,
+        let sendings = inFlight[message], !sendings.isEmpty
+      else {
+        join(first, place)
+        continue
+      }
+      let own = event.rpc == nil ? nil : sendings.lastIndex { events[$0].rpc == event.rpc }
+      join(inFlight[message]?.remove(at: own ?? sendings.count - 1), place)
+    }
   }
 
   /// Joins arrivals with sendings: within their round if the content does not show it, and otherwise in the order of sending.

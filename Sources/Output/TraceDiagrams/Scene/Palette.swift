@@ -58,6 +58,12 @@ package enum Palette {
     "#D9D9D9", "#BBE1F6", "#F8DFA8", "#A9E0D0", "#EBC9DC", "#F8F2A6", "#F2BF99",
   ]
 
+  /// A colour in the notation `rgba(…)`.
+  static func translucent(_ colour: String, opacity: Double) -> String {
+    let value = Int(colour.dropFirst(), radix: 16) ?? 0
+    return "rgba(\(value >> 16), \(value >> 8 & 255), \(value & 255), \(opacity))"
+  }
+
   /// A colour with three fifths of white, for what takes no part.
   static func faded(_ colour: String) -> String {
     let value = Int(colour.dropFirst(), radix: 16) ?? 0

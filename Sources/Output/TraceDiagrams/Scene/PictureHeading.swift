@@ -47,6 +47,22 @@ struct PictureHeading: Sendable {
     if verdict == .inconclusive, title != outcome { remarks += [outcome + "."] }
   }
 
+  /// The heading of a correct run: its leaders and commits, and then the verdict.
+  init(ofCorrectRun story: Story, _ report: Headline, _ verdict: Verdict, _ sentences: Sentences) {
+    let leaders = story.steps.flatMap(\.facts).compactMap { fact in
+      fact.statement?.ledTerm.map { ServerTerm(server: fact.server, term: $0) }
+    }
+    let clauses = leaders.sorted { $0.term < $1.term }.map { "\(sentences.name($0.server)) leads term \($0.term)" }
+    let index = story.finalProgress?.commitIndex ?? .zero
+    let commits = index > .zero ? "The run commits up to entry \(index)." : nil
+    let outcome = verdict == .inconclusive ? nil : report.clause.asSentence
+    let warning = report.story?.warning == nil ? nil : report.finding
+    self.init(
+      title: clauses.joined(separator: ", then "),
+      sentence: [commits, outcome, warning].compactMap(\.self).joined(separator: " "))
+    if verdict == .inconclusive { remarks = ["Inconclusive: \(report.clause)."] }
+  }
+
   /// A fault that is over is the title, and the state at the end of the logs follows.
   init(_ cluster: ClusterAccount, _ focus: Focus, _ words: StatisticsSentences) {
     let state = cluster.state.map { "\($0.word): " } ?? ""
@@ -89,7 +105,7 @@ struct PictureHeading: Sendable {
       ? "Inconclusive: \(account.headline)" : account.headline.asSentence.withoutFullStop
     self.init(title: account.title ?? (verdict == .violates ? account.headline.asSentenceStart : outcome))
     sentence = account.title == nil ? account.words.statedFailure : account.assessment
-    remarks = account.caveats
+    remarks = account.caveats + account.hedge.asList
     if verdict == .violates { name = "Violates \(account.violation?.name ?? "Raft"): \(account.headline)" }
   }
 }

@@ -24,6 +24,8 @@ package struct SelectedEvent: Sendable {
   var mark: StoryMark?
   /// The state's number and the sentence of the step that the event stands for, in a model checker's behavior.
   var step: (number: Int, sentence: String)?
+  /// Nil unless the event is drawn for a story.
+  var cue: SequenceScript.Cue?
   /// Whether the filter admits the event.
   var isAdmitted = true
   /// Whether no earlier event shows that the server has run.

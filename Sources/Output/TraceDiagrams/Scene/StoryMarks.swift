@@ -100,7 +100,7 @@ package struct StoryMarks: Sendable {
     heading = PictureHeading(report, result.verdict, focus: focus, words)
     heading.sentence = alternatives ?? heading.sentence
     heading = heading.titled(title)
-    if let finding, !isViolation { markLines(of: finding, lines) }
+    if let finding { markLines(of: finding, as: isViolation ? .context : .warning, lines) }
     var shown =
       focus?.incidents.isEmpty == false ? result.diagnosis.unexplainedWarnings : result.diagnosis.warnings
     // In long logs, a warning of days ago does not explain the title.
@@ -118,8 +118,6 @@ package struct StoryMarks: Sendable {
       let cited = mark(at: beat.position)
       let (part, word): (StoryMark.Part, String) =
         switch beat.part {
-        case .origin where beats.all.contains(where: { $0.part == .wrongStep && $0.place < beat.place }):
-          (.proof, "the result")
         case .origin: (.proof, cited?.part == .cause ? cited?.word ?? "" : "origin")
         case .wrongStep: (.cause, beat.detail ?? "")
         case .damage: (.consequence, "the damage")
@@ -265,15 +263,29 @@ package struct StoryMarks: Sendable {
     }
   }
 
-  private mutating func markLines(of finding: CitedFinding, _ places: LinePlaces) {
+  /// Marks the story's lines that have no mark yet.
+  private mutating func markLines(of finding: CitedFinding, as part: StoryMark.Part, _ lines: LinePlaces) {
     group = finding.group
-    for line in finding.lines {
+    for line in finding.lines.filter({ places[$0.position] == nil }) {
+      let part = line.step.isContext ? .context : part
       add(
         StoryMark(
-          position: line.position, server: line.server, part: .warning, word: "warning",
-          sentences: [line.sentence],
-          location: places.location(line.position, isNamed: true), statements: line.statement.asList))
+          position: line.position, server: line.server, part: part, word: part.rawValue, sentences: [line.sentence],
+          location: lines.location(line.position, isNamed: true), statements: line.statement.asList))
     }
+  }
+
+  /// Marks Raft at work in place of the warnings, if the run has such a story.
+  mutating func markCorrectRun(of group: GroupID, _ result: CheckResult) {
+    guard finding == nil, case let report = Headline(result), let story = report.correctRun(of: group, result) else { return }
+    let words = StatisticsSentences(forDiagrams: result.symbols)
+    let correct = CitedFinding(ofCorrectRun: story, words)
+    finding = correct
+    focus = nil
+    heading = PictureHeading(ofCorrectRun: story, report, result.verdict, words.sentences).titled(userTitle)
+    all = []
+    places = [:]
+    markLines(of: correct, as: .context, LinePlaces(result.symbols))
   }
 
   /// Marks the further violations that the report lists with their lines.

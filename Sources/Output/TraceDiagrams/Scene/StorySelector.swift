@@ -1,8 +1,8 @@
 // TraceDiagrams takes the result of a check and a second pass over its events, and hands on SVG, DOT and
-// Mermaid. Start with `StorySelector`, which keeps the events that explain the result in an `EventSelection`.
-// `Beats` are the few steps among them that make the argument. Diagrams such as `Storyboard`,
-// `SpaceTimeDiagram` and `PhaseTimeline` place their own shapes; the graphs of the folder DOT are laid out by
-// Graphviz.
+// Mermaid. Start with `StorySelector`, which finds the events of the check's `Story` and keeps them in an
+// `EventSelection`. `Beats` are the story's steps with the servers' values, and `SequenceScript` adds the
+// messages behind them. Diagrams such as `Storyboard`, `SpaceTimeDiagram` and `PhaseTimeline` place their own
+// shapes; the graphs of the folder DOT are laid out by Graphviz.
 
 package import RaftTraceChecker
 package import TraceFormat
@@ -50,11 +50,13 @@ package struct StorySelector {
     self.filter = filter
     symbols = result.symbols
     let reported = DrawnBehavior(result, group: filter.group)
-    let marks = StoryMarks(result, behavior: reported, title: title)
+    var marks = StoryMarks(result, behavior: reported, title: title)
+    let group = filter.group ?? marks.group ?? result.diagnosis.statistics?.groups.mostEventful(1).first?.group
+    if extent == .story, reported == nil { marks.markCorrectRun(of: group ?? TraceSymbols.defaultGroup, result) }
     self.marks = marks
+    self.group = group
     context = WitnessContext(ReportedViolation.all(in: result.report))
     isComplete = result.report.conformance?.completeEvents == result.report.events
-    group = filter.group ?? marks.group ?? result.diagnosis.statistics?.groups.mostEventful(1).first?.group
     // The states that were exported from a cluster or a test also keep their numbers and values.
     behavior =
       reported == nil && picture == .stateGraph && result.files.count == 1
@@ -104,7 +106,7 @@ package struct StorySelector {
 
   private func selection(of behavior: DrawnBehavior) -> EventSelection {
     let selector = BehaviorSelector(behavior, marks: marks, for: picture, filter: filter, symbols)
-    guard case .upTo(let maximum) = extent else { return selector.selectionOfBeats(context: context) }
+    guard case .upTo(let maximum) = extent else { return selector.selectionOfBeats(context: context, Sentences(forDiagrams: symbols)) }
     var selection = selector.selection(upTo: maximum, context: context)
     selection.isExhaustive = extent == .all
     return selection
@@ -114,7 +116,7 @@ package struct StorySelector {
   private func selectionOfBeats(_ ranking: EventRanking) -> EventSelection? {
     let sentences = Sentences(forDiagrams: symbols)
     let argued = marks.finding.flatMap {
-      $0.group == group ? EventBeats($0, in: ranking.pool, sentences) : nil
+      $0.group == group ? EventBeats($0, in: ranking.markedPool, sentences) : nil
     }
     let hasClients = ranking.events.contains { symbols.areClients($0.event.server) }
     guard argued != nil || !hasClients && (picture == .sequenceDiagram || marks.focus == nil) else {
@@ -122,37 +124,30 @@ package struct StorySelector {
     }
     let begin = group == marks.group ?? group ? marks.focus?.begin : nil
     let chosen =
-      argued ?? EventBeats(of: ranking.landmarks(since: begin ?? .min), in: ranking.pool, sentences)
-    let (events, anchors) = (
-      chosen.ordered.events,
-      chosen.beats.all.flatMap { $0.companions.map(\.place) + [$0.place] }.map {
-        chosen.ordered.events[$0].ordinal
-      }
-    )
-    let ordinals = Set(chosen.beats.all.flatMap(\.places).map { events[$0].ordinal })
-    var selection = selection(
-      ranking, ranking.events.indices.filter { ordinals.contains(ranking.events[$0].ordinal) })
-    selection.beats = chosen.beats
-    selection.beats?.sources = sources(of: chosen.beats)
-    if argued != nil { selection.markOnlyBeats(at: anchors, LinePlaces(symbols)) }
-    if let begin { focus(&selection, on: begin) }
+      argued ?? EventBeats(of: ranking.landmarks(since: begin ?? .min), in: ranking.markedPool, sentences)
+    var selection = selection(of: chosen, ranking, rowMaximum: SequenceScript.rowMaximum, since: begin)
+    // A cluster's faults are rows too.
+    let faults = conditions.hasPeriods ? ConditionRows(selection).notes.values.joined().count : 0
+    if faults > 0 { selection = self.selection(of: chosen, ranking, rowMaximum: SequenceScript.rowMaximum - faults, since: begin) }
+    let anchors = chosen.beats.all.flatMap { $0.companions.map(\.place) + [$0.place] }
+    if argued != nil { selection.markOnlyBeats(at: anchors.map { chosen.ordered.events[$0].ordinal }, LinePlaces(symbols)) }
     return selection
   }
 
-  private func sources(of beats: Beats) -> [String] {
-    let (places, lines) = (
-      LinePlaces(symbols), beats.all.flatMap { $0.companions.map(\.position) + [$0.position] }
-    )
-    let steps = lines.count == 1 ? "The step is" : "The steps are"
-    guard let first = lines.first else { return [] }
-    guard lines.allSatisfy({ symbols.located($0).file == symbols.located(first).file }) else {
-      let list = Numerals.list(lines.map { places.location($0, isNamed: true) }, "and")
-      return ["\(steps) \(list).", "Each column has the latest values of each log, by their timestamps."]
+  private func selection(of chosen: EventBeats, _ ranking: EventRanking, rowMaximum: Int, since begin: Int64?)
+    -> EventSelection
+  {
+    let script = SequenceScript(chosen.beats, in: chosen.ordered, rowMaximum: rowMaximum, Sentences(forDiagrams: symbols))
+    var selection = selection(ranking, keeping: script.events)
+    selection.fields = script.fields
+    selection.beats = chosen.beats
+    if Set(chosen.beats.all.map { symbols.located($0.position).file }).count > 1 {
+      selection.beats?.sources = ["Each step has the latest values of each log, by their timestamps."]
+    } else if pool.rebuilder.hasRebuilt, [.logs, .commands].contains(chosen.beats.argument.subject) {
+      selection.beats?.sources = ["Logs are drawn as far as messages show them."]
     }
-    let list = lines.enumerated().map { places.location($1, isNamed: $0 == 0) }
-    let isRebuilt = pool.rebuilder.hasRebuilt && [.logs, .commands].contains(beats.argument.subject)
-    return ["\(steps) \(Numerals.list(list, "and"))."]
-      + (isRebuilt ? ["Logs are drawn as far as messages show them."] : [])
+    if let begin { focus(&selection, on: begin) }
+    return selection
   }
 
   private func story(_ ranking: EventRanking, upTo maximum: Int) -> EventSelection {
@@ -178,7 +173,11 @@ package struct StorySelector {
   }
 
   private func selection(_ ranking: EventRanking, _ places: [Int]) -> EventSelection {
-    let kept = places.sorted().map { marks.withoutMisstatedLog(ranking.events[$0]) }
+    selection(ranking, keeping: places.sorted().map { ranking.events[$0] })
+  }
+
+  private func selection(_ ranking: EventRanking, keeping events: [SelectedEvent]) -> EventSelection {
+    let kept = events.map(marks.withoutMisstatedLog)
     var selection = EventSelection(events: kept, omission: tally.omission(keeping: kept), context: context)
     selection.marks = ranking.marks
     selection.isComplete = isComplete

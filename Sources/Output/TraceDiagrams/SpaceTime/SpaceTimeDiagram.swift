@@ -39,6 +39,10 @@ package struct SpaceTimeDiagram {
     heading.draw(x: Self.margin, top: 16, into: &canvas)
     drawAxis(into: &canvas)
     for lane in scene.lanes.indices { draw(lane: lane, into: &canvas) }
+    for (lane, top, bottom) in layout.handlers {
+      canvas.frame(x: layout.x(of: lane) - 11, y: lanesTop + top, width: 22, height: bottom - top, stroke: Palette.darkGrey)
+    }
+    for (text, y) in layout.pauses { canvas.label(text, x: Self.margin, y: lanesTop + y, .remark, hasHalo: true) }
     for line in layout.lines {
       line.arrow.draw(
         from: (line.start.x, lanesTop + line.start.y), to: (line.end.x, lanesTop + line.end.y), into: &canvas)
@@ -70,10 +74,9 @@ package struct SpaceTimeDiagram {
 
   private func drawAxis(into canvas: inout Canvas) {
     if !scene.axis.isEmpty { canvas.label(scene.axis, x: Self.margin, y: namesY, .remark) }
-    for (text, y) in layout.pauses {
+    for (_, y) in layout.pauses {
       let (left, width) = (Self.margin - 6, layout.width - 2 * Self.margin + 12)
       canvas.rectangle(x: left, y: lanesTop + y - 9, width: width, height: 18, fill: Palette.faintGrey)
-      canvas.label(text, x: Self.margin, y: lanesTop + y, .remark)
     }
     for (text, y) in layout.moments { canvas.label(text, x: Self.margin, y: lanesTop + y, .remark) }
   }

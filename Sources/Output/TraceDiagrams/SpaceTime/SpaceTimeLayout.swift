@@ -35,6 +35,7 @@ struct SpaceTimeLayout {
   private(set) var symbols: [(symbol: DiagramSymbol, lane: Int, y: Double)] = []
   private(set) var moments: [(text: String, y: Double)] = []
   private(set) var pauses: [(text: String, y: Double)] = []
+  private(set) var handlers: [(lane: Int, top: Double, bottom: Double)] = []
   /// Where each band of a lane begins.
   private(set) var bands: [[(band: SpaceTimeScene.Band, y: Double)]]
 
@@ -86,7 +87,11 @@ struct SpaceTimeLayout {
       case .departure(let number): depart(number)
       case .arrival(let number): arrive(number)
       case .band(let lane, let band, let isAtNote): begin(band, of: lane, isAtNote: isAtNote)
-      case .pause(let text): pause(text)
+      case .pause(let text): if spacing > 1 || i == scene.items.count - 1 { pause(text) }
+      case .count(let text): pause(text)
+      case .handler(let lane, begins: true): handlers.append((lane, cursor, cursor))
+      case .handler(let lane, begins: false):
+        if let open = handlers.lastIndex(where: { $0.lane == lane }) { handlers[open].bottom = cursor }
       }
     }
     shrinkOuterColumns()
@@ -120,7 +125,6 @@ struct SpaceTimeLayout {
   }
 
   private mutating func pause(_ text: String) {
-    guard spacing > 1 || index == scene.items.count - 1 else { return }
     let y = max(cursor + 8, axisEnd, columnEnds.max() ?? 0, bandEnds.max() ?? 0) + 12
     pauses.append((text, y))
     cursor = y + 10
@@ -141,7 +145,7 @@ struct SpaceTimeLayout {
     var busy: Set<Int> = []
     for item in scene.items[(index + 1)...].prefix(Self.lookahead) {
       switch item {
-      case .pause: return
+      case .pause, .count, .handler: return
       case .note(let note): noted.insert(note.lane)
       case .band(let lane, _, _): changed.insert(lane)
       case .departure(let number): busy.insert(scene.arrows[number].source)
@@ -196,9 +200,11 @@ struct SpaceTimeLayout {
       return block
     }
     block.add(note.text, TextStyle(colour: mark.part.colour, isBold: mark.word != "evidence"), maximum: 24)
+    block.add(note.verdict ?? "", TextStyle(colour: Palette.wrong), maximum: 12)
+    let role = note.verdict == nil ? mark.role.asList : []
     let location = TextStyle.remark.clipped(mark.location, width: width)
-    let detail = (mark.role.asList + [location]).joined(separator: " · ")
-    for line in TextStyle.remark.width(of: detail) <= width ? [detail] : mark.role.asList + [location] {
+    let detail = (role + [location]).joined(separator: " · ")
+    for line in TextStyle.remark.width(of: detail) <= width ? [detail] : role + [location] {
       block.add(line, .remark, maximum: 2)
     }
     return block

@@ -43,6 +43,8 @@ struct SpaceTimeScene {
   struct Note {
     var lane: Int
     var text: String
+    /// The red caption of the wrong step or the damage.
+    var verdict: String?
     var symbol: DiagramSymbol
     var mark: StoryMark?
     var log: LogStrip?
@@ -80,6 +82,10 @@ struct SpaceTimeScene {
     case band(lane: Int, Band, isAtNote: Bool)
     /// The timestamps jump by this much.
     case pause(String)
+    /// What a correct run does between two steps.
+    case count(String)
+    /// An end of the bar that shows a request's handler to be interrupted.
+    case handler(lane: Int, begins: Bool)
   }
 
   var lanes: [Lane] = []

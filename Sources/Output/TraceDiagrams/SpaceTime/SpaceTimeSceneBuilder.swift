@@ -56,7 +56,7 @@ struct SpaceTimeSceneBuilder {
     participants = Participants(
       selection.events,
       bystanders: servers.count <= Self.bystanderMaximum || selection.begin != .max && servers.count <= 9
-        ? servers.sorted() : [],
+        ? servers.sorted() + selection.voters : selection.voters,
       sentences: words.labels.sentences)
     clock = ClockWords(symbols)
     lines = LinePlaces(symbols)
@@ -68,6 +68,7 @@ struct SpaceTimeSceneBuilder {
     strips = Array(repeating: [], count: participants.names.count)
     scene.hasAtomicSteps = selection.behavior != nil
     build()
+    if let ending = selection.beats?.ending { scene.items.append(.count(ending)) }
     if scene.hasAtomicSteps { scene.axis = "state" }
   }
 
@@ -80,9 +81,9 @@ struct SpaceTimeSceneBuilder {
     findGaps()
     guard var range = rows.range else { return }
     // An atomic step can also change the roles of other servers, in the rows after its note.
-    let steps = Set(events.filter { $0.step != nil }.map(\.event.position))
+    let steps = Set(drawn.filter { events[$0].step != nil }.map { events[$0].event.position })
     if let last = order.lastIndex(where: { steps.contains(events[$0].event.position) }) {
-      range = range.lowerBound...last
+      range = range.lowerBound...max(last, range.upperBound)
     }
     for row in 0..<range.lowerBound { open(with: row) }
     changeConditions(before: range.lowerBound, hasNotes: false) { [begin = rows.begin] in $0 < begin }
@@ -104,12 +105,16 @@ struct SpaceTimeSceneBuilder {
       guard row < order.count else { break }
       let place = order[row]
       addPause(before: row, change: nil)
+      let cue = events[place].cue
+      if let skipped = cue?.skipped { scene.items.append(.count(skipped)) }
       scene.items += (arrows.arrivals[place] ?? []).map { .arrival($0) }
-      let hasNote = drawn.contains(place) && (!arrows.shown.contains(place) || events[place].mark != nil)
+      let hasWords = cue.map { !$0.isSilent } ?? !arrows.shown.contains(place)
+      let hasNote = drawn.contains(place) && (hasWords || events[place].mark != nil)
       if hasNote { addNote(at: place) }
-      let hasElection = !hasNote && drawn.contains(place) && addElection(at: place)
+      let hasElection = !hasNote && cue == nil && drawn.contains(place) && addElection(at: place)
       changeBand(at: row, isAtNote: hasNote || hasElection || steps.contains(events[place].event.position))
       scene.items += (arrows.departures[place] ?? []).map { .departure($0) }
+      addHandler(at: events[place])
       endBands(after: row)
     }
     if let text = pauses[Moment(row: .max, change: nil)] {
@@ -157,6 +162,14 @@ struct SpaceTimeSceneBuilder {
     if let text = pauses[Moment(row: row, change: change)] { scene.items.append(.pause(text)) }
   }
 
+  private mutating func addHandler(at selected: SelectedEvent) {
+    guard let cue = selected.cue, let lane = participants.lane(of: selected.event) else { return }
+    if cue.handlerEnd != nil { scene.items.append(.handler(lane: lane, begins: true)) }
+    if events.contains(where: { $0.cue?.handlerEnd == selected.ordinal }) {
+      scene.items.append(.handler(lane: lane, begins: false))
+    }
+  }
+
   private mutating func findGaps() {
     var previous: [ServerID: Int] = [:]
     for (place, selected) in events.enumerated() {
@@ -199,7 +212,7 @@ struct SpaceTimeSceneBuilder {
     guard let lane = participants.lane(of: event) else { return }
     let line = String(lines.location(event.position, isNamed: false).drop { $0 == ":" || $0 == " " })
     let note = SpaceTimeScene.Note(
-      lane: lane, text: text ?? words.note(selected), symbol: Self.symbol(of: selected), mark: selected.mark,
+      lane: lane, text: text ?? selected.cue?.lines?.joined(separator: ", ") ?? words.note(selected), verdict: selected.cue?.verdict, symbol: Self.symbol(of: selected), mark: selected.mark,
       log: strip(of: selected, lane: lane),
       moment: hasTimes
         ? event.time.value.map(clock.stamp) : showsLines ? line : selected.step.map { "\($0.number)" },

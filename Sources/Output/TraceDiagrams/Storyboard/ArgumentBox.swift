@@ -37,6 +37,7 @@ struct ArgumentBox {
     reasoning = TextBlock(width: room - indent)
     if hasReasoning {
       reasoning.add(argument.conclusion ?? "", .strong.coloured(Palette.wrong), maximum: 5)
+      reasoning.add(argument.trigger ?? "", .paragraph, maximum: 4)
       reasoning.add(
         argument.rule.map { "\(argument.property ?? "Rule"): \($0)" } ?? "", .paragraph, maximum: 5)
     }

@@ -1,7 +1,7 @@
 import RaftTraceChecker
 package import TraceFormat
 
-/// The state graph of an argument, as in Figure 8 of the Raft paper: servers are rows, and beats are columns.
+/// The states of a story, as in Figure 8 of the Raft paper: servers are rows, and beats are columns.
 package struct Storyboard {
   private static let boxHeight = 25.0
   private static let tagHeight = 19.0
@@ -24,7 +24,7 @@ package struct Storyboard {
 
   /// Nil unless the selection is one of beats.
   package init?(_ selection: EventSelection, symbols: TraceSymbols) {
-    guard let beats = selection.beats, !beats.all.isEmpty, var heading = selection.marks?.heading else {
+    guard let beats = selection.beats?.limited(to: Beat.maximum), !beats.all.isEmpty, var heading = selection.marks?.heading else {
       return nil
     }
     let sentences = Sentences(forDiagrams: symbols)
@@ -68,7 +68,17 @@ package struct Storyboard {
     }
     drawLegend(on: &page)
     let steps = beats.all.map { "\($0.number). \($0.caption)." }
-    return page.drawing(footer: beats.sources + remarks, description: steps)
+    return page.drawing(footer: citation.asList + beats.sources + remarks, description: steps)
+  }
+
+  /// The lines of the steps; a model's steps have their numbers instead.
+  private var citation: String? {
+    guard !beats.areStates else { return nil }
+    let places = LinePlaces(sentences.symbols)
+    let lines = beats.all.flatMap { $0.companions.map(\.position) + [$0.position] }
+    let isOneFile = Set(lines.map { sentences.symbols.located($0).file }).count == 1
+    let list = lines.enumerated().map { offset, line in places.location(line, isNamed: offset == 0 || !isOneFile) }
+    return "\(lines.count == 1 ? "The step is" : "The steps are") \(Numerals.list(list, "and"))."
   }
 
   private func x(of column: Int) -> Double { left + Double(column) * columnWidth }

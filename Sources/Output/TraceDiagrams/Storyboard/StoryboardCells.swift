@@ -61,6 +61,8 @@ struct StoryboardCells {
     rows.removeAll { server, cells in
       let hasValues = cells.contains { $0.boxes.contains { $0 != nil } }
       let hasWords = cells.contains { !$0.tags.isEmpty || $0.isEmpty }
+      // A reader counts a quorum by the rows.
+      guard beats.argument.supporters == nil else { return false }
       return !involved.contains(server) && !hasValues && !(showsBystanders && hasWords)
     }
   }
@@ -78,7 +80,9 @@ struct StoryboardCells {
 
   /// The compared indices, and as many of their neighbours as fit.
   private mutating func chooseIndices(top: LogIndex, room: Double) {
-    var compared = beats.argument.indices
+    let fitting = max(Int(room / (Self.width(of: top) + 4)), 1)
+    let unframed = beats.argument.unframedIndices.filter { $0 > .zero && $0 <= top }.uniqued.prefix(fitting)
+    var compared = (beats.argument.indices + unframed).uniqued
     if compared.isEmpty, top > .zero {
       let last = beats.all.first { $0.part == .wrongStep } ?? beats.all.last
       compared = [last?.values[last?.server ?? beats.servers[0]]?.log.lastKnownIndex ?? top].map {

@@ -166,6 +166,7 @@ public struct MinimizationText {
       ? "removing the only \(one)" : "removing any one of the \(Numerals.count(count, one))\(rest)"
     if minimization.counterexample != nil { return "\(removal) leaves no such run" }
     let others = minimization.conditionStepCount
+    if steps == nil, minimization.keepsCause { return "\(removal) removes the violation or its cause" }
     guard others > 0 else { return "\(removal) removes the violation" }
     return "\(removal) removes the violation or, for \(Numerals.count(others, "step")), changes how it arises"
   }

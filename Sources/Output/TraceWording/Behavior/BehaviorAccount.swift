@@ -99,6 +99,12 @@ package struct BehaviorAccount {
       ? "The wrong step is the last one." : "The wrong step leads to state \(wrongStep.state)."
   }
 
+  /// Nil unless the failure is not known to depend on the wrong step.
+  package var hedge: String? {
+    let isOpen = wrongStep != nil && behavior.failure != nil && !story.explainsFailure
+    return isOpen ? "The failure may have another cause." : nil
+  }
+
   /// Why the check may not explain the model checker's verdict.
   private var doubt: String? {
     guard let failure = behavior.failure else { return nil }
@@ -115,7 +121,7 @@ package struct BehaviorAccount {
       case .notObservable?, nil: return "This check could not test \(property.name)."
       }
     }
-    if wrongStep != nil { return story.explainsFailure ? nil : "The failure may have another cause." }
+    if wrongStep != nil { return hedge }
     return failure.name.map { "This check does not evaluate \(VisibleText.escaped($0))." }
   }
 

@@ -16,3 +16,8 @@ struct KeptCause {
 
   func isShown(by report: CheckReport) -> Bool { cause == nil || KeptCause(of: target, in: report).cause == cause }
 }
+
+extension Minimization {
+  /// Whether a subset of lines has some that only the cause needs.
+  package var keepsCause: Bool { !KeptCause(of: target, in: report).lines.isEmpty }
+}

@@ -76,6 +76,24 @@ struct BehaviorCause {
       || outcome != nil && index.causalPast(of: [last]).contains(finding.step)
   }
 
+  /// The step that the backings blame for a violated property; otherwise the finding itself.
+  ///
+  /// A finding that is no symptom yields only to an earlier step that is certainly behind the outcome.
+  func tracedBack(_ finding: BehaviorFinding, in report: CheckReport) -> BehaviorFinding {
+    guard finding.violation != nil else { return finding }
+    for symptom in [finding, outcome].compactMap(\.self) + findings.filter(\.isOutcome) {
+      guard let cause = symptom.violation.flatMap(report.tracedCause), !cause.restsOnAbsence,
+        let step = index.step(at: cause.step.position)
+      else { continue }
+      let isBehind = cause.isCertain && step < finding.step && past.contains(step)
+      guard symptom.fault == finding.fault || isBehind else { continue }
+      let evidence = cause.evidence.compactMap { index.step(at: $0.position) }
+      return BehaviorFinding(
+        step: step, server: cause.step.server, fault: symptom.fault, evidence: evidence + symptom.evidence, traced: cause)
+    }
+    return finding
+  }
+
   /// The finding to report if none explains the failure.
   var firstFault: BehaviorFinding? {
     findings.first { $0.isProven && !$0.isOftenHarmless } ?? findings.first(where: \.isProven)

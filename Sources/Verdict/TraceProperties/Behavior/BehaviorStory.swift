@@ -56,7 +56,7 @@ package struct BehaviorStory: Sendable {
     var told = [last]
     let cause = search.cause
     if report.verdict == .violates, let found = cause ?? search.firstFault {
-      let wrong = index.tracedBack(found, in: report)
+      let wrong = search.tracedBack(found, in: report)
       wrongStep = index.wrongStep(wrong)
       explainsFailure = cause != nil && search.failureDepends(on: found)
       unrelated = search.unrelated(to: wrong).map(index.wrongStep)
@@ -100,16 +100,6 @@ extension BehaviorIndex {
     BehaviorStory.WrongStep(
       state: states[finding.step].number, server: finding.server, fault: finding.fault,
       evidence: numbers(finding.evidence.filter { $0 > 0 && $0 < finding.step }), traced: finding.traced)
-  }
-
-  /// The step that the backings blame for a violated property; otherwise the finding itself.
-  fileprivate func tracedBack(_ finding: BehaviorFinding, in report: CheckReport) -> BehaviorFinding {
-    guard let cause = finding.violation.flatMap(report.tracedCause), !cause.restsOnAbsence,
-      let step = step(at: cause.step.position)
-    else { return finding }
-    let evidence = cause.evidence.compactMap { self.step(at: $0.position) }
-    return BehaviorFinding(
-      step: step, server: cause.step.server, fault: finding.fault, evidence: evidence + finding.evidence, traced: cause)
   }
 
   /// The steps of the loop, or else those that made the last state's leaders and candidates, and the latest commit.

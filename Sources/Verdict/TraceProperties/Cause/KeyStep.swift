@@ -42,6 +42,8 @@ package struct KeyStep: Hashable, Sendable {
   package struct Progress: Hashable, Sendable {
     package var commitIndex = LogIndex.zero
     package var elections = 0
+
+    package init() {}
   }
 
   package let kind: Kind

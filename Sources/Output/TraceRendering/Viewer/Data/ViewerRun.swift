@@ -35,7 +35,7 @@ struct ViewerRun {
   private(set) var operations: [Operation] = []
   /// The steps at which a server became leader, or at which the history first sees a leader.
   private(set) var elections: [Int] = []
-  /// The elections and faults.
+  /// The elections and faults, and the story of a correct run.
   private(set) var outline: [Int] = []
   /// The first and the last step of each period in which the history knows no leader.
   private(set) var outages: [(from: Int, to: Int, isGuess: Bool)] = []
@@ -55,7 +55,7 @@ struct ViewerRun {
   ///   - clusters: the statistics of the group; there are several if the logs are of several clusters.
   init(
     group: GroupID, records: [Record], total: Int, clusters: [StatisticsReport.Group], period: Period?,
-    conditions: ConditionPlacement, behavior: DrawnBehavior? = nil, account: ClusterAccount? = nil,
+    conditions: ConditionPlacement, behavior: DrawnBehavior? = nil, account: ClusterAccount? = nil, story: Story? = nil,
     words: StatisticsSentences
   ) {
     let symbols = words.sentences.symbols
@@ -89,7 +89,8 @@ struct ViewerRun {
       phases = Lane(phasesOf: course).bars
     }
     findOutages()
-    outline = (elections + steps.indices.filter { steps[$0].isFault }).uniqued.sorted()
+    let told = (story?.steps ?? []).compactMap { steps(at: $0.position).last }
+    outline = (told + elections + steps.indices.filter { steps[$0].isFault }).uniqued.sorted()
     pairOperations(symbols)
   }
 

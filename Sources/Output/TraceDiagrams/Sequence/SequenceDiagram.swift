@@ -36,6 +36,8 @@ public struct SequenceDiagram: Sendable {
     public var participant: Int
     public var lines: [String]
     public var witness: WitnessMark?
+    /// Whether it is about all participants.
+    var isAcross = false
   }
 
   /// Marks an element that proves part of a violation.
@@ -50,6 +52,16 @@ public struct SequenceDiagram: Sendable {
     var isWrong = true
   }
 
+  /// What a story adds to an element.
+  struct Staging: Sendable {
+    var isWrong = false
+    /// The lines of the trace that it stands for.
+    var sources: [String] = []
+    /// The participants whose interrupted handlers begin, and end, with the element.
+    var activates: [Int] = []
+    var deactivates: [Int] = []
+  }
+
   /// The servers' names, in natural order.
   public let participants: [String]
   public let elements: [Element]
@@ -58,6 +70,8 @@ public struct SequenceDiagram: Sendable {
   public let omission: Omission
   /// The timestamp of each element, if it has one.
   let times: [WallTime?]
+  /// One for each element.
+  let stagings: [Staging]
   let clock: ClockWords
   /// What went wrong, or the user's title; nil if the text around the diagram says it.
   package var title: String?
@@ -69,7 +83,11 @@ public struct SequenceDiagram: Sendable {
   public init(_ selection: EventSelection, symbols: TraceSymbols) {
     var builder = SequenceDiagramBuilder(selection, symbols: symbols)
     elements = builder.build()
-    (times, clock) = (builder.times, ClockWords(symbols))
+    // An implementer looks a line up by its number, and not by its time.
+    let hidesTimes = selection.marks?.finding != nil && selection.beats != nil && !selection.isFromLogs
+    times = builder.times.map { hidesTimes && symbols.run.kind != .cluster ? nil : $0 }
+    stagings = builder.stagings
+    clock = ClockWords(symbols)
     participants = builder.participants.names.map { ClippedText.middle($0, limit: 24) }
     furtherViolations = selection.marks == nil ? selection.context.furtherViolations : 0
     omission = selection.omission

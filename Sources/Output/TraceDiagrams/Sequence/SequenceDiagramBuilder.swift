@@ -20,6 +20,8 @@ struct SequenceDiagramBuilder {
   private(set) var skipped = 0
   /// The timestamp of each element; for a message, that of the end at which it is drawn.
   private(set) var times: [WallTime?] = []
+  private(set) var stagings: [SequenceDiagram.Staging] = []
+  private let lines: LinePlaces
 
   @Indirect private var selection: EventSelection
   private let events: [SelectedEvent]
@@ -29,6 +31,8 @@ struct SequenceDiagramBuilder {
   private let conditionNotes: [Int?: [(change: ConditionPlacement.Change, text: String)]]
   /// The places (indices into `events`) of the vote decisions whose response is drawn as an arrow.
   private var answered: Set<Int> = []
+  /// For each event of such an exchange, the place of the decision.
+  private var decisions: [Int: Int] = [:]
   private var elements: [SequenceDiagram.Element] = []
   /// When each participant last started, stopped or changed its role, as a step in the order of display.
   private var lastTurn: [Int]
@@ -47,18 +51,21 @@ struct SequenceDiagramBuilder {
     events = selection.events
     pairing = MessagePairing(events.map(\.event))
     order = DisplayOrder(events, pairing: pairing, byTime: selection.marks != nil).places
+    lines = LinePlaces(symbols)
     words = SequenceWords(selection, symbols: symbols)
     let notes = selection.conditions.hasPeriods ? ConditionRows(selection).notes : [:]
     conditionNotes = notes
     let noted = Set(notes.values.joined().map(\.change.server))
     let bystanders = selection.background.filter(\.isAdmitted).map(\.event.server).filter(noted.contains)
-    participants = Participants(events, bystanders: bystanders, sentences: words.labels.sentences)
+    participants = Participants(events, bystanders: bystanders + selection.voters, sentences: words.labels.sentences)
     lastTurn = Array(repeating: -1, count: participants.names.count)
     lastNote = Array(repeating: "", count: participants.names.count)
     stepOfPlace = Array(repeating: -1, count: events.count)
     for exchange in Exchanges.all(of: events, pairing: pairing)
     where exchange.contains(where: { events[$0].event.kind.message?.body.isVoteAnswer == true }) {
-      answered.formUnion(exchange.filter { events[$0].event.kind.countedAs == .votes })
+      let votes = exchange.filter { events[$0].event.kind.countedAs == .votes }
+      answered.formUnion(votes)
+      for place in exchange { decisions[place] = votes.first }
     }
   }
 
@@ -66,19 +73,58 @@ struct SequenceDiagramBuilder {
     let endings = selection.marks == nil ? violationEndings() : [:]
     for (step, place) in order.enumerated() {
       drawConditions(before: events[place].ordinal)
-      draw(place)
-      stepOfPlace[place] = step
       let selected = events[place]
+      drawAcross(selected.cue?.skipped)
+      draw(place)
+      drawHandlers(at: selected)
+      stepOfPlace[place] = step
       if selected.isTurn, let lane = participants.lane(of: selected.event) { lastTurn[lane] = step }
       for violation in endings[place] ?? [] { add(.violation(violation), at: nil) }
     }
     drawConditions(before: nil)
+    drawAcross(selection.beats?.ending)
     return elements
   }
 
   private mutating func add(_ element: SequenceDiagram.Element, at time: WallTime?) {
     elements.append(element)
     times.append(time)
+    stagings.append(SequenceDiagram.Staging())
+  }
+
+  /// Gives the latest element the lines and the part of the story's events that it stands for.
+  private mutating func stage(_ places: [Int]) {
+    for selected in places.map({ events[$0] }) {
+      guard let cue = selected.cue else { continue }
+      let position = selected.event.position
+      let state = selection.behavior?.steps.first { $0.state.position == position }?.state.number
+      let source = lines.location(position, isNamed: true) + words.labels.sentences.caller(of: position)
+      stagings[stagings.count - 1].sources.append(state.map { "state \($0) at \(source)" } ?? source)
+      if cue.part == .wrongStep { stagings[stagings.count - 1].isWrong = true }
+    }
+  }
+
+  private mutating func drawAcross(_ text: String?) {
+    guard let text else { return }
+    add(.note(Note(participant: 0, lines: [text], witness: nil, isAcross: true)), at: nil)
+  }
+
+  private mutating func drawHandlers(at selected: SelectedEvent) {
+    guard let cue = selected.cue, let lane = participants.lane(of: selected.event), let last = stagings.indices.last
+    else { return }
+    if cue.handlerEnd != nil { stagings[last].activates.append(lane) }
+    if events.contains(where: { $0.cue?.handlerEnd == selected.ordinal }) { stagings[last].deactivates.append(lane) }
+  }
+
+  /// Whether a story's message keeps the order of both lanes better if it is drawn where it is sent.
+  private func isBestDrawnAtOnce(_ sent: Int, _ arrival: Int) -> Bool {
+    guard events[sent].cue != nil, events[arrival].event.kind.name == .messageReceived else { return false }
+    let between = order.drop { $0 != sent }.dropFirst().prefix { $0 != arrival }.map { events[$0] }
+    let isReply = events[sent].event.departingMessage?.body.isResponse == true
+    return !between.contains { other in
+      let isOtherRequest = isReply && other.cue?.isSilent == true && !other.isTurn
+      return other.cue?.skipped != nil || other.event.server == events[arrival].event.server && !isOtherRequest
+    }
   }
 
   private mutating func drawConditions(before ordinal: Int?) {
@@ -107,10 +153,18 @@ struct SequenceDiagramBuilder {
 
   private mutating func draw(_ place: Int) {
     let event = events[place].event
+    let cue = events[place].cue
+    // An arrow has no room for the report's sentence.
+    let hasNote = event.kind.message != nil && cue.map { !$0.isSilent } ?? (events[place].mark != nil)
+    let isNoteFirst = cue != nil && event.departingMessage != nil
+    if hasNote, isNoteFirst { drawNote(at: place) }
     switch event.kind {
     case .messageSent(let message), .messageDuplicated(let message):
       if pairing.arrivals[place] == nil {
         drawArrow(message, at: place, .unseen)
+      } else if let arrival = pairing.arrivals[place], message.destination.isKnown, isBestDrawnAtOnce(place, arrival) {
+        drawArrow(message, at: arrival, .arrived)
+        drawnEarly.insert(place)
       } else if let channel = Self.channel(of: message) {
         inFlight[channel, default: []].append(place)
       }
@@ -124,13 +178,12 @@ struct SequenceDiagramBuilder {
       } else if vote.candidate != event.server, !isReceived {
         drawArrow(request, at: place, .arrived, witnesses: [])
       }
-      if !answered.contains(place) || witness([place]) != nil { drawNote(at: place) }
+      if cue != nil || !answered.contains(place) || witness([place]) != nil { drawNote(at: place) }
       // No reply will be drawn, so the next decision is about another request.
       if !answered.contains(place), let channel = Self.channel(of: request) { unanswered[channel] = 0 }
     default: drawNote(at: place)
     }
-    // An arrow has no room for the report's sentence.
-    if event.kind.message != nil, events[place].mark != nil { drawNote(at: place) }
+    if hasNote, !isNoteFirst { drawNote(at: place) }
   }
 
   private mutating func drawArrow(
@@ -139,7 +192,7 @@ struct SequenceDiagramBuilder {
     guard let source = participants.lane(of: message.source),
       let destination = message.destination.value.flatMap({ participants.lane(of: $0) })
     else {
-      if events[place].mark == nil { drawNote(at: place) }
+      if events[place].mark == nil, events[place].cue == nil { drawNote(at: place) }
       return
     }
     let (sent, mark) = (pairing.departures[place], witness(witnesses ?? ends(of: place)))
@@ -163,6 +216,8 @@ struct SequenceDiagramBuilder {
           label: (isRepeat ? "duplicate: " : "") + words.label(content),
           fate: fate, isResponse: message.body.isResponse, isDelayed: isDelayed && source != destination,
           witness: mark)), at: events[place].event.time.value)
+    let decision = message.body.isResponse ? sent.flatMap { decisions[$0] } : nil
+    stage([decision, sent, place].compactMap(\.self).uniqued)
   }
 
   /// Draws a request now if its reply would otherwise come first.
@@ -195,6 +250,11 @@ struct SequenceDiagramBuilder {
   private mutating func drawNote(at place: Int) {
     let selected = events[place]
     guard let lane = participants.lane(of: selected.event) else { return }
+    if let cue = selected.cue {
+      guard !cue.isSilent else { return }
+      add(.note(Note(participant: lane, lines: words.lines(selected), witness: nil)), at: selected.event.time.value)
+      return stage([place])
+    }
     let state = selected.step.map { "State \($0.number), " } ?? ""
     let (line, mark) = (state + words.note(selected), witness([place]))
     let isAlone = mark != nil || selected.event.kind.countedAs == .lifecycle
@@ -221,7 +281,7 @@ struct SequenceDiagramBuilder {
 
   private func witness(_ places: [Int]) -> SequenceDiagram.WitnessMark? {
     guard selection.marks == nil else {
-      guard let mark = places.compactMap({ events[$0].mark }).first, mark.part != .context else { return nil }
+      guard let mark = places.compactMap({ events[$0].mark }).first, mark.part != .context, events[places[0]].cue == nil else { return nil }
       let caller = words.labels.sentences.caller(of: mark.position)
       return SequenceDiagram.WitnessMark(
         numbers: selection.behavior == nil ? mark.number.asList : [], locations: [mark.location],

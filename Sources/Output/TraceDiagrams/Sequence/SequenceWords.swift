@@ -5,20 +5,39 @@ import TraceFormat
 ///
 /// An event has its label of `EventLabels`, unless the narrow lanes need a shorter one.
 struct SequenceWords {
-  let labels: EventLabels
-  /// Whether a request for votes says where the candidate's log ends.
-  let showsLogs: Bool
-  /// Whether a vote states its term, because a wrong step may be about it.
-  private let showsVoteTerms: Bool
+  /// The parts of a message that are drawn only where they decide.
+  struct Fields: Sendable {
+    var replyTerm = false
+    /// Where a candidate's log ends.
+    var logEnd = false
+    /// The entry that a request follows.
+    var previous = false
+    var commit = false
+  }
 
+  let labels: EventLabels
+  private let chosenFields: [Message: Fields]
+  private var usualFields = Fields()
   private var sentences: Sentences { labels.sentences }
 
   init(_ selection: EventSelection, symbols: TraceSymbols) {
     labels = EventLabels(Sentences(forDiagrams: symbols))
-    showsVoteTerms = selection.marks?.property == "Raft"
-    showsLogs =
+    chosenFields = selection.fields
+    usualFields.replyTerm = selection.marks?.property == "Raft"
+    usualFields.logEnd =
       !(selection.marks?.logIndices.isEmpty ?? true)
       || selection.behavior?.story?.outcome?.violation.clash.index != nil
+  }
+
+  /// A sentence about a server, for a note on its lane.
+  static func withoutSubject(_ sentence: String, _ name: String) -> String {
+    if sentence.hasPrefix(name + "'s ") { return "its" + sentence.dropFirst(name.count + 2) }
+    return sentence.hasPrefix(name + " ") ? String(sentence.dropFirst(name.count + 1)) : sentence
+  }
+
+  /// The note of an event, with the red caption last.
+  func lines(_ selected: SelectedEvent) -> [String] {
+    (selected.cue?.lines ?? [note(selected)]) + (selected.cue?.verdict).asList
   }
 
   /// What a server does, without its name; for a marked event, in the report's words.
@@ -29,10 +48,7 @@ struct SequenceWords {
     let event = selected.event
     if let operation = event.kind.operation { return withoutClient(mark.sentence, operation, of: event) }
     let name = sentences.name(event.server)
-    var clauses = mark.sentences.map { sentence in
-      if sentence.hasPrefix(name + "'s ") { return "its" + sentence.dropFirst(name.count + 2) }
-      return sentence.hasPrefix(name + " ") ? String(sentence.dropFirst(name.count + 1)) : sentence
-    }
+    var clauses = mark.sentences.map { Self.withoutSubject($0, name) }
     // The arrow already says what the message contains.
     if event.kind.message != nil, let shortest = clauses.min(by: { $0.count < $1.count }) {
       clauses = [shortest]
@@ -40,27 +56,41 @@ struct SequenceWords {
     return clauses.joined(separator: "; ")
   }
 
-  /// What a message says: "RequestVote, term 4".
+  /// What a message says: "RequestVote(term 4)".
   func label(_ message: Message) -> String {
-    let term = message.term.value.map { ", term \($0)" } ?? ""
+    let fields = chosenFields[message] ?? usualFields
     let type = message.body.type
-    let title = type.title + term
+    let term = message.term.value.map { "term \($0)" }
+    let replyTerm = term.flatMap { fields.replyTerm ? ", \($0)" : nil } ?? ""
+    func call(_ arguments: [String?]) -> String {
+      let known = ([term] + arguments).compactMap(\.self)
+      return type.title + (known.isEmpty ? "" : "(\(known.joined(separator: ", ")))")
+    }
     switch message.body {
-    case .requestVoteRequest(let request): return title + logEnd(request)
-    case .preVoteRequest, .timeoutNow, .readIndexRequest: return title
-    case .requestVoteResponse(let response):
-      return type.answer(response.voteGranted) + (showsVoteTerms ? term : "")
+    case .requestVoteRequest(let request): return call([fields.logEnd ? logEnd(request) : nil])
+    case .preVoteRequest, .timeoutNow, .readIndexRequest: return call([])
+    case .requestVoteResponse(let response): return type.answer(response.voteGranted) + replyTerm
     case .preVoteResponse(let response): return type.answer(response.voteGranted)
-    case .appendEntriesRequest(let request): return title + (entries(request.entries).map { ": " + $0 } ?? "")
+    case .appendEntriesRequest(let request): return call(arguments(of: request, in: message.term, fields))
     case .appendEntriesResponse(let response):
-      let match = response.matchIndex.value.flatMap { $0 == .zero ? nil : ", up to \($0)" } ?? ""
-      return response.success.word("success" + match, "rejected" + term) ?? "reply" + term
-    case .installSnapshotRequest(let request): return "\(title): up to \(request.snapshot.lastIncludedIndex)"
+      let match = response.matchIndex.value.flatMap { $0 == .zero ? nil : " up to entry \($0)" } ?? ""
+      let ownTerm = term.map { ", \($0)" } ?? ""
+      return response.success.word("accepted" + match + replyTerm, "rejected" + ownTerm) ?? "reply" + ownTerm
+    case .installSnapshotRequest(let request): return call(["up to entry \(request.snapshot.lastIncludedIndex)"])
     case .installSnapshotResponse(let response):
-      return "snapshot " + (response.success.word("accepted", "rejected") ?? "reply")
+      return "snapshot " + (response.success.word("accepted", "rejected") ?? "reply") + replyTerm
     case .readIndexResponse(let response):
       return "read index" + (response.readIndex.value.map { " \($0)" } ?? "")
     }
+  }
+
+  private func arguments(of request: AppendEntriesRequest, in term: Observed<Term>, _ fields: Fields) -> [String?] {
+    let terms = request.entries.entries.map(\.term).uniqued
+    let hasOtherTerm = request.entries.isWhole && terms.count == 1 && terms != [term]
+    let content = entries(request.entries).map { $0 + (hasOtherTerm ? sentences.phrase(terms[0], after: "of") : "") }
+    let previous = request.prevLogIndex.value.flatMap { $0 > .zero ? "after " + labels.entry($0, request.prevLogTerm) : nil }
+    let commit = request.leaderCommit.value.map { "leaderCommit \($0)" }
+    return [content, fields.previous ? previous : nil, fields.commit ? commit : nil]
   }
 
   private func action(_ selected: SelectedEvent) -> String {
@@ -115,9 +145,8 @@ struct SequenceWords {
     return ["to", "from", "in", "into"].reduce(clause) { $0.replacing(" \($1) the register", with: "") }
   }
 
-  private func logEnd(_ request: RequestVoteRequest) -> String {
-    guard showsLogs, let index = request.lastLogIndex.value else { return "" }
-    return index == .zero ? ", empty log" : ", last index \(index)"
+  private func logEnd(_ request: RequestVoteRequest) -> String? {
+    request.lastLogIndex.value.map { $0 == .zero ? "empty log" : "last " + labels.entry($0, request.lastLogTerm) }
   }
 
   private func entries(_ batch: EntryBatch) -> String? {

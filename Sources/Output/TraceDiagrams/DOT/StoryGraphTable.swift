@@ -1,0 +1,113 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The table in a node of a `StoryGraph`: a row for each server, with the values that the story is about.
+struct StoryGraphTable {
+  private let beats: Beats
+  private let sentences: Sentences
+  /// The drawn log indices; nil stands for those that are left out between two.
+  private var indices: [LogIndex?] = []
+  private let showsMembers: Bool
+  private let servers: [ServerID]
+
+  init(_ beats: Beats, _ sentences: Sentences) {
+    self.beats = beats
+    self.sentences = sentences
+    var ofLogs = beats
+    ofLogs.argument.unframedIndices += beats.all.compactMap { $0.statement?.logIndex }
+    if !ofLogs.argument.unframedIndices.isEmpty || beats.areStates { ofLogs.argument.subject = .logs }
+    let cells = StoryboardCells(ofLogs, room: 240, sentences)
+    var last = LogIndex.zero
+    for index in cells.indices {
+      indices += index.previous == last ? [index] : [nil, index]
+      last = index
+    }
+    let values = beats.all.flatMap(\.values.values)
+    if !indices.isEmpty, values.contains(where: { $0.log.lastKnownIndex > last }) { indices.append(nil) }
+    let members = values.compactMap(\.members).uniqued.map { sentences.symbols[$0] }.filter { !$0.voters.isEmpty }
+    showsMembers = members.count > 1 || members.contains { $0.voters.count < beats.servers.count }
+    servers = beats.servers
+  }
+
+  var legend: [String] {
+    let content = beats.argument.subject == .commands ? "command" : "term"
+    return indices.isEmpty ? [] : ["A log entry shows its \(content), and is underlined where it is known to be committed."]
+  }
+
+  func markup(after column: Int) -> String {
+    let beat = beats.all[column]
+    let variables = beats.variables.compactMap { path, cells in
+      cells[column].map { Self.cell(path) + Self.cell($0.text, isBold: $0.isNew, attributes: " COLSPAN=\"\(indices.count + 1)\"") }
+    }
+    return markup(beat.values, number: beat.number, actors: beat.companions.map(\.server) + [beat.server], variables)
+  }
+
+  func markup(before column: Int) -> String { markup(beats.all[column].valuesBefore, number: nil, actors: [], []) }
+
+  func looksAlike(_ first: ServerValues, _ second: ServerValues) -> Bool { cells(first) == cells(second) }
+
+  private func markup(_ values: [ServerID: ServerValues], number: Int?, actors: [ServerID], _ variables: [String]) -> String {
+    let state = number.flatMap { beats.areStates ? "State \($0)" : nil }
+    var rows: [String] = []
+    if state != nil || !indices.isEmpty || servers.isEmpty {
+      let numbers = indices.map { Self.note($0.map { "\($0)" } ?? "", "CENTER") }
+      rows.append(Self.note(state ?? "", "LEFT") + Self.note(indices.isEmpty ? "" : "index", "RIGHT") + numbers.joined())
+    }
+    for server in servers {
+      let name = Self.cell(ClippedText.middle(sentences.name(server), limit: 24), isBold: actors.contains(server))
+      rows.append(name + cells(values[server] ?? ServerValues()))
+    }
+    return "<TABLE BORDER=\"0\" CELLPADDING=\"2\">" + (rows + variables).map { "\n    <TR>\($0)</TR>" }.joined() + "</TABLE>"
+  }
+
+  private func cells(_ values: ServerValues) -> String {
+    let words = [values.role.word, values.term.map { "term \($0)" }].compactMap(\.self).joined(separator: ", ")
+    var role: Role?
+    if case .role(let known) = values.role, known != .follower { role = known }
+    let fill = role == nil ? Palette.idle : Palette.colour(of: role)
+    let isIdle = words.isEmpty || values.role == .down
+    let status = Self.cell(
+      words, colour: role == nil ? nil : Palette.ink(on: role), attributes: " WIDTH=\"112\"" + (isIdle ? "" : " BGCOLOR=\"\(fill)\""))
+    let entries = indices.indices.map { entry(in: $0, values) }
+    return status + entries.joined() + Self.cell(remarks(values).joined(separator: "; "))
+  }
+
+  private func entry(in column: Int, _ values: ServerValues) -> String {
+    guard let index = indices[column] else {
+      let previous = column > 0 ? indices[column - 1] : nil
+      return Self.note(values.log.lastKnownIndex > previous ?? .zero ? "..." : "", "CENTER")
+    }
+    guard index <= values.log.lastKnownIndex else { return "<TD WIDTH=\"24\"></TD>" }
+    let entry = values.log[index]
+    let command = entry.payload.value.map { ClippedText.middle(sentences.phrase($0), limit: 8) }
+    let text = beats.argument.subject == .commands ? command : entry.term.value.map { "\($0)" }
+    let fill = entry.term.value.map { Palette.colour(of: $0) } ?? Palette.faintGrey
+    let underline = index <= values.commit ?? .zero ? " BORDER=\"2\" SIDES=\"B\" COLOR=\"\(Palette.text)\"" : ""
+    return "<TD WIDTH=\"24\" BGCOLOR=\"\(fill)\"\(underline)>\(DOTText.html(text ?? ""))</TD>"
+  }
+
+  private func remarks(_ values: ServerValues) -> [String] {
+    var remarks: [String?] = []
+    if beats.argument.subject == .votes {
+      remarks.append(values.vote.value.map { $0.map { "voted for " + sentences.name($0) } ?? "no vote" })
+      remarks.append(values.counted.flatMap { $0.isEmpty ? nil : "counts " + sentences.names($0) })
+    }
+    if beats.argument.subject == .applied, let entry = values.applied {
+      let command = entry.payload.value.map { ": " + ClippedText.end(sentences.phrase($0), limit: 16) }
+      remarks.append("applied entry \(entry.index)\(command ?? "")")
+    }
+    if showsMembers { remarks.append(values.members.map { "{\(sentences.phrase($0))}" }) }
+    if values.isCutOff, values.role != .down { remarks.append("cut off") }
+    return remarks.compactMap(\.self)
+  }
+
+  private static func cell(_ text: String, isBold: Bool = false, colour: String? = nil, attributes: String = "") -> String {
+    let style = LabelStyle(isBold: isBold, colour: colour ?? Palette.text)
+    return "<TD ALIGN=\"LEFT\"\(attributes)>\(text.allSatisfy(\.isWhitespace) ? "" : style.markup(text))</TD>"
+  }
+
+  private static func note(_ text: String, _ alignment: String) -> String {
+    let style = LabelStyle(size: 10, colour: Palette.darkGrey)
+    return text.isEmpty ? "<TD></TD>" : "<TD ALIGN=\"\(alignment)\">\(style.markup(text))</TD>"
+  }
+}

@@ -1,0 +1,88 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The messages behind a step. Each result is a list of places.
+extension OrderedEvents {
+  /// A server's step is the effect of an arrival only among this many of its earlier events.
+  private static let reactionMaximum = 4
+
+  func message(at place: Int) -> Message? { events[place].event.kind.message }
+
+  /// The exchange of an event, with the request of a reply even if no line shows its arrival.
+  func conversation(at place: Int) -> [Int] {
+    let places = exchange(of: place)
+    guard let first = places.first(where: { message(at: $0) != nil }), let reply = message(at: first),
+      reply.body.isResponse
+    else { return places }
+    let request = events[..<first].lastIndex { selected in
+      guard let sent = selected.event.departingMessage, sent.body.replyType == reply.body.type else { return false }
+      let isOnRoute = .known(sent.source) == reply.destination && sent.destination == .known(reply.source)
+      let acknowledged = reply.body.isPositive == true ? reply.body.reachedIndex : nil
+      return isOnRoute && sent.term.agrees(with: reply.term)
+        && Observed(acknowledged).agrees(with: Observed(sent.body.reachedIndex))
+    }
+    return request.asList + places
+  }
+
+  /// The exchange that an event is part of, or else the one whose message its server is handling.
+  func handledMessage(at place: Int) -> [Int] {
+    if exchange(of: place).count > 1 || message(at: place) != nil { return conversation(at: place) }
+    let event = events[place].event
+    let own = events.indices.filter { events[$0].event.server == event.server }
+    let ofLine = own.filter { events[$0].event.position == event.position && message(at: $0) != nil }
+    if let first = ofLine.first(where: { $0 < place || message(at: $0)?.body.isResponse == true }) {
+      return conversation(at: first)
+    }
+    let recent = own.filter { $0 < place }.suffix(Self.reactionMaximum)
+    guard let latest = recent.last(where: { message(at: $0) != nil || events[$0].event.isStart }),
+      case .messageReceived(let message) = events[latest].event.kind
+    else { return ofLine.first.map(conversation) ?? [] }
+    // The step of a model has its own arrival, unless it continues a call.
+    let isOver = events[place].step != nil && (message.body.isResponse || exchange(of: latest).count > 2 && exchange(of: latest).last ?? 0 < place)
+    return isOver ? ofLine.first.map(conversation) ?? [] : conversation(at: latest)
+  }
+
+  /// The candidacy and the granted votes that gave the leader at a place its quorum.
+  func votes(electing end: Int, in term: Term, _ symbols: TraceSymbols) -> [Int] {
+    let election = ServerTerm(server: events[end].event.server, term: term)
+    let steps = (0...end).filter { events[$0].election == election && !events[$0].isBookkeeping }
+    let candidacy = steps.last { events[$0].becomes(.candidate) && message(at: $0) == nil }
+    let grants = steps.filter { events[$0].event.kind.grantsVote }
+    return candidacy.asList + quorum(of: grants, decidingAt: end, symbols)
+  }
+
+  /// The requests and acknowledgements that gave the commit at a place its quorum.
+  func acknowledgements(of index: LogIndex, committedAt end: Int, _ symbols: TraceSymbols) -> [Int] {
+    let leader = events[end].event.server
+    let replies = (0...end).filter { place in
+      guard let reply = message(at: place), reply.destination == .known(leader), reply.body.isPositive == true,
+        !reply.body.isVoteAnswer
+      else { return false }
+      let request = exchange(of: place).lazy.compactMap(message).first { $0.body.isReplication }
+      return (reply.body.reachedIndex ?? request?.body.reachedIndex ?? .zero) >= index
+        && (request ?? reply).term.agrees(with: events[end].after.term.exact)
+    }
+    return quorum(of: replies, decidingAt: end, symbols)
+  }
+
+  /// One exchange for each supporter, until they are a quorum; if replies are seen to arrive, only those count.
+  private func quorum(of support: [Int], decidingAt end: Int, _ symbols: TraceSymbols) -> [Int] {
+    let arrived = support.filter { events[$0].event.kind.name == .messageReceived }
+    let members = changes[end].after.members.map { symbols[$0] } ?? Configuration(voters: servers)
+    var supporters: Set = [events[end].event.server]
+    var places: [Int] = []
+    for place in arrived.isEmpty ? support : arrived {
+      guard Quorum.votersWithoutMajority(in: members, by: supporters.contains) != nil else { break }
+      guard supporters.insert(message(at: place)?.source ?? events[place].event.server).inserted else { continue }
+      places += conversation(at: place)
+    }
+    return places
+  }
+
+  /// The event at which a server began to lead a term.
+  func election(_ leadership: ServerTerm, before end: Int) -> Int? {
+    events[...end].lastIndex {
+      $0.event.server == leadership.server && $0.becomes(.leader) && $0.after.term.value == leadership.term
+    }
+  }
+}

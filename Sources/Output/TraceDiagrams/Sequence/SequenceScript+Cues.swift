@@ -1,0 +1,121 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The notes of a script, none of which repeats an arrow, and the fields of its arrows.
+extension SequenceScript {
+  /// One for each drawn event, by its place.
+  var cues: [Int: Cue] {
+    var cues: [Int: Cue] = [:]
+    for place in exchanged { cues[place] = Cue(lines: isToldByArrows(place) ? [] : nil) }
+    for place in elections { cues[place] = Cue(lines: ordered.events[place].after.term.value.map { leadership(in: $0, at: place) }) }
+    for beat in beats.all {
+      for companion in beat.companions { cues[companion.place] = Cue(part: beat.part) }
+      cues[beat.place] = cue(for: beat)
+    }
+    // A server that is seen to stop must not act again without a restart.
+    for beat in beats.all where beat.statement == .stopped {
+      guard let restart = ordered.exchange(of: beat.place).last, cues[restart] == nil,
+        cues.keys.contains(where: { $0 > restart && ordered.events[$0].event.server == beat.server })
+      else { continue }
+      cues[restart] = Cue(lines: ["restarts"])
+    }
+    return cues
+  }
+
+  private func drawnMessages(among places: [Int]) -> [Message] {
+    places.filter(exchanged.contains).compactMap(ordered.message)
+  }
+
+  private func isToldByArrows(_ place: Int) -> Bool {
+    let selected = ordered.events[place]
+    if let message = selected.event.arrivingMessage ?? selected.event.departingMessage {
+      let hasReceiver = message.destination.isKnown || ordered.pairing.arrivals[place] != nil
+      return exchanged.contains(place) && hasReceiver && message.destination != .known(message.source)
+    }
+    if selected.becomes(.candidate) {
+      return exchanged.contains { other in
+        let step = ordered.events[other]
+        let isRequest = step.event.departingMessage?.body.type == .requestVoteRequest
+        return other != place && step.election == selected.election && (isRequest || step.event.kind.grantsVote)
+      }
+    }
+    switch selected.event.kind {
+    case .voteDecided, .entriesAppended:
+      return drawnMessages(among: ordered.exchange(of: place)).contains { $0.body.isResponse }
+    case .observed where selected.step != nil:
+      let change = ordered.changes[place]
+      let messages = drawnMessages(among: ordered.handledMessage(at: place))
+      let isVote = change.before.vote != change.after.vote && messages.contains { $0.body.isVoteAnswer && $0.source == change.server }
+      return isVote && !selected.stepsDown || change.before == change.after && !messages.isEmpty
+    default: return false
+    }
+  }
+
+  private func cue(for beat: Beat) -> Cue {
+    var cue = Cue(lines: lines(for: beat), part: beat.part)
+    switch beat.part {
+    case .origin: break
+    case .damage: cue.verdict = beat.detail.map { "Result: \($0)" }
+    case .wrongStep:
+      cue.verdict = beats.verdict
+      let action = beats.areStates ? beat.detail.map { "in \($0)" } : nil
+      cue.lines = cue.lines.map { $0.isEmpty ? action.asList + ownValues(at: beat) : $0 + action.asList }
+    }
+    return cue
+  }
+
+  private func lines(for beat: Beat) -> [String]? {
+    let selected = ordered.events[beat.place]
+    let isWrongMessage = beat.part == .wrongStep && selected.event.departingMessage != nil && isToldByArrows(beat.place)
+    if let term = ledTerm(at: beat) { return isWrongMessage ? [] : leadership(in: term, at: beat.place) }
+    guard beat.statement != nil || beats.areStates, beat.companions.isEmpty else {
+      return selected.mark == nil && isToldByArrows(beat.place) ? [] : nil
+    }
+    let mayRepeat = beat.statement?.isAboutMessage != false || selected.becomes(.candidate)
+    if mayRepeat, isToldByArrows(beat.place) { return [] }
+    return [SequenceWords.withoutSubject(beat.caption, sentences.name(beat.server))]
+  }
+
+  /// Names the voters unless they are all the lanes.
+  private func leadership(in term: Term, at place: Int) -> [String] {
+    let members = ordered.changes[place].after.members.flatMap { id in
+      Set(sentences.symbols[id].voters.map(sentences.symbols.canonical)) == Set(beats.servers) ? nil : id
+    }
+    return ["leader in term \(term)"] + members.map { "of {\(sentences.phrase($0))}" }.asList
+  }
+
+  /// The compared values of the server's own state, which no arrow shows.
+  private func ownValues(at beat: Beat) -> [String] {
+    let sides = beats.argument.sides.filter { side in
+      switch side.value {
+      case .entry?, .noEntry?, .term?: side.server == beat.server
+      default: false
+      }
+    }
+    return sides.map { "\($0.label): \($0.text)" }
+  }
+
+  /// The fields that decide each drawn exchange.
+  var fields: [Message: SequenceWords.Fields] {
+    let wrong = beats.all.filter { $0.part == .wrongStep }.flatMap { ordered.handledMessage(at: $0.place) + $0.places }
+    let cited = Set(beats.all.flatMap { [$0.place] + $0.places } + wrong)
+    var all: [Message: SequenceWords.Fields] = [:]
+    for place in exchanged.sorted() {
+      guard let message = ordered.message(at: place) else { continue }
+      let exchange = ordered.exchange(of: place)
+      let messages = exchange.compactMap(ordered.message)
+      let isWrong = exchange.contains(where: wrong.contains)
+      let isCited = exchange.contains(where: cited.contains)
+      let isRefused = messages.contains { $0.body.isPositive == false }
+      let receivers = exchange.filter { ordered.events[$0].event.arrivingMessage?.body.isResponse == true }
+      let terms = messages.map(\.term) + receivers.map { ordered.events[$0].before.term.exact }
+      var fields = SequenceWords.Fields()
+      fields.replyTerm = !terms.allSatisfy { $0.agrees(with: message.term) } || isWrong && !beats.argument.isAboutLogs
+      fields.logEnd = beats.argument.isAboutLogs || isRefused
+      fields.previous = beats.argument.isAboutLogs && (isRefused || isCited)
+      fields.commit = isCited && beats.argument.isAboutCommits && beats.argument.property != PropertyKind.leaderCompleteness.name
+      all[message] = fields
+    }
+    return all
+  }
+}

@@ -1,0 +1,162 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The rows that a sequence diagram draws for a story: its beats, and as many of the messages behind them as fit.
+///
+/// Mermaid, SVG and the viewer draw the same script. A "place" is an index into the ordered events.
+struct SequenceScript {
+  /// What is written at an event.
+  struct Cue: Sendable {
+    /// Empty if the arrows say all; nil for the event's usual words.
+    var lines: [String]?
+    /// The red caption of the wrong step or the damage.
+    var verdict: String?
+    var part = Story.Part.origin
+    /// What a correct run does before the event.
+    var skipped: String?
+    /// For the arrival of a request whose handler is interrupted, the ordinal of the handler's last event.
+    var handlerEnd: Int?
+
+    var isSilent: Bool { lines == [] && verdict == nil }
+  }
+
+  /// With the note that explains open arrows, a diagram has 25.
+  static let rowMaximum = 24
+
+  let ordered: OrderedEvents
+  let beats: Beats
+  let sentences: Sentences
+  /// The events that are drawn as they are.
+  private(set) var exchanged: Set<Int> = []
+  /// The elections that no beat tells, of leaders that act in the diagram.
+  private(set) var elections: Set<Int> = []
+
+  init(_ beats: Beats, in ordered: OrderedEvents, rowMaximum: Int = rowMaximum, _ sentences: Sentences) {
+    self.ordered = ordered
+    self.beats = beats
+    self.sentences = sentences
+    let ranked = beats.all.reversed().sorted { $0.rank < $1.rank }
+    let wanted = ranked.flatMap(ownMessages) + deliveries + ranked.map(backing)
+    for places in wanted where !exchanged.isSuperset(of: places) {
+      add(places, within: rowMaximum)
+    }
+  }
+
+  private mutating func add(_ places: [Int], within rowMaximum: Int) {
+    var fuller = self
+    fuller.add(places)
+    if fuller.rowCount <= rowMaximum { self = fuller }
+  }
+
+  private mutating func add(_ places: [Int]) {
+    for place in places {
+      // A duplicate without its original would be a riddle.
+      let original = ordered.pairing.originals[place].flatMap { exchanged.contains($0) ? nil : $0 }
+      exchanged.insert(original ?? place)
+      guard let request = ordered.message(at: place), request.body.comesFromLeader, let term = request.term.value,
+        let election = ordered.election(ServerTerm(server: request.source, term: term), before: place)
+      else { continue }
+      let isTold = beats.all.contains { $0.server == request.source && $0.statement?.ledTerm == term }
+      if !isTold { elections.insert(election) }
+    }
+  }
+
+  private var rowCount: Int {
+    let arrows = exchanged.count { place in
+      let event = ordered.events[place].event
+      let impliesRequest = event.kind.countedAs == .votes && ordered.exchange(of: place).first == place
+      let hasDrawnSending = ordered.pairing.departures[place].map { ordered.message(at: $0) != nil } == true
+      return impliesRequest || event.kind.message != nil && !hasDrawnSending
+    }
+    let counts = beats.all.count { $0.skipped != nil } + beats.ending.asList.count
+    return arrows + counts + cues.values.count { !$0.isSilent }
+  }
+
+  /// The term that the beat's server begins to lead.
+  func ledTerm(at beat: Beat) -> Term? {
+    let selected = ordered.events[beat.place]
+    return beat.statement?.ledTerm ?? (selected.becomes(.leader) ? selected.after.term.value : nil)
+  }
+
+  /// The index that the beat's server commits as leader.
+  private func commitIndex(at beat: Beat) -> LogIndex? {
+    let change = ordered.changes[beat.place]
+    let advanced = change.after.commit == change.before.commit ? nil : change.after.commit
+    let index = beat.statement == nil ? advanced : beat.statement?.commitIndex
+    return change.after.leads && index != .zero ? index : nil
+  }
+
+  /// The exchanges of the beat's own lines; a leader's decision needs none, even if a message is its only sign.
+  private func ownMessages(of beat: Beat) -> [[Int]] {
+    let selected = ordered.events[beat.place]
+    let change = ordered.changes[beat.place]
+    let cited = beat.places.map(ordered.conversation)
+    let isMessage = ordered.message(at: beat.place) != nil
+    let isArrow = beat.statement?.isAboutMessage ?? (isMessage && !selected.becomes(.leader))
+    if isArrow || isMessage && beat.part == .wrongStep { return [ordered.conversation(at: beat.place)] + cited }
+    if selected.event.kind.countedAs == .lifecycle { return beat.statement == nil ? [ordered.exchange(of: beat.place)] : [] }
+    let isPartOfExchange = !isMessage && ordered.exchange(of: beat.place).count > 1
+    let isModelsMessage = selected.step != nil && change.before == change.after
+    let isOwnDecision = change.after.leads || selected.becomes(.candidate)
+    let isReaction = !isOwnDecision && (beat.statement != nil || selected.step != nil)
+    return isReaction || isPartOfExchange || isModelsMessage ? [ordered.handledMessage(at: beat.place)] + cited : cited
+  }
+
+  /// The exchanges that brought the compared entries to their servers.
+  private var deliveries: [[Int]] {
+    let end = beats.all.first { $0.part == .wrongStep }?.place ?? 0
+    return beats.argument.sides.compactMap { side in
+      guard let value = side.value, case .entry = value,
+        let change = ordered.changes[..<end].last(where: { $0.server == side.server && $0.brings(value) }),
+        change.after.role == .role(.follower)
+      else { return nil }
+      let places = ordered.handledMessage(at: change.place)
+      return places.contains { ordered.message(at: $0)?.body.isReplication == true } ? places : nil
+    }
+  }
+
+  private func backing(of beat: Beat) -> [Int] {
+    if let term = ledTerm(at: beat) { return ordered.votes(electing: beat.place, in: term, sentences.symbols) }
+    return commitIndex(at: beat).map { ordered.acknowledgements(of: $0, committedAt: beat.place, sentences.symbols) } ?? []
+  }
+
+  /// The events to draw, with their cues, in the order of reading.
+  var events: [SelectedEvent] {
+    var cues = cues
+    addHandlers(to: &cues)
+    addCounts(to: &cues)
+    let events = cues.map { place, cue in
+      var selected = ordered.events[place]
+      selected.cue = cue
+      let isOnlySign = selected.event.kind.message != nil && !exchanged.contains(place)
+      if isOnlySign { selected.event.kind = .observed }
+      return selected
+    }
+    return events.sorted { $0.ordinal < $1.ordinal }
+  }
+
+  /// Marks each request whose server takes another step of the story before it is done with it.
+  private func addHandlers(to cues: inout [Int: Cue]) {
+    for arrival in exchanged where ordered.message(at: arrival)?.body.isResponse == false {
+      let event = ordered.events[arrival].event
+      let handler = ordered.exchange(of: arrival).filter { ordered.events[$0].event.server == event.server }
+      guard case .messageReceived = event.kind, let end = handler.last(where: { cues[$0] != nil }) else { continue }
+      let isInterrupted = cues.keys.contains { place in
+        let other = ordered.events[place]
+        guard place > arrival, place < end, other.event.server == event.server, !handler.contains(place) else { return false }
+        return other.event.departingMessage?.body.isVoteAnswer == true || other.becomes(.leader) || other.becomes(.candidate)
+      }
+      if isInterrupted { cues[arrival]?.handlerEnd = ordered.events[end].ordinal }
+    }
+  }
+
+  /// Puts each count before the messages that lead to its beat.
+  private func addCounts(to cues: inout [Int: Cue]) {
+    var previous = -1
+    for beat in beats.all {
+      let own = (ownMessages(of: beat).joined() + backing(of: beat)).filter { $0 > previous && cues[$0] != nil }
+      cues[own.reduce(beat.place, min)]?.skipped = beat.skipped
+      previous = beat.place
+    }
+  }
+}
