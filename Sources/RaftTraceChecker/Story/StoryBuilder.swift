@@ -73,7 +73,7 @@ struct StoryBuilder {
     return Story(group: subject.group, steps: lines.flatMap { byLine[$0] ?? [] }, blame: blame, end: end?.position)
   }
 
-  /// Adds the lines at which later violations show, and for the gravest the decision that it clashes with.
+  /// Adds the lines at which later violations show, and the decisions that clash in them.
   mutating func add(damage: [ViolationStory.Consequence]) {
     let shown = damage.filter { $0.clash.shows(at: $0.step.statement) }
     let isDamageItself = subject.violation.flatMap { Damage($0.kind) } != nil
@@ -85,8 +85,11 @@ struct StoryBuilder {
           position: consequence.step.position, facts: [consequence.step], part: .damage, rank: rank.rawValue,
           harm: consequence.clash))
     }
-    guard let gravest else { return isDamageItself ? () : addElectionByWrongVote() }
-    for decision in decisions(in: gravest.clash) { add(decision.witness, .clashingDecision, before: gravest.step) }
+    if gravest == nil, !isDamageItself { addElectionByWrongVote() }
+    for consequence in gravest.asList + shown where Damage(consequence.violation.kind) != nil {
+      let rank: Rank = consequence.violation == gravest?.violation ? .clashingDecision : .lesserDamage
+      for decision in decisions(in: consequence.clash) { add(decision.witness, rank, before: consequence.step) }
+    }
   }
 
   /// The first start of an empty server does not show what a restart lost.

@@ -78,11 +78,10 @@ extension Argument {
 
   /// Points to the step to which the violation was traced back.
   mutating func take(_ traced: TracedCause, _ sentences: Sentences) {
+    switch traced.fault {
     // This step is certainly wrong, and its explanation is a guess.
-    if case .commitsOutOfOrder = traced.fault {
-      reason = conclusion
-    } else {
-      reason = sentences.words(for: traced).fault
+    case .commitsOutOfOrder: break
+    default: reason = sentences.words(for: traced).fault
     }
     code = traced.step.position.caller.map { VisibleText.escaped(sentences.symbols[$0]) }
   }

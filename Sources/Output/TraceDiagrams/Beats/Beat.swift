@@ -38,6 +38,13 @@ struct Beat: Sendable {
   var number = 0
   var values: [ServerID: ServerValues] = [:]
   var valuesBefore: [ServerID: ServerValues] = [:]
+  /// What a user of the cluster would suffer from, if `detail` only names the property.
+  var harm: String?
+
+  var positions: [SourcePosition] { companions.map(\.position) + [position] }
+
+  /// The caption of the damage.
+  var result: String? { (harm ?? detail).map { "Result: \($0)" } }
 }
 
 /// The beats of a run in their order, with the comparison that they lead to.
@@ -69,7 +76,9 @@ struct Beats: Sendable {
   }
 
   /// The red caption of the wrong step.
-  var verdict: String? { argument.reason.map { "\(blame.label) \($0.withoutFullStop)" } }
+  var verdict: String? {
+    argument.reason.map { "\(blame.label) \($0.withoutFullStop)" + (argument.trigger.map { ". \($0)" } ?? "") }
+  }
 
   /// Gives the values that the check has established to the beat at a place.
   mutating func establish(at place: Int) {

@@ -31,8 +31,11 @@ struct CitedFinding: Sendable {
       self.init(story, Argument(refutation, words.sentences), words)
     } else if let property = violation?.subject.violation {
       self.init(story, Argument(property, words.sentences), words)
-      argument.reason = report.story?.cause?.text.firstSentence ?? argument.reason
-      if let traced = violation?.traced { argument.take(traced, words.sentences) }
+      if let traced = violation?.traced {
+        argument.take(traced, words.sentences)
+      } else if let cause = report.story?.cause {
+        argument.reason = cause.text.firstSentence
+      }
     } else {
       return nil
     }

@@ -185,6 +185,8 @@ struct EventBeats {
     var told = KeyStep.Progress()
     for i in drafts.indices {
       guard let progress = drafts[i].lines.last?.step.progress else { return }
+      let continuesRepair = i > 0 && drafts[i - 1].beat.server == drafts[i].beat.server && drafts[i].beat.statement?.isAboutMessage == true
+      if continuesRepair { continue }
       drafts[i].beat.skipped = BeatCaptions.skipped(from: told, to: progress, before: drafts[i].beat.statement)
       told = progress
     }
@@ -195,7 +197,10 @@ struct EventBeats {
     beats.all = drafts.map { draft in
       var beat = draft.beat
       beat.values = values(of: draft)
-      let first = beat.companions.first?.place ?? beat.place
+      let effects = ordered.exchange(of: beat.place).filter {
+        ordered.events[$0].event.server == beat.server && ordered.message(at: $0) == nil
+      }
+      let first = (effects + beat.companions.map(\.place)).reduce(beat.place, min)
       if first > 0 { beat.valuesBefore = ordered.values(at: first - 1) }
       return beat
     }

@@ -27,6 +27,8 @@ struct ServerValues: Equatable, Sendable {
 
   var role = DrawnRole.unknown
   var term: Term?
+  /// The term that the server showed last, which may have risen since.
+  var lastTerm: Term?
   var vote: Observed<ServerID?> = .unknown
   var log = ShownLog()
   /// The commit index is at least this.
@@ -45,6 +47,7 @@ struct ServerValues: Equatable, Sendable {
   init(_ state: ShownState, _ log: ShownLog) {
     (role, term, vote, self.log) = (DrawnRole(state), state.term.value, state.votedFor, log)
     (commit, members) = (state.commitIndex.lowerBound, state.configuration.value)
+    lastTerm = state.term.lowerBound
   }
 
   var leads: Bool { role == .role(.leader) }

@@ -82,7 +82,7 @@ struct BehaviorSelector {
     }
     let script = SequenceScript(beats, in: ordered, sentences)
     selection.events = script.events
-    selection.fields = script.fields
+    selection.takeWords(of: script)
     let drawn = Set(selection.events.map(\.ordinal))
     selection.background = ordered.events.filter { !drawn.contains($0.ordinal) && $0.event.kind.message == nil }
     selection.omission.shown = Set(selection.events.map(\.event.position)).count
@@ -128,7 +128,8 @@ struct BehaviorSelector {
       let isDrawn = chosen.contains(place) && (place > 0 || chosen.count == 1)
       // Half of an arrow could be paired with another message of the same content.
       let ends = messages[place].filter { isDrawn && $0.partner.map(chosen.contains) != false }.map(\.event)
-      for event in ends where event.arrivingMessage != nil { drawn.append(row(event)) }
+      let (earlier, later) = step.split(ends)
+      for event in earlier { drawn.append(row(event)) }
       var event = step.event
       if isDrawn {
         event.kind = step.isRestart ? .start : .observed
@@ -143,7 +144,7 @@ struct BehaviorSelector {
         (event.server, event.kind) = (server, .observed)
         background.append(row(event, reaching: step))
       }
-      for event in ends where event.departingMessage != nil { drawn.append(row(event)) }
+      for event in later { drawn.append(row(event)) }
     }
     return (drawn, background)
   }

@@ -24,6 +24,7 @@ package struct DrawnStep: Sendable {
   ) {
     let main = state.events.filter { $0.server == actor ?? $0.server }.max { $0.kind.weight < $1.kind.weight }
     let names = (state.action?.arguments ?? []) + state.differences.compactMap(\.owner)
+      + (state.action?.name.split(separator: " ").dropFirst().map(String.init) ?? [])
     let named = names.lazy.compactMap { name in state.servers.first { symbols[$0.id] == name } }.first
     let server = actor ?? main?.server ?? named?.id ?? lane
     self.state = state
@@ -39,6 +40,18 @@ package struct DrawnStep: Sendable {
   /// The events of the messages between different servers.
   package var messages: [TraceEvent] {
     state.events.filter { event in event.kind.message.map { $0.destination != .known($0.source) } ?? false }
+  }
+
+  /// The messages before the step's effect, and those after it.
+  ///
+  /// A call of FizzBee is sent, handled and answered within one step, so its events keep their order.
+  func split(_ ends: [TraceEvent]) -> (earlier: [TraceEvent], later: [TraceEvent]) {
+    guard ends.contains(where: { $0.rpc != nil }) else {
+      return (ends.filter { $0.arrivingMessage != nil }, ends.filter { $0.departingMessage != nil })
+    }
+    let before = state.events.prefix { $0.server != event.server || $0.kind != event.kind }
+    let count = ends.count { before.contains($0) || $0.kind == event.kind && $0.arrivingMessage != nil }
+    return (Array(ends.prefix(count)), Array(ends.dropFirst(count)))
   }
 
   /// Whether one of the step's events passes a filter.

@@ -3,7 +3,7 @@ package import TraceFormat
 
 /// A story as a graph that `dot` lays out: the servers' states are nodes, and the steps between them are edges.
 package struct StoryGraph {
-  private static let captionWidth = 300.0
+  private static let captionWidth = 340.0
   private static let headingWidth = 600.0
 
   private let beats: Beats
@@ -12,6 +12,7 @@ package struct StoryGraph {
   private let table: StoryGraphTable
   private let sentences: Sentences
   private let omission: Omission
+  private let asides: [SourcePosition: String]
 
   /// Nil unless the selection is that of a story.
   package init?(_ selection: EventSelection, symbols: TraceSymbols) {
@@ -22,6 +23,7 @@ package struct StoryGraph {
     table = StoryGraphTable(beats, sentences)
     remarks = beats.sources + selection.remarks(sentences) + heading.remarks
     omission = selection.omission
+    asides = selection.asides
   }
 
   package var drawing: GraphDrawing {
@@ -41,7 +43,7 @@ package struct StoryGraph {
   private var title: String? {
     guard !heading.isBare else { return nil }
     let small = TextStyle(size: 10, colour: Palette.darkGrey)
-    let notes = (table.legend + ["Steps that the story does not need are left out."] + remarks).joined(separator: " ")
+    let notes = (table.legend + [extent] + remarks).joined(separator: " ")
     let texts = [(heading.title, TextStyle(size: 15, isBold: true)), (heading.sentence ?? "", TextStyle()), (notes, small)]
     let rows = texts.flatMap { text, style in
       style.lines(of: text, width: Self.headingWidth, maximum: 8).map {
@@ -52,24 +54,48 @@ package struct StoryGraph {
     return "label=<<TABLE BORDER=\"0\" CELLPADDING=\"0\">\(rows.joined())<TR><TD HEIGHT=\"8\"></TD></TR></TABLE>>"
   }
 
+  /// The file of all steps; nil if they have several, or are a model's.
+  private var file: FileID? {
+    let files = beats.all.flatMap(\.positions).map { sentences.symbols.located($0).file }.uniqued
+    return files.count == 1 && !beats.areStates ? files[0] : nil
+  }
+
+  private var extent: String {
+    guard let file else { return "Other steps are left out." }
+    return "Each server has the values that it showed last in \(LinePlaces(sentences.symbols).name(file)). Other steps are left out."
+  }
+
   /// The nodes, each followed by the edge that leads to it.
   private var path: [String] {
     var statements = ["start [shape=point, width=0.12]"]
     var previous = "start"
+    var shown: [ServerID: ServerValues] = [:]
+    // The captions of the steps that have no node of their own.
+    var pending: [String] = []
     func add(_ name: String, _ node: DOTAttributes, by edge: DOTAttributes) {
       statements += [name + node.list, "\(previous) -> \(name)\(edge.list)"]
       previous = name
+      pending = []
     }
     for (column, beat) in beats.all.enumerated() {
-      if needsStateBefore(column) {
+      if beat.part == .wrongStep, needsStateBefore(beat, after: shown) {
         var before = DOTAttributes()
         before.setHTML("label", table.markup(before: column))
         add("before\(beat.number)", before, by: skippingEdge(column == 0 ? "earlier steps" : "other steps"))
+        shown = beat.valuesBefore
       }
+      pending += captions(of: beat, after: shown)
+      shown = beat.values
+      guard hasNode(column) else { continue }
       var node = DOTAttributes()
+      var edge = Self.edge(labelled: pending)
       node.setHTML("label", table.markup(after: column))
       if beat.part != .origin { emphasize(&node) }
-      add("s\(beat.number)", node, by: edge(for: beat))
+      if beat.part == .wrongStep {
+        emphasize(&edge)
+        edge.set("fontcolor", Palette.wrong)
+      }
+      add("s\(beat.number)", node, by: edge)
     }
     guard let ending = beats.ending else { return statements }
     var end = DOTAttributes()
@@ -79,31 +105,40 @@ package struct StoryGraph {
     return statements
   }
 
-  /// The wrong step's edge must not seem to make changes that other steps have made.
-  private func needsStateBefore(_ column: Int) -> Bool {
+  /// A message that changes no drawn value shares the edge of the next step, unless that is the wrong one.
+  private func hasNode(_ column: Int) -> Bool {
     let beat = beats.all[column]
-    guard beat.part == .wrongStep, let before = beat.valuesBefore[beat.server] else { return false }
-    let earlier = column > 0 ? beats.all[column - 1].values[beat.server] : nil
-    return ![earlier, beat.values[beat.server]].contains { table.looksAlike($0 ?? ServerValues(), before) }
+    guard beat.part == .origin, column + 1 < beats.all.count, beats.all[column + 1].part != .wrongStep else { return true }
+    switch beat.statement {
+    case .received?, .candidateLog?, .askedToAppend?, .countedVote?, .hearsAcknowledgement?: return false
+    default: return true
+    }
   }
 
-  private func edge(for beat: Beat) -> DOTAttributes {
+  /// The wrong step's edge must not seem to make changes that other steps have made.
+  private func needsStateBefore(_ beat: Beat, after shown: [ServerID: ServerValues]) -> Bool {
+    guard let before = beat.valuesBefore[beat.server] else { return false }
+    return ![shown, beat.values].contains { table.looksAlike($0[beat.server] ?? ServerValues(), before) }
+  }
+
+  private func captions(of beat: Beat, after shown: [ServerID: ServerValues]) -> [String] {
     let lines = LinePlaces(sentences.symbols)
-    let positions = beat.companions.map(\.position) + [beat.position]
-    let location = positions.map { lines.location($0, isNamed: true) }.joined(separator: ", ")
-    var texts = beat.skipped.map { "(\($0))" }.asList + [beat.caption]
-    switch beat.part {
-    case .origin: texts += beat.detail.asList
-    case .wrongStep: texts += [beats.verdict, beats.argument.code.map { "Look at \($0)" }].compactMap(\.self)
-    case .damage: texts += beat.detail.map { "Result: \($0)" }.asList
+    let locations = beat.positions.map {
+      file == nil ? lines.location($0, isNamed: true) : "line " + lines.location($0, isNamed: false).dropFirst()
     }
-    if !beats.areStates { texts.append("(\(location))") }
-    var edge = Self.edge(labelled: texts)
-    if beat.part == .wrongStep {
-      emphasize(&edge)
-      edge.set("fontcolor", Palette.wrong)
+    let restarted = beats.servers.filter { server in
+      guard shown[server]?.role == .down, let now = beat.values[server] else { return false }
+      return now.role != .down && now != ServerValues() && !now.hasJustStarted
     }
-    return edge
+    let meanwhile = beat.skipped.asList + restarted.map { "\(sentences.name($0)) restarts" }
+    let caption = beat.caption + (beats.areStates ? "" : " (\(locations.joined(separator: ", ")))")
+    let closing: [String?] =
+      switch beat.part {
+      case .origin: [beat.detail]
+      case .wrongStep: [beats.argument.code.map { "in \($0)" }, beats.verdict]
+      case .damage: [beat.result]
+      }
+    return meanwhile.map { "(\($0))" } + [caption] + ([asides[beat.position]] + closing).compactMap(\.self)
   }
 
   private func skippingEdge(_ text: String) -> DOTAttributes {
@@ -114,7 +149,7 @@ package struct StoryGraph {
 
   private static func edge(labelled texts: [String]) -> DOTAttributes {
     var edge = DOTAttributes()
-    edge.set("label", lines: texts.flatMap { TextStyle().lines(of: $0, width: captionWidth, maximum: 6) }.map { "  " + $0 })
+    edge.set("label", lines: texts.flatMap { TextStyle().lines(of: $0, width: captionWidth, maximum: 8) }.map { "\u{A0}" + $0 })
     return edge
   }
 

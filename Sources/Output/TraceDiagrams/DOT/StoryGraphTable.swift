@@ -3,6 +3,8 @@ import TraceFormat
 
 /// The table in a node of a `StoryGraph`: a row for each server, with the values that the story is about.
 struct StoryGraphTable {
+  private static let columnMaximum = 14
+
   private let beats: Beats
   private let sentences: Sentences
   /// The drawn log indices; nil stands for those that are left out between two.
@@ -13,12 +15,8 @@ struct StoryGraphTable {
   init(_ beats: Beats, _ sentences: Sentences) {
     self.beats = beats
     self.sentences = sentences
-    var ofLogs = beats
-    ofLogs.argument.unframedIndices += beats.all.compactMap { $0.statement?.logIndex }
-    if !ofLogs.argument.unframedIndices.isEmpty || beats.areStates { ofLogs.argument.subject = .logs }
-    let cells = StoryboardCells(ofLogs, room: 240, sentences)
     var last = LogIndex.zero
-    for index in cells.indices {
+    for index in Self.columns(for: beats) {
       indices += index.previous == last ? [index] : [nil, index]
       last = index
     }
@@ -27,6 +25,17 @@ struct StoryGraphTable {
     let members = values.compactMap(\.members).uniqued.map { sentences.symbols[$0] }.filter { !$0.voters.isEmpty }
     showsMembers = members.count > 1 || members.contains { $0.voters.count < beats.servers.count }
     servers = beats.servers
+  }
+
+  /// The indices that the steps are about, the ends of their servers' logs, and as many neighbours as fit.
+  private static func columns(for beats: Beats) -> [LogIndex] {
+    let told = beats.argument.indices + beats.all.compactMap { $0.statement?.logIndex }
+    let top = (beats.all.flatMap(\.values.values).map(\.log.lastKnownIndex) + beats.argument.indices).max() ?? .zero
+    guard top > .zero, !told.isEmpty || beats.areStates || beats.argument.isAboutLogs else { return [] }
+    if top.rawValue <= columnMaximum { return (1...top.rawValue).map { LogIndex($0) } }
+    let ends = beats.all.reversed().compactMap { $0.values[$0.server]?.log.lastKnownIndex }
+    let wanted = told + ends + (told + ends).filter { $0 > .zero && $0 < top }.flatMap { [$0.previous, $0.next] }
+    return wanted.filter { $0 > .zero && $0 <= top }.uniqued.prefix(columnMaximum - 3).sorted()
   }
 
   var legend: [String] {
@@ -61,7 +70,7 @@ struct StoryGraphTable {
   }
 
   private func cells(_ values: ServerValues) -> String {
-    let words = [values.role.word, values.term.map { "term \($0)" }].compactMap(\.self).joined(separator: ", ")
+    let words = [values.role.word, (values.term ?? values.lastTerm).map { "term \($0)" }].compactMap(\.self).joined(separator: ", ")
     var role: Role?
     if case .role(let known) = values.role, known != .follower { role = known }
     let fill = role == nil ? Palette.idle : Palette.colour(of: role)
@@ -96,6 +105,8 @@ struct StoryGraphTable {
       let command = entry.payload.value.map { ": " + ClippedText.end(sentences.phrase($0), limit: 16) }
       remarks.append("applied entry \(entry.index)\(command ?? "")")
     }
+    let isLogUnknown = !values.log.end.isKnown && values.log.lastKnownIndex == .zero
+    if isLogUnknown, !indices.isEmpty { remarks.append("log not shown") }
     if showsMembers { remarks.append(values.members.map { "{\(sentences.phrase($0))}" }) }
     if values.isCutOff, values.role != .down { remarks.append("cut off") }
     return remarks.compactMap(\.self)

@@ -144,7 +144,7 @@ private struct SequenceDiagramMermaid {
 
   private func noteLine(_ note: SequenceDiagram.Note, moment: String) -> String {
     let lines =
-      note.lines.flatMap { TextStyle().lines(of: $0, width: 240, maximum: 6) } + [
+      note.lines.flatMap { TextStyle().lines(of: $0, width: 210, maximum: 14) } + [
         marks(note.witness), moment,
       ]
     return "  Note over \(ids[note.participant]): \(joined(lines.filter { !$0.isEmpty }))\n"

@@ -28,6 +28,8 @@ public struct EventSelection: Sendable {
   var beats: Beats?
   /// The fields that decide each message of a story.
   var fields: [Message: SequenceWords.Fields] = [:]
+  /// What a state graph says of those messages, by the line of each beat.
+  var asides: [SourcePosition: String] = [:]
   /// Whether the trace is known to lack no event.
   var isComplete = false
 
@@ -53,6 +55,14 @@ extension EventSelection {
   var voters: [ServerID] {
     let hasStory = marks?.finding != nil || behavior != nil
     return hasStory && !isFromLogs ? beats?.servers ?? [] : []
+  }
+
+  /// Whether the events are a story of a test or a model, whose reader looks a line up by its number and not by its time.
+  var isStoryOfLines: Bool { marks?.finding != nil && beats != nil && !isFromLogs && events.areFromOneFile }
+
+  mutating func takeWords(of script: SequenceScript) {
+    fields = script.fields
+    asides = script.asides(SequenceWords(self, symbols: script.sentences.symbols))
   }
 
   /// Numbers the beats, whose events have these ordinals, in place of the report's lines.

@@ -226,7 +226,7 @@ extension StateGraph {
     [
       isBehavior
         ? "A step has the number of the state that it leads to."
-        : "Each box lists events, and then the last known state of each server.",
+        : "Each list of events is followed by the last known state of each server.",
       edges.contains(where: \.isCrash) ? "Dashed arrow: \(isBehavior ? "restart" : "crash")." : nil,
     ].compactMap { $0 }
   }

@@ -139,7 +139,7 @@ package struct StorySelector {
   {
     let script = SequenceScript(chosen.beats, in: chosen.ordered, rowMaximum: rowMaximum, Sentences(forDiagrams: symbols))
     var selection = selection(ranking, keeping: script.events)
-    selection.fields = script.fields
+    selection.takeWords(of: script)
     selection.beats = chosen.beats
     if Set(chosen.beats.all.map { symbols.located($0.position).file }).count > 1 {
       selection.beats?.sources = ["Each step has the latest values of each log, by their timestamps."]

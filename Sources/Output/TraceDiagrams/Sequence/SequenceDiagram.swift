@@ -83,9 +83,7 @@ public struct SequenceDiagram: Sendable {
   public init(_ selection: EventSelection, symbols: TraceSymbols) {
     var builder = SequenceDiagramBuilder(selection, symbols: symbols)
     elements = builder.build()
-    // An implementer looks a line up by its number, and not by its time.
-    let hidesTimes = selection.marks?.finding != nil && selection.beats != nil && !selection.isFromLogs
-    times = builder.times.map { hidesTimes && symbols.run.kind != .cluster ? nil : $0 }
+    times = builder.times.map { selection.isStoryOfLines ? nil : $0 }
     stagings = builder.stagings
     clock = ClockWords(symbols)
     participants = builder.participants.names.map { ClippedText.middle($0, limit: 24) }

@@ -122,7 +122,8 @@ struct SequenceDiagramBuilder {
     let between = order.drop { $0 != sent }.dropFirst().prefix { $0 != arrival }.map { events[$0] }
     let isReply = events[sent].event.departingMessage?.body.isResponse == true
     return !between.contains { other in
-      let isOtherRequest = isReply && other.cue?.isSilent == true && !other.isTurn
+      let isInSameTerm = other.term.agrees(with: events[sent].term)
+      let isOtherRequest = isReply && other.cue?.isSilent == true && isInSameTerm && !other.isTurn
       return other.cue?.skipped != nil || other.event.server == events[arrival].event.server && !isOtherRequest
     }
   }

@@ -6,7 +6,10 @@ extension SequenceScript {
   /// One for each drawn event, by its place.
   var cues: [Int: Cue] {
     var cues: [Int: Cue] = [:]
-    for place in exchanged { cues[place] = Cue(lines: isToldByArrows(place) ? [] : nil) }
+    for place in exchanged {
+      let isOtherStepOfModel = ordered.events[place].step != nil
+      cues[place] = Cue(lines: isOtherStepOfModel || isToldByArrows(place) ? [] : nil)
+    }
     for place in elections { cues[place] = Cue(lines: ordered.events[place].after.term.value.map { leadership(in: $0, at: place) }) }
     for beat in beats.all {
       for companion in beat.companions { cues[companion.place] = Cue(part: beat.part) }
@@ -55,7 +58,7 @@ extension SequenceScript {
     var cue = Cue(lines: lines(for: beat), part: beat.part)
     switch beat.part {
     case .origin: break
-    case .damage: cue.verdict = beat.detail.map { "Result: \($0)" }
+    case .damage: cue.verdict = beat.result
     case .wrongStep:
       cue.verdict = beats.verdict
       let action = beats.areStates ? beat.detail.map { "in \($0)" } : nil
@@ -67,13 +70,24 @@ extension SequenceScript {
   private func lines(for beat: Beat) -> [String]? {
     let selected = ordered.events[beat.place]
     let isWrongMessage = beat.part == .wrongStep && selected.event.departingMessage != nil && isToldByArrows(beat.place)
-    if let term = ledTerm(at: beat) { return isWrongMessage ? [] : leadership(in: term, at: beat.place) }
+    if let term = ledTerm(at: beat) { return isWrongMessage ? ["acts as leader of term \(term)"] : leadership(in: term, at: beat.place) }
+    if isWrongMessage, beats.argument.isAboutCommits, let index = beat.statement?.commitIndex, beats.argument.leader != nil {
+      return ["commits up to entry \(index)"]
+    }
+    if beat.part == .origin, case .appended(let entry)? = beat.statement, isSentAlone(entry, by: beat.server) { return [] }
     guard beat.statement != nil || beats.areStates, beat.companions.isEmpty else {
       return selected.mark == nil && isToldByArrows(beat.place) ? [] : nil
     }
     let mayRepeat = beat.statement?.isAboutMessage != false || selected.becomes(.candidate)
     if mayRepeat, isToldByArrows(beat.place) { return [] }
     return [SequenceWords.withoutSubject(beat.caption, sentences.name(beat.server))]
+  }
+
+  private func isSentAlone(_ entry: LogEntry, by leader: ServerID) -> Bool {
+    drawnMessages(among: Array(exchanged)).contains { message in
+      guard case .appendEntriesRequest(let request) = message.body else { return false }
+      return message.source == leader && message.term == entry.term && request.entries.entries.map(\.index) == [entry.index]
+    }
   }
 
   /// Names the voters unless they are all the lanes.
@@ -95,6 +109,24 @@ extension SequenceScript {
     return sides.map { "\($0.label): \($0.text)" }
   }
 
+  /// What a graph, which has no arrows for messages, says beside each beat: its supporters, or the request that it answers.
+  func asides(_ words: SequenceWords) -> [SourcePosition: String] {
+    var asides: [SourcePosition: String] = [:]
+    for beat in beats.all {
+      let replies = backing(of: beat).compactMap(ordered.message).filter { $0.body.isResponse }
+      let supporters = replies.map(\.source).uniqued
+      let request = drawnMessages(among: ownMessages(of: beat).first ?? []).first { !$0.body.isResponse && $0.source != beat.server }
+      let isArrival = ordered.events[beat.place].event.arrivingMessage != nil && beat.statement?.isAboutMessage == true
+      let isVote = request?.body.isReplication == false
+      if !supporters.isEmpty {
+        asides[beat.position] = (ledTerm(at: beat) == nil ? "acknowledged by " : "with the vote\(supporters.count == 1 ? "" : "s") of ") + sentences.names(supporters)
+      } else if let request, !isArrival, !isVote || beat.part == .wrongStep || ordered.events[beat.place].stepsDown {
+        asides[beat.position] = "on \(sentences.name(request.source))'s \(words.label(request))"
+      }
+    }
+    return asides
+  }
+
   /// The fields that decide each drawn exchange.
   var fields: [Message: SequenceWords.Fields] {
     let wrong = beats.all.filter { $0.part == .wrongStep }.flatMap { ordered.handledMessage(at: $0.place) + $0.places }
@@ -113,7 +145,7 @@ extension SequenceScript {
       fields.replyTerm = !terms.allSatisfy { $0.agrees(with: message.term) } || isWrong && !beats.argument.isAboutLogs
       fields.logEnd = beats.argument.isAboutLogs || isRefused
       fields.previous = beats.argument.isAboutLogs && (isRefused || isCited)
-      fields.commit = isCited && beats.argument.isAboutCommits && beats.argument.property != PropertyKind.leaderCompleteness.name
+      fields.commit = isCited && beats.argument.isAboutCommits && message.body.commit != .zero
       all[message] = fields
     }
     return all

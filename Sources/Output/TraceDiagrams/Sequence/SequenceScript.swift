@@ -20,7 +20,7 @@ struct SequenceScript {
     var isSilent: Bool { lines == [] && verdict == nil }
   }
 
-  /// With the note that explains open arrows, a diagram has 25.
+  /// With its note of remarks, a diagram has 25.
   static let rowMaximum = 24
 
   let ordered: OrderedEvents
@@ -35,6 +35,10 @@ struct SequenceScript {
     self.ordered = ordered
     self.beats = beats
     self.sentences = sentences
+    for beat in beats.all {
+      guard let term = ordered.events[beat.place].before.ledTerm, beats.argument.reason != nil else { continue }
+      addElection(of: ServerTerm(server: beat.server, term: term), before: beat.place)
+    }
     let ranked = beats.all.reversed().sorted { $0.rank < $1.rank }
     let wanted = ranked.flatMap(ownMessages) + deliveries + ranked.map(backing)
     for places in wanted where !exchanged.isSuperset(of: places) {
@@ -53,12 +57,14 @@ struct SequenceScript {
       // A duplicate without its original would be a riddle.
       let original = ordered.pairing.originals[place].flatMap { exchanged.contains($0) ? nil : $0 }
       exchanged.insert(original ?? place)
-      guard let request = ordered.message(at: place), request.body.comesFromLeader, let term = request.term.value,
-        let election = ordered.election(ServerTerm(server: request.source, term: term), before: place)
-      else { continue }
-      let isTold = beats.all.contains { $0.server == request.source && $0.statement?.ledTerm == term }
-      if !isTold { elections.insert(election) }
+      guard let request = ordered.message(at: place), request.body.comesFromLeader, let term = request.term.value else { continue }
+      addElection(of: ServerTerm(server: request.source, term: term), before: place)
     }
+  }
+
+  private mutating func addElection(of leader: ServerTerm, before place: Int) {
+    let isTold = beats.all.contains { $0.server == leader.server && $0.statement?.ledTerm == leader.term }
+    if !isTold, let election = ordered.election(leader, before: place) { elections.insert(election) }
   }
 
   private var rowCount: Int {
@@ -87,7 +93,7 @@ struct SequenceScript {
   }
 
   /// The exchanges of the beat's own lines; a leader's decision needs none, even if a message is its only sign.
-  private func ownMessages(of beat: Beat) -> [[Int]] {
+  func ownMessages(of beat: Beat) -> [[Int]] {
     let selected = ordered.events[beat.place]
     let change = ordered.changes[beat.place]
     let cited = beat.places.map(ordered.conversation)
@@ -95,6 +101,7 @@ struct SequenceScript {
     let isArrow = beat.statement?.isAboutMessage ?? (isMessage && !selected.becomes(.leader))
     if isArrow || isMessage && beat.part == .wrongStep { return [ordered.conversation(at: beat.place)] + cited }
     if selected.event.kind.countedAs == .lifecycle { return beat.statement == nil ? [ordered.exchange(of: beat.place)] : [] }
+    if case .configurationIs? = beat.statement, beat.part == .origin { return cited }
     let isPartOfExchange = !isMessage && ordered.exchange(of: beat.place).count > 1
     let isModelsMessage = selected.step != nil && change.before == change.after
     let isOwnDecision = change.after.leads || selected.becomes(.candidate)
@@ -115,7 +122,7 @@ struct SequenceScript {
     }
   }
 
-  private func backing(of beat: Beat) -> [Int] {
+  func backing(of beat: Beat) -> [Int] {
     if let term = ledTerm(at: beat) { return ordered.votes(electing: beat.place, in: term, sentences.symbols) }
     return commitIndex(at: beat).map { ordered.acknowledgements(of: $0, committedAt: beat.place, sentences.symbols) } ?? []
   }

@@ -75,7 +75,7 @@ struct SequenceWords {
     case .appendEntriesResponse(let response):
       let match = response.matchIndex.value.flatMap { $0 == .zero ? nil : " up to entry \($0)" } ?? ""
       let ownTerm = term.map { ", \($0)" } ?? ""
-      return response.success.word("accepted" + match + replyTerm, "rejected" + ownTerm) ?? "reply" + ownTerm
+      return response.success.word("accepted" + match + replyTerm, "rejected" + ownTerm) ?? "reply" + ownTerm + (response.matchIndex.value.map { ", matchIndex \($0)" } ?? "")
     case .installSnapshotRequest(let request): return call(["up to entry \(request.snapshot.lastIncludedIndex)"])
     case .installSnapshotResponse(let response):
       return "snapshot " + (response.success.word("accepted", "rejected") ?? "reply") + replyTerm

@@ -18,8 +18,9 @@ package struct SpaceTimeDiagram {
     scene = SpaceTimeSceneBuilder(selection, symbols: symbols).scene
     layout = Self.layout(of: scene)
     let width = min(layout.width, SpaceTimeLayout.pageWidthMaximum) - 2 * Self.margin
+    let ending = selection.beats?.ending.map { "Afterwards, \($0)." }
     let remarks =
-      selection.remarks(Sentences(forDiagrams: symbols)) + (selection.marks?.heading.remarks ?? [])
+      ending.asList + selection.remarks(Sentences(forDiagrams: symbols)) + (selection.marks?.heading.remarks ?? [])
     let steps = selection.marks?.numbered.map { "\($0.number ?? 0). \($0.sentence) (\($0.location))." } ?? []
     title = selection.marks?.heading.name ?? "Space-time diagram"
     summary = ((selection.marks?.explanation ?? []) + steps + remarks).joined(separator: " ")

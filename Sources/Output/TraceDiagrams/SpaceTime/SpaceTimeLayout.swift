@@ -201,6 +201,7 @@ struct SpaceTimeLayout {
     }
     block.add(note.text, TextStyle(colour: mark.part.colour, isBold: mark.word != "evidence"), maximum: 24)
     block.add(note.verdict ?? "", TextStyle(colour: Palette.wrong), maximum: 12)
+    guard note.citesLine else { return block }
     let role = note.verdict == nil ? mark.role.asList : []
     let location = TextStyle.remark.clipped(mark.location, width: width)
     let detail = (role + [location]).joined(separator: " · ")

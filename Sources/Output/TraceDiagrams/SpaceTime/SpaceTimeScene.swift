@@ -51,6 +51,8 @@ struct SpaceTimeScene {
     /// The time of day, or the line number in a single file without timestamps.
     var moment: String?
     var date: String?
+    /// False if the margin suffices for the mark's line.
+    var citesLine = true
   }
 
   struct Arrow {

@@ -62,13 +62,12 @@ struct SpaceTimeSceneBuilder {
     lines = LinePlaces(symbols)
     focus = selection.marks?.logIndices.max()
     showsLines = selection.behavior == nil && Set(events.map(\.event.position.file)).count == 1
-    hasTimes = selection.events.contains { $0.event.time.isKnown }
+    hasTimes = !selection.isStoryOfLines && selection.events.contains { $0.event.time.isKnown }
     bands = Array(repeating: .unknown, count: participants.names.count)
     ownBands = bands
     strips = Array(repeating: [], count: participants.names.count)
     scene.hasAtomicSteps = selection.behavior != nil
     build()
-    if let ending = selection.beats?.ending { scene.items.append(.count(ending)) }
     if scene.hasAtomicSteps { scene.axis = "state" }
   }
 
@@ -98,7 +97,7 @@ struct SpaceTimeSceneBuilder {
     }
     // The changes of band before the first drawn event are now part of the lanes.
     scene.items = []
-    pauses = findPauses(in: range)
+    if hasTimes || end != nil { pauses = findPauses(in: range) }
     for row in range {
       let begin = row > range.lowerBound ? .min : rows.begin
       changeConditions(before: row, hasNotes: true) { $0 >= begin }
@@ -216,7 +215,8 @@ struct SpaceTimeSceneBuilder {
       log: strip(of: selected, lane: lane),
       moment: hasTimes
         ? event.time.value.map(clock.stamp) : showsLines ? line : selected.step.map { "\($0.number)" },
-      date: event.time.value.flatMap(clock.date))
+      date: hasTimes ? event.time.value.flatMap(clock.date) : nil,
+      citesLine: hasTimes || !showsLines || selected.cue.map { $0.part == .wrongStep } ?? true)
     scene.items.append(.note(note))
   }
 

@@ -75,7 +75,7 @@ package struct Storyboard {
   private var citation: String? {
     guard !beats.areStates else { return nil }
     let places = LinePlaces(sentences.symbols)
-    let lines = beats.all.flatMap { $0.companions.map(\.position) + [$0.position] }
+    let lines = beats.all.flatMap(\.positions)
     let isOneFile = Set(lines.map { sentences.symbols.located($0).file }).count == 1
     let list = lines.enumerated().map { offset, line in places.location(line, isNamed: offset == 0 || !isOneFile) }
     return "\(lines.count == 1 ? "The step is" : "The steps are") \(Numerals.list(list, "and"))."

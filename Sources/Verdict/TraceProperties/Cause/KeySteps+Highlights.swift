@@ -21,7 +21,7 @@ extension KeySteps {
     }
     let new = change.new
     let lost = new.truncation?.truncatedIndex.flatMap { index in creations(at: index).last { $0.term < new.election.term } }
-    let steps = [first.election, first.commit, new.election, new.repair, new.commit, change.old.stop]
+    let steps = [first.election, first.commit, new.election, new.repair, new.commit, change.stop]
     let details = [new.truncation ?? new.rejection, lost, change.old.election, proposal, first.creation]
     return (steps + details + [change.refusal, new.creation]).compactMap(\.self).uniqued
   }
@@ -56,6 +56,9 @@ private struct LeaderChange {
   let old: LeaderPeriod
   let new: LeaderPeriod
 
+  /// The end of the old leader's process, if that came before the election.
+  var stop: KeyStep? { old.stop.flatMap { $0.ordinal < new.election.ordinal ? $0 : nil } }
+
   var refusal: KeyStep? {
     new.steps.first { step in
       guard case .refused = step.kind else { return false }
@@ -63,10 +66,10 @@ private struct LeaderChange {
     }
   }
 
-  /// The number of things that it shows; a new leader that commits counts twice.
+  /// The number of things that it shows; a commit counts twice, and so does another leader.
   var weight: Int {
     let isOtherServer = old.election.server != new.election.server
-    return [new.commit, new.commit, new.truncation, new.repair, old.stop].count { $0 != nil } + (isOtherServer ? 1 : 0)
+    return [new.commit, new.commit, new.truncation, new.repair, stop].count { $0 != nil } + (isOtherServer ? 2 : 0)
   }
 }
 
