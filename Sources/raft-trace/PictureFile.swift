@@ -10,7 +10,9 @@ enum PictureFile: String, CaseIterable, ExpressibleByArgument {
   case md
   case html
 
-  private static let synonyms: [String: PictureFile] = ["gv": .dot, "graphviz": .dot, "mermaid": .mmd, "markdown": .md]
+  private static let synonyms: [String: PictureFile] = [
+    "gv": .dot, "graphviz": .dot, "mermaid": .mmd, "markdown": .md,
+  ]
 
   static var spellings: [String] { allValueStrings + synonyms.keys.sorted() }
 

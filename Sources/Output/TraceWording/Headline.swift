@@ -69,8 +69,11 @@ package struct Headline {
 
   /// The story of Raft at work; nil if the report is about a fault, or the run shows no replication.
   package func correctRun(of group: GroupID, _ result: CheckResult) -> Story? {
-    let isRoutine = story?.warning.map { $0.missingStep == nil && $0.kind.category == .unstableLeader } ?? true
-    let hasFault = story?.told != nil || story?.failures.isEmpty == false || cluster?.needsMore == true
+    let isRoutine =
+      story?.warning.map { $0.missingStep == nil && $0.kind.category == .unstableLeader } ?? true
+    let hasFault =
+      story?.told != nil || story?.failures.isEmpty == false || cluster?.current.isEmpty == false
+      || state == .outage
     guard result.verdict != .violates, isRoutine, !hasFault, behavior == nil, !result.symbols.hasServerLogs,
       let correct = Story(ofCorrectRun: group, result.report)
     else { return nil }

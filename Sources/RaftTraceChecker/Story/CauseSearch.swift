@@ -61,7 +61,9 @@ struct CauseSearch {
   }
 
   /// The proof, the lines of the cause and, if asked for, the elections and votes that connect them.
-  func steps(_ cause: ViolationStory.Cause, evidence: [Witness] = [], withContext: Bool) -> [ViolationStory.Step] {
+  func steps(_ cause: ViolationStory.Cause, evidence: [Witness] = [], withContext: Bool) -> [ViolationStory
+    .Step]
+  {
     var steps = proof.map { step($0, .proof) }
     func add(_ new: ViolationStory.Step) {
       guard let i = steps.lastIndex(where: { $0.position == new.position }) else {

@@ -39,7 +39,8 @@ extension Story {
   ///
   /// Without a wrong step they include those of a loop, and the last restarts.
   private static func rankedStates(
-    of behavior: CheckedBehavior, _ found: BehaviorStory, _ wrong: BehaviorStory.WrongStep?, _ report: CheckReport
+    of behavior: CheckedBehavior, _ found: BehaviorStory, _ wrong: BehaviorStory.WrongStep?,
+    _ report: CheckReport
   ) -> [Int] {
     let isExplained = wrong != nil && found.namesCause
     let related = isExplained ? [] : ValueSlice(behavior, count: relatedMaximum).ranked
@@ -52,13 +53,23 @@ extension Story {
       let restarts = behavior.states.dropFirst().filter { $0.events.contains { $0.kind == .crash } }
       told.formUnion(restarts.suffix(2).map(\.number))
     }
+    // FizzBee may print a crash after the state that fails.
+    if let last = behavior.states.last, behavior.checker == "FizzBee",
+      last.action?.name.hasPrefix("crash") == true,
+      let outcome = found.outcome, outcome.state < last.number, wrong?.state != last.number
+    {
+      told.remove(last.number)
+    }
     let isFinite = behavior.ending == .finite
     let first = [wrong?.state, told.max(), found.outcome?.state].compactMap(\.self)
     let proof = (first + (wrong?.evidence ?? []).reversed()).filter(told.contains)
     let leading = wrong == nil && isFinite ? Array(related.prefix(3)) : []
-    let decisions = behavior.states.reversed().filter { told.contains($0.number) && $0.hasDecision }.map(\.number)
+    let decisions = behavior.states.reversed().filter { told.contains($0.number) && $0.hasDecision }.map(
+      \.number)
     let rest = related.prefix(behavior.hasNoServers || report.verdict == .inconclusive ? .max : 8)
-    let tiers: [[Int]] = [proof, leading, wrong == nil ? [] : decisions, told.sorted(by: >), isFinite ? Array(rest) : []]
+    let tiers: [[Int]] = [
+      proof, leading, wrong == nil ? [] : decisions, told.sorted(by: >), isFinite ? Array(rest) : [],
+    ]
     return Array(tiers.joined()).uniqued
   }
 }

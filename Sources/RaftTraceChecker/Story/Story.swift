@@ -70,19 +70,25 @@ extension Story {
         position: keyStep.position, facts: [ViolationStory.Step(keyStep.witness, .context)], rank: rank,
         progress: isOneFile ? keyStep.progress : nil)
     }
-    self.init(group: group, steps: steps.sorted { $0.position < $1.position }, blame: .nobody, finalProgress: last.progress)
+    self.init(
+      group: group, steps: steps.sorted { $0.position < $1.position }, blame: .nobody,
+      finalProgress: last.progress)
   }
 
   /// A step that is no violation: a deviation, or the suspect of a failed test.
   package init(of refutation: Refutation, as blame: Blame, _ report: CheckReport) {
-    let lines = refutation.causes.map { ViolationStory.Step($0, .proof) } + [ViolationStory.Step(refutation.witness, .cause)]
+    let lines =
+      refutation.causes.map { ViolationStory.Step($0, .proof) } + [
+        ViolationStory.Step(refutation.witness, .cause)
+      ]
     self = StoryBuilder(.refutation(refutation), lines: lines, report, StepOrder(report)).story(blame: blame)
   }
 }
 
 extension ViolationStory.Step {
   init(_ witness: Witness, _ part: Part) {
-    self.init(position: witness.position, server: witness.server, content: .statement(witness.statement), part: part)
+    self.init(
+      position: witness.position, server: witness.server, content: .statement(witness.statement), part: part)
   }
 
   /// Nil for an operator's action, and for a loss of state that no start shows.

@@ -33,7 +33,9 @@ struct StoryBuilder {
     self.order = order
     keySteps = report.keySteps.of(subject.group)
     let proof = subject.proof.map(\.position)
-    let end = lines.last { line in subject.refutation.map { $0.position == line.position } ?? proof.contains(line.position) }
+    let end = lines.last { line in
+      subject.refutation.map { $0.position == line.position } ?? proof.contains(line.position)
+    }
     self.end = end
     let cited = Self.withoutEmptyStart(lines, of: subject)
     let wrong = cited.last { $0.part == .cause }?.position
@@ -70,7 +72,8 @@ struct StoryBuilder {
   func story(blame: Story.Blame) -> Story {
     let lines = order.sorted(steps.map { $0.facts[0] }).map(\.position)
     let byLine = Dictionary(grouping: steps, by: \.position)
-    return Story(group: subject.group, steps: lines.flatMap { byLine[$0] ?? [] }, blame: blame, end: end?.position)
+    return Story(
+      group: subject.group, steps: lines.flatMap { byLine[$0] ?? [] }, blame: blame, end: end?.position)
   }
 
   /// Adds the lines at which later violations show, and the decisions that clash in them.
@@ -88,7 +91,9 @@ struct StoryBuilder {
     if gravest == nil, !isDamageItself { addElectionByWrongVote() }
     for consequence in gravest.asList + shown where Damage(consequence.violation.kind) != nil {
       let rank: Rank = consequence.violation == gravest?.violation ? .clashingDecision : .lesserDamage
-      for decision in decisions(in: consequence.clash) { add(decision.witness, rank, before: consequence.step) }
+      for decision in decisions(in: consequence.clash) {
+        add(decision.witness, rank, before: consequence.step)
+      }
     }
   }
 
@@ -96,7 +101,8 @@ struct StoryBuilder {
   private static func withoutEmptyStart(_ lines: [ViolationStory.Step], of subject: ViolationStory.Subject)
     -> [ViolationStory.Step]
   {
-    guard subject.refutation != nil, lines.map(\.position).uniqued.count > 2, case .restart? = lines.last?.content,
+    guard subject.refutation != nil, lines.map(\.position).uniqued.count > 2,
+      case .restart? = lines.last?.content,
       case .statement(.started(let state)) = lines[0].content, state.term == .known(.zero)
     else { return lines }
     return lines.filter { $0.position != lines[0].position }
@@ -107,7 +113,9 @@ struct StoryBuilder {
   /// Adds a line that the proof does not need, unless the story has its fact or cannot place it.
   private mutating func add(_ witness: Witness, _ rank: Rank, before later: ViolationStory.Step?) {
     let line = ViolationStory.Step(witness, .context)
-    let isTold = steps.flatMap(\.facts).contains { $0.server == line.server && $0.statement?.states(witness.statement) == true }
+    let isTold = steps.flatMap(\.facts).contains {
+      $0.server == line.server && $0.statement?.states(witness.statement) == true
+    }
     guard !isTold, !has(line.position), StepOrder.canOrder(steps.map(\.position) + [line.position]),
       later.map({ order.isNotAfter(line.line, $0.line) }) ?? true
     else { return }
@@ -119,7 +127,10 @@ struct StoryBuilder {
       switch clash {
       case .twoLeaders(let a, let b, let term): [a, b].map { keySteps.leadership(of: $0, in: term) }
       case .leaderLacksCommitted(let leader, let term, _, let index, let entryTerm, _):
-        [keySteps.commit(of: index, since: entryTerm.value ?? .zero), keySteps.leadership(of: leader, in: term)]
+        [
+          keySteps.commit(of: index, since: entryTerm.value ?? .zero),
+          keySteps.leadership(of: leader, in: term),
+        ]
       default: [clash.index.flatMap { keySteps.commit(of: $0) }]
       }
     return decisions.compactMap(\.self)
@@ -141,10 +152,23 @@ struct StoryBuilder {
       let election = keySteps.leaderships.last(where: { $0.server == end.server && isEarlier($0) })
     else { return }
     add(election.witness, .origin, before: end)
+    for entry in subject.disputedEntries { addRival(of: entry, committedBy: election) }
+  }
+
+  /// Adds the other entry at a wrongly committed index, if the server that made it goes on to lead.
+  private mutating func addRival(of entry: LogEntry, committedBy election: KeyStep) {
+    guard let next = keySteps.leaderships.first(where: { $0.term > election.term }),
+      let rival = keySteps.creations(at: entry.index).first(where: {
+        $0.server == next.server && $0.term > entry.term.value ?? election.term && $0.term <= next.term
+      })
+    else { return }
+    add(rival.creation(of: entry.index), .lesserDamage, before: nil)
+    add(next.witness, .lesserDamage, before: nil)
   }
 
   private mutating func addElectionByWrongVote() {
-    guard let vote = keySteps.all.last(where: { $0.position == end?.position }), case .voted(let candidate) = vote.kind,
+    guard let vote = keySteps.all.last(where: { $0.position == end?.position }),
+      case .voted(let candidate) = vote.kind,
       let election = keySteps.leadership(of: candidate, in: vote.term)
     else { return }
     add(election.witness, .clashingDecision, before: nil)
@@ -155,8 +179,10 @@ extension Statement {
   /// Whether this statement of a server says what a key step of it would add.
   fileprivate func states(_ other: Statement) -> Bool {
     switch (self, other) {
-    case (.leads(let term), _), (.becameLeader(let term), _): other == .leads(term) || other == .becameLeader(term)
-    case (.committed(let index, _), .committed(let lower, _)), (.commitIs(let index), .committed(let lower, _)):
+    case (.leads(let term), _), (.becameLeader(let term), _):
+      other == .leads(term) || other == .becameLeader(term)
+    case (.committed(let index, _), .committed(let lower, _)),
+      (.commitIs(let index), .committed(let lower, _)):
       index == lower
     case (.appended(let entry), .appended(let same)): entry.position == same.position
     default: false
@@ -169,9 +195,12 @@ extension Clash {
   fileprivate func shows(at statement: Statement?) -> Bool {
     switch (self, statement) {
     case (_, nil): false
-    case (.twoLeaders, .becameLeader?), (.twoLeaders, .leads?), (.twoVotes, .voted?), (.voteForStaleLog, .voted?),
-      (.leaderLacksCommitted, .becameLeader?), (.leaderLacksCommitted, .leads?), (.leaderLacksCommitted, .committed?),
-      (.committedEntryLost, .truncated?), (.leaderShortensLog, .truncated?), (.committedWithoutQuorum, .committed?),
+    case (.twoLeaders, .becameLeader?), (.twoLeaders, .leads?), (.twoVotes, .voted?),
+      (.voteForStaleLog, .voted?),
+      (.leaderLacksCommitted, .becameLeader?), (.leaderLacksCommitted, .leads?),
+      (.leaderLacksCommitted, .committed?),
+      (.committedEntryLost, .truncated?), (.leaderShortensLog, .truncated?),
+      (.committedWithoutQuorum, .committed?),
       (.differentEntriesCommitted, _), (.entriesDiffer, _), (.predecessorsDiffer, .entryFollows?),
       (.stateHashesDiffer, .stateHash?), (.acknowledgedWriteLost, _), (.notLinearizable, .clientAnswered?):
       true

@@ -2,7 +2,9 @@ package import TraceFormat
 
 /// What the finding of a story is about.
 extension ViolationStory.Subject {
-  package var refutation: Refutation? { if case .refutation(let refutation) = self { refutation } else { nil } }
+  package var refutation: Refutation? {
+    if case .refutation(let refutation) = self { refutation } else { nil }
+  }
   package var violation: Violation? { if case .violation(let violation) = self { violation } else { nil } }
 
   var group: GroupID {
@@ -63,7 +65,8 @@ extension Clash {
     case .commitsOldTerm(_, _, let index, let term), .leaderLacksCommitted(_, _, _, let index, let term, _):
       [LogEntry(index: index, term: term)]
     case .differentEntriesCommitted(_, let first, let second): [first, second]
-    case .entryTermFalls(_, let entry, let previous): [LogEntry(index: entry.index.previous, term: .known(previous))]
+    case .entryTermFalls(_, let entry, let previous):
+      [LogEntry(index: entry.index.previous, term: .known(previous))]
     case .acknowledgedBehindOther(_, _, let previous, let own):
       ([previous.term] + own.asList).map { LogEntry(index: previous.index, term: .known($0)) }
     case .committedEntryLost(_, _, let index), .committedBeyondVerified(_, let index, _, _),

@@ -73,7 +73,9 @@ public struct ViolationStory: Sendable {
 
   /// Nil if the report has no proof of a violation.
   init?(_ report: CheckReport, _ statistics: StatisticsReport?) {
-    guard let subject = report.leadingRefutation.map(Subject.refutation) ?? report.violations.first.map(Subject.violation)
+    guard
+      let subject = report.leadingRefutation.map(Subject.refutation)
+        ?? report.violations.first.map(Subject.violation)
     else { return nil }
     let search = CauseSearch(proof: subject.proof, in: subject.group, report, statistics)
     var seen = Set(subject.violation.asList.map(\.kind))

@@ -21,7 +21,9 @@ extension Render {
     }
     let fitsPage = !selection.isExhaustive && max == nil && !filter.isNarrowing
     return try format.graph(layout) { budget in
-      let graph = fitsPage ? StateGraph(selection, symbols: symbols) : StateGraph(selection, symbols: symbols, budget: budget)
+      let graph =
+        fitsPage
+        ? StateGraph(selection, symbols: symbols) : StateGraph(selection, symbols: symbols, budget: budget)
       // A longer path would be too high for a bitmap, so its states are wrapped into rows.
       let isPath = isGraph && (format == .dot || graph.nodes.count <= LayoutBudget.safeNodeCount)
       return isPath ? graph.path : graph.drawing

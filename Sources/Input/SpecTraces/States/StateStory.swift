@@ -55,8 +55,10 @@ struct StateStory {
     _ after: SpecServer, _ received: [Message], _ events: inout [TraceEvent]
   ) {
     guard after.currentTerm != view.currentTerm else { return }
-    let campaigns =
-      after.currentTerm.isKnown && after.hasCampaigned && !received.contains { $0.term == after.currentTerm }
+    // A leader without a vote in its new term has taken that term from another server.
+    let staysLeader = view.role == .known(.leader) && after.role == view.role && after.votedFor == .known(nil)
+    let isTermOfMessage = received.contains { $0.term == after.currentTerm }
+    let campaigns = after.currentTerm.isKnown && after.hasCampaigned && !isTermOfMessage && !staysLeader
     if campaigns, after.currentTerm.value ?? .zero > view.currentTerm.value ?? .zero {
       emit(.campaignStarted, &events, .before)
     }

@@ -39,7 +39,8 @@ package enum ExistingFile {
       ("<?xml", "<!-- Title: raft_trace"), ("<?xml", "<!-- Title: state_space"),
       ("<?xml", #"role="img" font-family="Helvetica, Arial, sans-serif" stroke-linejoin="round">"#),
       ("digraph raft_trace {", "graph ["), ("digraph state_space {", "graph ["),
-      ("```mermaid\nsequenceDiagram\n", "  participant "), ("sequenceDiagram\n", "  participant "), ("(?<host>", #"{"format":"raft-trace""#),
+      ("```", "`mermaid\nsequenceDiagram\n"), ("sequenceDiagram\n", "  participant "),
+      ("(?<host>", #"{"format":"raft-trace""#),
       (#"{"traceEvents":["#, #""ph":"M","name":"process_name""#), (##"{"#meta":"##, "written by raft-trace"),
       (#"{"counterexample":"#, #""action_taken":"Init""#), (#"{"schema":"raft-trace/"#, "{"),
     ].map { (start: String, mark: StaticString) in (Array(start.utf8), mark) }
@@ -52,7 +53,7 @@ package enum ExistingFile {
       return false
     }
     // A Markdown file may go on with the user's own text.
-    if head.starts(with: "```".utf8), head.split(separator: Array("\n```\n".utf8)).count > 1 { return false }
+    if head.starts(with: "```".utf8), head.split(separator: Array("```\n".utf8)).count > 1 { return false }
     return documents.contains { head.starts(with: $0.start) && contains($0.mark, head[...]) }
   }
 

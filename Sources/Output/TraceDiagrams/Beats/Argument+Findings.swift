@@ -80,7 +80,7 @@ extension Argument {
   mutating func take(_ traced: TracedCause, _ sentences: Sentences) {
     switch traced.fault {
     // This step is certainly wrong, and its explanation is a guess.
-    case .commitsOutOfOrder: break
+    case .commitsOutOfOrder, .appendsAfterSteppingDown: break
     default: reason = sentences.words(for: traced).fault
     }
     code = traced.step.position.caller.map { VisibleText.escaped(sentences.symbols[$0]) }

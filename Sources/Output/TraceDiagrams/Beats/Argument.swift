@@ -48,7 +48,8 @@ struct Argument: Sendable {
   var isAboutLogs: Bool { [.logs, .commands, .applied].contains(subject) }
 
   var isAboutCommits: Bool {
-    let isLeadersCommit = leader != nil && subject == .logs && property != PropertyKind.leaderCompleteness.name
+    let isLeadersCommit =
+      leader != nil && subject == .logs && property != PropertyKind.leaderCompleteness.name
     return isLeadersCommit || sides.contains { if case .commit? = $0.value { true } else { false } }
   }
 

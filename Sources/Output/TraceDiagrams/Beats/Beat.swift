@@ -77,7 +77,9 @@ struct Beats: Sendable {
 
   /// The red caption of the wrong step.
   var verdict: String? {
-    argument.reason.map { "\(blame.label) \($0.withoutFullStop)" + (argument.trigger.map { ". \($0)" } ?? "") }
+    argument.reason.map {
+      "\(blame.label) \($0.withoutFullStop)" + (argument.trigger.map { ". \($0)" } ?? "")
+    }
   }
 
   /// Gives the values that the check has established to the beat at a place.

@@ -31,7 +31,9 @@ struct BeatCaptions {
   /// What a correct run does between two steps; nil if it does nothing that is counted.
   ///
   /// - Parameter next: the later step, which tells of itself.
-  static func skipped(from old: KeyStep.Progress, to new: KeyStep.Progress, before next: Statement?) -> String? {
+  static func skipped(from old: KeyStep.Progress, to new: KeyStep.Progress, before next: Statement?)
+    -> String?
+  {
     let elections = new.elections - old.elections - (next?.ledTerm == nil ? 0 : 1)
     let hasCommits = new.commitIndex > old.commitIndex && next?.commitIndex == nil
     let entries = hasCommits ? Int(clamping: new.commitIndex.rawValue - old.commitIndex.rawValue) : 0
@@ -77,8 +79,10 @@ struct BeatCaptions {
     case .inTerm(let term): before.term ?? term > term ? "goes back to term \(term)" : nil
     case .becameCandidate(let term): "campaigns in term \(term)"
     case .becameLeader(let term): "is elected in term \(term)"
-    case .leads(let term): before.role == .role(.follower) ? "acts as leader of term \(term)" : "leads term \(term)"
-    case .roleIs(.follower, let term): (before.leads ? "steps down" : "is follower") + sentences.phrase(term, after: "in")
+    case .leads(let term):
+      before.role == .role(.follower) ? "acts as leader of term \(term)" : "leads term \(term)"
+    case .roleIs(.follower, let term):
+      (before.leads ? "steps down" : "is follower") + sentences.phrase(term, after: "in")
     case .entryFollows(let entry, let previous):
       "has entry \(entry.index)\(sentences.phrase(entry.term, after: "of")) after one of term \(previous)"
     case .configurationIs(let members):
@@ -97,10 +101,14 @@ struct BeatCaptions {
     case .hearsAcknowledgement(let other, let index): "learns that \(name(other)) has entry \(index)"
     case .verified(let index): "gets a request that reaches entry \(index)"
     case .truncated(let index): "removes its entries from \(index) on"
+    case .committed(let index, .known(let term)) where index == before.commit:
+      "has entry \(index) of term \(term) as committed"
     case .committed(let index, _), .commitIs(let index):
       index < before.commit ?? .zero
         ? "lowers its commit index to \(index)"
-        : index == .zero ? "has commit index 0" : "commits \(index.previous > before.commit ?? .zero ? "up to " : "")entry \(index)"
+        : index == .zero
+          ? "has commit index 0"
+          : "commits \(index.previous > before.commit ?? .zero ? "up to " : "")entry \(index)"
     case .applied(let entry):
       entry.payload.value.flatMap { argument.comparesCommands ? sentences.text(of: $0) : nil }.map {
         "applies \(ClippedText.end($0, limit: 14)) as entry \(entry.index)"

@@ -64,7 +64,8 @@ struct BehaviorBeats {
       if beats.all[i].place == place { beats.all[i].part = .wrongStep }
       if beats.all[i].place == damage?.place {
         (beats.all[i].part, beats.all[i].detail) = (.damage, damage.map { "\($0.violation.kind.name) fails" })
-        beats.all[i].harm = damage?.violation.wordedClash.flatMap(BeatCaptions(argument: beats.argument, sentences: sentences).harm)
+        beats.all[i].harm = damage?.violation.wordedClash.flatMap(
+          BeatCaptions(argument: beats.argument, sentences: sentences).harm)
       }
     }
     beats.damage = damage.map { place, violation in

@@ -33,7 +33,8 @@ struct EventBeats {
     let end = drafts.lastIndex { $0.lines.contains { $0.position == finding.story.end } } ?? last
     let wrong = drafts.lastIndex(where: \.isCause) ?? end
     markParts(wrong: wrong, finding.story.blame)
-    beats.argument.addRivalEntries(in: ordered.values(at: drafts[end].beat.place), of: drafts[end].beat.server)
+    beats.argument.addRivalEntries(
+      in: ordered.values(at: drafts[end].beat.place), of: drafts[end].beat.server)
     finish()
     if argument.distrustsMessage { distrust(from: drafts[wrong].beat.place) }
     beats.establish(at: drafts[end].beat.place)
@@ -51,8 +52,11 @@ struct EventBeats {
       let isTold = drafts.contains { ordered.exchange(of: $0.beat.place).contains(place) }
       guard !isTold || selected.mark != nil else { continue }
       let term = selected.becomes(.leader) ? selected.after.term.value : nil
-      let election = term.map { captions.caption(.becameLeader($0), of: selected.event, before: ServerValues()) }
-      var beat = beat(at: place, election ?? "\(labels.name(selected.event.server)) \(labels.label(selected))")
+      let election = term.map {
+        captions.caption(.becameLeader($0), of: selected.event, before: ServerValues())
+      }
+      var beat = beat(
+        at: place, election ?? "\(labels.name(selected.event.server)) \(labels.label(selected))")
       beat.rank = drafts.count
       drafts.append(Draft(beat: beat))
     }
@@ -70,15 +74,18 @@ struct EventBeats {
 
   private func beat(at place: Int, _ caption: String) -> Beat {
     let selected = ordered.events[place]
-    var beat = Beat(place: place, position: selected.event.position, server: selected.event.server, caption: caption)
+    var beat = Beat(
+      place: place, position: selected.event.position, server: selected.event.server, caption: caption)
     guard !selected.becomes(.leader) || selected.mark?.part == .cause else { return beat }
     if case .voteDecided(let vote) = selected.event.kind {
-      beat.arrow = Beat.Arrow(from: beat.server, to: vote.candidate, label: vote.isGranted ? "vote" : "refusal")
+      beat.arrow = Beat.Arrow(
+        from: beat.server, to: vote.candidate, label: vote.isGranted ? "vote" : "refusal")
     }
     if let message = selected.event.kind.message {
       beat.arrow = Beat.Arrow(message)
       // Among logs, a follower's acceptance is drawn as the request whose entries it takes.
-      let request = ordered.exchange(of: place).compactMap { ordered.events[$0].event.arrivingMessage }.first {
+      let request = ordered.exchange(of: place).compactMap { ordered.events[$0].event.arrivingMessage }.first
+      {
         $0.body.comesFromLeader
       }
       if beats.argument.isAboutLogs, message.body.isResponse, message.source == beat.server, let request {
@@ -139,8 +146,10 @@ struct EventBeats {
       captions.recovery(state) == captions.recovery(other)
     {
       var restarts = joined(as: second)
-      restarts.beat.companions = first.beat.companions + [(first.beat.place, first.beat.position, first.beat.server)]
-      restarts.beat.caption = "\(sentences.names(restarts.lines.map(\.server).uniqued)) restart\(captions.recovery(state))"
+      restarts.beat.companions =
+        first.beat.companions + [(first.beat.place, first.beat.position, first.beat.server)]
+      restarts.beat.caption =
+        "\(sentences.names(restarts.lines.map(\.server).uniqued)) restart\(captions.recovery(state))"
       return restarts
     }
     if a.event.position == b.event.position {
@@ -148,7 +157,9 @@ struct EventBeats {
       return joined(as: first.isCause || !second.isCause && isDetail ? first : second)
     }
     let isOneExchange = ordered.exchange(of: first.beat.place).contains(second.beat.place)
-    if case .followsLeader? = second.beat.statement, isOneExchange, !second.isCause { return joined(as: first) }
+    if case .followsLeader? = second.beat.statement, isOneExchange, !second.isCause {
+      return joined(as: first)
+    }
     guard !first.isCause else { return nil }
     let isOnlyMessage = first.beat.statement?.isAboutMessage == true
     let isRestart = b.event.kind == .start
@@ -158,12 +169,14 @@ struct EventBeats {
       return step
     }
     if case .messageReceived(let reply) = b.event.kind, !second.isCause, reply.term == b.before.term.exact,
-      a.event.departingMessage?.source == reply.source, isOneExchange, second.beat.statement?.isAboutMessage == true
+      a.event.departingMessage?.source == reply.source, isOneExchange,
+      second.beat.statement?.isAboutMessage == true
     {
       return joined(as: first)
     }
     let isWon = b.becomes(.leader) && !second.isCause && first.lines.allSatisfy { $0.step.harm == nil }
-    return isWon && a.election != nil && a.election == b.election && a.event.kind.message?.body.isPositive != false
+    return isWon && a.election != nil && a.election == b.election
+      && a.event.kind.message?.body.isPositive != false
       ? joined(as: second) : nil
   }
 
@@ -185,9 +198,12 @@ struct EventBeats {
     var told = KeyStep.Progress()
     for i in drafts.indices {
       guard let progress = drafts[i].lines.last?.step.progress else { return }
-      let continuesRepair = i > 0 && drafts[i - 1].beat.server == drafts[i].beat.server && drafts[i].beat.statement?.isAboutMessage == true
+      let continuesRepair =
+        i > 0 && drafts[i - 1].beat.server == drafts[i].beat.server
+        && drafts[i].beat.statement?.isAboutMessage == true
       if continuesRepair { continue }
-      drafts[i].beat.skipped = BeatCaptions.skipped(from: told, to: progress, before: drafts[i].beat.statement)
+      drafts[i].beat.skipped = BeatCaptions.skipped(
+        from: told, to: progress, before: drafts[i].beat.statement)
       told = progress
     }
     beats.ending = BeatCaptions.skipped(from: told, to: end, before: nil)
@@ -201,7 +217,8 @@ struct EventBeats {
         ordered.events[$0].event.server == beat.server && ordered.message(at: $0) == nil
       }
       let first = (effects + beat.companions.map(\.place)).reduce(beat.place, min)
-      if first > 0 { beat.valuesBefore = ordered.values(at: first - 1) }
+      let previous = drafts.map(\.beat.place).filter { $0 < beat.place }.max() ?? 0
+      if first > 0 { beat.valuesBefore = ordered.values(at: max(first - 1, previous)) }
       return beat
     }
     beats = beats.limited(to: Beat.rowMaximum)
@@ -213,7 +230,9 @@ struct EventBeats {
     // Each of several restarts shows what its server recovered.
     for companion in beat.companions { values[companion.server] = ordered.changes[companion.place].after }
     for line in draft.lines {
-      if case .started? = line.statement { values[line.server, default: ServerValues()].hasJustStarted = true }
+      if case .started? = line.statement {
+        values[line.server, default: ServerValues()].hasJustStarted = true
+      }
     }
     for line in draft.lines where line.server == beat.server && line.position == beat.position {
       // The message of a vote or a leadership may carry a term other than the one that the check has established.

@@ -3,16 +3,10 @@ import TraceFormat
 
 /// Rebuilds the logs of servers that show no appends, from the requests that they send and accept (Raft §5.3).
 struct LogRebuilder {
-  private struct Request {
-    let message: Message
-    /// The sender's log when the request arrived.
-    let senderLog: ShownLog
-  }
+  /// Each has the sender's log when it arrived.
+  private typealias Request = PendingRequests<ShownLog>.Request
 
-  /// A server's older unanswered requests are forgotten.
-  private static let pendingMaximum = 32
-
-  private var pending: [ServerID: [Request]] = [:]
+  private var pending: [ServerID: PendingRequests<ShownLog>] = [:]
   private var ledTerms: [ServerID: Term] = [:]
   /// The servers whose own lines show their appends.
   private var appending: Set<ServerID> = []
@@ -31,8 +25,13 @@ struct LogRebuilder {
     switch event.kind {
     case .start: pending[server] = nil
     case .messageReceived(let message) where message.body.comesFromLeader:
-      let request = Request(message: message, senderLog: logOf(message.source) ?? ShownLog())
-      pending[server] = pending[server, default: []].suffix(Self.pendingMaximum) + [request]
+      pending[server, default: PendingRequests()].add(
+        message, rpc: event.rpc, logOf(message.source) ?? ShownLog())
+    case .messageSent(let reply) where reply.body.isResponse:
+      guard let request = pending[server]?.answer(with: reply, rpc: event.rpc), reply.body.isPositive == true,
+        Observed(reply.body.reachedIndex).agrees(with: request.message.lastEntry.map(\.index))
+      else { break }
+      store(request, in: &log)
     case .messageSent(let message): take(message, of: server, into: &log)
     default: break
     }
@@ -49,33 +48,14 @@ struct LogRebuilder {
       store(request, from: ShownLog(), in: &log)
     case .requestVoteRequest(let request):
       if let end = request.lastLog.value { explain(end, of: server, in: &log) }
-    case .appendEntriesResponse(let response):
-      answer(message, response.success, response.matchIndex, into: &log)
-    case .installSnapshotResponse(let response):
-      answer(message, response.success, response.matchIndex, into: &log)
     default: break
     }
-  }
-
-  private mutating func answer(
-    _ reply: Message, _ success: Observed<Bool>, _ match: Observed<LogIndex>, into log: inout ShownLog
-  ) {
-    let requests = pending[reply.source] ?? []
-    let answered = requests.indices.filter { i in
-      let message = requests[i].message
-      return .known(message.source) == reply.destination && message.body.replyType == reply.body.type
-        && (success != .known(true)
-          || message.term.agrees(with: reply.term) && match.agrees(with: message.lastEntry.map(\.index)))
-    }
-    guard let place = answered.last else { return }
-    pending[reply.source]?.remove(at: place)
-    if success == .known(true) { store(requests[place], in: &log) }
   }
 
   /// Accounts for a shown end of a log, if a request that is not answered yet or the server's own leadership has led to it.
   private mutating func explain(_ end: LogPosition, of server: ServerID, in log: inout ShownLog) {
     guard log[end.index].term != .known(end.term) else { return }
-    if let request = pending[server]?.last(where: { $0.message.lastEntry == .known(end) }) {
+    if let request = pending[server]?.all.last(where: { $0.message.lastEntry == .known(end) }) {
       store(request, in: &log)
     } else if ledTerms[server] == end.term {
       log.hold(LogEntry(index: end.index, term: .known(end.term)))
@@ -84,7 +64,7 @@ struct LogRebuilder {
 
   private mutating func store(_ request: Request, in log: inout ShownLog) {
     switch request.message.body {
-    case .appendEntriesRequest(let body): store(body, from: request.senderLog, in: &log)
+    case .appendEntriesRequest(let body): store(body, from: request.value, in: &log)
     case .installSnapshotRequest(let body):
       log.hold(LogEntry(index: body.snapshot.lastIncludedIndex, term: body.snapshot.lastIncludedTerm))
     default: break

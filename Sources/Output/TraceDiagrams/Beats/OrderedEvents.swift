@@ -44,7 +44,8 @@ struct OrderedEvents {
     }
     let peers = events.compactMap(\.event.kind.message).flatMap { [$0.source] + $0.destination.value.asList }
     let voters = changes.compactMap(\.after.members).uniqued.flatMap { sentences.symbols[$0].voters }
-    let servers = (events.map(\.event.server) + peers + voters.map(sentences.symbols.canonical)).uniqued.filter { !sentences.symbols.areClients($0) }
+    let servers = (events.map(\.event.server) + peers + voters.map(sentences.symbols.canonical)).uniqued
+      .filter { !sentences.symbols.areClients($0) }
     let notes = sentences.symbols.run.testNotes
     partitions = Dictionary(
       uniqueKeysWithValues: servers.map { ($0, notes.partitions(of: $0, among: servers)) })

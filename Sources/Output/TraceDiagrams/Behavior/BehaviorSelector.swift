@@ -7,8 +7,11 @@ struct BehaviorSelector {
   private let ranked: [Int]
   @Indirect private var behavior: DrawnBehavior
   @Indirect private var marks: StoryMarks
-  /// The messages of each step, with the place of the step at their other end.
-  private let messages: [[(event: TraceEvent, partner: Int?)]]
+  /// The messages of each step.
+  private let messages: [[End]]
+
+  /// A sending or an arrival, with the place of the step at the message's other end.
+  private typealias End = (event: TraceEvent, partner: Int?)
 
   init(
     _ behavior: DrawnBehavior, marks: StoryMarks, for picture: PictureKind, filter: EventFilter,
@@ -17,7 +20,7 @@ struct BehaviorSelector {
     let steps = behavior.steps
     let ends = steps.indices.flatMap { place in steps[place].messages.map { (event: $0, place: place) } }
     let pairing = MessagePairing(ends.map(\.event))
-    var messages = [[(event: TraceEvent, partner: Int?)]](repeating: [], count: steps.count)
+    var messages = [[End]](repeating: [], count: steps.count)
     for (i, end) in ends.enumerated() {
       messages[end.place].append(
         (end.event, (pairing.departures[i] ?? pairing.arrivals[i]).map { ends[$0].place }))
@@ -71,11 +74,13 @@ struct BehaviorSelector {
     var selection = selection(of: behavior.beats.all.map(\.place), context: context)
     selection.beats = behavior.beats
     guard messages.contains(where: { !$0.isEmpty }) else { return selection }
-    let rows = rows(of: Set(behavior.steps.indices))
+    let rows = rows(of: Set(behavior.steps.indices), messages: messagesAtFirstEffect)
     let ordered = OrderedEvents(rows.drawn + rows.background, appliedAt: [], sentences)
     var beats = behavior.beats
     beats.all = beats.all.compactMap { beat in
-      guard let place = ordered.events.firstIndex(where: { $0.step?.number == beat.number }) else { return nil }
+      guard let place = ordered.events.firstIndex(where: { $0.step?.number == beat.number }) else {
+        return nil
+      }
       var placed = beat
       placed.place = place
       return placed
@@ -84,9 +89,32 @@ struct BehaviorSelector {
     selection.events = script.events
     selection.takeWords(of: script)
     let drawn = Set(selection.events.map(\.ordinal))
-    selection.background = ordered.events.filter { !drawn.contains($0.ordinal) && $0.event.kind.message == nil }
+    selection.background = ordered.events.filter {
+      !drawn.contains($0.ordinal) && $0.event.kind.message == nil
+    }
     selection.omission.shown = Set(selection.events.map(\.event.position)).count
     return selection
+  }
+
+  /// A step such as `UpdateTerm` reads a message and leaves it in the network, so its arrival is moved to that step.
+  private var messagesAtFirstEffect: [[End]] {
+    var messages = messages
+    for (place, step) in behavior.steps.enumerated().dropFirst() where messages[place].isEmpty {
+      let server = step.event.server
+      guard let now = step.state[server]?.observation, now.role != .known(.candidate),
+        now.currentTerm != behavior.steps[place - 1].state[server]?.observation.currentTerm
+      else { continue }
+      let isRead = { (end: End) in
+        end.event.server == server && end.event.kind.name == .messageReceived
+          && end.event.kind.message?.term == now.currentTerm && end.partner ?? place < place
+      }
+      guard let later = messages[place...].firstIndex(where: { $0.contains(where: isRead) }),
+        let offset = messages[later].firstIndex(where: isRead)
+      else { continue }
+      messages[place] = [messages[later].remove(at: offset)]
+      messages[place][0].event.position = step.state.position
+    }
+    return messages
   }
 
   /// The most important steps.
@@ -99,7 +127,7 @@ struct BehaviorSelector {
       shown: chosen.count, total: ranked.count + behavior.source.droppedStates, leftOut: [],
       filtered: behavior.steps.count - ranked.count, ofOtherGroups: 0)
     omission.unit = "state"
-    let rows = rows(of: Set(chosen))
+    let rows = rows(of: Set(chosen), messages: messages)
     var selection = EventSelection(events: rows.drawn, omission: omission, context: context)
     (selection.marks, selection.background, selection.isComplete) = (marks, rows.background, true)
     (selection.behavior, selection.places) = (behavior, chosen)
@@ -107,7 +135,9 @@ struct BehaviorSelector {
   }
 
   /// One note for each chosen step, between its arrivals and its departures, and the other changes of role.
-  private func rows(of chosen: Set<Int>) -> (drawn: [SelectedEvent], background: [SelectedEvent]) {
+  private func rows(of chosen: Set<Int>, messages: [[End]]) -> (
+    drawn: [SelectedEvent], background: [SelectedEvent]
+  ) {
     var (drawn, background): ([SelectedEvent], [SelectedEvent]) = ([], [])
     var latest: [ServerID: SelectedEvent] = [:]
     func row(_ event: TraceEvent, reaching step: DrawnStep? = nil) -> SelectedEvent {

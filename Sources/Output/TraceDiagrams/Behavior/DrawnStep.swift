@@ -23,7 +23,8 @@ package struct DrawnStep: Sendable {
     _ symbols: TraceSymbols
   ) {
     let main = state.events.filter { $0.server == actor ?? $0.server }.max { $0.kind.weight < $1.kind.weight }
-    let names = (state.action?.arguments ?? []) + state.differences.compactMap(\.owner)
+    let names =
+      (state.action?.arguments ?? []) + state.differences.compactMap(\.owner)
       + (state.action?.name.split(separator: " ").dropFirst().map(String.init) ?? [])
     let named = names.lazy.compactMap { name in state.servers.first { symbols[$0.id] == name } }.first
     let server = actor ?? main?.server ?? named?.id ?? lane

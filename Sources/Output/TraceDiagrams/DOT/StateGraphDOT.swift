@@ -59,7 +59,9 @@ struct StateGraphDOT {
   var text: String {
     var statements: [String] = []
     for row in rows {
-      statements += row.map { "s\($0)\(attributes(ofNode: $0, label: cards[$0].markup(height: height(of: row))).list);" }
+      statements += row.map {
+        "s\($0)\(attributes(ofNode: $0, label: cards[$0].markup(height: height(of: row))).list);"
+      }
       statements.append("{ rank=same; \(row.map { "s\($0);" }.joined(separator: " ")) }")
     }
     statements += graph.edges.flatMap(self.statements)
@@ -69,7 +71,8 @@ struct StateGraphDOT {
   }
 
   var pathText: String {
-    var statements = cards.first?.stepMarkup != nil || cards.isEmpty ? ["start [shape=point, width=0.1];"] : []
+    var statements =
+      cards.first?.stepMarkup != nil || cards.isEmpty ? ["start [shape=point, width=0.1];"] : []
     for (i, card) in cards.enumerated() {
       statements.append("s\(i)\(attributes(ofNode: i, label: card.stateMarkup).list);")
       guard i > 0 || card.stepMarkup != nil else { continue }

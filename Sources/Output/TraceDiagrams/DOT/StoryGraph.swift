@@ -16,7 +16,9 @@ package struct StoryGraph {
 
   /// Nil unless the selection is that of a story.
   package init?(_ selection: EventSelection, symbols: TraceSymbols) {
-    guard let beats = selection.beats, !beats.all.isEmpty, let heading = selection.marks?.heading else { return nil }
+    guard let beats = selection.beats, !beats.all.isEmpty, let heading = selection.marks?.heading else {
+      return nil
+    }
     self.beats = beats
     self.heading = heading
     sentences = Sentences(forDiagrams: symbols)
@@ -36,7 +38,8 @@ package struct StoryGraph {
     let statements = settings + title.asList + path
     let steps = Numerals.count(beats.all.count, "step")
     return GraphDrawing(
-      dot: "digraph raft_trace {\n" + statements.map { "  \($0);\n" }.joined() + "}\n", nodeCount: beats.all.count,
+      dot: "digraph raft_trace {\n" + statements.map { "  \($0);\n" }.joined() + "}\n",
+      nodeCount: beats.all.count,
       summary: "showing \(steps) of \(Numerals.count(omission.total, omission.unit))")
   }
 
@@ -44,14 +47,18 @@ package struct StoryGraph {
     guard !heading.isBare else { return nil }
     let small = TextStyle(size: 10, colour: Palette.darkGrey)
     let notes = (table.legend + [extent] + remarks).joined(separator: " ")
-    let texts = [(heading.title, TextStyle(size: 15, isBold: true)), (heading.sentence ?? "", TextStyle()), (notes, small)]
+    let texts = [
+      (heading.title, TextStyle(size: 15, isBold: true)), (heading.sentence ?? "", TextStyle()),
+      (notes, small),
+    ]
     let rows = texts.flatMap { text, style in
       style.lines(of: text, width: Self.headingWidth, maximum: 8).map {
         let markup = LabelStyle(size: Int(style.size), isBold: style.isBold, colour: style.colour).markup($0)
         return "\n    <TR><TD ALIGN=\"LEFT\">\(markup)</TD></TR>"
       }
     }
-    return "label=<<TABLE BORDER=\"0\" CELLPADDING=\"0\">\(rows.joined())<TR><TD HEIGHT=\"8\"></TD></TR></TABLE>>"
+    return
+      "label=<<TABLE BORDER=\"0\" CELLPADDING=\"0\">\(rows.joined())<TR><TD HEIGHT=\"8\"></TD></TR></TABLE>>"
   }
 
   /// The file of all steps; nil if they have several, or are a model's.
@@ -62,7 +69,8 @@ package struct StoryGraph {
 
   private var extent: String {
     guard let file else { return "Other steps are left out." }
-    return "Each server has the values that it showed last in \(LinePlaces(sentences.symbols).name(file)). Other steps are left out."
+    return
+      "Each server has the values that it showed last in \(LinePlaces(sentences.symbols).name(file)). Other steps are left out."
   }
 
   /// The nodes, each followed by the edge that leads to it.
@@ -108,7 +116,9 @@ package struct StoryGraph {
   /// A message that changes no drawn value shares the edge of the next step, unless that is the wrong one.
   private func hasNode(_ column: Int) -> Bool {
     let beat = beats.all[column]
-    guard beat.part == .origin, column + 1 < beats.all.count, beats.all[column + 1].part != .wrongStep else { return true }
+    guard beat.part == .origin, column + 1 < beats.all.count, beats.all[column + 1].part != .wrongStep else {
+      return true
+    }
     switch beat.statement {
     case .received?, .candidateLog?, .askedToAppend?, .countedVote?, .hearsAcknowledgement?: return false
     default: return true
@@ -124,7 +134,8 @@ package struct StoryGraph {
   private func captions(of beat: Beat, after shown: [ServerID: ServerValues]) -> [String] {
     let lines = LinePlaces(sentences.symbols)
     let locations = beat.positions.map {
-      file == nil ? lines.location($0, isNamed: true) : "line " + lines.location($0, isNamed: false).dropFirst()
+      file == nil
+        ? lines.location($0, isNamed: true) : "line " + lines.location($0, isNamed: false).dropFirst()
     }
     let restarted = beats.servers.filter { server in
       guard shown[server]?.role == .down, let now = beat.values[server] else { return false }
@@ -149,7 +160,11 @@ package struct StoryGraph {
 
   private static func edge(labelled texts: [String]) -> DOTAttributes {
     var edge = DOTAttributes()
-    edge.set("label", lines: texts.flatMap { TextStyle().lines(of: $0, width: captionWidth, maximum: 8) }.map { "\u{A0}" + $0 })
+    edge.set(
+      "label",
+      lines: texts.flatMap { TextStyle().lines(of: $0, width: captionWidth, maximum: 8) }.map {
+        "\u{A0}" + $0
+      })
     return edge
   }
 

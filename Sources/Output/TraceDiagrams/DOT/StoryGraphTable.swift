@@ -22,7 +22,9 @@ struct StoryGraphTable {
     }
     let values = beats.all.flatMap(\.values.values)
     if !indices.isEmpty, values.contains(where: { $0.log.lastKnownIndex > last }) { indices.append(nil) }
-    let members = values.compactMap(\.members).uniqued.map { sentences.symbols[$0] }.filter { !$0.voters.isEmpty }
+    let members = values.compactMap(\.members).uniqued.map { sentences.symbols[$0] }.filter {
+      !$0.voters.isEmpty
+    }
     showsMembers = members.count > 1 || members.contains { $0.voters.count < beats.servers.count }
     servers = beats.servers
   }
@@ -30,53 +32,70 @@ struct StoryGraphTable {
   /// The indices that the steps are about, the ends of their servers' logs, and as many neighbours as fit.
   private static func columns(for beats: Beats) -> [LogIndex] {
     let told = beats.argument.indices + beats.all.compactMap { $0.statement?.logIndex }
-    let top = (beats.all.flatMap(\.values.values).map(\.log.lastKnownIndex) + beats.argument.indices).max() ?? .zero
+    let top =
+      (beats.all.flatMap(\.values.values).map(\.log.lastKnownIndex) + beats.argument.indices).max() ?? .zero
     guard top > .zero, !told.isEmpty || beats.areStates || beats.argument.isAboutLogs else { return [] }
     if top.rawValue <= columnMaximum { return (1...top.rawValue).map { LogIndex($0) } }
     let ends = beats.all.reversed().compactMap { $0.values[$0.server]?.log.lastKnownIndex }
-    let wanted = told + ends + (told + ends).filter { $0 > .zero && $0 < top }.flatMap { [$0.previous, $0.next] }
+    let wanted =
+      told + ends + (told + ends).filter { $0 > .zero && $0 < top }.flatMap { [$0.previous, $0.next] }
     return wanted.filter { $0 > .zero && $0 <= top }.uniqued.prefix(columnMaximum - 3).sorted()
   }
 
   var legend: [String] {
     let content = beats.argument.subject == .commands ? "command" : "term"
-    return indices.isEmpty ? [] : ["A log entry shows its \(content), and is underlined where it is known to be committed."]
+    return indices.isEmpty
+      ? [] : ["A log entry shows its \(content), and is underlined where it is known to be committed."]
   }
 
   func markup(after column: Int) -> String {
     let beat = beats.all[column]
     let variables = beats.variables.compactMap { path, cells in
-      cells[column].map { Self.cell(path) + Self.cell($0.text, isBold: $0.isNew, attributes: " COLSPAN=\"\(indices.count + 1)\"") }
+      cells[column].map {
+        Self.cell(path)
+          + Self.cell($0.text, isBold: $0.isNew, attributes: " COLSPAN=\"\(indices.count + 1)\"")
+      }
     }
-    return markup(beat.values, number: beat.number, actors: beat.companions.map(\.server) + [beat.server], variables)
+    return markup(
+      beat.values, number: beat.number, actors: beat.companions.map(\.server) + [beat.server], variables)
   }
 
-  func markup(before column: Int) -> String { markup(beats.all[column].valuesBefore, number: nil, actors: [], []) }
+  func markup(before column: Int) -> String {
+    markup(beats.all[column].valuesBefore, number: nil, actors: [], [])
+  }
 
   func looksAlike(_ first: ServerValues, _ second: ServerValues) -> Bool { cells(first) == cells(second) }
 
-  private func markup(_ values: [ServerID: ServerValues], number: Int?, actors: [ServerID], _ variables: [String]) -> String {
+  private func markup(
+    _ values: [ServerID: ServerValues], number: Int?, actors: [ServerID], _ variables: [String]
+  ) -> String {
     let state = number.flatMap { beats.areStates ? "State \($0)" : nil }
     var rows: [String] = []
     if state != nil || !indices.isEmpty || servers.isEmpty {
       let numbers = indices.map { Self.note($0.map { "\($0)" } ?? "", "CENTER") }
-      rows.append(Self.note(state ?? "", "LEFT") + Self.note(indices.isEmpty ? "" : "index", "RIGHT") + numbers.joined())
+      rows.append(
+        Self.note(state ?? "", "LEFT") + Self.note(indices.isEmpty ? "" : "index", "RIGHT") + numbers.joined()
+      )
     }
     for server in servers {
-      let name = Self.cell(ClippedText.middle(sentences.name(server), limit: 24), isBold: actors.contains(server))
+      let name = Self.cell(
+        ClippedText.middle(sentences.name(server), limit: 24), isBold: actors.contains(server))
       rows.append(name + cells(values[server] ?? ServerValues()))
     }
-    return "<TABLE BORDER=\"0\" CELLPADDING=\"2\">" + (rows + variables).map { "\n    <TR>\($0)</TR>" }.joined() + "</TABLE>"
+    return "<TABLE BORDER=\"0\" CELLPADDING=\"2\">"
+      + (rows + variables).map { "\n    <TR>\($0)</TR>" }.joined() + "</TABLE>"
   }
 
   private func cells(_ values: ServerValues) -> String {
-    let words = [values.role.word, (values.term ?? values.lastTerm).map { "term \($0)" }].compactMap(\.self).joined(separator: ", ")
+    let words = [values.role.word, (values.term ?? values.lastTerm).map { "term \($0)" }].compactMap(\.self)
+      .joined(separator: ", ")
     var role: Role?
     if case .role(let known) = values.role, known != .follower { role = known }
     let fill = role == nil ? Palette.idle : Palette.colour(of: role)
     let isIdle = words.isEmpty || values.role == .down
     let status = Self.cell(
-      words, colour: role == nil ? nil : Palette.ink(on: role), attributes: " WIDTH=\"112\"" + (isIdle ? "" : " BGCOLOR=\"\(fill)\""))
+      words, colour: role == nil ? nil : Palette.ink(on: role),
+      attributes: " WIDTH=\"112\"" + (isIdle ? "" : " BGCOLOR=\"\(fill)\""))
     let entries = indices.indices.map { entry(in: $0, values) }
     return status + entries.joined() + Self.cell(remarks(values).joined(separator: "; "))
   }
@@ -91,7 +110,8 @@ struct StoryGraphTable {
     let command = entry.payload.value.map { ClippedText.middle(sentences.phrase($0), limit: 8) }
     let text = beats.argument.subject == .commands ? command : entry.term.value.map { "\($0)" }
     let fill = entry.term.value.map { Palette.colour(of: $0) } ?? Palette.faintGrey
-    let underline = index <= values.commit ?? .zero ? " BORDER=\"2\" SIDES=\"B\" COLOR=\"\(Palette.text)\"" : ""
+    let underline =
+      index <= values.commit ?? .zero ? " BORDER=\"2\" SIDES=\"B\" COLOR=\"\(Palette.text)\"" : ""
     return "<TD WIDTH=\"24\" BGCOLOR=\"\(fill)\"\(underline)>\(DOTText.html(text ?? ""))</TD>"
   }
 
@@ -112,7 +132,9 @@ struct StoryGraphTable {
     return remarks.compactMap(\.self)
   }
 
-  private static func cell(_ text: String, isBold: Bool = false, colour: String? = nil, attributes: String = "") -> String {
+  private static func cell(
+    _ text: String, isBold: Bool = false, colour: String? = nil, attributes: String = ""
+  ) -> String {
     let style = LabelStyle(isBold: isBold, colour: colour ?? Palette.text)
     return "<TD ALIGN=\"LEFT\"\(attributes)>\(text.allSatisfy(\.isWhitespace) ? "" : style.markup(text))</TD>"
   }

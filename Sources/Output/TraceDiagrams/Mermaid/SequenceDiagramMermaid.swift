@@ -8,7 +8,9 @@ extension SequenceDiagram {
   public func mermaid() -> String { SequenceDiagramMermaid(diagram: self).text() }
 
   /// The same in a fenced block, which GitHub and GitLab draw.
-  package func markdown() -> String { MarkdownText.block(mermaid(), language: "mermaid").joined(separator: "\n") + "\n" }
+  package func markdown() -> String {
+    MarkdownText.block(mermaid(), language: "mermaid").joined(separator: "\n") + "\n"
+  }
 }
 
 /// Writes a sequence diagram in Mermaid's language.
@@ -83,7 +85,8 @@ private struct SequenceDiagramMermaid {
       if case .note = element, let date = diagram.clock.date(time), date != shownDate {
         moment = diagram.clock.stamp(time, after: &shownDate) + date.drop { $0 != " " }
       }
-      return (wait.map { over(MermaidText.escaped($0)) } ?? "") + staged(block(element, moment: moment), at: i)
+      return (wait.map { over(MermaidText.escaped($0)) } ?? "")
+        + staged(block(element, moment: moment), at: i)
     }
   }
 
@@ -131,7 +134,8 @@ private struct SequenceDiagramMermaid {
       marks(arrow.witness), arrow.isDelayed ? "(sent earlier)" : "", arrow.fate == .lost ? "(lost)" : "",
     ]
     let text = ([label] + marks).filter { !$0.isEmpty }.joined(separator: " ")
-    return "  \(ids[arrow.source])\(line)\(tip)\(ids[arrow.destination]): \(joined(Self.lines(ofLabel: text)))\n"
+    return
+      "  \(ids[arrow.source])\(line)\(tip)\(ids[arrow.destination]): \(joined(Self.lines(ofLabel: text)))\n"
   }
 
   /// Breaks a long label after a comma, because Mermaid would move the lanes apart for it.

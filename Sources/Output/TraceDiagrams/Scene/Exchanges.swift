@@ -47,14 +47,24 @@ struct Exchanges {
       requests[server, default: PendingRequests()].add(message, rpc: rpc, place)
     case .voteDecided(let vote):
       let request = vote.request(to: server)
-      let arrival = pending.last { $0.message.agrees(with: request) && events[$0.value].event.kind.message != nil }
+      let arrival = pending.last {
+        $0.message.agrees(with: request) && events[$0.value].event.kind.message != nil
+      }
       link(place, arrival?.value)
       if arrival == nil { requests[server, default: PendingRequests()].add(request, rpc: nil, place) }
     case .entriesAppended(let batch):
       let leads = events[place].after.role == .known(.leader)
       link(place, pending.last { $0.message.mayCarry(batch, isSure: leads) }?.value)
-    case .logTruncated: link(place, pending.last { $0.message.body.isReplication }?.value)
-    case .snapshotInstalled: link(place, pending.last { $0.message.body.type == .installSnapshotRequest }?.value)
+    case .logTruncated:
+      // The reply to a request of an earlier term may just have no line.
+      guard let request = pending.last(where: { $0.message.body.isReplication }) else { return }
+      if events[request.value].after.term.lowerBound == events[place].before.term.lowerBound
+        || request.message.term.value == events[place].before.term.lowerBound
+      {
+        link(place, request.value)
+      }
+    case .snapshotInstalled:
+      link(place, pending.last { $0.message.body.type == .installSnapshotRequest }?.value)
     case .messageSent(let message) where message.body.isResponse:
       link(place, requests[server]?.answer(with: message, rpc: rpc)?.value)
     case .clientCalled(let operation):

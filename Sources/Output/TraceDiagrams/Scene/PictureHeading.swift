@@ -53,7 +53,9 @@ struct PictureHeading: Sendable {
       fact.statement?.ledTerm.map { ServerTerm(server: fact.server, term: $0) }
     }
     let sorted = leaders.sorted { $0.term < $1.term }
-    var clauses = sorted.prefix(1).map { "\(sentences.name($0.server)) is elected in term \($0.term) and commits" }
+    var clauses = sorted.prefix(1).map {
+      "\(sentences.name($0.server)) is elected in term \($0.term) and commits"
+    }
     if sorted.count > 1, let last = sorted.last {
       let verb = last.server == sorted[sorted.count - 2].server ? "is elected again" : "takes over"
       clauses.append("\(sentences.name(last.server)) \(verb) in term \(last.term)")
@@ -61,9 +63,9 @@ struct PictureHeading: Sendable {
     let index = story.finalProgress?.commitIndex ?? .zero
     let commits = index > .zero ? "The run commits up to entry \(index)." : nil
     let outcome = verdict == .inconclusive ? nil : report.clause.asSentence
-    let warning = report.story?.warning == nil ? nil : report.finding
+    let warning = report.story?.warning != nil || report.cluster?.needsMore == true ? report.title : nil
     self.init(
-      title: clauses.joined(separator: "; "),
+      title: clauses.joined(separator: ", and later "),
       sentence: [commits, outcome, warning].compactMap(\.self).joined(separator: " "))
     if verdict == .inconclusive { remarks = ["Inconclusive: \(report.clause)."] }
   }

@@ -270,14 +270,16 @@ package struct StoryMarks: Sendable {
       let part = line.step.isContext ? .context : part
       add(
         StoryMark(
-          position: line.position, server: line.server, part: part, word: part.rawValue, sentences: [line.sentence],
+          position: line.position, server: line.server, part: part, word: part.rawValue,
+          sentences: [line.sentence],
           location: lines.location(line.position, isNamed: true), statements: line.statement.asList))
     }
   }
 
   /// Marks Raft at work in place of the warnings, if the run has such a story.
   mutating func markCorrectRun(of group: GroupID, _ result: CheckResult) {
-    guard finding == nil, case let report = Headline(result), let story = report.correctRun(of: group, result) else { return }
+    guard finding == nil, case let report = Headline(result), let story = report.correctRun(of: group, result)
+    else { return }
     let words = StatisticsSentences(forDiagrams: result.symbols)
     let correct = CitedFinding(ofCorrectRun: story, words)
     finding = correct

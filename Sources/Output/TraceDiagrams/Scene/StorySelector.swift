@@ -51,8 +51,11 @@ package struct StorySelector {
     symbols = result.symbols
     let reported = DrawnBehavior(result, group: filter.group)
     var marks = StoryMarks(result, behavior: reported, title: title)
-    let group = filter.group ?? marks.group ?? result.diagnosis.statistics?.groups.mostEventful(1).first?.group
-    if extent == .story, reported == nil { marks.markCorrectRun(of: group ?? TraceSymbols.defaultGroup, result) }
+    let group =
+      filter.group ?? marks.group ?? result.diagnosis.statistics?.groups.mostEventful(1).first?.group
+    if extent == .story, reported == nil {
+      marks.markCorrectRun(of: group ?? TraceSymbols.defaultGroup, result)
+    }
     self.marks = marks
     self.group = group
     context = WitnessContext(ReportedViolation.all(in: result.report))
@@ -106,7 +109,9 @@ package struct StorySelector {
 
   private func selection(of behavior: DrawnBehavior) -> EventSelection {
     let selector = BehaviorSelector(behavior, marks: marks, for: picture, filter: filter, symbols)
-    guard case .upTo(let maximum) = extent else { return selector.selectionOfBeats(context: context, Sentences(forDiagrams: symbols)) }
+    guard case .upTo(let maximum) = extent else {
+      return selector.selectionOfBeats(context: context, Sentences(forDiagrams: symbols))
+    }
     var selection = selector.selection(upTo: maximum, context: context)
     selection.isExhaustive = extent == .all
     return selection
@@ -127,22 +132,33 @@ package struct StorySelector {
       argued ?? EventBeats(of: ranking.landmarks(since: begin ?? .min), in: ranking.markedPool, sentences)
     var selection = selection(of: chosen, ranking, rowMaximum: SequenceScript.rowMaximum, since: begin)
     // A cluster's faults are rows too.
-    let faults = conditions.hasPeriods ? ConditionRows(selection).notes.values.joined().count : 0
-    if faults > 0 { selection = self.selection(of: chosen, ranking, rowMaximum: SequenceScript.rowMaximum - faults, since: begin) }
+    let faults = selection.conditions.hasPeriods ? ConditionRows(selection).notes.values.joined().count : 0
+    if faults > 0 {
+      selection = self.selection(
+        of: chosen, ranking, rowMaximum: SequenceScript.rowMaximum - faults, since: begin)
+    }
     let anchors = chosen.beats.all.flatMap { $0.companions.map(\.place) + [$0.place] }
-    if argued != nil { selection.markOnlyBeats(at: anchors.map { chosen.ordered.events[$0].ordinal }, LinePlaces(symbols)) }
+    if argued != nil {
+      selection.markOnlyBeats(at: anchors.map { chosen.ordered.events[$0].ordinal }, LinePlaces(symbols))
+    }
     return selection
   }
 
   private func selection(of chosen: EventBeats, _ ranking: EventRanking, rowMaximum: Int, since begin: Int64?)
     -> EventSelection
   {
-    let script = SequenceScript(chosen.beats, in: chosen.ordered, rowMaximum: rowMaximum, Sentences(forDiagrams: symbols))
+    let script = SequenceScript(
+      chosen.beats, in: chosen.ordered, rowMaximum: rowMaximum, Sentences(forDiagrams: symbols))
     var selection = selection(ranking, keeping: script.events)
     selection.takeWords(of: script)
     selection.beats = chosen.beats
+    // What a diagnosis guesses about silent servers would only distract from such a story.
+    if selection.isStoryOfLines { selection.conditions = ConditionPlacement() }
     if Set(chosen.beats.all.map { symbols.located($0.position).file }).count > 1 {
-      selection.beats?.sources = ["Each step has the latest values of each log, by their timestamps."]
+      let hasTimes = selection.events.contains { $0.event.time.isKnown }
+      selection.beats?.sources = [
+        "Each step has the latest values of each log\(hasTimes ? ", by their timestamps" : "")."
+      ]
     } else if pool.rebuilder.hasRebuilt, [.logs, .commands].contains(chosen.beats.argument.subject) {
       selection.beats?.sources = ["Logs are drawn as far as messages show them."]
     }

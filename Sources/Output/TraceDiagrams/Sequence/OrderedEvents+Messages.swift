@@ -15,7 +15,9 @@ extension OrderedEvents {
       reply.body.isResponse
     else { return places }
     let request = events[..<first].lastIndex { selected in
-      guard let sent = selected.event.departingMessage, sent.body.replyType == reply.body.type else { return false }
+      guard let sent = selected.event.departingMessage, sent.body.replyType == reply.body.type else {
+        return false
+      }
       let isOnRoute = .known(sent.source) == reply.destination && sent.destination == .known(reply.source)
       let acknowledged = reply.body.isPositive == true ? reply.body.reachedIndex : nil
       return isOnRoute && sent.term.agrees(with: reply.term)
@@ -28,6 +30,8 @@ extension OrderedEvents {
   func handledMessage(at place: Int) -> [Int] {
     if exchange(of: place).count > 1 || message(at: place) != nil { return conversation(at: place) }
     let event = events[place].event
+    // An exchange has these already if a request has caused them.
+    if event.kind.countedAs == .log { return [] }
     let own = events.indices.filter { events[$0].event.server == event.server }
     let ofLine = own.filter { events[$0].event.position == event.position && message(at: $0) != nil }
     if let first = ofLine.first(where: { $0 < place || message(at: $0)?.body.isResponse == true }) {
@@ -38,7 +42,10 @@ extension OrderedEvents {
       case .messageReceived(let message) = events[latest].event.kind
     else { return ofLine.first.map(conversation) ?? [] }
     // The step of a model has its own arrival, unless it continues a call.
-    let isOver = events[place].step != nil && (message.body.isResponse || exchange(of: latest).count > 2 && exchange(of: latest).last ?? 0 < place)
+    let isAnswered = exchange(of: latest).contains {
+      $0 > latest && $0 < place && self.message(at: $0) != nil
+    }
+    let isOver = events[place].step != nil && (message.body.isResponse || isAnswered)
     return isOver ? ofLine.first.map(conversation) ?? [] : conversation(at: latest)
   }
 
@@ -55,7 +62,8 @@ extension OrderedEvents {
   func acknowledgements(of index: LogIndex, committedAt end: Int, _ symbols: TraceSymbols) -> [Int] {
     let leader = events[end].event.server
     let replies = (0...end).filter { place in
-      guard let reply = message(at: place), reply.destination == .known(leader), reply.body.isPositive == true,
+      guard let reply = message(at: place), reply.destination == .known(leader),
+        reply.body.isPositive == true,
         !reply.body.isVoteAnswer
       else { return false }
       let request = exchange(of: place).lazy.compactMap(message).first { $0.body.isReplication }
@@ -73,7 +81,9 @@ extension OrderedEvents {
     var places: [Int] = []
     for place in arrived.isEmpty ? support : arrived {
       guard Quorum.votersWithoutMajority(in: members, by: supporters.contains) != nil else { break }
-      guard supporters.insert(message(at: place)?.source ?? events[place].event.server).inserted else { continue }
+      guard supporters.insert(message(at: place)?.source ?? events[place].event.server).inserted else {
+        continue
+      }
       places += conversation(at: place)
     }
     return places

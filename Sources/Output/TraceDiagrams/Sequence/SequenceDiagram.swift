@@ -26,7 +26,7 @@ public struct SequenceDiagram: Sendable {
     public var label: String
     public var fate: Fate
     public var isResponse: Bool
-    /// The sender started, stopped or changed its role between sending and this arrow.
+    /// The sender started, stopped or changed its role between sending and this arrow, or a later message overtook it.
     public var isDelayed: Bool
     public var witness: WitnessMark?
   }

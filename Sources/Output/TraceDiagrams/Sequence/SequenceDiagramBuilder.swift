@@ -45,6 +45,7 @@ struct SequenceDiagramBuilder {
   private var inFlight: [Channel: [Int]] = [:]
   /// The places of the requests that were drawn before their arrival, so that they precede their replies.
   private var drawnEarly: Set<Int> = []
+  private var latestSendings: [[Int]: Int] = [:]
 
   init(_ selection: EventSelection, symbols: TraceSymbols) {
     self.selection = selection
@@ -57,7 +58,8 @@ struct SequenceDiagramBuilder {
     conditionNotes = notes
     let noted = Set(notes.values.joined().map(\.change.server))
     let bystanders = selection.background.filter(\.isAdmitted).map(\.event.server).filter(noted.contains)
-    participants = Participants(events, bystanders: bystanders + selection.voters, sentences: words.labels.sentences)
+    participants = Participants(
+      events, bystanders: bystanders + selection.voters, sentences: words.labels.sentences)
     lastTurn = Array(repeating: -1, count: participants.names.count)
     lastNote = Array(repeating: "", count: participants.names.count)
     stepOfPlace = Array(repeating: -1, count: events.count)
@@ -98,7 +100,9 @@ struct SequenceDiagramBuilder {
       guard let cue = selected.cue else { continue }
       let position = selected.event.position
       let state = selection.behavior?.steps.first { $0.state.position == position }?.state.number
-      let source = lines.location(position, isNamed: true) + words.labels.sentences.caller(of: position)
+      let line = SourcePosition(
+        file: position.file, line: position.line, state: state == nil ? position.state : 0)
+      let source = lines.location(line, isNamed: true) + words.labels.sentences.caller(of: position)
       stagings[stagings.count - 1].sources.append(state.map { "state \($0) at \(source)" } ?? source)
       if cue.part == .wrongStep { stagings[stagings.count - 1].isWrong = true }
     }
@@ -110,10 +114,13 @@ struct SequenceDiagramBuilder {
   }
 
   private mutating func drawHandlers(at selected: SelectedEvent) {
-    guard let cue = selected.cue, let lane = participants.lane(of: selected.event), let last = stagings.indices.last
+    guard let cue = selected.cue, let lane = participants.lane(of: selected.event),
+      let last = stagings.indices.last
     else { return }
     if cue.handlerEnd != nil { stagings[last].activates.append(lane) }
-    if events.contains(where: { $0.cue?.handlerEnd == selected.ordinal }) { stagings[last].deactivates.append(lane) }
+    if events.contains(where: { $0.cue?.handlerEnd == selected.ordinal }) {
+      stagings[last].deactivates.append(lane)
+    }
   }
 
   /// Whether a story's message keeps the order of both lanes better if it is drawn where it is sent.
@@ -124,7 +131,8 @@ struct SequenceDiagramBuilder {
     return !between.contains { other in
       let isInSameTerm = other.term.agrees(with: events[sent].term)
       let isOtherRequest = isReply && other.cue?.isSilent == true && isInSameTerm && !other.isTurn
-      return other.cue?.skipped != nil || other.event.server == events[arrival].event.server && !isOtherRequest
+      return other.cue?.skipped != nil
+        || other.event.server == events[arrival].event.server && !isOtherRequest
     }
   }
 
@@ -163,7 +171,9 @@ struct SequenceDiagramBuilder {
     case .messageSent(let message), .messageDuplicated(let message):
       if pairing.arrivals[place] == nil {
         drawArrow(message, at: place, .unseen)
-      } else if let arrival = pairing.arrivals[place], message.destination.isKnown, isBestDrawnAtOnce(place, arrival) {
+      } else if let arrival = pairing.arrivals[place], message.destination.isKnown,
+        isBestDrawnAtOnce(place, arrival)
+      {
         drawArrow(message, at: arrival, .arrived)
         drawnEarly.insert(place)
       } else if let channel = Self.channel(of: message) {
@@ -207,7 +217,9 @@ struct SequenceDiagramBuilder {
       if fate != .lost { unanswered[channel, default: 0] += 1 }
       inFlight[channel]?.removeAll { $0 == sent }
     }
-    let isDelayed = sent.map { stepOfPlace[$0] >= 0 && lastTurn[source] > stepOfPlace[$0] } ?? false
+    let isOvertaken = sent.map { noteSending($0, on: [source, destination]) } ?? false
+    let isDelayed =
+      isOvertaken || sent.map { stepOfPlace[$0] >= 0 && lastTurn[source] > stepOfPlace[$0] } == true
     let isRepeat = events[sent ?? place].event.kind.name == .messageDuplicated
     let content = sent.flatMap { events[$0].event.kind.message } ?? message
     add(
@@ -219,6 +231,13 @@ struct SequenceDiagramBuilder {
           witness: mark)), at: events[place].event.time.value)
     let decision = message.body.isResponse ? sent.flatMap { decisions[$0] } : nil
     stage([decision, sent, place].compactMap(\.self).uniqued)
+  }
+
+  /// Returns whether a story has already drawn a message that was sent later between the same lanes.
+  private mutating func noteSending(_ sent: Int, on route: [Int]) -> Bool {
+    let latest = latestSendings[route] ?? sent
+    latestSendings[route] = max(latest, sent)
+    return events[sent].cue != nil && latest > sent
   }
 
   /// Draws a request now if its reply would otherwise come first.
@@ -253,7 +272,9 @@ struct SequenceDiagramBuilder {
     guard let lane = participants.lane(of: selected.event) else { return }
     if let cue = selected.cue {
       guard !cue.isSilent else { return }
-      add(.note(Note(participant: lane, lines: words.lines(selected), witness: nil)), at: selected.event.time.value)
+      add(
+        .note(Note(participant: lane, lines: words.lines(selected), witness: nil)),
+        at: selected.event.time.value)
       return stage([place])
     }
     let state = selected.step.map { "State \($0.number), " } ?? ""
@@ -282,7 +303,9 @@ struct SequenceDiagramBuilder {
 
   private func witness(_ places: [Int]) -> SequenceDiagram.WitnessMark? {
     guard selection.marks == nil else {
-      guard let mark = places.compactMap({ events[$0].mark }).first, mark.part != .context, events[places[0]].cue == nil else { return nil }
+      guard let mark = places.compactMap({ events[$0].mark }).first, mark.part != .context,
+        events[places[0]].cue == nil
+      else { return nil }
       let caller = words.labels.sentences.caller(of: mark.position)
       return SequenceDiagram.WitnessMark(
         numbers: selection.behavior == nil ? mark.number.asList : [], locations: [mark.location],

@@ -10,7 +10,16 @@ extension SequenceScript {
       let isOtherStepOfModel = ordered.events[place].step != nil
       cues[place] = Cue(lines: isOtherStepOfModel || isToldByArrows(place) ? [] : nil)
     }
-    for place in elections { cues[place] = Cue(lines: ordered.events[place].after.term.value.map { leadership(in: $0, at: place) }) }
+    // An arrow ends at the step of a model that handles its message.
+    for place in exchanged where ordered.events[place].event.arrivingMessage != nil {
+      let next = ordered.events.dropFirst(place + 1).first
+      if next?.step != nil, next?.event.position == ordered.events[place].event.position {
+        cues[place + 1] = Cue(lines: [])
+      }
+    }
+    for place in elections {
+      cues[place] = Cue(lines: ordered.events[place].after.term.value.map { leadership(in: $0, at: place) })
+    }
     for beat in beats.all {
       for companion in beat.companions { cues[companion.place] = Cue(part: beat.part) }
       cues[beat.place] = cue(for: beat)
@@ -39,7 +48,8 @@ extension SequenceScript {
       return exchanged.contains { other in
         let step = ordered.events[other]
         let isRequest = step.event.departingMessage?.body.type == .requestVoteRequest
-        return other != place && step.election == selected.election && (isRequest || step.event.kind.grantsVote)
+        return other != place && step.election == selected.election
+          && (isRequest || step.event.kind.grantsVote)
       }
     }
     switch selected.event.kind {
@@ -48,7 +58,9 @@ extension SequenceScript {
     case .observed where selected.step != nil:
       let change = ordered.changes[place]
       let messages = drawnMessages(among: ordered.handledMessage(at: place))
-      let isVote = change.before.vote != change.after.vote && messages.contains { $0.body.isVoteAnswer && $0.source == change.server }
+      let isVote =
+        change.before.vote != change.after.vote
+        && messages.contains { $0.body.isVoteAnswer && $0.source == change.server }
       return isVote && !selected.stepsDown || change.before == change.after && !messages.isEmpty
     default: return false
     }
@@ -56,6 +68,10 @@ extension SequenceScript {
 
   private func cue(for beat: Beat) -> Cue {
     var cue = Cue(lines: lines(for: beat), part: beat.part)
+    // A decision whose messages did not fit must not seem to lack a quorum.
+    if !exchanged.isSuperset(of: backings[beat.place] ?? []), cue.lines != [] {
+      cue.lines? += support(for: beat).asList
+    }
     switch beat.part {
     case .origin: break
     case .damage: cue.verdict = beat.result
@@ -69,12 +85,20 @@ extension SequenceScript {
 
   private func lines(for beat: Beat) -> [String]? {
     let selected = ordered.events[beat.place]
-    let isWrongMessage = beat.part == .wrongStep && selected.event.departingMessage != nil && isToldByArrows(beat.place)
-    if let term = ledTerm(at: beat) { return isWrongMessage ? ["acts as leader of term \(term)"] : leadership(in: term, at: beat.place) }
-    if isWrongMessage, beats.argument.isAboutCommits, let index = beat.statement?.commitIndex, beats.argument.leader != nil {
+    let isWrongMessage =
+      beat.part == .wrongStep && selected.event.departingMessage != nil && isToldByArrows(beat.place)
+    if let term = ledTerm(at: beat) {
+      return isWrongMessage ? ["acts as leader of term \(term)"] : leadership(in: term, at: beat.place)
+    }
+    if isWrongMessage, beats.argument.isAboutCommits, let index = beat.statement?.commitIndex,
+      beats.argument.leader != nil
+    {
       return ["commits up to entry \(index)"]
     }
-    if beat.part == .origin, case .appended(let entry)? = beat.statement, isSentAlone(entry, by: beat.server) { return [] }
+    if beat.part == .origin, case .appended(let entry)? = beat.statement, isSentAlone(entry, by: beat.server)
+    {
+      return []
+    }
     guard beat.statement != nil || beats.areStates, beat.companions.isEmpty else {
       return selected.mark == nil && isToldByArrows(beat.place) ? [] : nil
     }
@@ -86,7 +110,8 @@ extension SequenceScript {
   private func isSentAlone(_ entry: LogEntry, by leader: ServerID) -> Bool {
     drawnMessages(among: Array(exchanged)).contains { message in
       guard case .appendEntriesRequest(let request) = message.body else { return false }
-      return message.source == leader && message.term == entry.term && request.entries.entries.map(\.index) == [entry.index]
+      return message.source == leader && message.term == entry.term
+        && request.entries.entries.map(\.index) == [entry.index]
     }
   }
 
@@ -106,21 +131,38 @@ extension SequenceScript {
       default: false
       }
     }
-    return sides.map { "\($0.label): \($0.text)" }
+    guard sides.isEmpty, let request = drawnMessages(among: ordered.exchange(of: beat.place)).first,
+      case .appendEntriesRequest(let body) = request.body, request.source != beat.server,
+      let previous = body.prevLog.value,
+      let own = beat.valuesBefore[beat.server]?.log[previous.index].term.value, own != previous.term
+    else { return sides.map { "\($0.label): \($0.text)" } }
+    return ["its entry \(previous.index) is of term \(own)"]
+  }
+
+  /// Nil unless the beat is a decision whose supporters are shown.
+  private func support(for beat: Beat) -> String? {
+    let replies = backings[beat.place, default: []].compactMap(ordered.message).filter { $0.body.isResponse }
+    let supporters = replies.map(\.source).uniqued
+    guard !supporters.isEmpty else { return nil }
+    let votes = supporters.count == 1 ? "with the vote of" : "with the votes of"
+    return "\(ledTerm(at: beat) == nil ? "acknowledged by" : votes) \(sentences.names(supporters))"
   }
 
   /// What a graph, which has no arrows for messages, says beside each beat: its supporters, or the request that it answers.
   func asides(_ words: SequenceWords) -> [SourcePosition: String] {
     var asides: [SourcePosition: String] = [:]
     for beat in beats.all {
-      let replies = backing(of: beat).compactMap(ordered.message).filter { $0.body.isResponse }
-      let supporters = replies.map(\.source).uniqued
-      let request = drawnMessages(among: ownMessages(of: beat).first ?? []).first { !$0.body.isResponse && $0.source != beat.server }
-      let isArrival = ordered.events[beat.place].event.arrivingMessage != nil && beat.statement?.isAboutMessage == true
+      let request = drawnMessages(among: ownMessages(of: beat).first ?? []).first {
+        !$0.body.isResponse && $0.source != beat.server
+      }
+      let isArrival =
+        ordered.events[beat.place].event.arrivingMessage != nil && beat.statement?.isAboutMessage == true
       let isVote = request?.body.isReplication == false
-      if !supporters.isEmpty {
-        asides[beat.position] = (ledTerm(at: beat) == nil ? "acknowledged by " : "with the vote\(supporters.count == 1 ? "" : "s") of ") + sentences.names(supporters)
-      } else if let request, !isArrival, !isVote || beat.part == .wrongStep || ordered.events[beat.place].stepsDown {
+      if let support = support(for: beat) {
+        asides[beat.position] = support
+      } else if let request, !isArrival,
+        !isVote || beat.part == .wrongStep || ordered.events[beat.place].stepsDown
+      {
         asides[beat.position] = "on \(sentences.name(request.source))'s \(words.label(request))"
       }
     }
@@ -129,8 +171,14 @@ extension SequenceScript {
 
   /// The fields that decide each drawn exchange.
   var fields: [Message: SequenceWords.Fields] {
-    let wrong = beats.all.filter { $0.part == .wrongStep }.flatMap { ordered.handledMessage(at: $0.place) + $0.places }
+    let wrong = beats.all.filter { $0.part == .wrongStep }.flatMap {
+      ordered.handledMessage(at: $0.place) + $0.places
+    }
     let cited = Set(beats.all.flatMap { [$0.place] + $0.places } + wrong)
+    let commitsWrongly = beats.all.contains {
+      $0.part == .wrongStep
+        && ordered.changes[$0.place].before.commit != ordered.changes[$0.place].after.commit
+    }
     var all: [Message: SequenceWords.Fields] = [:]
     for place in exchanged.sorted() {
       guard let message = ordered.message(at: place) else { continue }
@@ -142,10 +190,13 @@ extension SequenceScript {
       let receivers = exchange.filter { ordered.events[$0].event.arrivingMessage?.body.isResponse == true }
       let terms = messages.map(\.term) + receivers.map { ordered.events[$0].before.term.exact }
       var fields = SequenceWords.Fields()
-      fields.replyTerm = !terms.allSatisfy { $0.agrees(with: message.term) } || isWrong && !beats.argument.isAboutLogs
+      fields.replyTerm =
+        !terms.allSatisfy { $0.agrees(with: message.term) } || isWrong && !beats.argument.isAboutLogs
       fields.logEnd = beats.argument.isAboutLogs || isRefused
       fields.previous = beats.argument.isAboutLogs && (isRefused || isCited)
-      fields.commit = isCited && beats.argument.isAboutCommits && message.body.commit != .zero
+      fields.commit =
+        (isCited && beats.argument.isAboutCommits || isWrong && commitsWrongly)
+        && message.body.commit != .zero
       all[message] = fields
     }
     return all

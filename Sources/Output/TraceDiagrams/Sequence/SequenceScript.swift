@@ -30,17 +30,22 @@ struct SequenceScript {
   private(set) var exchanged: Set<Int> = []
   /// The elections that no beat tells, of leaders that act in the diagram.
   private(set) var elections: Set<Int> = []
+  /// The exchanges on which each decision rests, by the place of its beat.
+  private(set) var backings: [Int: [Int]] = [:]
 
   init(_ beats: Beats, in ordered: OrderedEvents, rowMaximum: Int = rowMaximum, _ sentences: Sentences) {
     self.ordered = ordered
     self.beats = beats
     self.sentences = sentences
     for beat in beats.all {
-      guard let term = ordered.events[beat.place].before.ledTerm, beats.argument.reason != nil else { continue }
+      guard let term = ordered.events[beat.place].before.ledTerm, beats.argument.reason != nil else {
+        continue
+      }
       addElection(of: ServerTerm(server: beat.server, term: term), before: beat.place)
     }
+    for beat in beats.all { backings[beat.place] = backing(of: beat) }
     let ranked = beats.all.reversed().sorted { $0.rank < $1.rank }
-    let wanted = ranked.flatMap(ownMessages) + deliveries + ranked.map(backing)
+    let wanted = ranked.flatMap(ownMessages) + deliveries + ranked.compactMap { backings[$0.place] }
     for places in wanted where !exchanged.isSuperset(of: places) {
       add(places, within: rowMaximum)
     }
@@ -57,7 +62,9 @@ struct SequenceScript {
       // A duplicate without its original would be a riddle.
       let original = ordered.pairing.originals[place].flatMap { exchanged.contains($0) ? nil : $0 }
       exchanged.insert(original ?? place)
-      guard let request = ordered.message(at: place), request.body.comesFromLeader, let term = request.term.value else { continue }
+      guard let request = ordered.message(at: place), request.body.comesFromLeader,
+        let term = request.term.value
+      else { continue }
       addElection(of: ServerTerm(server: request.source, term: term), before: place)
     }
   }
@@ -99,14 +106,19 @@ struct SequenceScript {
     let cited = beat.places.map(ordered.conversation)
     let isMessage = ordered.message(at: beat.place) != nil
     let isArrow = beat.statement?.isAboutMessage ?? (isMessage && !selected.becomes(.leader))
-    if isArrow || isMessage && beat.part == .wrongStep { return [ordered.conversation(at: beat.place)] + cited }
-    if selected.event.kind.countedAs == .lifecycle { return beat.statement == nil ? [ordered.exchange(of: beat.place)] : [] }
+    if isArrow || isMessage && beat.part == .wrongStep {
+      return [ordered.conversation(at: beat.place)] + cited
+    }
+    if selected.event.kind.countedAs == .lifecycle {
+      return beat.statement == nil ? [ordered.exchange(of: beat.place)] : []
+    }
     if case .configurationIs? = beat.statement, beat.part == .origin { return cited }
     let isPartOfExchange = !isMessage && ordered.exchange(of: beat.place).count > 1
     let isModelsMessage = selected.step != nil && change.before == change.after
     let isOwnDecision = change.after.leads || selected.becomes(.candidate)
     let isReaction = !isOwnDecision && (beat.statement != nil || selected.step != nil)
-    return isReaction || isPartOfExchange || isModelsMessage ? [ordered.handledMessage(at: beat.place)] + cited : cited
+    return isReaction || isPartOfExchange || isModelsMessage
+      ? [ordered.handledMessage(at: beat.place)] + cited : cited
   }
 
   /// The exchanges that brought the compared entries to their servers.
@@ -122,9 +134,13 @@ struct SequenceScript {
     }
   }
 
-  func backing(of beat: Beat) -> [Int] {
-    if let term = ledTerm(at: beat) { return ordered.votes(electing: beat.place, in: term, sentences.symbols) }
-    return commitIndex(at: beat).map { ordered.acknowledgements(of: $0, committedAt: beat.place, sentences.symbols) } ?? []
+  private func backing(of beat: Beat) -> [Int] {
+    if let term = ledTerm(at: beat) {
+      return ordered.votes(electing: beat.place, in: term, sentences.symbols)
+    }
+    return commitIndex(at: beat).map {
+      ordered.acknowledgements(of: $0, committedAt: beat.place, sentences.symbols)
+    } ?? []
   }
 
   /// The events to draw, with their cues, in the order of reading.
@@ -147,11 +163,16 @@ struct SequenceScript {
     for arrival in exchanged where ordered.message(at: arrival)?.body.isResponse == false {
       let event = ordered.events[arrival].event
       let handler = ordered.exchange(of: arrival).filter { ordered.events[$0].event.server == event.server }
-      guard case .messageReceived = event.kind, let end = handler.last(where: { cues[$0] != nil }) else { continue }
+      guard case .messageReceived = event.kind, let end = handler.last(where: { cues[$0] != nil }) else {
+        continue
+      }
       let isInterrupted = cues.keys.contains { place in
         let other = ordered.events[place]
-        guard place > arrival, place < end, other.event.server == event.server, !handler.contains(place) else { return false }
-        return other.event.departingMessage?.body.isVoteAnswer == true || other.becomes(.leader) || other.becomes(.candidate)
+        guard place > arrival, place < end, other.event.position != event.position,
+          other.event.server == event.server, !handler.contains(place)
+        else { return false }
+        return other.event.kind.grantsVote && other.event.arrivingMessage == nil || other.becomes(.leader)
+          || other.becomes(.candidate)
       }
       if isInterrupted { cues[arrival]?.handlerEnd = ordered.events[end].ordinal }
     }
@@ -161,7 +182,9 @@ struct SequenceScript {
   private func addCounts(to cues: inout [Int: Cue]) {
     var previous = -1
     for beat in beats.all {
-      let own = (ownMessages(of: beat).joined() + backing(of: beat)).filter { $0 > previous && cues[$0] != nil }
+      let own = (ownMessages(of: beat).joined() + backings[beat.place, default: []]).filter {
+        $0 > previous && cues[$0] != nil
+      }
       cues[own.reduce(beat.place, min)]?.skipped = beat.skipped
       previous = beat.place
     }

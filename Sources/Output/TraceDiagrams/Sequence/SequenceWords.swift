@@ -75,8 +75,10 @@ struct SequenceWords {
     case .appendEntriesResponse(let response):
       let match = response.matchIndex.value.flatMap { $0 == .zero ? nil : " up to entry \($0)" } ?? ""
       let ownTerm = term.map { ", \($0)" } ?? ""
-      return response.success.word("accepted" + match + replyTerm, "rejected" + ownTerm) ?? "reply" + ownTerm + (response.matchIndex.value.map { ", matchIndex \($0)" } ?? "")
-    case .installSnapshotRequest(let request): return call(["up to entry \(request.snapshot.lastIncludedIndex)"])
+      return response.success.word("accepted" + match + replyTerm, "rejected" + ownTerm) ?? "reply" + ownTerm
+        + (response.matchIndex.value.map { ", matchIndex \($0)" } ?? "")
+    case .installSnapshotRequest(let request):
+      return call(["up to entry \(request.snapshot.lastIncludedIndex)"])
     case .installSnapshotResponse(let response):
       return "snapshot " + (response.success.word("accepted", "rejected") ?? "reply") + replyTerm
     case .readIndexResponse(let response):
@@ -84,11 +86,18 @@ struct SequenceWords {
     }
   }
 
-  private func arguments(of request: AppendEntriesRequest, in term: Observed<Term>, _ fields: Fields) -> [String?] {
+  private func arguments(of request: AppendEntriesRequest, in term: Observed<Term>, _ fields: Fields)
+    -> [String?]
+  {
     let terms = request.entries.entries.map(\.term).uniqued
     let hasOtherTerm = request.entries.isWhole && terms.count == 1 && terms != [term]
-    let content = entries(request.entries).map { $0 + (hasOtherTerm ? sentences.phrase(terms[0], after: "of") : "") }
-    let previous = request.prevLogIndex.value.flatMap { $0 > .zero ? "after " + labels.entry($0, request.prevLogTerm) : nil }
+    let content = entries(request.entries).map {
+      $0 + (hasOtherTerm ? sentences.phrase(terms[0], after: "of") : "")
+    }
+    let start = request.entries.entries.isEmpty ? "prevLogIndex 0" : nil
+    let previous = request.prevLogIndex.value.flatMap {
+      $0 > .zero ? "after " + labels.entry($0, request.prevLogTerm) : start
+    }
     let commit = request.leaderCommit.value.map { "leaderCommit \($0)" }
     return [content, fields.previous ? previous : nil, fields.commit ? commit : nil]
   }
@@ -146,7 +155,9 @@ struct SequenceWords {
   }
 
   private func logEnd(_ request: RequestVoteRequest) -> String? {
-    request.lastLogIndex.value.map { $0 == .zero ? "empty log" : "last " + labels.entry($0, request.lastLogTerm) }
+    request.lastLogIndex.value.map {
+      $0 == .zero ? "empty log" : "last " + labels.entry($0, request.lastLogTerm)
+    }
   }
 
   private func entries(_ batch: EntryBatch) -> String? {

@@ -20,7 +20,8 @@ package struct SpaceTimeDiagram {
     let width = min(layout.width, SpaceTimeLayout.pageWidthMaximum) - 2 * Self.margin
     let ending = selection.beats?.ending.map { "Afterwards, \($0)." }
     let remarks =
-      ending.asList + selection.remarks(Sentences(forDiagrams: symbols)) + (selection.marks?.heading.remarks ?? [])
+      ending.asList + selection.remarks(Sentences(forDiagrams: symbols))
+      + (selection.marks?.heading.remarks ?? [])
     let steps = selection.marks?.numbered.map { "\($0.number ?? 0). \($0.sentence) (\($0.location))." } ?? []
     title = selection.marks?.heading.name ?? "Space-time diagram"
     summary = ((selection.marks?.explanation ?? []) + steps + remarks).joined(separator: " ")
@@ -41,9 +42,13 @@ package struct SpaceTimeDiagram {
     drawAxis(into: &canvas)
     for lane in scene.lanes.indices { draw(lane: lane, into: &canvas) }
     for (lane, top, bottom) in layout.handlers {
-      canvas.frame(x: layout.x(of: lane) - 11, y: lanesTop + top, width: 22, height: bottom - top, stroke: Palette.darkGrey)
+      canvas.frame(
+        x: layout.x(of: lane) - 11, y: lanesTop + top, width: 22, height: bottom - top,
+        stroke: Palette.darkGrey)
     }
-    for (text, y) in layout.pauses { canvas.label(text, x: Self.margin, y: lanesTop + y, .remark, hasHalo: true) }
+    for (text, y) in layout.pauses {
+      canvas.label(text, x: Self.margin, y: lanesTop + y, .remark, hasHalo: true)
+    }
     for line in layout.lines {
       line.arrow.draw(
         from: (line.start.x, lanesTop + line.start.y), to: (line.end.x, lanesTop + line.end.y), into: &canvas)

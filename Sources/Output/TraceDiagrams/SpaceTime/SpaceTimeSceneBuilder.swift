@@ -48,7 +48,7 @@ struct SpaceTimeSceneBuilder {
   init(_ selection: EventSelection, symbols: TraceSymbols) {
     rows = ConditionRows(selection)
     hasPeriods = selection.conditions.hasPeriods
-    showsSilences = selection.isFromLogs || selection.marks?.isViolation != true
+    showsSilences = selection.isFromLogs || selection.marks?.isViolation != true && !selection.isStoryOfLines
     end = selection.begin == .max ? nil : selection.conditions.end
     let events = rows.events
     let servers = Set(events.map(\.event.server))
@@ -108,7 +108,8 @@ struct SpaceTimeSceneBuilder {
       if let skipped = cue?.skipped { scene.items.append(.count(skipped)) }
       scene.items += (arrows.arrivals[place] ?? []).map { .arrival($0) }
       let hasWords = cue.map { !$0.isSilent } ?? !arrows.shown.contains(place)
-      let hasNote = drawn.contains(place) && (hasWords || events[place].mark != nil)
+      let hasNote =
+        drawn.contains(place) && (hasWords || events[place].mark != nil || events[place].step != nil)
       if hasNote { addNote(at: place) }
       let hasElection = !hasNote && cue == nil && drawn.contains(place) && addElection(at: place)
       changeBand(at: row, isAtNote: hasNote || hasElection || steps.contains(events[place].event.position))
@@ -211,7 +212,8 @@ struct SpaceTimeSceneBuilder {
     guard let lane = participants.lane(of: event) else { return }
     let line = String(lines.location(event.position, isNamed: false).drop { $0 == ":" || $0 == " " })
     let note = SpaceTimeScene.Note(
-      lane: lane, text: text ?? selected.cue?.lines?.joined(separator: ", ") ?? words.note(selected), verdict: selected.cue?.verdict, symbol: Self.symbol(of: selected), mark: selected.mark,
+      lane: lane, text: text ?? selected.cue?.lines?.joined(separator: ", ") ?? words.note(selected),
+      verdict: selected.cue?.verdict, symbol: Self.symbol(of: selected), mark: selected.mark,
       log: strip(of: selected, lane: lane),
       moment: hasTimes
         ? event.time.value.map(clock.stamp) : showsLines ? line : selected.step.map { "\($0.number)" },

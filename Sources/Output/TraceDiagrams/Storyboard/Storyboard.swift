@@ -24,7 +24,9 @@ package struct Storyboard {
 
   /// Nil unless the selection is one of beats.
   package init?(_ selection: EventSelection, symbols: TraceSymbols) {
-    guard let beats = selection.beats?.limited(to: Beat.maximum), !beats.all.isEmpty, var heading = selection.marks?.heading else {
+    guard let beats = selection.beats?.limited(to: Beat.maximum), !beats.all.isEmpty,
+      var heading = selection.marks?.heading
+    else {
       return nil
     }
     let sentences = Sentences(forDiagrams: symbols)
@@ -77,7 +79,9 @@ package struct Storyboard {
     let places = LinePlaces(sentences.symbols)
     let lines = beats.all.flatMap(\.positions)
     let isOneFile = Set(lines.map { sentences.symbols.located($0).file }).count == 1
-    let list = lines.enumerated().map { offset, line in places.location(line, isNamed: offset == 0 || !isOneFile) }
+    let list = lines.enumerated().map { offset, line in
+      places.location(line, isNamed: offset == 0 || !isOneFile)
+    }
     return "\(lines.count == 1 ? "The step is" : "The steps are") \(Numerals.list(list, "and"))."
   }
 

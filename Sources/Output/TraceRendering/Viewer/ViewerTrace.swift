@@ -30,7 +30,9 @@ package struct ViewerTrace {
         clusters: recording.result.diagnosis.statistics?.groups.filter { $0.group == group } ?? [],
         period: recording.result.diagnosis.statistics?.period,
         conditions: ConditionPlacement(recording.result, group: group), behavior: recording.behaviors[group],
-        account: headline.cluster, story: headline.correctRun(of: group, recording.result), words: StatisticsSentences(forDiagrams: symbols))
+        account: headline.cluster,
+        story: groups.count == 1 ? headline.correctRun(of: group, recording.result) : nil,
+        words: StatisticsSentences(forDiagrams: symbols))
     }
     var findings = recording.findings
     let (chosen, beatMarks) = recording.beats

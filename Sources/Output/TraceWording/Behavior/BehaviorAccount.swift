@@ -137,7 +137,10 @@ package struct BehaviorAccount {
   package func findings(isBrief: Bool) -> [(label: String, text: String)] {
     guard let wrongStep else { return [] }
     var findings = [
-      (label: wrongStep.traced?.isCertain == false ? "Probable cause:" : "Cause:", text: words.cause(wrongStep)), (label: "Rule:", text: words.rule(wrongStep)),
+      (
+        label: wrongStep.traced?.isCertain == false ? "Probable cause:" : "Cause:",
+        text: words.cause(wrongStep)
+      ), (label: "Rule:", text: words.rule(wrongStep)),
     ]
     if let outcome = story.outcome,
       outcome.state > wrongStep.state

@@ -112,11 +112,13 @@ extension BehaviorSentences {
     case .violated(let violation):
       let place = definedAction(of: step.state) ?? "the step to state \(step.state)"
       // The title tells an election from a server that only acts as leader.
-      let clash = violation.kind == .electionSafety ? nil : violation.wordedClash.map { sentences.sentence($0) }
+      let clash =
+        violation.kind == .electionSafety ? nil : violation.wordedClash.map { sentences.sentence($0) }
       let traced = step.traced.map { "In \(place), \(sentences.words(for: $0).cause)" }
       return (
         clash ?? sentences.title(of: violation),
-        traced ?? "\(action) violates \(violation.kind.name). The fault is in this step, or in one that enabled it."
+        traced
+          ?? "\(action) violates \(violation.kind.name). The fault is in this step, or in one that enabled it."
       )
     }
   }

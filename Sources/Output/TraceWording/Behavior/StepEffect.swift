@@ -154,7 +154,9 @@ struct StepEffect {
     let isNewTerm = was.currentTerm != now.currentTerm
     var deeds: [Deed] = []
     if let role = now.role.value, was.role != now.role || isNewTerm && [.candidate, .leader].contains(role) {
-      deeds.append(deed(becoming: role, id))
+      let staysLeader = role == .leader && was.role == now.role && now.votedFor == .known(nil)
+      let staying = Deed("move", "to term \(now.currentTerm.value ?? .zero) as leader")
+      deeds.append(staysLeader ? staying : deed(becoming: role, id))
     }
     if case .known(let candidate?) = now.votedFor, was.votedFor != now.votedFor {
       if candidate != id || deeds.isEmpty { deeds = [vote(of: id, for: candidate, in: term(of: id))] }

@@ -142,9 +142,11 @@ package struct IncidentSentences {
       return nil
     }
     if claim.kind == .leadershipEnded {
-      switch (claim.fact as? ClusterHistory.LeadershipEnd)?.reason {
+      let end = claim.fact as? ClusterHistory.LeadershipEnd
+      switch end?.reason {
       case .silent? where incident.cause == nil:
-        return "\(words.names(victims)) lost leadership, probably because its heartbeats stopped arriving"
+        return
+          "\(words.names(end.map { [Party.server($0.server)] } ?? victims)) lost leadership, probably because its heartbeats stopped arriving"
       default:
         return
           "\(words.names(victims)) \(incident.cause?.name == "FollowersSilentAtOnce" ? "stepped down" : "lost leadership")"

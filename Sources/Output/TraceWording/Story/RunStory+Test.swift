@@ -101,7 +101,9 @@ extension RunStory {
     let explanation = sentences.explanation(of: suspect)
     blamed = suspect
     steps = (told?.steps ?? []).map { step in
-      let facts = step.facts.compactMap { fact in fact.statement.map { sentences.sentence($0, of: fact.server) + "." } }
+      let facts = step.facts.compactMap { fact in
+        fact.statement.map { sentences.sentence($0, of: fact.server) + "." }
+      }
       return Step(
         line: step.position, sentence: facts.joined(separator: " "), isWrong: step.part == .wrongStep,
         rank: step.rank, isContext: step.isContext)

@@ -90,7 +90,9 @@ extension StatisticsSentences {
       return "\(who) steps down\(sentences.phrase(term, after: "in"))"
     }
     guard step.part == .cause, case .wrongStep = story.cause else { return event(step) }
-    if case .followerLeads(let term, _)? = story.traced?.fault { return "\(who) sends as leader of term \(term)" }
+    if case .followerLeads(let term, _)? = story.traced?.fault {
+      return "\(who) sends as leader of term \(term)"
+    }
     switch (step.content, story.refutation) {
     case (.restart(let state), _) where state.votedFor == .known(nil) && story.isAboutKeptVote:
       return "\(who) restarts\(sentences.phrase(state.term, after: "in")) without a vote"
@@ -105,7 +107,7 @@ extension StatisticsSentences {
       if case .commitBeyondLog? = story.clash { return "\(who) tries to commit up to entry \(index)" }
     case (.statement(.votedForNobody(let term)), _): return "\(who) now has no vote in term \(term)"
     case (.statement(.configurationIs(let voters)), _):
-      return story.breaks(.configurationIsLatest)
+      return story.breaks(.configurationIsLatest) || story.traced != nil
         ? "\(who) now uses the configuration {\(members(voters))}"
         : "\(who) proposes the configuration {\(members(voters))}"
     case (.statement(.roleIs), let refutation?), (.statement(.leads), let refutation?):
@@ -136,6 +138,11 @@ extension StatisticsSentences {
     case (.leaderShortensLog, .truncated): return "\(event), although it is leader."
     case (.predecessorsDiffer, .entryFollows): return "\(event), unlike the same entry in another log."
     case (.committedWithoutQuorum, .committed): return "\(event) without a quorum."
+    // The server's commit index need not have moved, if its entry was replaced.
+    case (.differentEntriesCommitted(let index, _, _), .committed(let own, let term)):
+      let entry = sentences.phrase(LogEntry(index: own, term: term))
+      return
+        "\(name(step.server)) has \(entry) as committed. Two different entries are now committed at index \(index)."
     case (.differentEntriesCommitted(let index, _, _), _):
       return "\(event). Two different entries are now committed at index \(index)."
     case (.entriesDiffer(let index, let term), _):

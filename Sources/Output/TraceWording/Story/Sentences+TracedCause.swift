@@ -18,6 +18,9 @@ extension Sentences {
       TracedWords(fault: "\(name(server)) \(deed)", explanation: explanation)
     }
     func other(_ peer: ServerID) -> String { name(peer, from: server) }
+    func counted(thenVotedFor candidate: ServerID) -> String {
+      "It had counted toward the commit, and then voted for \(other(candidate))."
+    }
     func shown(_ noun: String, of supporters: [ServerID]) -> String {
       supporters.isEmpty
         ? "No other server's \(noun) is shown."
@@ -30,7 +33,8 @@ extension Sentences {
         "It was elected only in term \(led); no vote for it in term \(term) is shown.")
     case .followerLeads(let term, nil):
       words("was a follower in term \(term), and sent as its leader", "No vote for it in that term is shown.")
-    case .fewVotes(let term, let supporters): words("led term \(term) without a quorum", shown("vote", of: supporters))
+    case .fewVotes(let term, let supporters):
+      words("led term \(term) without a quorum", shown("vote", of: supporters))
     case .fewAcknowledgements(let index, let supporters):
       words("committed entry \(index) without a quorum", shown("acknowledgement", of: supporters))
     case .commitsOldTerm(let index, let term):
@@ -42,24 +46,33 @@ extension Sentences {
         "voted for \(other(second)) in term \(term), after it had voted for \(other(first))",
         "Both leaders therefore had its vote.")
     case .forgetsVote(let candidate, let term):
-      words("forgot its vote for \(other(candidate)) when it restarted", "It then voted again in term \(term).")
+      words(
+        "forgot its vote for \(other(candidate)) when it restarted", "It then voted again in term \(term).")
     case .forgetsTerm(let term, let older):
-      words("forgot term \(term) when it restarted", "It then accepted entries from the leader of term \(older).")
+      words(
+        "forgot term \(term) when it restarted", "It then accepted entries from the leader of term \(older).")
     case .forgetsEntry(let index, let candidate):
-      words("lost entry \(index) when it restarted", "It had counted toward the commit, and then voted for \(other(candidate)).")
+      words("lost entry \(index) when it restarted", counted(thenVotedFor: candidate))
     case .removesEntry(let index, let candidate):
-      words("removed entry \(index) from its log", "It had counted toward the commit, and then voted for \(other(candidate)).")
+      words("removed entry \(index) from its log", counted(thenVotedFor: candidate))
+    case .lacksEntry(let index, let candidate):
+      words("did not store entry \(index), or did not keep it", counted(thenVotedFor: candidate))
+    case .removesAsLeader(let index, let term):
+      words("removed entry \(index) while it led term \(term)", "A leader only appends to its log.")
     case .acceptsAfterVote(let index, let requestTerm, let voteTerm, let isInterrupted):
       words(
         "accepted a request of term \(requestTerm) after it had voted in term \(voteTerm)",
         (isInterrupted ? "The vote came between the request's arrival and its reply. " : "")
           + "So \(name(server)) backed both the commit of entry \(index) and a leader without it.")
     case .votesAgainstLog(let index, let candidate):
-      words("voted for \(name(candidate)), which lacked entry \(index)", "\(name(server)) had stored that entry before.")
+      words(
+        "voted for \(name(candidate)), which lacked entry \(index)",
+        "\(name(server)) had counted toward the commit of that entry.")
     case .disjointQuorums(let first, let firstQuorum, let second, let secondQuorum):
       words(
         "moved to a configuration whose quorums need not overlap those of one still in use",
-        "{\(names(firstQuorum))} decided for {\(phrase(first))}, and {\(names(secondQuorum))} for {\(phrase(second))}.")
+        "{\(names(firstQuorum))} decided for {\(phrase(first))}, and {\(names(secondQuorum))} for {\(phrase(second))}."
+      )
     case .commitsOutOfOrder(let lower, let higher):
       words(
         "replicated entries \(lower) and \(higher) at the same time, and finished them in the wrong order",

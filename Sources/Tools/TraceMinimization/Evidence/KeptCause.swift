@@ -8,13 +8,14 @@ struct KeptCause {
 
   init(of target: ViolationTarget, in report: CheckReport) {
     self.target = target
-    let traced = target.violations(in: report).first.flatMap(report.tracedCause)
-    cause = traced?.restsOnAbsence == false ? traced : nil
+    cause = target.violations(in: report).first.flatMap(report.tracedCause)
   }
 
   var lines: [Witness] { cause.map { $0.evidence + [$0.step] } ?? [] }
 
-  func isShown(by report: CheckReport) -> Bool { cause == nil || KeptCause(of: target, in: report).cause == cause }
+  func isShown(by report: CheckReport) -> Bool {
+    cause == nil || KeptCause(of: target, in: report).cause == cause
+  }
 }
 
 extension Minimization {

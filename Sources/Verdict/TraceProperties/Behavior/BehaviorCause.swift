@@ -89,7 +89,8 @@ struct BehaviorCause {
       guard symptom.fault == finding.fault || isBehind else { continue }
       let evidence = cause.evidence.compactMap { index.step(at: $0.position) }
       return BehaviorFinding(
-        step: step, server: cause.step.server, fault: symptom.fault, evidence: evidence + symptom.evidence, traced: cause)
+        step: step, server: cause.step.server, fault: symptom.fault, evidence: evidence + symptom.evidence,
+        traced: cause)
     }
     return finding
   }

@@ -9,6 +9,7 @@ import TraceCore
 ///
 /// - a vote for a less up-to-date log, or an entry after another predecessor than its leader had: always, unless the
 ///   candidates' requests describe their logs in fields that were not read.
+/// - a leader that enters another server's term and still leads: if it has no vote there, or if it leads to a violation.
 /// - responses to two candidates, if the votes are not read: probably, if both become leader.
 /// - an election or a commit without a majority, or a commit that needs a server of a later term: if it leads to a violation
 ///   of safety, or is the last step and the invariant's name has `Quorum` or `Majority`.
@@ -37,13 +38,36 @@ struct StateRules {
       checkVoteIsKept(change, act)
       checkAnswer(change, act)
       checkCandidatesLog(change, act)
-      checkCountedVotes(change, act)
-      checkElection(change, act)
+      if keepsOffice(change, act) {
+        addFailureToStepDown(change, act)
+      } else {
+        checkCountedVotes(change, act)
+        checkElection(change, act)
+      }
       checkAddedEntries(change, act)
       checkRemovedEntries(change, act)
       checkCommit(change, act)
       checkMembership(change, act)
     }
+  }
+
+  /// Whether a leader moves alone into a term that another server has begun, and still leads.
+  private func keepsOffice(_ change: ServerChange, _ act: Act) -> Bool {
+    let staysLeader = change.before.has(.leader) && change.after.has(.leader)
+    guard staysLeader, change.before.shownTerm ?? act.term < act.term, index.changes[act.step].count == 1
+    else { return false }
+    return index.arrivals[act.term]?.contains { $0.step < act.step } == true
+  }
+
+  private mutating func addFailureToStepDown(_ change: ServerChange, _ act: Act) {
+    var step = refutation(.higherTermIsAdopted, act, .leads(act.term))
+    step.nearMisses = [NearMiss(of: .higherTermIsAdopted, expected: .role(.follower), found: .role(.leader))]
+    let election = change.before.shownTerm.flatMap {
+      index.election(of: act.server, in: $0, through: act.step)
+    }
+    add(
+      .refuted(step), act, step.shown, [election, index.arrivals[act.term]?.first],
+      isProven: change.after.observation.votedFor == .known(nil))
   }
 
   private mutating func checkVoteIsKept(_ change: ServerChange, _ act: Act) {

@@ -19,14 +19,16 @@ struct BackedDecision {
     let counted = (index == nil ? backings?.leaderships : backings?.recent)?.first {
       $0.position == decision.position && $0.server == decision.server
     }
-    let shown = index.map { Self.copies(of: $0, for: decision, keySteps) } ?? Self.votes(for: decision, keySteps)
+    let shown =
+      index.map { Self.copies(of: $0, for: decision, keySteps) } ?? Self.votes(for: decision, keySteps)
     var seen: Set<ServerID> = []
     let support = shown.filter { counted?.includes($0.server) != false && seen.insert($0.server).inserted }
     let supporters = seen.union([decision.server] + (counted?.supporters.map(\.server) ?? []))
     let own = keySteps.all.last { $0.configuration != nil && $0.precedes(decision) }?.configuration
     let possible = (counted?.configurations ?? []) + [own].compactMap(\.self)
     func shortfall(_ id: ConfigurationID?) -> [ServerID]? {
-      let members = id.flatMap { keySteps.configurations[$0] } ?? Configuration(voters: keySteps.all.map(\.server))
+      let members =
+        id.flatMap { keySteps.configurations[$0] } ?? Configuration(voters: keySteps.all.map(\.server))
       return Quorum.votersWithoutMajority(in: members, by: supporters.contains)
     }
     self.decision = decision
@@ -52,10 +54,10 @@ struct BackedDecision {
   private static func copies(of index: LogIndex, for commit: KeyStep, _ keySteps: KeySteps) -> [KeyStep] {
     let own = keySteps.creations(at: index).first { $0.precedes(commit) } ?? commit
     let acknowledgements = keySteps.all.filter { $0.acknowledgedIndex(to: commit) ?? .zero >= index }
-    guard acknowledgements.isEmpty else { return [own] + acknowledgements }
+    guard acknowledgements.isEmpty else { return [own] + acknowledgements.filter { $0.mayPrecede(commit) } }
     let appends = keySteps.all.filter { step in
       guard case .stored(let last) = step.kind else { return false }
-      return last.index >= index && last.term == commit.term && step.ordinal < commit.ordinal
+      return last.index >= index && last.term == commit.term && step.mayPrecede(commit)
     }
     return [own] + appends
   }

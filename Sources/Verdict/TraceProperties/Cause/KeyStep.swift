@@ -19,10 +19,12 @@ package struct KeyStep: Hashable, Sendable {
     case created(ClosedRange<LogIndex>)
     /// A follower's log grows up to this entry.
     case stored(LogPosition)
-    /// `request` is kept only if the server had left the request's term.
+    /// `request` is kept only if the server had left the request's term, and the reply names no other.
     case acknowledged(LogIndex, leader: ServerID, leaderTerm: Term, request: Witness?)
     case rejected(leader: ServerID)
     case truncated(from: LogIndex)
+    /// A state shows the log's end for the first time since a restart, or shows it to be shorter than it was.
+    case showedLog(LogIndex)
     case installed(LogIndex)
     /// A leader advances its commit index.
     case committed(LogIndex)
@@ -68,9 +70,14 @@ package struct KeyStep: Hashable, Sendable {
   package var commitIndex: LogIndex? { if case .committed(let index) = kind { index } else { nil } }
   var createdIndices: ClosedRange<LogIndex>? { if case .created(let range) = kind { range } else { nil } }
   var truncatedIndex: LogIndex? { if case .truncated(let index) = kind { index } else { nil } }
+  var shownEnd: LogIndex? { if case .showedLog(let index) = kind { index } else { nil } }
   var configuration: ConfigurationID? { if case .configured(let id, _) = kind { id } else { nil } }
   package var stateKept: StateKept? { if case .restarted(_, let kept) = kind { kept } else { nil } }
   var abandonedTerm: Term? { if case .steppedDown(let term) = kind { term } else { nil } }
+
+  var isAcknowledgement: Bool { if case .acknowledged = kind { true } else { false } }
+
+  func removes(_ index: LogIndex) -> Bool { truncatedIndex.map { $0 <= index } ?? false }
 
   /// The index that a follower acknowledges to the leader of a term.
   func acknowledgedIndex(to leadership: KeyStep) -> LogIndex? {
@@ -83,9 +90,17 @@ package struct KeyStep: Hashable, Sendable {
     server == other.server && position.file == other.position.file && ordinal < other.ordinal
   }
 
+  /// Whether nothing suggests that this step comes after another server's.
+  func mayPrecede(_ other: KeyStep) -> Bool {
+    guard position.file != other.position.file else { return ordinal < other.ordinal }
+    guard let time = position.time, let otherTime = other.position.time else { return true }
+    return time <= otherTime
+  }
+
   /// The line that creates several entries, as the origin of one of them.
   package func creation(of index: LogIndex) -> Witness {
-    Witness(position: position, server: server, statement: .appended(LogEntry(index: index, term: .known(term))))
+    Witness(
+      position: position, server: server, statement: .appended(LogEntry(index: index, term: .known(term))))
   }
 
   private var statement: Statement {
@@ -105,7 +120,9 @@ package struct KeyStep: Hashable, Sendable {
     case .rejected(let leader):
       reply(.appendEntriesResponse(AppendEntriesResponse(success: .known(false))), to: leader)
     case .truncated(let index): .truncated(from: index)
-    case .installed(let index): .installedSnapshot(Snapshot(lastIncludedIndex: index, lastIncludedTerm: .unknown))
+    case .showedLog(let index): .logEnd(LogEnd(index: .known(index), term: .unknown))
+    case .installed(let index):
+      .installedSnapshot(Snapshot(lastIncludedIndex: index, lastIncludedTerm: .unknown))
     case .committed(let index): .committed(index, entryTerm: .unknown)
     case .configured(let configuration, _): .configurationIs(configuration)
     }

@@ -22,6 +22,7 @@ struct KeyStepRecorder {
       isWhole = false
       return
     }
+    if event.isUnseen { isWhole = false }
     servers[slot].follow(event)
     for offset in servers[slot].found.indices where !event.isUnseen {
       add(servers[slot].found[offset], at: event, slot: slot)
@@ -40,7 +41,7 @@ struct KeyStepRecorder {
       kind: found.kind, group: event.group, server: event.server, position: event.position, term: found.term,
       ordinal: ordinal, progress: progress[group])
     switch found.kind {
-    case .created, .stored, .acknowledged, .committed, .rejected:
+    case .created, .stored, .acknowledged, .committed, .rejected, .showedLog:
       if replication[slot].last?.term != found.term { keepReplication(of: slot) }
       replication[slot].append(keyStep)
       Self.thin(&replication[slot], to: Self.replicationMaximum)

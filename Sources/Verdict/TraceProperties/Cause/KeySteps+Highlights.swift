@@ -8,25 +8,34 @@ extension KeySteps {
   package var highlights: [KeyStep] {
     let terms = Dictionary(grouping: all, by: \.term)
     let periods = leaderships.map { LeaderPeriod(election: $0, steps: terms[$0.term] ?? []) }
-    guard let start = periods.firstIndex(where: { $0.commit != nil }) ?? periods.indices.first else { return [] }
+    guard let start = periods.firstIndex(where: { $0.commit != nil }) ?? periods.indices.first else {
+      return []
+    }
     let first = periods[start]
     let changes = zip(periods[start...], periods[start...].dropFirst()).map { LeaderChange(old: $0, new: $1) }
     // Of equally eventful changes, the earliest leaves the least unexplained.
     let mostEventful = changes.min { $0.weight > $1.weight }
-    let proposal = all.first { step in step.configuration.map { step.kind == .configured($0, isProposal: true) } == true }
+    let proposal = periods.lazy.compactMap(\.proposal).first
+    let installation = all.first(where: \.isInstallation)
     guard let change = mostEventful else {
       let stop = first.steps.first { $0.kind == .stopped && restart(after: $0) != nil }
       let steps = [first.election, first.commit, first.creation, first.repair, first.lastCommit]
       return (steps + [first.rejection, proposal, stop, stop.flatMap(restart)]).compactMap(\.self).uniqued
     }
     let new = change.new
-    let lost = new.truncation?.truncatedIndex.flatMap { index in creations(at: index).last { $0.term < new.election.term } }
+    let lost = new.truncation?.truncatedIndex.flatMap { index in
+      creations(at: index).last { $0.term < new.election.term }
+    }
     let steps = [first.election, first.commit, new.election, new.repair, new.commit, change.stop]
-    let details = [new.truncation ?? new.rejection, lost, change.old.election, proposal, first.creation]
+    let details = [
+      new.truncation ?? new.rejection, lost, change.old.election, proposal, installation, first.creation,
+    ]
     return (steps + details + [change.refusal, new.creation]).compactMap(\.self).uniqued
   }
 
-  private func restart(after stop: KeyStep) -> KeyStep? { all.first { $0.stateKept != nil && stop.precedes($0) } }
+  private func restart(after stop: KeyStep) -> KeyStep? {
+    all.first { $0.stateKept != nil && stop.precedes($0) }
+  }
 }
 
 /// What all servers do in the term of one leader.
@@ -40,12 +49,23 @@ private struct LeaderPeriod {
   var truncation: KeyStep? { steps.first { $0.truncatedIndex != nil } }
   var stop: KeyStep? { steps.first { election.precedes($0) && ($0.kind == .stopped || $0.stateKept != nil) } }
 
+  /// A change of membership after which the leader still commits.
+  var proposal: KeyStep? {
+    guard let lastCommit else { return nil }
+    return steps.first { step in
+      guard case .configured(_, isProposal: true) = step.kind else { return false }
+      return step.precedes(lastCommit)
+    }
+  }
+
   var rejection: KeyStep? {
     steps.first { $0.kind == .rejected(leader: election.server) && catchingUp(after: $0) != nil }
   }
 
   /// The step in which a follower whose log differed from the leader's catches up.
-  var repair: KeyStep? { (truncation ?? rejection).flatMap(catchingUp) ?? steps.first(where: \.isInstallation) }
+  var repair: KeyStep? {
+    (truncation ?? rejection).flatMap(catchingUp) ?? steps.first(where: \.isInstallation)
+  }
 
   private func catchingUp(after mismatch: KeyStep) -> KeyStep? {
     steps.first { mismatch.precedes($0) && ($0.isInstallation || $0.acknowledgedIndex(to: election) != nil) }
@@ -57,19 +77,20 @@ private struct LeaderChange {
   let new: LeaderPeriod
 
   /// The end of the old leader's process, if that came before the election.
-  var stop: KeyStep? { old.stop.flatMap { $0.ordinal < new.election.ordinal ? $0 : nil } }
+  var stop: KeyStep? { old.stop.flatMap { $0.mayPrecede(new.election) ? $0 : nil } }
 
   var refusal: KeyStep? {
     new.steps.first { step in
       guard case .refused = step.kind else { return false }
-      return step.ordinal < new.election.ordinal
+      return step.mayPrecede(new.election)
     }
   }
 
   /// The number of things that it shows; a commit counts twice, and so does another leader.
   var weight: Int {
     let isOtherServer = old.election.server != new.election.server
-    return [new.commit, new.commit, new.truncation, new.repair, stop].count { $0 != nil } + (isOtherServer ? 2 : 0)
+    return [new.commit, new.commit, new.truncation, new.repair, stop].count { $0 != nil }
+      + (isOtherServer ? 2 : 0)
   }
 }
 

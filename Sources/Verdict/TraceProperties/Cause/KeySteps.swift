@@ -4,7 +4,7 @@ package import TraceCore
 package struct KeySteps: Sendable {
   /// In the order of reading once a group has been chosen.
   package var all: [KeyStep] = []
-  /// Whether no election, vote or restart was dropped to save memory.
+  /// Whether no election, vote or restart was dropped to save memory, or may hide in a line that could not be read.
   var isWhole = true
   var configurations: [ConfigurationID: Configuration] = [:]
 

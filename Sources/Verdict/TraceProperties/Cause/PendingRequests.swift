@@ -6,6 +6,8 @@ package struct PendingRequests<Value> {
     package let message: Message
     package var value: Value
     fileprivate let rpc: UInt64?
+    /// Whether the server has answered another request since.
+    fileprivate var isPassed = false
   }
 
   /// Older requests are forgotten, because a server need not answer.
@@ -28,6 +30,7 @@ package struct PendingRequests<Value> {
       guard let fit = fit(ofRequestAt: offset, reply, rpc), fit >= best?.fit ?? 0 else { continue }
       best = (offset, fit)
     }
+    for offset in all.indices { all[offset].isPassed = true }
     return best.map { all.remove(at: $0.offset) }
   }
 
@@ -39,6 +42,8 @@ package struct PendingRequests<Value> {
     if let rpc, let own = all[offset].rpc { return rpc == own ? 4 : nil }
     guard reply.body.isPositive == true else { return 0 }
     let hasTerm = request.term.agrees(with: reply.term)
+    // A reply of another term more likely answers a request that has no line, unless it comes at once.
+    guard hasTerm || offset == all.count - 1 && !all[offset].isPassed else { return nil }
     let hasIndex = reply.body.reachedIndex == request.body.reachedIndex
     return (hasTerm ? 2 : 0) + (hasIndex ? 1 : 0)
   }

@@ -55,7 +55,7 @@ struct ServerKeySteps {
     if hasRun { add(.restarted(state, kept)) }
     term = state.term.value ?? .zero
     inTerm = InTerm(vote: state.votedFor.value ?? nil)
-    lastIndex = nil
+    lastIndex = state.lastLog.index.value
     acknowledged = .zero
     requests = PendingRequests()
     isStopped = false
@@ -89,10 +89,13 @@ struct ServerKeySteps {
   }
 
   private mutating func takeValues(_ shown: Observation) {
-    if case .known(let candidate?) = shown.votedFor, shown.currentTerm == .known(term) { vote(for: candidate) }
+    if case .known(let candidate?) = shown.votedFor, shown.currentTerm == .known(term) {
+      vote(for: candidate)
+    }
     if let index = shown.lastLogIndex.value {
       let firstNew = min(lastIndex?.next ?? index, index)
       if shown.lastLogTerm == .known(term) { create(from: firstNew, through: index) }
+      if hasRun, lastIndex.map({ index < $0 }) ?? true { add(.showedLog(index)) }
       lastIndex = index
     }
     if let index = shown.commitIndex.value { advanceCommit(to: index) }
@@ -114,6 +117,9 @@ struct ServerKeySteps {
       if message.body.isResponse { answer(with: message, event) } else { ask(message) }
     case .entriesAppended(let batch): append(batch)
     case .logTruncated(let index):
+      if let request = requests.all.last?.message, request.body.isReplication {
+        reach(request.term.value, asFollower: true)
+      }
       if lastIndex.map({ index <= $0 }) ?? true { add(.truncated(from: index)) }
       lastIndex = index.previous
     case .committed(let advance): advanceCommit(to: advance.index)
@@ -141,7 +147,9 @@ struct ServerKeySteps {
     inTerm.vote = candidate
   }
 
-  private mutating func decide(_ isGranted: Bool, on candidate: ServerID, in asked: Term?, by server: ServerID) {
+  private mutating func decide(
+    _ isGranted: Bool, on candidate: ServerID, in asked: Term?, by server: ServerID
+  ) {
     if isGranted {
       if reach(asked, asFollower: candidate != server) { vote(for: candidate) }
     } else if !inTerm.hasRefused {
@@ -152,7 +160,9 @@ struct ServerKeySteps {
 
   private mutating func ask(_ request: Message) {
     let asksForVotes = request.body.type == .requestVoteRequest
-    guard asksForVotes || request.body.comesFromLeader, reach(request.term.value, asFollower: false) else { return }
+    guard asksForVotes || request.body.comesFromLeader, reach(request.term.value, asFollower: false) else {
+      return
+    }
     if asksForVotes { return campaign() }
     lead(.led(wasFollower: inTerm.wasFollower && !inTerm.hasCampaigned))
     guard case .appendEntriesRequest(let body) = request.body else { return }
@@ -166,8 +176,11 @@ struct ServerKeySteps {
       reply.body.type != .preVoteResponse,
       let asked = request?.message.term.value ?? reply.term.value
     else { return }
-    if reply.body.type == .requestVoteResponse { return decide(isPositive, on: peer, in: asked, by: event.server) }
-    let isCurrent = reach(isPositive ? asked : reply.term.value ?? asked, asFollower: true) && asked == term
+    if reply.body.type == .requestVoteResponse {
+      return decide(isPositive, on: peer, in: asked, by: event.server)
+    }
+    reach(reply.term.value, asFollower: true)
+    let isCurrent = reach(asked, asFollower: true)
     if !isPositive, isCurrent, !inTerm.isRejecting { add(.rejected(leader: peer)) }
     if isCurrent { inTerm.isRejecting = !isPositive }
     guard isPositive, let index = reply.body.reachedIndex ?? request?.message.body.reachedIndex,
@@ -175,8 +188,10 @@ struct ServerKeySteps {
     else { return }
     acknowledged = LogPosition(term: asked, index: index)
     lastIndex = max(lastIndex ?? .zero, index)
-    let late = isCurrent ? nil : request
-    let arrival = late.map { Witness(position: $0.value, server: event.server, statement: .received($0.message)) }
+    let late = !isCurrent && reply.term.agrees(with: .known(asked)) ? request : nil
+    let arrival = late.map {
+      Witness(position: $0.value, server: event.server, statement: .received($0.message))
+    }
     add(.acknowledged(index, leader: peer, leaderTerm: asked, request: arrival))
   }
 

@@ -15,6 +15,9 @@ package struct TracedCause: Hashable, Sendable {
     case forgetsTerm(Term, thenAccepts: Term)
     case forgetsEntry(LogIndex, thenVotesFor: ServerID)
     case removesEntry(LogIndex, thenVotesFor: ServerID)
+    /// No line shows how the entry was lost, or that it was ever stored.
+    case lacksEntry(LogIndex, thenVotesFor: ServerID)
+    case removesAsLeader(LogIndex, Term)
     /// `isInterrupted` says that the request had arrived before the vote.
     case acceptsAfterVote(LogIndex, requestTerm: Term, voteTerm: Term, isInterrupted: Bool)
     case votesAgainstLog(LogIndex, candidate: ServerID)
@@ -30,7 +33,7 @@ package struct TracedCause: Hashable, Sendable {
   package var evidence: [Witness]
   package let isCertain: Bool
 
-  /// Whether it rests on the absence of lines, so that a part of the trace would suggest it too.
+  /// Whether it rests on the absence of lines.
   package var restsOnAbsence: Bool {
     switch fault {
     case .fewVotes, .fewAcknowledgements: true
@@ -54,7 +57,8 @@ extension CheckReport {
 
 /// Steps that are wrong in themselves, and that an interruption of a leader's code explains.
 extension KeySteps {
-  fileprivate func overlappingCommits(_ lower: LogIndex, _ higher: LogIndex, at step: Witness) -> TracedCause? {
+  fileprivate func overlappingCommits(_ lower: LogIndex, _ higher: LogIndex, at step: Witness) -> TracedCause?
+  {
     let own = all.filter { $0.server == step.server && $0.position < step.position }
     guard let commit = own.first(where: { $0.commitIndex ?? .zero >= lower }), commit.commitIndex == higher,
       own.last?.term == commit.term, !own.contains(where: { $0.abandonedTerm == commit.term }),

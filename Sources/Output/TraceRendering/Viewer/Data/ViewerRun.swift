@@ -55,7 +55,8 @@ struct ViewerRun {
   ///   - clusters: the statistics of the group; there are several if the logs are of several clusters.
   init(
     group: GroupID, records: [Record], total: Int, clusters: [StatisticsReport.Group], period: Period?,
-    conditions: ConditionPlacement, behavior: DrawnBehavior? = nil, account: ClusterAccount? = nil, story: Story? = nil,
+    conditions: ConditionPlacement, behavior: DrawnBehavior? = nil, account: ClusterAccount? = nil,
+    story: Story? = nil,
     words: StatisticsSentences
   ) {
     let symbols = words.sentences.symbols
