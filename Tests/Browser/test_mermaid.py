@@ -78,14 +78,13 @@ def test_two_leaders_are_drawn_with_their_votes_and_restarts(draw, parse):
     diagram = parse(draw(*SAMPLES["etcd-two-leaders"]))
     assert diagram["participants"] == ["n1", "n2", "n3"]
     assert diagram["messages"] == [
-        ["n3", "n1", "RequestVote, term 2"],
-        ["n3", "n2", "RequestVote, term 2"],
+        ["n3", "n2", "RequestVote(term 2)"],
         ["n2", "n3", "vote granted"],
-        ["n2", "n3", "RequestVote, term 2"],
+        ["n2", "n3", "RequestVote(term 2)"],
         ["n3", "n2", "vote granted"],
     ]
     assert diagram["title"] == "n2 and n3 were both elected leader in term 2"
-    restart = r"restarts in term 0 with an empty log \(2\) the cause, n2.log:93 \d\d:\d\d:\d\d\.\d{3}"
+    restart = r"restarts in term 0 with an empty log Cause: n2 and n3 restarted .* \d\d:\d\d:\d\d\.\d{3}"
     assert any(re.fullmatch(restart, note) for note in diagram["notes"])
 
 

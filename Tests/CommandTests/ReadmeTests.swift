@@ -13,6 +13,20 @@ struct ReadmeTests {
     }
   }
 
+  @Test("Its Mermaid block and its state graph are what render writes")
+  func diagrams() throws {
+    let sandbox = try Sandbox()
+    let command =
+      "raft-trace render -o - samples/tutorial-replication/leader-completeness.ndjson --output-format"
+    let block = try sandbox.run("\(command) md").output.replacing(#/  %% .*\n/#, with: "")
+    #expect(block.hasPrefix("```mermaid\n"))
+    #expect(try PackageFile.text("README.md").contains(block), "\(block)")
+    // Coordinates differ between versions of Graphviz.
+    func content(_ svg: String) -> [Substring] { svg.matches(of: />[^<]+<\/text>|fill="#\w+"/).map(\.0) }
+    let graph = try sandbox.run("\(command) svg --view state").output
+    #expect(content(graph) == content(try PackageFile.text("Documentation/images/state-graph.svg")))
+  }
+
   @Test("Its other commands, indented or in a sentence, run as they are written")
   func otherCommands() throws {
     let prose = try PackageFile.text("README.md").components(separatedBy: "```").enumerated()

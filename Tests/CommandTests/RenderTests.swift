@@ -16,7 +16,7 @@ struct RenderTests {
     for name in ["one", "two"] {
       let outcome = try sandbox.run("raft-trace render \(Self.sample) -o \(name).\(ending)")
       #expect(outcome.status == 0, "\(outcome.errors)")
-      let shown = ending == "mmd" ? "14 of 19 events; omitted: " : "3 steps of 19 events; "
+      let shown = ending == "mmd" ? "15 of 19 events; omitted: " : "5 steps of 19 events; "
       #expect(outcome.errors.hasPrefix("\(name).\(ending): showing \(shown)"))
     }
     let bytes = try sandbox.bytes(of: "one.\(ending)")
@@ -29,9 +29,33 @@ struct RenderTests {
     let sandbox = try Sandbox()
     _ = try sandbox.run("raft-trace render \(Self.sample) -o picture.\(ending)")
     let text = try sandbox.text(of: "picture.\(ending)")
-    for word in ["forgot its vote", "the wrong step", "trace.ndjson:8"] {
+    for word in ["forgot its vote", ending == "mmd" ? "Wrong: " : "the wrong step", "trace.ndjson:8"] {
       #expect(text.contains(word), "\(word)")
     }
+  }
+
+  @Test("Without -o it writes an SVG, and neither that nor Markdown replaces a user's own file")
+  func defaultAndMarkdown() throws {
+    let sandbox = try Sandbox()
+    for (option, file, start) in [("", "raft-trace.svg", "<?xml"), ("-o x.md", "x.md", "```mermaid\n")] {
+      let command = "raft-trace render \(option) \(Self.sample)"
+      for _ in 1...2 { #expect(try sandbox.run(command).errors.hasPrefix("\(file): showing")) }
+      let written = try sandbox.text(of: file)
+      #expect(written.hasPrefix(start))
+      let own = (option.isEmpty ? "" : written) + "My notes\n"
+      try sandbox.write(own, to: file)
+      #expect(try sandbox.run(command).status == 64)
+      #expect(try sandbox.text(of: file) == own)
+    }
+  }
+
+  @Test(
+    "A state graph has a labelled edge to each state, and no fixed positions",
+    arguments: [sample, "--all \(sample)", "samples/etcd-leader-killed"])
+  func graph(_ input: String) throws {
+    let dot = try Sandbox().run("raft-trace render -o - --output-format gv \(input)").output
+    #expect(dot.matches(of: /-> s\d+ \[label=/).count >= 4)
+    #expect(!dot.contains(/pos=|rank=same/))
   }
 
   @Test("Omissions are reported, in the diagram too")

@@ -95,6 +95,7 @@ struct ReportJSONTests {
                 "line": 118,
                 "server": "n2",
                 "part": "proof",
+                "role": "origin",
                 "says": "n2 votes for n1 in term 4"
               },
               {
@@ -102,6 +103,7 @@ struct ReportJSONTests {
                 "line": 131,
                 "server": "n2",
                 "part": "cause",
+                "role": "wrongStep",
                 "says": "n2 restarts in term 4 with no vote"
               },
               {
@@ -109,6 +111,7 @@ struct ReportJSONTests {
                 "line": 1140,
                 "server": "n2",
                 "part": "proof",
+                "role": "damage",
                 "says": "n2 votes for n3 in term 4"
               }
             ],

@@ -23,7 +23,7 @@ struct SequenceDiagramTests {
   @Test("A message that is seen at both ends is one arrow")
   func bothEnds() {
     let arrows = arrows(SampleTraces.logConflict())
-    #expect(arrows.map(\.label) == ["AppendEntries, term 3: entry 5", "success, up to 5"])
+    #expect(arrows.map(\.label) == ["AppendEntries(term 3, entry 5)", "accepted up to entry 5"])
     #expect(arrows.map(\.fate) == [.arrived, .arrived])
     #expect(arrows.map(\.isResponse) == [false, true])
   }
@@ -31,7 +31,7 @@ struct SequenceDiagramTests {
   @Test("A request and the decision on it are one arrow; a decision and its counted answer another")
   func halves() {
     let arrows = arrows(SampleTraces.election())
-    #expect(arrows.map(\.label) == ["RequestVote, term 1", "RequestVote, term 1", "vote granted"])
+    #expect(arrows.map(\.label) == ["RequestVote(term 1)", "RequestVote(term 1)", "vote granted"])
     #expect(
       arrows.map { [$0.source, $0.destination] }.sorted { $0[0] < $1[0] } == [[0, 2], [0, 1], [1, 0]])
     #expect(!notes(SampleTraces.election()).contains { $0.hasPrefix("votes") })

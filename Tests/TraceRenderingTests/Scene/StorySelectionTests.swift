@@ -45,7 +45,7 @@ struct StorySelectionTests {
     let diagram = run.diagram(.upTo(maximum))
     #expect(run.selection(.upTo(maximum)).events.count <= maximum)
     #expect(diagram.scene.arrows.allSatisfy { $0.course == .delivered })
-    #expect(diagram.scene.notes.compactMap(\.mark?.number) == [1, 2])
+    #expect(diagram.scene.notes.compactMap(\.mark?.number) == [1, 2, 3, 4])
   }
 
   @Test("A story in the middle of a long trace is found in bounded memory")

@@ -1,0 +1,67 @@
+import RaftTraceChecker
+import RaftTraceTestSupport
+import Testing
+import TraceFormat
+
+@testable import TraceDiagrams
+
+@Suite("The pictures of a story")
+struct StoryPictureTests {
+  private struct Pictures {
+    let mermaid: String
+    let graph: String
+    let storyboard: String
+
+    init(_ name: String) throws {
+      let run = try CheckedRun(at: "Tests/Fixtures/Backings/\(name)")
+      let selection = run.selection()
+      mermaid = SequenceDiagram(selection, symbols: run.result.symbols).mermaid()
+      graph = try #require(StoryGraph(selection, symbols: run.result.symbols)).drawing.dot
+      storyboard = try #require(Storyboard(selection, symbols: run.result.symbols)).drawing.svg
+    }
+  }
+
+  @Test("A correct run shows an election, a commit, a change of leader and a repair")
+  func correctRun() throws {
+    let pictures = try Pictures("correct.ndjson")
+    try expectGolden(pictures.mermaid, "correct-run.mmd")
+    try expectGolden(pictures.graph, "correct-run.dot")
+  }
+
+  @Test("A picture keeps the report's hedge")
+  func hedge() throws {
+    let pictures = try Pictures("late-reply.ndjson")
+    #expect(pictures.mermaid.contains("Probably wrong: b"))
+    #expect(pictures.graph.contains("Probably wrong: b"))
+    #expect(pictures.storyboard.contains("probably the wrong"))
+  }
+
+  @Test("A picture points to the code that the report blames")
+  func trigger() throws {
+    let pictures = try Pictures("leader-takes-term.ndjson")
+    for text in [pictures.mermaid, pictures.graph, pictures.storyboard] {
+      #expect(text.contains("reply.py:77") && text.contains("follower."))
+    }
+  }
+
+  @Test("A picture about a quorum has every voter")
+  func voters() throws {
+    let pictures = try Pictures("two-of-five.ndjson")
+    #expect(pictures.mermaid.contains("participant yew"))
+    #expect(pictures.graph.contains(">yew<"))
+    #expect(pictures.storyboard.contains(">yew<"))
+  }
+
+  @Test("An old request without a reply is not drawn as the cause of a later step")
+  func oldRequest() throws {
+    let pictures = try Pictures("leader-overwrites.ndjson")
+    #expect(!pictures.mermaid.contains("activate"))
+    #expect(!pictures.graph.contains("on a's AppendEntries"))
+  }
+
+  @Test("A model's message comes before the step that takes its term")
+  func readBeforeHandled() throws {
+    #expect(
+      try Pictures("leader-stays.out").mermaid.contains(/(?s)s2->>s1: RequestVote\(term 2\).*in UpdateTerm/))
+  }
+}
