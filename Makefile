@@ -16,6 +16,7 @@ IMAGES = Documentation/images
 SAMPLE = samples/etcd-two-leaders
 LOGS   = $(SAMPLE)/n1.log $(SAMPLE)/n2.log $(SAMPLE)/n3.log
 MODEL  = samples/tlc-stale-log/MC.out
+TUTORIAL = samples/tutorial-replication/leader-completeness.ndjson
 INCIDENT = Tests/Clusters/Recordings/etcd-105-partition+quota/*.log.gz
 
 FUZZ_SECONDS ?= 600
@@ -38,10 +39,13 @@ unoptimized: dependencies
 demo: unoptimized
 	$(TRACE) check $(LOGS) || test $$? -eq 1
 	$(TRACE) render $(MODEL) -o raft-trace-demo.svg
+	$(TRACE) render $(TUTORIAL) -o raft-trace-demo.md
+	$(TRACE) render $(TUTORIAL) --view state -o raft-trace-demo-states.svg
 	$(TRACE) render $(LOGS) --view space-time -o raft-trace-demo-sequence.svg
 	$(TRACE) render samples/etcd-leader-killed/*.log -o raft-trace-demo-timeline.svg
 	$(TRACE) render $(LOGS) -o raft-trace-demo.html
 	@echo "Open raft-trace-demo.svg for a storyboard, and raft-trace-demo.html to step through a run."
+	@echo "raft-trace-demo.md has a Mermaid sequence diagram, and raft-trace-demo-states.svg a state graph."
 	@echo 'To run the examples of the README in this shell: export PATH="$$PWD/$(DEMO):$$PATH"'
 
 compiled-tests: unoptimized
@@ -133,7 +137,8 @@ images: release tools
 	$(RELEASE) render $(INCIDENT) -o .build/overview.html
 	$(PYTOOL)/python Tests/Browser/screenshot.py .build/overview.html $(IMAGES)/overview.png
 	$(RELEASE) render samples/vote-forgotten/trace.ndjson -o $(IMAGES)/vote-forgotten.svg
-	$(RELEASE) render samples/tutorial-replication/leader-completeness.ndjson -o $(IMAGES)/leader-completeness.svg
+	$(RELEASE) render $(TUTORIAL) -o $(IMAGES)/leader-completeness.svg
+	$(RELEASE) render $(TUTORIAL) --view state -o $(IMAGES)/state-graph.svg
 
 # An optimized executable that runs without a Swift toolchain.
 release: dependencies
