@@ -71,7 +71,7 @@ def assert_fits(diagram):
     assert diagram["height"] <= 1100
 
 
-@pytest.mark.parametrize("view", ["state", "sequence"])
+@pytest.mark.parametrize("view", ["storyboard", "sequence"])
 @pytest.mark.parametrize("sample", SAMPLES)
 def test_a_sample_fits_a_page_and_is_legible(draw, measure, sample, view):
     diagram = measure(draw(view, *SAMPLES[sample]))
@@ -81,6 +81,13 @@ def test_a_sample_fits_a_page_and_is_legible(draw, measure, sample, view):
     else:
         assert_fits(diagram)
     assert not re.search(r"(^| )--[a-z]", " ".join(diagram["texts"]))
+
+
+@pytest.mark.parametrize("sample", SAMPLES)
+def test_the_state_graph_of_a_sample_is_legible(draw, measure, sample):
+    diagram = measure(draw("state", *SAMPLES[sample]))
+    assert_legible(diagram)
+    assert diagram["width"] <= 1400
 
 
 @pytest.mark.parametrize("run", RUNS)

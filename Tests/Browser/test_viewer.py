@@ -57,7 +57,7 @@ def test_opens_on_the_finding_without_a_request(page, viewer):
     expect(page.locator("h1")).to_have_text("VIOLATES ElectionSafety n2 and n3 were both elected leader in term 2")
     expect(page.locator(".report")).to_contain_text("Cause: n2 and n3 restarted with empty state")
     assert page.locator(".number text").all_text_contents() == ["1", "2", "2", "3"]
-    assert page.locator(".row .tag").all_inner_texts() == ["origin", "the cause", "the cause", "the result"]
+    assert page.locator(".row .tag").all_inner_texts() == ["origin", "the cause", "the cause", "the damage"]
     for tag in page.locator(".row .tag").all():
         expect(tag).to_be_in_viewport()
     expect(current(page)).to_contain_text("n2 becomes leader in term 2")

@@ -68,12 +68,12 @@ def test_tutorial_example_gives_the_tutorial_diagram(page, server, tmp_path):
     ]
     # The calls and replies of the sequence diagram in FizzBee's tutorial. All replies are True.
     expected = [
-        ("Node0", "->>", "Node1", "RequestVote, term 1"),
+        ("Node0", "->>", "Node1", "RequestVote(term 1)"),
         ("Node1", "-->>", "Node0", "vote granted"),
-        ("Node0", "->>", "Node1", "AppendEntries, term 1"),
-        ("Node1", "-->>", "Node0", "success"),
-        ("Node0", "->>", "Node2", "AppendEntries, term 1"),
-        ("Node2", "-->>", "Node0", "success"),
+        ("Node0", "->>", "Node1", "AppendEntries(term 1"),
+        ("Node1", "-->>", "Node0", "accepted"),
+        ("Node0", "->>", "Node2", "AppendEntries(term 1"),
+        ("Node2", "-->>", "Node0", "accepted"),
     ]
     assert [arrow[:3] for arrow in arrows] == [arrow[:3] for arrow in expected]
     assert all(word in label for (*_, label), (*_, word) in zip(arrows, expected, strict=True)), arrows

@@ -59,6 +59,18 @@ struct StoryPictureTests {
     #expect(!pictures.graph.contains("on a's AppendEntries"))
   }
 
+  @Test("A leader that removes itself is not drawn as elected again")
+  func removedLeader() throws {
+    #expect(try Pictures("removed-leader.ndjson.gz").mermaid.ranges(of: "leader in term 3").count == 1)
+  }
+
+  @Test("A follower that acknowledges entries and reports its old log is drawn with the old log")
+  func unstoredEntries() throws {
+    let run = try CheckedRun(at: "Tests/Fixtures/Backings/entries-not-replaced.ndjson.gz")
+    let wrong = try #require(run.selection().beats?.all.first { $0.part == .wrongStep })
+    #expect(wrong.values[wrong.server]?.log[LogIndex(10)].term == .known(Term(7)))
+  }
+
   @Test("A model's message comes before the step that takes its term")
   func readBeforeHandled() throws {
     #expect(

@@ -89,7 +89,7 @@ struct BeatCaptions {
       "uses the configuration {\(sentences.phrase(members))}"
     case .followsLeader(let leader, let term): "follows \(name(leader)) in term \(term)"
     case .votedForIs(let candidate?, let term):
-      "votes for \(name(candidate))" + sentences.phrase(term, after: "in")
+      "has voted for \(name(candidate))" + sentences.phrase(term, after: "in")
     case .votedForIs(nil, let term): "has no vote" + sentences.phrase(term, after: "in")
     case .votedForNobody(let term): "has no vote in term \(term)"
     case .countedVote(let voter, let term):
@@ -113,7 +113,7 @@ struct BeatCaptions {
       entry.payload.value.flatMap { argument.comparesCommands ? sentences.text(of: $0) : nil }.map {
         "applies \(ClippedText.end($0, limit: 14)) as entry \(entry.index)"
       }
-        ?? "applies entry \(entry.index)"
+        ?? "applies entry \(entry.index)" + sentences.phrase(entry.term, after: "of")
     case .sent(let message): sending(message, by: server)
     case .received(let message):
       "gets \(name(message.source))'s \(noun(message, isCurrent: message.term.value == before.term))"
@@ -176,6 +176,8 @@ struct BeatCaptions {
       return request.entries.count == .known(0) ? "heartbeat" : content(request)
     case .appendEntriesResponse(let response) where isAboutLogs && response.success == .known(true):
       return "acknowledgment" + (isCurrent ? response.matchIndex.value.map { " of entry \($0)" } ?? "" : term)
+    case .appendEntriesResponse(let response) where response.success == .known(false):
+      return "rejection" + term
     case .installSnapshotRequest(let request):
       return "snapshot" + (isAboutLogs ? " up to entry \(request.snapshot.lastIncludedIndex)" : term)
     default: return (message.body.isResponse ? "reply" : "request") + term

@@ -6,10 +6,18 @@ struct LogRebuilder {
   /// Each has the sender's log when it arrived.
   private typealias Request = PendingRequests<ShownLog>.Request
 
+  private static let unconfirmedMaximum = 8
+
   private var pending: [ServerID: PendingRequests<ShownLog>] = [:]
   private var ledTerms: [ServerID: Term] = [:]
   /// The servers whose own lines show their appends.
   private var appending: Set<ServerID> = []
+  /// The end that each server's latest state has shown.
+  private var statedEnds: [ServerID: LogPosition] = [:]
+  /// The accepted requests that would replace entries, until their server's next state shows whether they did.
+  private var unconfirmed: [ServerID: [Request]] = [:]
+  /// Whether a server that accepts entries can be assumed to have stored them.
+  var trustsServers = true
   /// Whether a message has added to a log.
   private(set) var hasRebuilt = false
 
@@ -31,11 +39,21 @@ struct LogRebuilder {
       guard let request = pending[server]?.answer(with: reply, rpc: event.rpc), reply.body.isPositive == true,
         Observed(reply.body.reachedIndex).agrees(with: request.message.lastEntry.map(\.index))
       else { break }
-      store(request, in: &log)
+      if !trustsServers, statedEnds[server] != nil, request.message.conflicts(with: log) {
+        unconfirmed[server] = unconfirmed[server, default: []].suffix(Self.unconfirmedMaximum) + [request]
+      } else {
+        store(request, in: &log)
+      }
     case .messageSent(let message): take(message, of: server, into: &log)
     default: break
     }
-    if let end = event.observation.lastLog.value { explain(end, of: server, in: &log) }
+    if let end = event.observation.lastLog.value {
+      let accepted = unconfirmed.removeValue(forKey: server) ?? []
+      let hasOtherEnd = statedEnds.updateValue(end, forKey: server)?.term != end.term
+      if event.isStart { statedEnds[server] = nil }
+      for request in accepted where hasOtherEnd { store(request, in: &log) }
+      explain(end, of: server, in: &log)
+    }
     log.follow(event)
     return log
   }
@@ -85,6 +103,11 @@ struct LogRebuilder {
 }
 
 extension Message {
+  fileprivate func conflicts(with log: ShownLog) -> Bool {
+    guard case .appendEntriesRequest(let request) = body else { return false }
+    return request.entries.entries.contains { !log[$0.index].term.agrees(with: $0.term) }
+  }
+
   /// The entry up to which a follower's log equals the leader's once it has accepted this request.
   fileprivate var lastEntry: Observed<LogPosition> {
     let last: LogEntry?

@@ -21,11 +21,15 @@ struct OrderedEvents {
   init(_ pool: [SelectedEvent], appliedAt indices: [LogIndex], _ sentences: Sentences) {
     let events = pool.sorted { $0.displayKey < $1.displayKey }
     var applied: [ServerID: LogEntry] = [:]
+    var stated: [ServerID: ServerValues.Standing] = [:]
     changes = events.enumerated().map { place, selected in
       let server = selected.event.server
       var (before, after) = (
         ServerValues(selected.before, selected.logBefore), ServerValues(selected.after, selected.logAfter)
       )
+      before.stated = stated[server]
+      after.stated = selected.standing(after: stated[server])
+      stated[server] = selected.knownUntil == nil ? after.stated : nil
       before.applied = applied[server]
       if selected.event.kind == .start { applied[server] = nil }
       if case .applied(let entry) = selected.event.kind, indices.isEmpty || indices.contains(entry.index) {
@@ -93,5 +97,14 @@ struct OrderedEvents {
       values[server] = known
     }
     return values
+  }
+}
+
+extension SelectedEvent {
+  fileprivate func standing(after earlier: ServerValues.Standing?) -> ServerValues.Standing {
+    let now = ServerValues.Standing(role: DrawnRole(after), term: after.term.lowerBound)
+    let onlyReceives = event.arrivingMessage != nil && !event.observation.currentTerm.isKnown
+    guard let earlier, onlyReceives, now.term != earlier.term else { return now }
+    return earlier
   }
 }

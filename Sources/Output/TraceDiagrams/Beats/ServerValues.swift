@@ -25,10 +25,15 @@ struct ServerValues: Equatable, Sendable {
     }
   }
 
+  struct Standing: Equatable, Sendable {
+    let role: DrawnRole
+    let term: Term?
+  }
+
   var role = DrawnRole.unknown
   var term: Term?
-  /// The term that the server showed last, which may have risen since.
-  var lastTerm: Term?
+  /// The role and term that the server showed last; it may have ignored a later term that it received.
+  var stated: Standing?
   var vote: Observed<ServerID?> = .unknown
   var log = ShownLog()
   /// The commit index is at least this.
@@ -47,7 +52,6 @@ struct ServerValues: Equatable, Sendable {
   init(_ state: ShownState, _ log: ShownLog) {
     (role, term, vote, self.log) = (DrawnRole(state), state.term.value, state.votedFor, log)
     (commit, members) = (state.commitIndex.lowerBound, state.configuration.value)
-    lastTerm = state.term.lowerBound
   }
 
   var leads: Bool { role == .role(.leader) }
@@ -70,6 +74,7 @@ struct ServerValues: Equatable, Sendable {
 
   /// Takes a value that the check has established.
   mutating func take(_ value: Value) {
+    if value.index == nil { stated = nil }
     guard !shows(value) else { return }
     switch value {
     case .term(let shown): term = shown

@@ -45,7 +45,10 @@ struct StoryGraphTable {
   var legend: [String] {
     let content = beats.argument.subject == .commands ? "command" : "term"
     return indices.isEmpty
-      ? [] : ["A log entry shows its \(content), and is underlined where it is known to be committed."]
+      ? []
+      : [
+        "A log entry shows its \(content) if that is known, and is underlined where it is known to be committed."
+      ]
   }
 
   func markup(after column: Int) -> String {
@@ -87,10 +90,12 @@ struct StoryGraphTable {
   }
 
   private func cells(_ values: ServerValues) -> String {
-    let words = [values.role.word, (values.term ?? values.lastTerm).map { "term \($0)" }].compactMap(\.self)
-      .joined(separator: ", ")
+    let standing = values.stated ?? ServerValues.Standing(role: values.role, term: values.term)
+    // A server that is no member may still lead.
+    let word = standing.role == .removed ? nil : standing.role.word
+    let words = (word.asList + standing.term.map { "term \($0)" }.asList).joined(separator: ", ")
     var role: Role?
-    if case .role(let known) = values.role, known != .follower { role = known }
+    if case .role(let known) = standing.role, known != .follower { role = known }
     let fill = role == nil ? Palette.idle : Palette.colour(of: role)
     let isIdle = words.isEmpty || values.role == .down
     let status = Self.cell(
@@ -111,7 +116,8 @@ struct StoryGraphTable {
     let text = beats.argument.subject == .commands ? command : entry.term.value.map { "\($0)" }
     let fill = entry.term.value.map { Palette.colour(of: $0) } ?? Palette.faintGrey
     let underline =
-      index <= values.commit ?? .zero ? " BORDER=\"2\" SIDES=\"B\" COLOR=\"\(Palette.text)\"" : ""
+      index <= max(values.commit ?? .zero, values.log.snapshotIndex.value ?? .zero)
+      ? " BORDER=\"2\" SIDES=\"B\" COLOR=\"\(Palette.text)\"" : ""
     return "<TD WIDTH=\"24\" BGCOLOR=\"\(fill)\"\(underline)>\(DOTText.html(text ?? ""))</TD>"
   }
 

@@ -47,6 +47,7 @@ struct EventPool {
     terms = Set(marks.all.flatMap(\.statements).compactMap(\.term))
     indices = (marks.logIndices + (marks.finding?.argument.indices ?? [])).uniqued
     ends = EndsBuffer(capacity: max(capacity, Self.endSize))
+    rebuilder.trustsServers = !marks.isViolation
   }
 
   /// The number of events in memory.

@@ -92,7 +92,12 @@ extension OrderedEvents {
   /// The event at which a server began to lead a term.
   func election(_ leadership: ServerTerm, before end: Int) -> Int? {
     events[...end].lastIndex {
-      $0.event.server == leadership.server && $0.becomes(.leader) && $0.after.term.value == leadership.term
+      $0.event.server == leadership.server && $0.isElected && $0.after.term.value == leadership.term
     }
   }
+}
+
+extension SelectedEvent {
+  /// A leader that has removed itself and goes on leading is not elected again.
+  var isElected: Bool { becomes(.leader) && !before.isRemoved }
 }

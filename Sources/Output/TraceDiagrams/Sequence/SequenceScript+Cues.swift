@@ -61,7 +61,7 @@ extension SequenceScript {
       let isVote =
         change.before.vote != change.after.vote
         && messages.contains { $0.body.isVoteAnswer && $0.source == change.server }
-      return isVote && !selected.stepsDown || change.before == change.after && !messages.isEmpty
+      return isVote || change.before == change.after && !messages.isEmpty
     default: return false
     }
   }
@@ -103,7 +103,9 @@ extension SequenceScript {
       return selected.mark == nil && isToldByArrows(beat.place) ? [] : nil
     }
     let mayRepeat = beat.statement?.isAboutMessage != false || selected.becomes(.candidate)
-    if mayRepeat, isToldByArrows(beat.place) { return [] }
+    if mayRepeat, isToldByArrows(beat.place) {
+      return beats.areStates && selected.stepsDown ? ["steps down"] : []
+    }
     return [SequenceWords.withoutSubject(beat.caption, sentences.name(beat.server))]
   }
 

@@ -45,7 +45,7 @@ struct SequenceScript {
     }
     for beat in beats.all { backings[beat.place] = backing(of: beat) }
     let ranked = beats.all.reversed().sorted { $0.rank < $1.rank }
-    let wanted = ranked.flatMap(ownMessages) + deliveries + ranked.compactMap { backings[$0.place] }
+    let wanted = ranked.flatMap(ownMessages) + deliveries + replies + ranked.compactMap { backings[$0.place] }
     for places in wanted where !exchanged.isSuperset(of: places) {
       add(places, within: rowMaximum)
     }
@@ -70,6 +70,8 @@ struct SequenceScript {
   }
 
   private mutating func addElection(of leader: ServerTerm, before place: Int) {
+    // A correct run counts the elections that it does not tell.
+    guard beats.all.allSatisfy({ $0.skipped == nil }) else { return }
     let isTold = beats.all.contains { $0.server == leader.server && $0.statement?.ledTerm == leader.term }
     if !isTold, let election = ordered.election(leader, before: place) { elections.insert(election) }
   }
@@ -88,7 +90,7 @@ struct SequenceScript {
   /// The term that the beat's server begins to lead.
   func ledTerm(at beat: Beat) -> Term? {
     let selected = ordered.events[beat.place]
-    return beat.statement?.ledTerm ?? (selected.becomes(.leader) ? selected.after.term.value : nil)
+    return beat.statement?.ledTerm ?? (selected.isElected ? selected.after.term.value : nil)
   }
 
   /// The index that the beat's server commits as leader.
@@ -132,6 +134,28 @@ struct SequenceScript {
       let places = ordered.handledMessage(at: change.place)
       return places.contains { ordered.message(at: $0)?.body.isReplication == true } ? places : nil
     }
+  }
+
+  /// The replies that a server had when it wrongly took office or answered a read, whether they support it or not.
+  private var replies: [[Int]] {
+    guard let wrong = beats.all.first(where: { $0.part == .wrongStep }) else { return [] }
+    let own = (0..<wrong.place).filter { ordered.events[$0].event.server == wrong.server }
+    let beginning: Int?
+    if case .clientAnswered? = wrong.statement {
+      beginning =
+        beats.all.last { $0.place < wrong.place && ordered.events[$0.place].event.kind.operation != nil }?
+        .place
+    } else {
+      guard let term = ledTerm(at: wrong) else { return [] }
+      beginning = own.last {
+        ordered.events[$0].becomes(.candidate) && ordered.events[$0].after.term.value == term
+      }
+    }
+    guard let beginning else { return [] }
+    let arrivals = own.filter {
+      $0 > beginning && ordered.events[$0].event.arrivingMessage?.body.isResponse == true
+    }
+    return arrivals.suffix(beats.servers.count).map(ordered.conversation)
   }
 
   private func backing(of beat: Beat) -> [Int] {

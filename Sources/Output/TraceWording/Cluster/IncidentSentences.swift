@@ -142,11 +142,9 @@ package struct IncidentSentences {
       return nil
     }
     if claim.kind == .leadershipEnded {
-      let end = claim.fact as? ClusterHistory.LeadershipEnd
-      switch end?.reason {
+      switch (claim.fact as? ClusterHistory.LeadershipEnd)?.reason {
       case .silent? where incident.cause == nil:
-        return
-          "\(words.names(end.map { [Party.server($0.server)] } ?? victims)) lost leadership, probably because its heartbeats stopped arriving"
+        return "\(words.names(victims)) lost leadership, probably because its heartbeats stopped arriving"
       default:
         return
           "\(words.names(victims)) \(incident.cause?.name == "FollowersSilentAtOnce" ? "stepped down" : "lost leadership")"
@@ -226,7 +224,12 @@ package struct IncidentSentences {
   private var problems: [Problem] { incident.evidence.all(Problem.self) }
 
   /// The line to cite for the incident.
-  package var line: SourcePosition? { decidingLine?.position ?? incident.start }
+  package var line: SourcePosition? {
+    // The evidence may begin with an earlier campaign of the leader.
+    let isOnlyFailover = incident.impact == .leaderChange && incident.cause == nil
+    let failover = isOnlyFailover ? incident.evidence.all(Failover.self).first?.mainLine : nil
+    return decidingLine?.position ?? failover ?? incident.start
+  }
 
   /// The quoted message that ended the process or names the cause; nil if the cause follows from events alone.
   package var decidingLine: (position: SourcePosition, text: String, isFatal: Bool)? {

@@ -67,13 +67,22 @@ package struct KeyStep: Hashable, Sendable {
     }
   }
 
-  package var commitIndex: LogIndex? { if case .committed(let index) = kind { index } else { nil } }
-  var createdIndices: ClosedRange<LogIndex>? { if case .created(let range) = kind { range } else { nil } }
-  var truncatedIndex: LogIndex? { if case .truncated(let index) = kind { index } else { nil } }
-  var shownEnd: LogIndex? { if case .showedLog(let index) = kind { index } else { nil } }
-  var configuration: ConfigurationID? { if case .configured(let id, _) = kind { id } else { nil } }
-  package var stateKept: StateKept? { if case .restarted(_, let kept) = kind { kept } else { nil } }
-  var abandonedTerm: Term? { if case .steppedDown(let term) = kind { term } else { nil } }
+  // The optimizer of Swift 6.3 crashes if these are inlined into an optional chain.
+  @inline(never) package var commitIndex: LogIndex? {
+    if case .committed(let index) = kind { index } else { nil }
+  }
+  @inline(never) var createdIndices: ClosedRange<LogIndex>? {
+    if case .created(let range) = kind { range } else { nil }
+  }
+  @inline(never) var truncatedIndex: LogIndex? { if case .truncated(let index) = kind { index } else { nil } }
+  @inline(never) var shownEnd: LogIndex? { if case .showedLog(let index) = kind { index } else { nil } }
+  @inline(never) var configuration: ConfigurationID? {
+    if case .configured(let id, _) = kind { id } else { nil }
+  }
+  @inline(never) package var stateKept: StateKept? {
+    if case .restarted(_, let kept) = kind { kept } else { nil }
+  }
+  @inline(never) var abandonedTerm: Term? { if case .steppedDown(let term) = kind { term } else { nil } }
 
   var isAcknowledgement: Bool { if case .acknowledged = kind { true } else { false } }
 
