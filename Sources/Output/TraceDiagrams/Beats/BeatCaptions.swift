@@ -59,8 +59,8 @@ struct BeatCaptions {
     switch clash {
     case .twoLeaders(_, _, let term): "term \(term) has two leaders"
     case .twoVotes(let voter, _, _, let term): "\(sentences.name(voter)) has voted twice in term \(term)"
-    case .leaderLacksCommitted(let leader, _, _, let index, _, _):
-      "\(sentences.name(leader)) leads, but lacks committed entry \(index)"
+    case .leaderLacksCommitted(_, let term, _, let index, _, _):
+      "the leader of term \(term) lacks committed entry \(index)"
     case .committedEntryLost: "a committed entry is lost"
     case .differentEntriesCommitted(let index, _, _): "index \(index) has two committed entries"
     case .entriesDiffer(let index, _) where argument.comparesCommands:
