@@ -19,7 +19,8 @@ struct PictureTests {
     #expect(titled.contains("\n  title Outage #35;7\n"), "\(titled)")
     let bare = try render("--view space-time --as mmd --title ''", logs)
     #expect(
-      !bare.contains(/Violates|Not all/) && bare.contains(/: leader in term 2<br\/>07:00:43.241\n/), "\(bare)"
+      !bare.contains(/Violates|Not all/)
+        && bare.contains(/: leader in term 2<br\/>2026-11-23 07:00:43.241 UTC\n/), "\(bare)"
     )
   }
 

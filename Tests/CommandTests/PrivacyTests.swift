@@ -133,7 +133,7 @@ struct PrivacyTests {
   func consistency() throws {
     let outcome = try sandbox().run(
       "raft-trace minimize --redact --to logs -o out/ acme && ls out && cat out/*")
-    let name = try #require(outcome.output.firstMatch(of: /(host\d+) follows/)).1
+    let name = try #require(outcome.output.firstMatch(of: /(host\d+) restarts/)).1
     #expect(outcome.output.contains("\(name).log:") && outcome.output.contains("\(name).log\n"))
     #expect(outcome.output.contains("Name:\(name) "))
   }

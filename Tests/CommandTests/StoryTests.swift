@@ -13,6 +13,7 @@ struct StoryTests {
   func damage() throws {
     let story = """
       trace.ndjson:8 n3 votes for n1 in term 1. > trace.ndjson:11 n3 restarts in term 1 without a vote. \
+      trace.ndjson:13 n1 becomes leader in term 1. \
       trace.ndjson:17 n3 votes for n2 in term 1, although it voted for n1. \
       trace.ndjson:20 n2 becomes leader in term 1, in which n1 was leader too. Cause:
       """

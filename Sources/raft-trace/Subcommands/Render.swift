@@ -30,7 +30,7 @@ struct Render: Subcommand {
   @Option(
     name: [.customShort("o"), .customLong("output")],
     help: ArgumentHelp(
-      "The file: .svg, .png, .md or .mmd (Mermaid), .dot, .pdf or .html. The extension selects the format: .svg or .png for any view, .md or .mmd for a sequence diagram, .dot or .gv for a state graph, .pdf for that or a storyboard, .html for the viewer. (default: raft-trace.svg)",
+      "An .svg, .png, .md, .mmd, .dot, .pdf or .html file. The extension selects the format: .svg or .png for any view, .md or .mmd for a sequence diagram, .dot or .gv for a state graph, .pdf for that or a storyboard, .html for the viewer. (default: raft-trace.svg)",
       valueName: "file"),
     completion: .file())
   var chosenOutput: String?

@@ -49,7 +49,7 @@ package struct StoryGraph {
     let notes = (table.legend + [extent] + remarks).joined(separator: " ")
     let texts = [
       (heading.title, TextStyle(size: 15, isBold: true)), (heading.sentence ?? "", TextStyle()),
-      (notes, small),
+      (beats.argument.rule.map { "Rule: \($0)" } ?? "", TextStyle()), (notes, small),
     ]
     let rows = texts.flatMap { text, style in
       style.lines(of: text, width: Self.headingWidth, maximum: 8).map {
