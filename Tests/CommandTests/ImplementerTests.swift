@@ -14,7 +14,8 @@ struct ImplementerTests {
 
   private static let cases = [
     Case(
-      arguments: "acknowledged-entry-lost.ndjson", status: 1, says: "lost an entry that it had acknowledged",
+      arguments: "acknowledged-entry-lost.ndjson", status: 1,
+      says: "denied having an entry that it had acknowledged",
       never: "no step"),
     Case(
       arguments: "commit-without-quorum.ndjson", status: 1, says: "an entry that no quorum had acknowledged",
@@ -109,12 +110,21 @@ struct ImplementerTests {
     )
   }
 
+  @Test("An entry is called lost only if a step is shown that can remove it")
+  func neverStored() throws {
+    let trace = PackageFile.root + "/Documentation/Bugs/raftjs-truncates-without-conflict.ndjson"
+    #expect(try Sandbox().run("raft-trace check '\(trace)'").output.contains("n3 lost an entry"))
+    let withoutRequest = try Sandbox().run("grep -v :792 '\(trace)' | raft-trace check -")
+    #expect(withoutRequest.status == 1 && withoutRequest.output.contains("n3 lacked an entry"))
+  }
+
   @Test("A minimized trace keeps the request that caused the fault")
   func minimization() throws {
     let outcome = try Self.sandbox().run(
       "raft-trace minimize acknowledged-entry-lost.ndjson -o small.ndjson; raft-trace check small.ndjson")
     #expect(
-      outcome.status == 1 && outcome.output.contains("lost an entry that it had acknowledged"), "\(outcome)")
+      outcome.status == 1 && outcome.output.contains("denied having an entry that it had acknowledged"),
+      "\(outcome)")
   }
 
   @Test("One document reports on many traces", arguments: ["junit", "sarif", "markdown"])

@@ -104,7 +104,9 @@ struct OneStoryTests {
     try expectKept(wrong, report: report, files, sandbox)
   }
 
-  /// A subset keeps the line. A new run has other lines and names, so it must have the same headline apart from its numbers.
+  /// Expects a subset to keep the line of the wrong step.
+  ///
+  /// A new run has other lines and names, so it must have the same headline apart from its numbers.
   private func expectKept(_ wrong: WrongStep, report: String, _ files: String, _ sandbox: Sandbox) throws {
     let summary = try sandbox.run("raft-trace minimize -o less.ndjson \(files)").output
     let kept = try WrongStep("less.ndjson", sandbox)

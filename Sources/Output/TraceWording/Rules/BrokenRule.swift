@@ -34,6 +34,11 @@ struct BrokenRule {
       "\(n) either lost its log in a restart, or rejected a valid request"
     case (.acknowledgedEntryIsKept, _, _, _) where hasRestarted:
       "\(n) restarted without an entry that it had to persist"
+    // In these two cases, nothing shows that the server ever stored the entry.
+    case (.acknowledgedEntryIsKept, _, nil, .sent):
+      "\(n) denied having an entry that it had acknowledged"
+    case (.acknowledgedEntryIsKept, _, _, .logEnd) where refutation.trigger == nil:
+      "\(n) lacked an entry that it had acknowledged"
     case (.voteIsKept, _, .server(nil)?, _), (.voteIsKept, _, _, .votedForNobody):
       refutation.shownTerm.map { sentences.forgottenVote(of: refutation.server, in: $0) }
     case (.voteIsKept, _, .server?, .sent(let message)) where message.body.comesFromLeader:
