@@ -30,7 +30,7 @@ struct BeatCaptions {
 
   /// What a correct run does between two steps; nil if it does nothing that is counted.
   ///
-  /// - Parameter next: the later step, which tells of itself.
+  /// - Parameter next: the later step, whose own election or commit is not counted.
   static func skipped(from old: KeyStep.Progress, to new: KeyStep.Progress, before next: Statement?)
     -> String?
   {
