@@ -45,6 +45,8 @@ public final class LogMapping: Sendable {
   let keys: [String]
   let rules: [MappingRule]
   let patterns: [MappingPattern]
+  /// Nil unless the mapping has `lines: auto`.
+  let statedRules: StatedRules?
   let dispatch: RuleDispatch
   /// The leading parts that consecutive patterns share, and the same for the shapes' prefixes.
   let sharedBeginnings: SharedParts
@@ -80,6 +82,7 @@ public final class LogMapping: Sendable {
     keys = parts.keys
     rules = parts.rules
     patterns = parts.patterns
+    statedRules = parts.statedRules
     dispatch = RuleDispatch(parts.patterns.map(\.template))
     sharedBeginnings = SharedParts(parts.patterns.map(\.template))
     sharedPrefixes = SharedParts(parts.shapes.map(\.prefix))
@@ -110,6 +113,7 @@ struct MappingParts {
   var keys: [String] = []
   var rules: [MappingRule] = []
   var patterns: [MappingPattern] = []
+  var statedRules: StatedRules?
   var variables: [String] = []
   var errors = ErrorKnowledge()
 
@@ -122,6 +126,9 @@ struct MappingParts {
 }
 
 extension LogMapping {
+  /// Whether `GuessingLogReader` reads its logs: it is the guess, or has `lines: auto`.
+  package var findsLayout: Bool { statedRules != nil || self === LogGuess.format }
+
   /// Whether any line can show that a peer was lost; if not, the absence of errors proves nothing.
   package var mayShowLostPeer: Bool { rules.contains { $0.reports(.peerUnreachable) } }
 

@@ -56,6 +56,10 @@ public enum LogMappings {
 extension LogMapping {
   /// Whether any line of `prefix` has a framed message or one of the mapping's shapes other than a bare `{message}`.
   package func hasLines(in prefix: [UInt8]) -> Bool {
+    if statedRules != nil {
+      return !prefix.isEmpty && !BinaryContent.begins(prefix[...])
+        && MappingDetection.mapping(for: prefix, excluding: []) == nil
+    }
     if FrameSurvey(self, of: prefix).framedLines > 0 { return true }
     var matcher = LineMatcher(self)
     return prefix.nonEmptyLines.contains { line in
@@ -66,6 +70,12 @@ extension LogMapping {
 
   /// The number of lines of `prefix` that match a rule; `searches` limits the attempts to find a first quoted log line.
   public func recognizedLines(in prefix: [UInt8], searches: Int = 300) -> Int {
+    if let statedRules {
+      var rules = RuleBook(style: LogStyle(), stated: statedRules)
+      return LogSample(prefix.split(separator: UInt8(ascii: "\n")), names: []).lines.count {
+        rules.match($0) != nil
+      }
+    }
     var matcher = LineMatcher(self, searches: searches)
     var count = 0
     for line in LineReader.unwrappingRecords(in: prefix).nonEmptyLines {

@@ -51,41 +51,60 @@ public struct MappingTest {
   public private(set) var summary = Summary()
 
   private var reader: TextLogReader
-  private var filledEvents: [FilledEvent] { reader.interpreter.builder.filledEvents ?? [] }
-  private let lines: LineReader
-  private let symbols: TraceSymbols
+  /// Takes the place of `reader` for a mapping with `lines: auto`.
+  private var guessingReader: GuessingLogReader?
+  private var matchedRules: Set<Int> = []
+  private let symbols = TraceSymbols()
   private let mapping: LogMapping
 
+  private var filledEvents: [FilledEvent] {
+    guessingReader?.records?.flatMap(\.events) ?? reader.interpreter.builder.filledEvents ?? []
+  }
+
   public init(_ lines: LineReader, mapping: LogMapping) {
-    symbols = TraceSymbols()
-    self.lines = lines
     self.mapping = mapping
     reader = TextLogReader(lines, mapping: mapping, symbols: symbols, names: nil, recordsEvents: true)
+    guard mapping.findsLayout else { return }
+    lines.unwrap(.ofUnknownLog)
+    guessingReader = GuessingLogReader(
+      lines, among: UnknownLogs(mapping: mapping), names: ServerAliases(symbols: symbols))
+    guessingReader?.records = []
   }
 
   /// The mapping line numbers of the rules that no line has matched so far.
   public var linesOfUnusedRules: [Int] {
-    mapping.rules.indices.filter { reader.interpreter.record?.matchedRules.contains($0) != true }.compactMap {
-      mapping.rules[$0].line
-    }
+    let matched = matchedRules.union(reader.interpreter.record?.matchedRules ?? [])
+    return mapping.rules.indices.filter { !matched.contains($0) }.compactMap { mapping.rules[$0].line }
   }
 
   /// Reads the next line, or returns nil at the end; throws the same errors as normal reading.
   public mutating func next() throws(ReadingError) -> Line? {
     var events: [TraceEvent] = []
-    guard try reader.readLine(into: &events) else { return nil }
+    let hasLine =
+      try guessingReader == nil ? reader.readLine(into: &events) : guessingReader?.readLine(into: &events)
+    guard hasLine == true else { return nil }
     Redaction.learn(events[...], symbols)
     Redaction.resume(in: symbols)
     defer { symbols.showOriginals() }
+    let records = guessingReader?.records
+    matchedRules.formUnion(records?.compactMap { $0.rule?.number } ?? [])
     let line = Line(
-      number: reader.interpreter.count.latestLine, reading: reading,
-      text: Redaction.quotation(reader.interpreter.record?.text ?? ""))
+      number: guessingReader?.latestLine ?? reader.interpreter.count.latestLine, reading: reading,
+      text: Redaction.quotation(records?.first?.line.pieces.text ?? reader.interpreter.record?.text ?? ""))
     summary.add(line.reading, events: filledEvents.map(\.name), text: line.text)
     return line
   }
 
+  private func reading(of records: [GuessingLogReader.Record]) -> LineReading {
+    guard let record = records.first(where: { $0.rule != nil }) else {
+      return records.isEmpty ? .rule(line: nil) : .noRule
+    }
+    if record.isCut { return .cut }
+    return record.hasServer ? .rule(line: record.rule?.number.flatMap { mapping.rules[$0].line }) : .noServer
+  }
+
   private var reading: Reading {
-    switch reader.interpreter.reading {
+    switch guessingReader?.records.map(reading(of:)) ?? reader.interpreter.reading {
     case .otherShape: return .otherShape
     case .noRule:
       return reader.interpreter.record?.keyThatDiffers.map { .leftForKey($0.key, rule: $0.rule) } ?? .left

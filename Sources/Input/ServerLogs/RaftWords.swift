@@ -5,6 +5,11 @@ package enum RaftWords {
     "term", "epoch", "lead", "candidate", "follower", "vot", "elect", "campaign", "commit", "appl", "start",
     "boot", "recover", "restor", "init", "launch", "listen", "step",
   ].map { Array($0.utf8) }
+  private static let messageWords = ["appen", "heart", "send", "sent", "rece", "recv", "crash", "timeout"].map
+  {
+    Array($0.utf8)
+  }
+  private static let leaderWords = ["lead", "elect", "majority"].map { Array($0.utf8) }
   private static let progressWords = ["apply", "applie", "commit"].map { Array($0.utf8) }
   private static let voteWords = ["vote", "voting"].map { Array($0.utf8) }
 
@@ -25,6 +30,14 @@ package enum RaftWords {
   /// Whether a message may show a server's term, role, vote or progress, or its start.
   static func mayShowState(_ text: Span<UInt8>) -> Bool {
     contains(stateWords, text, isWordStart: false) || hasShorthand(text)
+  }
+
+  static func mayShowLeader(_ text: Span<UInt8>) -> Bool { contains(leaderWords, text, isWordStart: false) }
+
+  /// Whether a guess may find anything in a line: a state, a message or a crash.
+  static func mayShowStep(_ text: Span<UInt8>) -> Bool {
+    mayShowState(text) || contains(messageWords, text, isWordStart: false)
+      || Platform.firstOffset(of: "->", in: text) != nil || Platform.firstOffset(of: "<-", in: text) != nil
   }
 
   /// Whether a message is about applying, committing or voting.

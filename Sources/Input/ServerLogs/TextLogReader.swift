@@ -1,8 +1,8 @@
 // ServerLogs takes the lines of a server's log, and hands on events and groups of error lines. A
 // `LogMapping`, compiled from YAML, says what the lines mean. Start with `TextLogReader`, which chooses the
 // lines; `LineInterpreter` finds the format, owner, time and rule of each, and `EventBuilder` creates the
-// events. For a log without a mapping, `GuessingLogReader` guesses the events and `MappingDraft` drafts a
-// mapping.
+// events. For a log without a mapping, `GuessingLogReader` guesses the events, and `MappingDraft` prints
+// that reading as a mapping.
 
 /// Reads a log through a mapping.
 ///

@@ -64,7 +64,7 @@ public struct ReadingTally: Hashable, Sendable {
   package var linesOnlyInCopy = 0
   /// The lines that were skipped because their process is not the one that their server started last.
   package var linesOfOtherProcesses = 0
-  /// The first line that a guess reads as a new leader, and a user's mapping does not.
+  /// The first line that a guess reads as a leader's, to be named if a user's mapping reads no leader.
   package var skippedLeaderLine: Int?
   /// The first line whose term or index is below an earlier one and was left out, because it may be printed late.
   package var ignoredDecreaseLine: Int?

@@ -121,7 +121,9 @@ public struct FormatTable: Sendable {
   private func unwrap(_ lines: LineReader, as format: InputFormat?) {
     if format?.isFromDisk == true { return }
     let traces = format.map { $0.mapping == nil ? [$0] : [] } ?? marked
-    let mappings = (own + [format]).compactMap { $0?.mapping }.filter { !$0.isFromKnownSystem }
+    let mappings = (own + [format]).compactMap { $0?.mapping }.filter {
+      !$0.isFromKnownSystem && !$0.findsLayout
+    }
     lines.unwrap(
       WrapperDetector { prefix, claimants in
         if claimants == .documents { return Self.best(of: traces.filter(\.isDocument), for: prefix) != nil }

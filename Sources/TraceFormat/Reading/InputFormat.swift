@@ -173,8 +173,8 @@ public enum InputFormat: Sendable {
     case .etcdSnapshot: EtcdSnapshotReader(lines, symbols: symbols, names: aliases)
     case .mapped(let mapping) where mapping === Self.maelstromName: MaelstromReader(lines, symbols: symbols)
     case .mapped(let mapping) where mapping === Self.testerName: TesterReader(lines)
-    case .mapped(let mapping) where mapping === LogGuess.format:
-      GuessingLogReader(lines, symbols: symbols, names: aliases)
+    case .mapped(let mapping) where mapping.findsLayout:
+      GuessingLogReader(lines, among: UnknownLogs(mapping: mapping), names: aliases)
     case .mapped(let mapping): TextLogReader(lines, mapping: mapping, symbols: symbols, names: aliases)
     }
   }

@@ -12,7 +12,7 @@ extension RunKind {
     case .ovsdbFile, .etcdWAL, .etcdWALDump, .etcdSnapshot: self = .cluster
     case .etcdRaft, .ccf, .speculaRaft: self.init(impliedBy: dialect)
     case .mapped:
-      let isLab = format.mapping === LogGuess.format && LogGuess.isLabOutput(lines)
+      let isLab = format.mapping?.findsLayout == true && LogGuess.isLabOutput(lines)
       self = format.mapping == nil || isLab ? .test : .cluster
     case .tlc, .tlcModule, .fizzBee: self = .model
     case .tlcJSON, .itf:

@@ -40,6 +40,8 @@ public struct TraceInput {
   let options: ReadingOptions
   let symbols: TraceSymbols
   let aliases: ServerAliases
+  /// The logs that are read by a guess or a drafted mapping, by the name of the mapping.
+  private var unknownLogs: [String: UnknownLogs] = [:]
   /// The number of sources so far: one for each file, and one for each further source of a converted trace.
   private var sourceCount = 0
   /// Nil unless the events go to an analysis whose memory grows with groups and terms.
@@ -201,11 +203,20 @@ public struct TraceInput {
     if lines.isUnwrapped { symbols.note(lines.unwrapping, of: symbols.file(lines.name)) }
     // The reader of a server log detects reversed order itself, because it also uses the log's timestamps.
     if lines.unwrapping.isReversed, format.mapping == nil { symbols.noteTurned(symbols.file(lines.name)) }
-    let reader = format.reader(lines, symbols: symbols, aliases: aliases)
+    let reader = reader(of: lines, format)
     let own = RunKind(of: probe ?? lines, in: format, dialect: reader.dialect)
     kind = own?.joined(with: kind) ?? kind
     symbols.run.kind = options.kind ?? kind ?? .cluster
     sources.append(Source(lines: lines, reader: reader, kind: own))
+  }
+
+  private mutating func reader(of lines: LineReader, _ format: InputFormat) -> any TraceReader {
+    guard let mapping = format.mapping, mapping.findsLayout else {
+      return format.reader(lines, symbols: symbols, aliases: aliases)
+    }
+    let logs = unknownLogs[mapping.name] ?? UnknownLogs(mapping: mapping)
+    unknownLogs[mapping.name] = logs
+    return GuessingLogReader(lines, among: logs, names: aliases)
   }
 
   /// Whether the reading stopped at the limit on groups or terms.

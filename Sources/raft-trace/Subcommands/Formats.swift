@@ -15,8 +15,8 @@ struct Formats: Subcommand {
         raft-trace check --mapping my.yaml n1.log n2.log n3.log
         raft-trace formats
 
-      --draft writes a mapping with rules for the lines about terms, leaders and votes. Each rule follows a sample \
-      line. An uncertain rule is commented out, with a question for you to answer. --test shows how a mapping reads \
+      --draft prints how a log is read without a mapping, as a mapping that you can correct. Each rule follows a \
+      sample line, and a line that was not understood gets a question. --test shows how a mapping reads \
       each line of a log. Documentation/Mappings.md has a worked example.
       """)
 
@@ -70,9 +70,7 @@ struct Formats: Subcommand {
     }
     let draft = try MappingDraft(fileCount: log.count, judge: { DraftCheck($0) }) {
       number throws(ReadingError) in
-      let lines = LineReader(try files.source(number))
-      lines.unwrap(.cautious)
-      return lines
+      LineReader(try files.source(number))
     }
     try Console.write(draft.text)
     for warning in draft.warnings { Console.say(Redaction.quotation(warning)) }

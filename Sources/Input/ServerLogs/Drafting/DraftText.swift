@@ -1,193 +1,134 @@
-/// The parts of a draft other than its rules: the line layout and how lines are attributed to servers.
-struct DraftFrame {
-  let survey: LogSurvey
-  let layout: LogLayout
-  /// The key that names the server of each line.
-  var serverKey: String?
-  /// Whether one file has the lines of several servers.
-  var isMerge = false
-  /// Whether any line's server is known for certain, by a key or by its file.
-  var namesServers = false
-}
-
-/// Writes a draft as the text of a mapping.
+/// Writes the rules of a guess as the text of a mapping.
 struct DraftText {
-  private(set) var lines: [String] = []
-  /// The index of each active rule, keyed by its first line in the text.
-  private var rules: [Int: Int] = [:]
-
   private static let sampleLength = 160
+  private static let questionMaximum = 40
+  /// The number of rules that follow a sample line.
+  private static let sampledRuleMaximum = 200
+  /// Leaves room for the questions, and for the user's own rules.
+  private static let lengthMaximum = LogMapping.lengthMaximum * 3 / 4
 
-  /// - Parameter open: the lines about applying, committing or voting that no rule reads.
-  init(_ rules: [DraftRule], open: [DraftRule] = [], in frame: DraftFrame) {
-    let survey = frame.survey
-    let names = survey.fileNames.prefix(3).map(ReadingError.escape).joined(separator: ", ")
-    let more = survey.fileNames.count > 3 ? " and others" : ""
-    lines = [
-      "# Draft mapping, generated from the wording of \(names)\(more) (\(survey.lines) lines).",
-      "# Each rule records only what its lines appear to prove. Check it against the program's behavior.",
-      "mapping: draft",
-      "title: drafted from a log",
+  private(set) var text = ""
+  private(set) var ruleCount = 0
+  private(set) var questionCount = 0
+  /// The lines that the guess reads, but whose rule does not fit into a mapping.
+  private(set) var omittedLineCount = 0
+  private var written = StatedRules()
+  private var templates: Set<String> = []
+
+  /// - Parameter reports: the violations that a check with the mapping finds.
+  init(_ shapes: DraftShapes, style: LogStyle, paths: [String], reports: [String]) {
+    let names =
+      paths.prefix(3).map(ReadingError.escape).joined(separator: ", ")
+      + (paths.count > 3 ? " and others" : "")
+    add("# Draft mapping: how raft-trace reads \(names) (\(shapes.lineCount) lines) without a mapping.")
+    add("# With a mapping, that guess becomes a verdict. Compare each rule with its sample line.")
+    if !reports.isEmpty {
+      add("#", "# With this mapping, check reports:")
+      for report in reports { add("#   \(ReadingError.escape(Redaction.quotation(report)))") }
+      add(
+        "# If the logs mix several runs or groups, this may be false. Split them, or capture their IDs with {group}."
+      )
+    }
+    add("mapping: draft", "title: drafted from a log", "")
+    add(
+      "# Times, fields, tests and the server of each file are found as in a guess.", "lines: auto", "",
+      "rules:")
+    let sorted = shapes.all.sorted { ($0.weight, $1.count) < ($1.weight, $0.count) }
+    for shape in sorted where shape.rule?.onlyObserves == false { addRule(shape) }
+    // An answered question must precede the rule that reads only the term of its line.
+    addQuestions(sorted, style)
+    for shape in sorted where shape.rule?.onlyObserves == true { addRule(shape) }
+    addLookalikes(sorted.filter { $0.rule == nil })
+    if ruleCount == 0 {
+      add(
+        "  # No line was clear enough for a rule. This one only keeps the mapping valid.",
+        "  - line: \"no such line\"")
+    }
+    add(
       "",
-      "lines:",
-    ]
-    for form in frame.layout.forms { add(form, frame.layout.keys, frame.serverKey) }
-    lines += [""]
-    if frame.isMerge {
-      lines += [
-        "# One file contains the lines of several servers. Each line names its server, captured by {server}."
-      ]
-    } else {
-      lines += [
-        "# Each file is the log of one server. If a file mixes several servers, capture each line's server with {server}.",
-        "servers:", "  file: one",
-      ]
+      "# Next:  raft-trace formats --test THIS.yaml LOG      shows each line's events and the unmatched lines"
+    )
+    add(
+      "#        raft-trace check --mapping THIS.yaml LOG…   shows the verdict and what could not be checked")
+  }
+
+  private mutating func add(_ lines: String...) {
+    for line in lines { text += line + "\n" }
+  }
+
+  /// Nil if the mapping is full, or the template is not valid.
+  private func parsed(_ template: String) -> Template? {
+    var parser = TemplateParser()
+    return text.utf8.count < Self.lengthMaximum ? try? parser.template(template) : nil
+  }
+
+  private mutating func addRule(_ shape: DraftShapes.Shape) {
+    guard let rule = shape.rule, case let line = shape.line.template(rule.slots),
+      templates.insert(line).inserted
+    else { return }
+    guard let template = parsed(line) else { return omittedLineCount += shape.count }
+    written.add(template, rule)
+    ruleCount += 1
+    if ruleCount <= Self.sampledRuleMaximum { addSample(shape) }
+    add("  - line: \(Self.quoted(line))", "    event: \(rule.events[0].name.rawValue)")
+    let settings = rule.events[0].settings.map { setting in
+      let word = setting.field.kind.words?.first { $0.value == rule.constant(setting.field) }?.word
+      return "\(setting.field.shortName): \(word ?? "$server")"
     }
-    lines += ["", "rules:"]
-    if let beginning = frame.layout.testBeginning { add(beginning) }
-    let active = rules.indices.filter { rules[$0].question == nil }
-    let doubtful = rules.indices.filter { rules[$0].question != nil }
-    if active.isEmpty {
-      lines += [
-        "  # No line was clear enough for a rule. This dummy rule only keeps the mapping valid.",
-        "  - line: \"no such line\"",
-      ]
+    if !settings.isEmpty { add("    set: {\(settings.joined(separator: ", "))}") }
+  }
+
+  /// Skips the lines that mean nothing to the guess, but would match the template of another line.
+  private mutating func addLookalikes(_ shapes: [DraftShapes.Shape]) {
+    for shape in shapes where written.match(text: shape.line.pieces.text) != nil {
+      let line = shape.line.template([])
+      guard parsed(line) != nil else { continue }
+      addSample(shape)
+      add(
+        "  # This line only resembles that of another rule, and is skipped.", "  - line: \(Self.quoted(line))"
+      )
     }
-    let places = Self.places(of: doubtful, among: active, rules)
-    for number in active {
-      for doubt in doubtful where places[doubt] == number {
-        addQuestion(rules[doubt], survey, isAmongOthers: true)
+  }
+
+  private mutating func addQuestions(_ shapes: [DraftShapes.Shape], _ style: LogStyle) {
+    // A program with words of its own may announce its leaders in any line.
+    let lacksLeaders = !shapes.contains {
+      $0.rule?.role == .leader || $0.rule?.events[0].name == .leaderObserved
+    }
+    let steps = shapes.filter { $0.line.isUnreadStep(by: $0.rule) }
+    let others = shapes.filter {
+      lacksLeaders && $0.rule?.onlyObserves != false && !$0.line.isUnreadStep(by: $0.rule)
+    }
+    for shape in (steps + others.filter { !$0.line.pieces.isEmpty }).prefix(Self.questionMaximum) {
+      if questionCount == 0 {
+        add(
+          "",
+          "  # The following lines were not understood. If the answer is yes, uncomment the rule and complete it."
+        )
+        add("  # If it is no, uncomment it as it is: a rule without an event skips the line.")
       }
-      if rules[number].takesAnyLine { addOpenQuestions(open, survey) }
-      addComment(rules[number], survey)
-      self.rules[lines.count + 1] = number
-      add(rules[number], mark: " ")
+      questionCount += 1
+      addSample(shape)
+      add("  # ? \(Self.question(on: Phrase(shape.line.wording)))")
+      add("  #- line: \(Self.quoted(shape.line.template(LineMeaning(shape.line, style: style).allSlots)))")
     }
-    let others = doubtful.filter { places[$0] == nil }
-    if !others.isEmpty {
-      lines += [
-        "",
-        "  # The following rules are disabled. Uncomment a rule if the answer to its question is yes.",
-      ]
-    }
-    for number in Self.narrowFirst(others, rules) { addQuestion(rules[number], survey) }
-    if !active.contains(where: { rules[$0].takesAnyLine }) { addOpenQuestions(open, survey) }
-    lines += [
-      "",
-      "# Next:  raft-trace formats --test THIS.yaml LOG                    shows each line's events and the unmatched lines",
-      "#        raft-trace check --mapping THIS.yaml LOG…                 shows the verdict and what could not be checked",
-      "#        raft-trace stats --mapping THIS.yaml LOG…                 shows the leader of each term",
+  }
+
+  private static func question(on phrase: Phrase) -> String {
+    let questions = [
+      ("appl", "Does the server apply an entry? Add event: applied, with {index} and {payload:rest}."),
+      ("vot", "Does the server grant its vote? Add event: voteGranted, with {candidate} and {term}."),
+      ("commit", "Does the server's commit index advance? Add event: committed, with {index}."),
     ]
+    return questions.first { stem, _ in phrase.words.contains { $0.hasPrefix(stem) } }?.1
+      ?? "Does the server become leader? Add event: roleChanged and set: {role: leader}, with {currentTerm}."
   }
 
-  /// For each disabled rule, the first active rule that would shadow it.
-  private static func places(of doubtful: [Int], among active: [Int], _ rules: [DraftRule]) -> [Int: Int] {
-    let templates = active.map { rules[$0].template }
-    var places: [Int: Int] = [:]
-    for doubt in doubtful {
-      guard let template = rules[doubt].template else { continue }
-      if let i = templates.firstIndex(where: { $0?.takesAll(of: template) == true }) {
-        places[doubt] = active[i]
-      }
-    }
-    return places
-  }
-
-  /// Orders rules so that none shadows a later one.
-  private static func narrowFirst(_ numbers: [Int], _ rules: [DraftRule]) -> [Int] {
-    numbers.reduce(into: []) { sorted, number in
-      let template = rules[number].template
-      let wider = sorted.firstIndex { other in
-        guard let template, let wide = rules[other].template else { return false }
-        return wide.takesAll(of: template)
-      }
-      sorted.insert(number, at: wider ?? sorted.count)
-    }
-  }
-
-  /// The number of the active rule that a line of the mapping belongs to.
-  func rule(at line: Int) -> Int? {
-    rules.filter { $0.key <= line }.max { $0.key < $1.key }?.value
-  }
-
-  var text: String { lines.joined(separator: "\n") + "\n" }
-
-  /// The text, with the violations that a check will report added to its header.
-  func text(reporting reports: [String]) -> String {
-    guard !reports.isEmpty else { return text }
-    let head =
-      ["#", "# With this mapping, check reports the following, based on explicit statements in the logs:"]
-      + reports.map { "#   \(Redaction.quotation($0))" }
-      + [
-        "# If the logs mix several clusters or groups, this may be false. Capture their IDs with {cluster} or {group}."
-      ]
-    return (lines[..<2] + head + lines[2...]).joined(separator: "\n") + "\n"
-  }
-
-  private mutating func add(
-    _ form: LogLayout.Form, _ keys: [(key: String, template: String)], _ serverKey: String?
-  ) {
-    switch form {
-    case .json(let message): lines.append("  - json: \(Self.quoted(message))")
-    case .logfmt(let message): lines.append("  - logfmt: \(Self.quoted(message))")
-    case .text(let template): return lines.append("  - text: \(Self.quoted(template))")
-    }
-    let all = keys + (serverKey.map { [($0, "{server}")] } ?? [])
-    guard !all.isEmpty else { return }
-    lines.append("    keys: " + Self.map(all))
-  }
-
-  private mutating func add(_ beginning: TestBeginning) {
-    lines += [
-      "",
-      "  # A new test starts here. Its servers are distinct from the previous test's, even if they have the same names.",
-      "  - line: \(Self.quoted(beginning.rule))", "    beginsCluster: true",
-    ]
-  }
-
-  private mutating func addOpenQuestions(_ open: [DraftRule], _ survey: LogSurvey) {
-    if !open.isEmpty {
-      lines += [
-        "",
-        "  # No rule reads the following lines about applying, committing or voting, and check will say so. If the answer is yes,",
-        "  # uncomment the rule and complete it. If it is no, uncomment it as it is: a rule without an event skips the line.",
-      ]
-    }
-    for number in Self.narrowFirst(Array(open.indices), open) { addQuestion(open[number], survey) }
-  }
-
-  private mutating func addQuestion(_ rule: DraftRule, _ survey: LogSurvey, isAmongOthers: Bool = false) {
-    addComment(rule, survey)
-    if isAmongOthers { lines.append("  # This rule is disabled. Uncomment it if the answer is yes.") }
-    add(rule, mark: "#")
-  }
-
-  private mutating func addComment(_ rule: DraftRule, _ survey: LogSurvey) {
-    let times = rule.shape.count == 1 ? "once" : "\(rule.shape.count) times"
-    let sample = ReadingError.escape(String(Redaction.quotation(rule.shape.text).prefix(Self.sampleLength)))
-    let keys = rule.shape.keys.map { " \($0.key)=\($0.value.value ?? "")" }.joined()
-    let file = Self.shortName(of: survey.fileNames[rule.shape.file])
-    lines += [
-      "",
-      "  # \(file):\(rule.shape.line), \(times): \(sample)\(ReadingError.escape(String(Redaction.quotation(keys).prefix(Self.sampleLength))))",
-    ]
-    if let question = rule.question { lines.append("  # ? \(Redaction.quotation(question))") }
-    lines += rule.hints.map { "  # \(Redaction.quotation($0))" }
-  }
-
-  /// Writes a rule; the mark `#` comments it out.
-  private mutating func add(_ rule: DraftRule, mark: String) {
-    let start = mark == "#" ? "  #" : "  "
-    lines.append("\(start)- line: \(Self.quoted(rule.line))")
-    if !rule.keys.isEmpty {
-      lines.append("\(start)  keys: \(Self.map(rule.keys.map { ($0.key, $0.template) }))")
-    }
-    if let event = rule.event { lines.append("\(start)  event: \(event.rawValue)") }
-    if rule.ownerFollows { lines.append("\(start)  ownerFollows: true") }
-    if !rule.settings.isEmpty {
-      lines.append(
-        "\(start)  set: {" + rule.settings.map { "\($0.field): \($0.value)" }.joined(separator: ", ") + "}")
-    }
+  private mutating func addSample(_ shape: DraftShapes.Shape) {
+    let times = shape.count == 1 ? "once" : "\(shape.count) times"
+    let sample = ReadingError.escape(
+      String(Redaction.quotation(shape.line.pieces.text).prefix(Self.sampleLength)))
+    add("", "  # \(shape.place), \(times): \(String(sample.unicodeScalars.filter(Self.isPrintable)))")
   }
 
   /// A file or a location without its folders, escaped for a comment.
@@ -195,30 +136,21 @@ struct DraftText {
     ReadingError.escape(path.split(separator: "/").last.map(String.init) ?? path)
   }
 
-  private static func map(_ pairs: [(String, String)]) -> String {
-    "{" + pairs.map { "\(quoted($0.0)): \(quoted($0.1))" }.joined(separator: ", ") + "}"
+  /// Whether YAML allows a character as it is, and does not take it for the end of a line.
+  private static func isPrintable(_ scalar: Unicode.Scalar) -> Bool {
+    ![0...0x1f, 0x7f...0x9f, 0x2028...0x2029, 0xfeff...0xfeff, 0xfffe...0xffff].contains {
+      $0 ~= scalar.value
+    }
   }
 
   /// Quotes a text as a YAML scalar.
-  static func quoted(_ text: String) -> String {
-    let isPlain = text.unicodeScalars.allSatisfy { $0.value >= 0x20 && $0.value != 0x7f }
-    if isPlain, text.contains("\"") || text.contains("\\") {
-      return "'" + text.split(separator: "'", omittingEmptySubsequences: false).joined(separator: "''") + "'"
+  private static func quoted(_ text: String) -> String {
+    let escaped = text.unicodeScalars.map { scalar in
+      if scalar == "\"" || scalar == "\\" { return "\\\(scalar)" }
+      let digits = String(scalar.value, radix: 16)
+      return isPrintable(scalar)
+        ? String(scalar) : "\\u" + String(repeating: "0", count: 4 - digits.count) + digits
     }
-    var quoted = "\""
-    for scalar in text.unicodeScalars {
-      switch scalar {
-      case "\"": quoted += "\\\""
-      case "\\": quoted += "\\\\"
-      case "\u{1b}": quoted += "\\e"
-      case "\n": quoted += "\\n"
-      case "\t": quoted += "\\t"
-      case "\u{0}"..."\u{1f}", "\u{7f}":
-        let digits = String(scalar.value, radix: 16)
-        quoted += "\\x" + (digits.count < 2 ? "0" : "") + digits
-      default: quoted.unicodeScalars.append(scalar)
-      }
-    }
-    return quoted + "\""
+    return "\"" + escaped.joined() + "\""
   }
 }

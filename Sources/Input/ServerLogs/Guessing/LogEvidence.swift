@@ -16,7 +16,8 @@ struct LogEvidence {
   /// A report of raft-trace quotes events in the words of a log.
   private static let reportOpenings = ["VIOLATES ", "CONFORMS ", "INCONCLUSIVE ", "$ raft-trace "]
 
-  private var meanings: LineMeanings
+  private var rules: RuleBook
+  private let isLabOutput: Bool
   private var lines = Share()
   private var electionLines = Share()
   private var roles: Set<Role> = []
@@ -32,30 +33,41 @@ struct LogEvidence {
   /// The shapes of the plain prints that show no state.
   private var printedShapes: Set<String> = []
 
-  init(style: LogStyle) { meanings = LineMeanings(style: style) }
+  init(_ texts: [ArraySlice<UInt8>]) {
+    let sample = LogSample(texts, names: PlainNames.all(in: texts))
+    rules = RuleBook(style: StyleSurvey([sample]).style)
+    isLabOutput = sample.isLabOutput
+    for (line, text) in zip(sample.lines, sample.texts) { add(line, text: Array(text.prefix(4096))) }
+  }
 
-  mutating func add(_ line: GuessedLine, text: [UInt8]) {
+  private mutating func add(_ line: GuessedLine, text: [UInt8]) {
     lines.all += 1
     if Self.reportOpenings.contains(where: { text.starts(with: $0.utf8) }) { isReport = true }
     if !line.hasTimestamp, Self.isMarkdown(text) { documentLineCount += 1 }
     let isPrint = !line.hasTimestamp && Self.mayBePrint(line, text)
-    guard RaftWords.mayShowState(text.span) else {
+    guard line.mayShowStep else {
       // A program repeats its messages, and a document does not.
-      if isPrint, !printedShapes.insert(MessageForm.name(line.pieces, [])).inserted { lines.prints += 1 }
+      if isPrint, !printedShapes.insert(line.pieces.shape).inserted { lines.prints += 1 }
       return lines.likeLog += line.hasTimestamp ? 1 : 0
     }
-    let meaning = meanings[line.pieces].meaning
+    let rule = rules.match(line)?.rule
+    let hasTerm = rule?.hasTerm == true
     let words = Phrase(line.pieces).words
-    let isLikeLog = !Self.isCodeOrRequest(text) && (line.hasTimestamp || Self.isTerse(meaning, words, text))
+    let isLikeLog =
+      !Self.isCodeOrRequest(text)
+      && (line.hasTimestamp || line.fields.isRecord || Self.isTerse(line, rule, words, text))
     if isLikeLog { lines.likeLog += 1 } else if isPrint { lines.prints += 1 }
-    if isLikeLog, !meaning.terms.isEmpty, words.contains("term") { mentionsTerms = true }
-    var role = meaning.role
-    switch meaning.action {
-    case .takesRole(let taken, _, _)?: role = taken
-    case .seesLeader?, .quotesRequest?, .replicates?: role = .leader
-    case .votes?: hasVotes = hasVotes || isLikeLog
-    case .commits?, .applies?, nil:
-      if role == nil, meaning.terms.isEmpty || !meaning.isAboutElection { return }
+    if isLikeLog, hasTerm, words.contains("term") { mentionsTerms = true }
+    guard let rule else { return }
+    var role = rule.role
+    switch rule.events[0].name {
+    case .leaderObserved: role = .leader
+    case .voteGranted: hasVotes = hasVotes || isLikeLog
+    case .messageSent, .messageReceived:
+      // Many programs send heartbeats.
+      guard hasTerm || words.contains(where: { $0.contains("vote") || $0.contains("append") }) else { return }
+      role = words.contains { $0.contains("vote") } ? .candidate : .leader
+    default: if role == nil, !rule.slots.contains(.mention(.election)) { return }
     }
     electionLines.all += 1
     guard isLikeLog else {
@@ -66,11 +78,12 @@ struct LogEvidence {
     if let role { roles.insert(role) }
     namesRaft = namesRaft || words.contains("raft")
     // ZooKeeper and Kafka's partitions have epochs without Raft.
-    hasTerms = hasTerms || !meaning.terms.isEmpty && !words.contains("epoch")
+    hasTerms = hasTerms || hasTerm && !words.contains("epoch")
   }
 
   /// Whether the lines look like a log and show a term with a role or vote, or several roles and votes.
   var showsRaftLog: Bool {
+    if isLabOutput { return true }
     guard !isDocument else { return false }
     let kinds = roles.count + (hasVotes ? 1 : 0)
     if printsTerms, printsElection || kinds > 0, lines.prints > 0,
@@ -119,9 +132,14 @@ struct LogEvidence {
   }
 
   /// Whether a line begins with a server, or is a few words with a term, and is not prose.
-  private static func isTerse(_ meaning: LineMeaning, _ words: [String], _ text: [UInt8]) -> Bool {
+  private static func isTerse(_ line: GuessedLine, _ rule: LineRule?, _ words: [String], _ text: [UInt8])
+    -> Bool
+  {
     guard !isProse(words, text) else { return false }
-    return meaning.server.map { $0 <= 3 } ?? (!meaning.terms.isEmpty && words.count <= shortWordCount)
+    let beginsWithServer =
+      rule?.slots.prefix(3).contains(.field(.event(.server))) == true
+      || LogStyle().server(in: line, Phrase(line.wording)) ?? .max <= 3
+    return beginsWithServer || rule?.hasTerm == true && words.count <= shortWordCount
   }
 
   /// Whether a line is a few words that are neither prose nor code: `Voted for 1`.
@@ -150,26 +168,5 @@ struct LogEvidence {
     let code = text.drop { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: "\t") }
     return ["//", "/*", "\"", "#\""].contains { code.starts(with: $0.utf8) }
       || ["%d", "%v", "%s", "(\"", " HTTP/"].contains { code.contains($0.utf8) }
-  }
-}
-
-/// Caches the meaning of each shape in a log.
-struct LineMeanings {
-  let style: LogStyle
-  private var known: [String: (meaning: LineMeaning, shape: Int)] = [:]
-  private var count = 0
-
-  init(style: LogStyle) { self.style = style }
-
-  subscript(pieces: [MessagePiece]) -> (meaning: LineMeaning, shape: Int) {
-    mutating get {
-      let name = MessageForm.name(pieces, [])
-      if let entry = known[name] { return entry }
-      if known.count == MessageForm.countMaximum { known.removeAll() }
-      let entry = (LineMeaning(pieces, style: style), count)
-      known[name] = entry
-      count += 1
-      return entry
-    }
   }
 }

@@ -77,6 +77,9 @@ struct LineCount {
     _ line: Span<UInt8>, number: Int, _ outcome: LineMatcher.Outcome, _ reading: LineReading,
     _ matcher: LineMatcher
   ) {
+    if tally.skippedLeaderLine == nil, LogGuess.showsLeader(line) {
+      tally.skippedLeaderLine = unwrapping.line(of: number)
+    }
     if case .rule(_, let first) = outcome, reading != .noRule {
       let pattern = mapping.patterns[first]
       let literals = pattern.template.literals

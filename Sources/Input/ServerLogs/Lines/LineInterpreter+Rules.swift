@@ -64,7 +64,6 @@ extension LineInterpreter {
     evidence.isFailedStart = mapping.rules[number].isStart && mapping.rules[number].reportsPanic
     evidence.showsRaft = mapping.rules[number].showsRaft
     evidence.beginsProcess = mapping.rules[number].showsNewProcess
-    rulesByLine?[line] = mapping.rules[number].line
     record?.matchedRules.insert(number)
     reading = builder.addEvents(ofRule: number, line, to: &events, &count)
   }

@@ -15,8 +15,6 @@ struct LineInterpreter {
   var evidence = WriterEvidence()
   /// Nil unless a mapping is tested or drafted.
   var record: LineRecord?
-  /// For each line that matched a rule, the rule's line in the mapping; recorded only if this is not nil.
-  var rulesByLine: [Int: Int]?
   private var ends = LineEnds()
   /// A line whose last number may be truncated, held until the next line decides.
   private var doubtful: (bytes: [UInt8], line: LineReader.Line, origin: LineOrigin, endsInCount: Bool)?

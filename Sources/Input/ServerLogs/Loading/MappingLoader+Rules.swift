@@ -8,6 +8,7 @@ extension MappingLoader {
   /// Reads a rule and adds its patterns, each checked against all before it.
   mutating func addRule(_ node: MappingNode) throws(MappingError) {
     let fields = try node.fields(Self.ruleKeys)
+    if parts.statedRules != nil { try Self.require(Self.autoRuleKeys, in: node) }
     var lines = try templates(fields["line"], of: node)
     var keys = try keyTemplates(fields["keys"])
     let events = try events(fields, of: node)
@@ -33,7 +34,11 @@ extension MappingLoader {
     for (line, template) in lines {
       if !isChecked {
         try RuleCheck(rule: rule, template: template, shapes: parts.shapes).run(at: line)
-        try checkThatNoneTakes(template, keys, at: line)
+        if parts.statedRules == nil {
+          try checkThatNoneTakes(template, keys, at: line)
+        } else {
+          try addAutoRule(template, events, at: line)
+        }
       }
       parts.patterns.append(
         MappingPattern(

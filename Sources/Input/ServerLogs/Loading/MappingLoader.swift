@@ -31,7 +31,13 @@ struct MappingLoader {
     if let dialect = fields["dialect"] { parts.dialect = try SourceDialect(dialect) }
     try loadTables()
     try loadMembers()
-    for line in try required("lines").list() { parts.shapes.append(try shape(line)) }
+    if (try? required("lines").text()) == "auto" {
+      try Self.require(Self.autoKeys, in: root)
+      parts.statedRules = StatedRules()
+      parts.hasOneServerPerFile = true
+    } else {
+      for line in try required("lines").list() { parts.shapes.append(try shape(line)) }
+    }
     for rule in try required("rules").list() { try addRule(rule) }
     for message in try fields["messages"]?.list() ?? [] {
       parts.libraryShapes.append(try libraryShape(message))

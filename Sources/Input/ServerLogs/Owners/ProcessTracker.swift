@@ -1,7 +1,5 @@
 /// Decides which process of its server a line comes from.
 struct ProcessTracker {
-  /// Whether a reset term or commit index is treated as an unlogged restart.
-  var assumesRestarts = true
   /// The processes that the lines identify by their IDs.
   var incarnations = ProcessIncarnations()
 
@@ -23,6 +21,6 @@ struct ProcessTracker {
 
   /// Records a line and returns whether its term or commit index was reset, as happens only in a restart.
   mutating func impliesRestart(_ progress: OrderWatch.Progress, of owner: LineOwner) -> Bool {
-    assumesRestarts && unloggedRestarts?.isFirst(progress, of: owner) == true
+    unloggedRestarts?.isFirst(progress, of: owner) == true
   }
 }

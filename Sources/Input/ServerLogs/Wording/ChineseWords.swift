@@ -7,7 +7,9 @@ enum ChineseWords {
     ("跟随", "follower"), ("追随", "follower"), ("任期", "term"), ("选举", "election"), ("发起", "start"),
     ("开始", "start"), ("投票", "vote"), ("心跳", "heartbeat"), ("节点", "node"), ("服务器", "server"),
     ("拒绝", "reject"), ("失败", "failed"), ("不", "not"), ("未", "not"), ("向", "to"), ("给", "to"),
-    ("来自", "from"), ("，", ","), ("：", ","),
+    ("来自", "from"), ("发送", "send"), ("收到", "received"), ("接收", "received"), ("请求", "request"),
+    ("响应", "reply"), ("回复", "reply"), ("同意", "granted"), ("票", "vote"), ("实例", "node"), ("没有", "not"),
+    ("，", ","), ("：", ","),
   ].map { (Array($0.utf8), $1) }
 
   /// The translation and the end of the Chinese word at a position; punctuation translates to a comma.

@@ -8,18 +8,13 @@ struct KeyedLine {
     "ts", "time", "timestamp", "@timestamp", "t", "T", "@t", "datetime", "date", "asctime", "created",
     "timeMillis",
   ]
-  /// The words that mark a key as relevant to Raft.
-  private static let raftWords: Set<String> = [
-    "term", "index", "idx", "commit", "committed", "applied", "leader", "candidate", "vote", "voted", "node",
-    "server", "peer",
-    "id", "from", "to", "role", "state", "group", "region", "shard", "range", "self", "member", "name",
-    "host", "replica", "granted", "command", "cmd", "payload", "op", "epoch",
-  ]
 
   /// The values as a mapping's templates see them: strings are decoded and everything else is verbatim.
   ///
   /// A nested key is listed by its path, such as `raft.term`. The enclosing object is listed too.
   private(set) var pairs: [(key: String, value: [UInt8])] = []
+
+  init(pairs: [(key: String, value: [UInt8])]) { self.pairs = pairs }
 
   /// Parses a JSON object; nil if the line is not one.
   init?(json line: Span<UInt8>) {
@@ -83,25 +78,6 @@ struct KeyedLine {
 
   func value(of key: String) -> [UInt8]? { pairs.first { $0.key == key }?.value }
 
-  /// The timestamp under one of the usual keys, or inside its object, as in `"t":{"$date":"…"}`.
-  var time: Timestamp? {
-    guard let key = Self.timeKeys.first(where: { value(of: $0) != nil }) else { return nil }
-    return pairs.lazy.filter { $0.key == key || $0.key.hasPrefix(key + ".") }.compactMap {
-      Timestamp.read($0.value.span)
-    }.first
-  }
-
   /// The key that holds the message, if the line has one of the usual ones.
   var messageKey: String? { Self.messageKeys.first { value(of: $0) != nil } }
-
-  /// The pairs that have a key about Raft and a short scalar value, except the message.
-  func raftPairs(except messageKey: String?) -> [KeyedPiece] {
-    pairs.compactMap { key, value in
-      guard key != messageKey, !value.isEmpty, value.count <= 80, !value[0].isOne(of: "{["),
-        Phrase(text: key).has(Self.raftWords)
-      else { return nil }
-      let text = String(decoding: value, as: UTF8.self)
-      return (key, value.allSatisfy(\.isDigit) ? .number(text) : .word(text))
-    }
-  }
 }

@@ -8,7 +8,8 @@ struct MessageSplitter {
   private var pieces: [MessagePiece] = []
   private var literal: [UInt8] = []
 
-  static func pieces(of text: [UInt8]) -> [MessagePiece] {
+  /// - Parameter names: the words without digits that are names of servers.
+  static func pieces(of text: [UInt8], names: Set<String> = []) -> [MessagePiece] {
     var splitter = MessageSplitter()
     var position = 0
     let command = CommandText.range(in: text)
@@ -23,7 +24,11 @@ struct MessageSplitter {
       } else if text[position].isWordByte {
         end = text.endOfJoinedWords(from: position)
         if let command, position < command.lowerBound { end = min(end, command.lowerBound) }
-        if text.isBracketedName(position..<end) || splitter.literal.endsWithGroupLabel {
+        if !names.isEmpty, case let word = String(decoding: text[position..<end], as: UTF8.self),
+          names.contains(word)
+        {
+          splitter.add(.name(word))
+        } else if text.isBracketedName(position..<end) || splitter.literal.endsWithGroupLabel {
           splitter.add(.word(String(decoding: text[position..<end], as: UTF8.self)))
         } else {
           splitter.add(text[position..<end])
@@ -48,7 +53,9 @@ struct MessageSplitter {
     guard run.contains(where: \.isDigit) else { return literal += run }
     let text = String(decoding: run, as: UTF8.self)
     if run.allSatisfy(\.isDigit) { return add(.number(text)) }
-    if let joint = Self.labelEnd(run) ?? Self.groupEnd(run) ?? Self.middle(run) {
+    if let joint = Self.labelEnd(run) ?? Self.numberLabelEnd(run) ?? Self.groupEnd(run) ?? Self.middle(run)
+      ?? Self.nameEnd(run) ?? Self.pathEnd(run)
+    {
       add(run[..<joint])
       literal.append(run[joint])
       return add(run[(joint + 1)...])
@@ -84,6 +91,34 @@ struct MessageSplitter {
     let rest = run[(colon + 1)...]
     let isPort = rest.allSatisfy(\.isDigit) && 4...5 ~= rest.count
     return isPort ? nil : colon
+  }
+
+  /// The mark in `term-5`, `term_5` and `index:1024`.
+  private static func numberLabelEnd(_ run: ArraySlice<UInt8>) -> Int? {
+    guard let mark = run.lastIndex(where: { !$0.isDigit }), run[mark].isOne(of: "-_:"),
+      mark + 1 < run.endIndex,
+      !run[..<mark].contains(where: \.isDigit)
+    else { return nil }
+    return ValueMeaning(after: Phrase(text: String(decoding: run[..<mark], as: UTF8.self))).isNumbered
+      ? mark : nil
+  }
+
+  /// The slash before the server in an actor's path, such as `user/node-1`.
+  private static func pathEnd(_ run: ArraySlice<UInt8>) -> Int? {
+    guard let slash = run.lastIndex(of: UInt8(ascii: "/")), !run[..<slash].contains(where: \.isDigit) else {
+      return nil
+    }
+    return ServerName(String(decoding: run[(slash + 1)...], as: UTF8.self))?.isUsual == true ? slash : nil
+  }
+
+  /// The colon in `S1:became` and `2:term`.
+  private static func nameEnd(_ run: ArraySlice<UInt8>) -> Int? {
+    guard let colon = run.firstIndex(of: UInt8(ascii: ":")), run[(colon + 1)...].first?.isLetter == true
+    else { return nil }
+    let name = run[..<colon]
+    let isName =
+      name.allSatisfy(\.isDigit) || ServerName(String(decoding: name, as: UTF8.self))?.isUsual == true
+    return isName ? colon : nil
   }
 
   /// The hyphen between a group label and the group's name, as in `group-7A2B`.
@@ -135,9 +170,21 @@ extension [UInt8] {
 
   /// Whether a word without digits is a bracketed name or state near the start of the line: `(f)`, `[alpha]`.
   fileprivate func isBracketedName(_ word: Range<Int>) -> Bool {
-    guard word.lowerBound < 48, word.upperBound < count, !self[word].contains(where: \.isDigit) else {
+    guard word.lowerBound < 48, word.upperBound < count, isInBrackets(word),
+      !self[word].contains(where: \.isDigit)
+    else {
       return false
     }
+    // In `became [Leader]` and `[Candidate] -> [Leader]`, the role is part of the sentence.
+    let before = Phrase(text: String(decoding: self[..<word.lowerBound], as: UTF8.self)).tokens.last
+    let after = self[word.upperBound...].dropFirst().drop { $0.is(" ") }
+    let isInSentence =
+      before == .arrow || after.starts(with: "->".utf8)
+      || before?.isOne(of: Vocabulary.becomes.union(["to", "from", "state", "role", "is"])) == true
+    return !isInSentence
+  }
+
+  private func isInBrackets(_ word: Range<Int>) -> Bool {
     switch (word.lowerBound == 0 ? 0 : self[word.lowerBound - 1], self[word.upperBound]) {
     case (UInt8(ascii: "("), UInt8(ascii: ")")), (UInt8(ascii: "["), UInt8(ascii: "]")),
       (UInt8(ascii: "<"), UInt8(ascii: ">")):

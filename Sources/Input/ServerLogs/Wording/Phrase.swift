@@ -5,6 +5,8 @@ struct Phrase {
     case word(String, isJoined: Bool)
     /// `->` or a similar arrow.
     case arrow
+    /// `<-` or a similar arrow.
+    case backArrow
     /// A separator, such as a comma or a closing bracket.
     case stop
     /// A value, given by the index of its piece.
@@ -17,7 +19,7 @@ struct Phrase {
     for (number, piece) in pieces.enumerated() {
       switch piece {
       case .text(let text): add(Array(text.utf8))
-      case .number, .word, .command: tokens.append(.value(number))
+      case .number, .word, .name, .command: tokens.append(.value(number))
       case .list: tokens.append(.stop)
       }
     }
@@ -28,6 +30,11 @@ struct Phrase {
   var words: [String] { tokens.compactMap(\.word) }
 
   func has(_ words: Set<String>) -> Bool { tokens.has(words) }
+
+  /// The word that labels a value.
+  func word(before place: Int) -> String? {
+    tokens.prefix { $0 != .value(place) }.suffix(2).last { $0 != .stop }?.word
+  }
 
   private mutating func add(_ text: [UInt8]) {
     var position = 0
@@ -60,18 +67,28 @@ struct Phrase {
     case UInt8(ascii: ">"),
       // The last byte of `→` in UTF-8.
       0x92 where position > 1 && text[position - 2] == 0xe2:
-      tokens.append(.arrow)
+      if tokens.last != .arrow { tokens.append(.arrow) }
+    case UInt8(ascii: "<") where text.span.byte(position + 1).is("-"),
+      // The last byte of `←`.
+      0x90 where text[..<position].suffix(2) == [0xe2, 0x86]:
+      tokens.append(.backArrow)
+    case UInt8(ascii: "!"), UInt8(ascii: "|"),
+      UInt8(ascii: ".") where text.span.byte(position + 1).is(" "),
+      UInt8(ascii: "-") where text.span.byte(position - 1).is(" ") && text.span.byte(position + 1).is(" "),
+      // The last byte of a dash.
+      0x93...0x94 where text[..<position].suffix(2) == [0xe2, 0x80]:
+      if tokens.last != .stop { tokens.append(.stop) }
     case UInt8(ascii: ","), UInt8(ascii: ";"), UInt8(ascii: ")"), UInt8(ascii: "]"), UInt8(ascii: "}"),
       UInt8(ascii: ":"):
       tokens.append(.stop)
     default: break
     }
-    isJoined = text[position] == UInt8(ascii: ".") || text[position] == UInt8(ascii: "'")
+    isJoined = text[position].isOne(of: ".'")
     return position + 1
   }
 }
 
-/// What a message is about, as far as a guess or a draft needs to know besides its `RaftStatement`.
+/// What a message is about, as far as a guess needs to know besides its `RaftStatement`.
 extension Phrase {
   /// Looks for the words concatenated, because they have many spellings.
   var isAboutPreVote: Bool {
@@ -92,25 +109,8 @@ extension Phrase {
       || has(["received", "receive", "sent", "send", "sending", "from", "heartbeat", "append"])
   }
 
-  /// Whether the line is about applying an entry, so that its term is the entry's and not the server's.
-  var appliesEntry: Bool { has(["apply", "applies", "applying"]) }
-
   /// Whether "elected" refers to the logging server, as in `Elected leader in term 3` but not `new leader`.
   var isElectedItself: Bool { has(["elected"]) && !has(["new"]) }
-
-  /// Whether a line such as `New leader` announces a leader without identifying it.
-  var namesLeaderOnly: Bool {
-    words.last { $0 != "elected" && $0 != "now" } == "leader"
-      && Set(words).isSubset(of: ["new", "leader", "elected", "now", "id", "term", "t", "node", "server"])
-  }
-
-  /// Whether the server sends a heartbeat or entries, as only a leader does: `S1 sends heartbeat to S2`.
-  func replicates(from server: Int) -> Bool {
-    let words = tokens.drop { $0 != .value(server) }.compactMap(\.word).filter { $0 != "t" && $0 != "term" }
-    return ["send", "sends", "sending", "sent"].contains(words.first ?? "")
-      && words.prefix(3).contains { ["heartbeat", "heartbeats", "append"].contains($0) }
-      && Vocabulary.responses.union(["ack", "result", "failed"]).isDisjoint(with: words)
-  }
 
   /// Whether the line says what the server's role is, rather than that it changes: `its state is Leader`.
   var reportsRole: Bool {
@@ -122,9 +122,10 @@ extension Phrase {
   /// The role in `state=Leader` or `role: follower`.
   var labelledRole: Role? {
     let words = tokens.filter { $0 != .stop }
-    for (i, token) in words.enumerated().dropLast() where token.isOne(of: ["state", "role"]) {
+    for (i, token) in words.enumerated().dropLast() where token.isOne(of: ["state", "role", "status"]) {
       guard i == 0 || !words[i - 1].isOne(of: ["old", "prev", "previous", "peer", "clear"]),
-        let word = words[i + 1].word, word.count > 1, !words.dropFirst(i + 2).prefix(1).contains(.arrow),
+        let word = words[i + 1].word, word.count > 1,
+        !words.dropFirst(i + 2).prefix(1).contains(where: { $0 == .arrow || $0.word == "to" }),
         i == 0 || words[i - 1].word.flatMap(Role.init(word:)) == nil
       else { continue }
       if let role = Role(word: word) { return role }
@@ -136,6 +137,10 @@ extension Phrase {
 extension Phrase.Token {
   var word: String? {
     if case .word(let word, _) = self { word } else { nil }
+  }
+
+  var place: Int? {
+    if case .value(let place) = self { place } else { nil }
   }
 
   func isOne(of words: Set<String>) -> Bool { word.map(words.contains) ?? false }

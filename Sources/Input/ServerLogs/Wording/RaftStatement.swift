@@ -11,10 +11,9 @@ enum RaftStatement: Hashable {
   case votes(for: Int)
   /// A state dump that includes the vote: `votedFor=2`, `Voted For: 2`.
   case reportsVote(for: Int)
-  case isGivenVote(from: Int)
+  case votesForItself
   case commits, applies
-  /// A status line with the server's state.
-  case reportsState
+  case starts, crashes
 
   /// The grammatical subject of a statement.
   enum Subject: Hashable {
@@ -39,15 +38,17 @@ enum RaftStatement: Hashable {
     "switch", "switches", "switching", "switched", "transition", "transitions", "transitioning",
     "transitioned", "turn", "turns",
     "turning", "turned", "change", "changes", "changing", "changed", "convert", "converts", "converting",
-    "converted",
+    "converted", "revert", "reverts", "reverting", "reverted", "moves", "moving", "transit", "set", "setting",
   ]
   private static let verbs = directed.union(Vocabulary.becomes).union([
-    "elected", "enter", "enters", "entering", "entered", "promoted", "promote", "assume", "assumes",
+    "elected", "enter", "enters", "entering", "entered", "promoted", "promote", "promoting", "promotes",
+    "assume", "assumes",
     "assuming", "assumed", "is", "am", "are", "im", "m", "now", "been", "gain", "gains", "gaining", "gained",
     "acquire", "acquires", "acquiring", "acquired", "obtained", "claim", "claims", "took", "taking", "won",
   ])
   private static let fillers: Set<String> = [
-    "a", "an", "the", "new", "as", "to", "into", "in", "state", "role", "its", "my", "raft",
+    "a", "an", "the", "new", "as", "to", "into", "in", "state", "role", "its", "my", "raft", "be", "back",
+    "itself", "myself", "status",
   ]
   /// Words that make a change hypothetical, conditional or negated.
   private static let doubts: Set<String> = [
@@ -60,29 +61,30 @@ enum RaftStatement: Hashable {
   ]
 
   init?(_ phrase: Phrase) {
-    let tokens = phrase.tokens
-    let isDoubtful = tokens.has(Self.doubts)
-    let role = isDoubtful ? Self.roleTaken(beforeDoubtsIn: tokens) : Self.roleTaken(tokens)
+    let isDoubtful = phrase.has(Self.doubts)
+    let tokens = isDoubtful ? Self.certainClauses(phrase.tokens) : phrase.tokens
+    let role = Self.roleTaken(tokens)
+    let campaigns = ["election", "campaign"].contains { Self.begins(tokens, $0) }
     if case .takesRole(.leader, let subject)? = role {
       self = .takesRole(.leader, subject)
-    } else if let vote = Self.vote(tokens), !isDoubtful {
+    } else if !isDoubtful, !campaigns, let vote = Self.vote(tokens) {
       self = vote
+    } else if Self.isStart(tokens) {
+      self = .starts
     } else if let role {
       self = role
-    } else if Self.losesLeadership(tokens) {
+    } else if Self.losesLeadership(phrase.tokens) {
       self = .takesRole(.follower, .printer)
-    } else if !isDoubtful, Self.has(tokens, ["won", "wins", "win", "winning"], before: ["election"]) {
+    } else if Self.has(tokens, ["won", "wins", "win", "winning"], before: ["election", "term"]) {
       self = .winsElection
     } else if !isDoubtful, Self.hasMajority(tokens) {
       self = .hasMajority
-    } else if !isDoubtful, ["election", "campaign"].contains(where: { Self.begins(tokens, $0) }) {
+    } else if campaigns {
       self = .campaigns
-    } else if let leader = Self.leaderSeen(tokens), !isDoubtful {
+    } else if !isDoubtful, let leader = Self.leaderSeen(tokens) {
       self = .seesLeader(leader)
-    } else if let statement = Self.progress(tokens) {
+    } else if !isDoubtful, let statement = Self.progress(tokens) ?? Self.keyword(tokens) {
       self = statement
-    } else if tokens.prefix(4).has(["status", "state", "stats"]) {
-      self = .reportsState
     } else {
       return nil
     }
@@ -95,7 +97,7 @@ enum RaftStatement: Hashable {
     case .takesRole(.leader, _):
       !phrase.has(["is", "elected", "following", "recognize", "learned"])
     case .takesRole: true
-    case .seesLeader, .votes, .reportsVote, .isGivenVote, .commits, .applies, .reportsState: false
+    case .seesLeader, .votes, .reportsVote, .votesForItself, .commits, .applies, .starts, .crashes: false
     }
   }
 
@@ -123,7 +125,7 @@ enum RaftStatement: Hashable {
     for place in tokens.indices.reversed() {
       guard let role = role(of: tokens[place]), !namesValue(tokens, after: place) else { continue }
       var verb = place - 1
-      while verb >= 0, tokens[verb].isOne(of: fillers) || tokens[verb] == .arrow { verb -= 1 }
+      while verb >= 0, tokens[verb].isOne(of: fillers) || isPartOfChange(tokens, at: verb) { verb -= 1 }
       if tokens[place].word == "leadership", place + 1 < tokens.count,
         tokens[place + 1].isOne(of: ["acquired", "gained"])
       {
@@ -143,19 +145,32 @@ enum RaftStatement: Hashable {
           && !tokens[(place + 1)...].has(["by"])
         return .takesRole(role, isElected ? .word : subject(tokens, before: verb))
       }
-      if isChange, Self.role(of: tokens[verb]) != nil { return .takesRole(role, .printer) }
+      let followsServer = tokens[verb].place != nil && tokens[verb + 1] == .arrow
+      let isNewState = tokens[(verb + 1)..<place].has(["state", "role"])
+      if isChange, Self.role(of: tokens[verb]) != nil || followsServer || isNewState {
+        return .takesRole(role, .printer)
+      }
     }
     return nil
   }
 
-  /// The role change in `became leader, no entries yet`, where the negation belongs to a later clause.
-  private static func roleTaken(beforeDoubtsIn tokens: [Phrase.Token]) -> RaftStatement? {
-    guard let doubt = tokens.firstIndex(where: { $0.isOne(of: doubts) }),
-      let end = tokens[..<doubt].lastIndex(of: .stop),
-      end + 2 < doubt || !tokens[doubt].isOne(of: ["false", "failed", "fail", "ignoring", "ignore", "not"]),
-      tokens[..<end].has(Vocabulary.becomes) || tokens[..<end].has(directed)
-    else { return nil }
-    return roleTaken(Array(tokens[..<end]))
+  /// Whether a token is an arrow, or the punctuation in `[Candidate] -> Leader` and `changed to: Leader`.
+  private static func isPartOfChange(_ tokens: [Phrase.Token], at i: Int) -> Bool {
+    guard tokens[i] == .stop else { return tokens[i] == .arrow }
+    return tokens[i + 1] == .arrow || tokens[i + 1].word == "to" || i > 0 && tokens[i - 1].word == "to"
+  }
+
+  /// The clauses that no word of doubt concerns, such as the first of `became leader, no entries yet`.
+  private static func certainClauses(_ tokens: [Phrase.Token]) -> [Phrase.Token] {
+    var clauses: [ArraySlice<Phrase.Token>] = []
+    for clause in tokens.split(separator: .stop) {
+      if clause.has(["if", "unless", "whether"]) { break }
+      let deniesPrevious =
+        clause.first?.isOne(of: ["false", "failed", "fail", "ignoring", "ignore", "not"]) == true
+      if deniesPrevious { _ = clauses.popLast() }
+      clauses.append(clause.has(doubts) ? [] : clause)
+    }
+    return Array(clauses.joined(separator: [.stop]))
   }
 
   private static func role(of token: Phrase.Token) -> Role? {
@@ -171,6 +186,10 @@ enum RaftStatement: Hashable {
   private static func namesValue(_ tokens: [Phrase.Token], after place: Int) -> Bool {
     var next = place + 1
     if place > 0, tokens[place - 1].isOne(of: Vocabulary.becomes) { return false }
+    // The role is only a part of another noun: `leader election`, `LeaderCommit`.
+    if next < tokens.count, tokens[next].isOne(of: ["election", "commit", "lease", "s", "heartbeat", "id"]) {
+      return true
+    }
     while next < tokens.count, tokens[next].isOne(of: ["is", "id", "node", "server", "now"]) { next += 1 }
     guard next < tokens.count, case .value = tokens[next] else { return false }
     return role(of: tokens[place]) == .leader
@@ -178,24 +197,30 @@ enum RaftStatement: Hashable {
 
   private static func subject(_ tokens: [Phrase.Token], before verb: Int) -> Subject {
     var place = verb - 1
-    while place >= 0, tokens[place].isOne(of: ["has", "is", "was", "node", "server", "now", "just"]) {
+    while place >= 0, tokens[place].isOne(of: ["has", "is", "was", "been", "node", "server", "now", "just"]) {
       place -= 1
     }
     guard place >= 0 else { return .printer }
     switch tokens[place] {
     case .value(let piece): return .value(piece)
     case .word(let word, _): return printers.contains(word) ? .printer : .word
-    case .arrow, .stop: return .printer
+    case .arrow, .backArrow, .stop: return .printer
     }
   }
 
   private static func leaderSeen(_ tokens: [Phrase.Token]) -> Int? {
     guard let place = tokens.lastIndex(where: { $0.isOne(of: ["leader"]) }) else { return nil }
+    // A bare `leader=2` in a dump of the state may be left from an earlier term.
+    let near = tokens[max(0, place - 2)...].prefix(4)
+    guard near.has(["new", "elected", "is", "following", "changed", "recognized", "discovered", "emerged"])
+    else { return nil }
     for token in tokens[(place + 1)...] {
       if case .value(let piece) = token { return piece }
       guard
         token == .stop
-          || token.isOne(of: ["is", "id", "node", "server", "now", "changed", "to", "elected", "address"])
+          || token.isOne(of: [
+            "is", "id", "node", "server", "now", "changed", "to", "elected", "emerged", "address",
+          ])
       else { return nil }
     }
     return nil
@@ -205,14 +230,18 @@ enum RaftStatement: Hashable {
     let moves: Set<String> = [
       "advance", "advanced", "advances", "advancing", "update", "updated", "updates", "updating", "new",
       "move", "moved",
-      "moving", "increase", "increased", "increasing", "set", "setting", "committed", "upto",
+      "moving", "increase", "increased", "increasing", "set", "setting", "committed", "upto", "changed",
     ]
     if has(tokens, moves, before: ["commit", "committed", "index"]),
       tokens.has(["commit", "committed"])
     {
       return .commits
     }
-    if changesCommitIndex(tokens) { return .commits }
+    if changesCommitIndex(tokens)
+      || has(tokens, ["commits", "committing", "committed"], before: ["index", "entry"])
+    {
+      return .commits
+    }
     return tokens.has(["applied", "applying", "apply", "applies"]) ? .applies : nil
   }
 
@@ -232,14 +261,22 @@ enum RaftStatement: Hashable {
       "launch", "launching", "kick", "kicking", "initiate", "initiating", "trigger", "triggering", "run",
       "running", "hold", "holding", "init", "initiated", "initiates", "raise", "launches",
     ]
-    guard let place = tokens.firstIndex(where: { $0.word == thing }) else { return false }
-    if place + 1 < tokens.count, tokens[place + 1].isOne(of: ["timer", "timeout", "tick", "clock"]) {
+    return tokens.indices.contains { tokens[$0].word == thing && begins(tokens, at: $0, verbs) }
+  }
+
+  private static func begins(_ tokens: [Phrase.Token], at place: Int, _ verbs: Set<String>) -> Bool {
+    if place + 1 < tokens.count,
+      tokens[place + 1].isOne(of: ["timer", "timeout", "time", "tick", "ticker", "clock", "loop", "thread"])
+    {
       return false
     }
     var verb = place - 1
-    while verb >= 0, tokens[verb].isOne(of: ["a", "an", "the", "new", "leader", "off"]) { verb -= 1 }
+    while verb >= 0, tokens[verb].isOne(of: ["a", "an", "the", "new", "leader", "off", "for", "another"]) {
+      verb -= 1
+    }
     if verb >= 0, tokens[verb].isOne(of: verbs) { return true }
-    return place + 1 < tokens.count && tokens[place + 1].isOne(of: ["started", "begins", "starts", "called"])
+    return place + 1 < tokens.count
+      && tokens[place + 1].isOne(of: ["started", "begins", "starts", "start", "begin", "called"])
   }
 
   /// Whether a word of `second` comes directly before the first word of `first`, or within 3 tokens after it.

@@ -11,6 +11,10 @@ struct ServerMention {
     case code
     /// An ID or an address, keyed by the punctuation before it.
     case identifier(after: Character?)
+    /// A number of the size of a port or a process ID, keyed by the punctuation before it.
+    case port(after: Character?)
+    /// A field that names the server in some programs only, such as `id`.
+    case field(FieldName)
   }
 
   /// Words that introduce the logging server anywhere in a line.
@@ -31,18 +35,48 @@ struct ServerMention {
   let place: Int
   let form: Form
 
-  /// All mentions in a message, in order.
-  static func all(in pieces: [MessagePiece], _ phrase: Phrase) -> [ServerMention] {
+  /// All mentions in a line, those in its fields first.
+  static func all(in line: GuessedLine, _ phrase: Phrase) -> [ServerMention] {
+    let fields = [FieldName.server, .possibleServer, .peer].compactMap { name in
+      line.fields[name].map { place in
+        let isCode = name == .possibleServer && mayBeCode(line.pieces[place].value ?? "")
+        return ServerMention(place: place, form: name == .server ? .labelled : isCode ? .code : .field(name))
+      }
+    }
+    return fields + all(in: line.wording, phrase)
+  }
+
+  /// Whether a value is the subject of a verb: `3 became`.
+  static func isSubject(_ place: Int, in phrase: Phrase) -> Bool {
+    let rest = phrase.tokens.drop { $0 != .value(place) }.dropFirst().drop {
+      $0.isOne(of: ["has", "is", "was"])
+    }
+    return rest.first?.isOne(of: Vocabulary.deeds) == true
+  }
+
+  private static func all(in pieces: [MessagePiece], _ phrase: Phrase) -> [ServerMention] {
     var mentions: [ServerMention] = []
     var words = 0
     for (i, token) in phrase.tokens.enumerated() {
       if let word = token.word, LogLevel(named: Array(word.utf8).span) == nil { words += 1 }
       guard case .value(let place) = token, !isObject(after: phrase.tokens[..<i]),
         let form = form(pieces, place, after: phrase.tokens[..<i], wordCount: words)
+          ?? formOfSubject(pieces, place, phrase, after: phrase.tokens[..<i])
       else { continue }
       mentions.append(ServerMention(place: place, form: form))
     }
     return mentions
+  }
+
+  /// A small number or an ID that does something is a server, however many words precede it.
+  private static func formOfSubject(
+    _ pieces: [MessagePiece], _ place: Int, _ phrase: Phrase, after tokens: ArraySlice<Phrase.Token>
+  ) -> Form? {
+    guard isSubject(place, in: phrase), tokens.last == .stop || tokens.last?.place != nil,
+      ValueMeaning(after: tokens) == .unknown, let value = pieces[place].value
+    else { return nil }
+    if pieces[place].isNumber { return mayBeCode(value) ? nil : .number(after: nil) }
+    return ServerName(value).map { .name($0.prefix) }
   }
 
   /// Whether the next value is the object of a preposition or an arrow: `vote for node 2`, `-> S1`.
@@ -51,7 +85,8 @@ struct ServerMention {
     while let last = rest.last, last.isOne(of: labels) || last.isOne(of: openingLabels) { rest.removeLast() }
     guard let last = rest.last else { return false }
     // An arrow after a value that is not a name closes a tag such as `<main>`.
-    return last.isOne(of: prepositions) || last == .arrow && tokens.last != .stop && rest.count > 1
+    return last.isOne(of: prepositions) || last == .backArrow
+      || last == .arrow && tokens.last != .stop && rest.count > 1
   }
 
   private static func form(
@@ -68,9 +103,9 @@ struct ServerMention {
       }
       if isLabelled { return text.hasSuffix("-") && wordCount > reach ? nil : .labelled }
       let followsWord = mark == nil && wordCount > 0
-      guard digits.utf8.count <= 2, wordCount <= 1, !followsWord, ValueMeaning(after: tokens) == .unknown
-      else { return nil }
-      return .number(after: mark)
+      guard wordCount <= 1, !followsWord, !ValueMeaning(after: tokens).isNumbered else { return nil }
+      return digits.utf8.count <= 2 ? .number(after: mark) : digits.utf8.count <= 5 ? .port(after: mark) : nil
+    case .name: return .labelled
     case .word(let word):
       if let name = ServerName(word) {
         if isLabelled { return .labelled }

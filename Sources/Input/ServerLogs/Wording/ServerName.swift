@@ -1,7 +1,8 @@
 /// A name that consists of letters and a small number, such as `S1` or `node-2`.
 struct ServerName {
   private static let usualPrefixes: Set<String> = [
-    "s", "n", "p", "r", "node", "server", "srv", "peer", "raft", "rf", "member", "replica",
+    "s", "n", "p", "r", "node", "server", "srv", "peer", "raft", "rf", "member", "replica", "process",
+    "leader", "follower", "candidate",
   ]
 
   /// The text before the number, as it is written.
@@ -17,14 +18,19 @@ struct ServerName {
     number = text[digit...]
   }
 
-  /// The usual name that a file or else its folder has: `node1.log`, `node1/out.txt`.
-  static func of(path: String) -> ServerName? {
-    let names = path.split(separator: "/").suffix(2).compactMap {
-      ServerName(String($0.prefix { $0 != "." }))
+  /// The number of the server after which a file or else its folder is named: `node1.log`, `raft_node_1/out.txt`.
+  static func number(ofPath path: String) -> Substring? {
+    let numbers = path.split(separator: "/").suffix(2).compactMap { component -> Substring? in
+      let stem = component.prefix { $0 != "." }
+      let end = stem.lastIndex(where: \.isNumber).map(stem.index(after:)) ?? stem.startIndex
+      return ServerName(String(stem[..<end])).flatMap { $0.isUsual ? $0.number : nil }
     }
-    return names.last(where: \.isUsual)
+    return numbers.last
   }
 
+  /// Whether the name tells the server's role of the moment, as `Leader2` does.
+  var isAfterRole: Bool { Role(word: prefix.filter(\.isLetter)) != nil }
+
   /// Whether programs commonly name their servers like this.
-  var isUsual: Bool { Self.usualPrefixes.contains(prefix.lowercased().filter(\.isLetter)) }
+  var isUsual: Bool { Phrase(text: prefix).words.last.map(Self.usualPrefixes.contains) == true }
 }

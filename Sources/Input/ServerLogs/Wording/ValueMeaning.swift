@@ -34,7 +34,7 @@ enum ValueMeaning: Hashable {
     "newer", "stale", "lower", "greater", "older", "sender", "other", "voted", "first", "next", "incoming",
     "received",
   ]
-  private static let messages = Vocabulary.messages.union(["req", "vote"])
+  private static let messages = Vocabulary.messages.union(["req", "vote", "args", "arg"])
   private static let roles: Set<String> = ["candidate", "leader", "follower"]
 
   /// Whether the value is a term or an index of any kind.
@@ -88,6 +88,7 @@ enum ValueMeaning: Hashable {
     switch word {
     case "term", "terms", "t", "epoch": return term(isJoined, rest)
     case "index", "idx": return index(rest)
+    case "entry": return .index
     case "commit", "committed", "commits":
       return rest.last?.isOne(of: roles) == true ? .otherIndex : .commitIndex
     case "applied": return .appliedIndex
@@ -101,7 +102,9 @@ enum ValueMeaning: Hashable {
   }
 
   private static func term(_ isJoined: Bool, _ rest: ArraySlice<Phrase.Token>) -> ValueMeaning {
-    guard let word = rest.last(where: { !$0.isOne(of: ["of", "with", "has"]) })?.word else { return .term }
+    guard let word = rest.last(where: { !$0.isOne(of: ["of", "with", "has", "s"]) })?.word else {
+      return .term
+    }
     if ["entry", "entries"].contains(word) { return .entryTerm }
     if own.contains(word) { return .ownTerm }
     if messages.contains(word) { return .messageTerm }
@@ -114,7 +117,9 @@ enum ValueMeaning: Hashable {
     switch rest.last?.word {
     case "commit", "committed": .commitIndex
     case "applied", "apply": .appliedIndex
+    case "log" where !rest.suffix(2).has(["last", "prev"]): .index
     case "log", "last": .lastIndex
+    case "next", "match", "prev": .otherIndex
     default: .index
     }
   }

@@ -93,23 +93,13 @@ final class CSVEntries: EntryReader {
   func next() throws(ReadingError) -> CollectedEntry? {
     if isAtHeader, try window.reach(header.length) { window.advance(by: header.length) }
     isAtHeader = false
-    while try window.reach(1) {
-      var extent = CSVRow.Extent(separator: header.separator, isPadded: header.isPadded)
-      let end = try window.measure { extent.end(in: $0, from: $1) }
-      if end == nil, extent.isInQuotes {
-        window.withBytes { unwrapping.unread.consider($0, .truncated, line: window.line) }
-        throw window.failure("a quoted field without an end", expected: "the rest of the CSV export")
-      }
-      let length = end ?? window.count
-      defer { window.advance(by: length) }
-      let entry = window.withBytes { self.entry(of: $0.extracting(first: length), isTerminated: end != nil) }
-      if let entry { return entry }
+    return try window.nextEntry(separator: header.separator, isPadded: header.isPadded, unwrapping) {
+      entry(of: $0, in: $1, isTerminated: $2)
     }
-    return nil
   }
 
   /// Nil for a blank row, and for the header of another export that was appended.
-  private func entry(of bytes: Span<UInt8>, isTerminated: Bool) -> CollectedEntry? {
+  private func entry(of bytes: Span<UInt8>, in window: ByteWindow, isTerminated: Bool) -> CollectedEntry? {
     var cells = CSVRow(bytes, separator: header.separator, isPadded: header.isPadded).cells
     if cells.allSatisfy(\.text.isEmpty) || cells.count == 1 && bytes.matches("sep=") { return nil }
     if cells.lazy.map(\.trimmed).elementsEqual(header.titles) { return nil }
@@ -119,7 +109,7 @@ final class CSVEntries: EntryReader {
       cells[column].text = bytes.extracting(cells[column].offset..<bytes.count).copied
       cells.removeSubrange((column + 1)...)
     }
-    guard cells.count == header.titles.count else { return badRow(bytes, cellCount: cells.count) }
+    guard cells.count == header.titles.count else { return badRow(bytes, in: window, cellCount: cells.count) }
     let number = window.line(at: cells[column].offset)
     var entry = entry(of: cells, number: number)
     // A closing quotation mark or a further column shows that the text is whole even without a newline.
@@ -153,11 +143,10 @@ final class CSVEntries: EntryReader {
     return time
   }
 
-  private func badRow(_ bytes: Span<UInt8>, cellCount: Int) -> CollectedEntry {
+  private func badRow(_ bytes: Span<UInt8>, in window: ByteWindow, cellCount: Int) -> CollectedEntry {
     unwrapping.unread.consider(bytes, .unparsed, line: window.line)
     let fault = ReadingError(
-      file: window.name, line: window.line, found: cellCount == 1 ? "1 field" : "\(cellCount) fields",
-      expected: "\(header.titles.count), as in the CSV header")
+      cellCount: cellCount, titleCount: header.titles.count, file: window.name, line: window.line)
     return CollectedEntry(number: window.line, fault: fault)
   }
 }

@@ -69,3 +69,34 @@ struct CSVRow {
     }
   }
 }
+
+extension ByteWindow {
+  /// Consumes CSV records up to the first one of which `entry` makes an entry.
+  mutating func nextEntry(
+    separator: UInt8, isPadded: Bool, _ unwrapping: Unwrapping,
+    entry: (_ record: Span<UInt8>, ByteWindow, _ isTerminated: Bool) -> CollectedEntry?
+  ) throws(ReadingError) -> CollectedEntry? {
+    while try reach(1) {
+      var extent = CSVRow.Extent(separator: separator, isPadded: isPadded)
+      let end = try measure { extent.end(in: $0, from: $1) }
+      if end == nil, extent.isInQuotes {
+        withBytes { unwrapping.unread.consider($0, .truncated, line: line) }
+        throw failure("a quoted field without an end", expected: "the rest of the CSV export")
+      }
+      let length = end ?? count
+      defer { advance(by: length) }
+      let found = withBytes { entry($0.extracting(first: length), self, end != nil) }
+      if let found { return found }
+    }
+    return nil
+  }
+}
+
+extension ReadingError {
+  /// A CSV record that does not fit its header.
+  init(cellCount: Int, titleCount: Int, file: String, line: Int) {
+    self.init(
+      file: file, line: line, found: cellCount == 1 ? "1 field" : "\(cellCount) fields",
+      expected: "\(titleCount), as in the CSV header")
+  }
+}

@@ -93,6 +93,7 @@ struct ExportField {
     (.marker, ["kubernetes", "ingestionTime", "@ptr", "__CURSOR", "_index", "source_type"]),
     (.marker, ["gl2_source_input", "gl2_message_id", "_container_id", "display_received_at", "ddsource"]),
     (.logger, ["msg", "level", "@level", "lvl", "logger", "logger_name", "@module"]),
+    (.logger, ["term", "Term", "currentTerm", "current_term"]),
   ]
 
   private static let table = ByteKeyTable(

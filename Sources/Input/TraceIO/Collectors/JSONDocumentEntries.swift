@@ -39,7 +39,7 @@ final class JSONDocumentEntries: EntryReader {
     [
       (["data", "hits", "response", "rawResponse"], Member.container(.object)),
       (["events", "logEvents", "results", "result", "streams", "entries", "logs"], .container(.list)),
-      (["messages", "logRecords"], .container(.list)),
+      (["messages", "logRecords", "trace", "steps"], .container(.list)),
       (["resourceLogs", "scopeLogs", "tables"], .container(.groups)),
       (["values"], .container(.pairs)),
       (["rows"], .container(.rows)),
@@ -48,6 +48,7 @@ final class JSONDocumentEntries: EntryReader {
     ].flatMap { (keys: [String], member: Member) in keys.map { ($0, member) } })
 
   private var window: ByteWindow
+  private var unreadTitleLength: Int
   private let layout: Layout
   private let unwrapping: Unwrapping
   private var open: [Container] = []
@@ -60,13 +61,16 @@ final class JSONDocumentEntries: EntryReader {
   /// The strongest evidence so far that the records are a collector's.
   private(set) var evidence = JSONEntry.Evidence.none
 
-  init(_ input: LineReader, layout: Layout, unwrapping: Unwrapping) {
+  init(_ input: LineReader, layout: Layout, titleLength: Int = 0, unwrapping: Unwrapping) {
+    unreadTitleLength = titleLength
     window = ByteWindow(input)
     self.layout = layout
     self.unwrapping = unwrapping
   }
 
   func next() throws(ReadingError) -> CollectedEntry? {
+    if unreadTitleLength > 0, try window.reach(unreadTitleLength) { window.advance(by: unreadTitleLength) }
+    unreadTitleLength = 0
     while let byte = try window.peekAfterWhiteSpace() {
       if byte.is(",") {
         window.advance(by: 1)

@@ -1,6 +1,8 @@
 /// One layer that a collector or a log viewer has put around a program's lines.
 enum Wrapper {
-  case document(JSONDocumentEntries.Layout)
+  /// A JSON document, below a title of so many bytes.
+  case document(JSONDocumentEntries.Layout, titleLength: Int = 0)
+  case table(TableEntries.Header)
   case csv(CSVEntries.Header)
   case journal(JournalEntries.Mode)
   case jsonLines(JSONLines)
@@ -10,7 +12,7 @@ enum Wrapper {
   /// Whether each record is one line of the file.
   var isPerLine: Bool {
     switch self {
-    case .document, .csv, .journal: false
+    case .document, .table, .csv, .journal: false
     case .jsonLines, .cloudWatchText, .prefix: true
     }
   }
@@ -31,16 +33,18 @@ enum Wrapper {
 
   var isSearchResult: Bool {
     switch self {
-    case .document(let layout): layout == .envelopes
+    case .document(let layout, _): layout == .envelopes
     case .csv, .cloudWatchText: true
     case .jsonLines(let lines): lines.isSearchResult
-    case .journal, .prefix: false
+    case .table, .journal, .prefix: false
     }
   }
 
   private func records(of input: LineReader, _ unwrapping: Unwrapping) -> any EntryReader {
     switch self {
-    case .document(let layout): return JSONDocumentEntries(input, layout: layout, unwrapping: unwrapping)
+    case .document(let layout, let titleLength):
+      return JSONDocumentEntries(input, layout: layout, titleLength: titleLength, unwrapping: unwrapping)
+    case .table(let header): return TableEntries(input, header: header, unwrapping: unwrapping)
     case .csv(let header): return CSVEntries(input, header: header, unwrapping: unwrapping)
     case .journal(let mode): return JournalEntries(input, mode: mode)
     case .jsonLines(let lines): return LineEntries(input, unwrap: lines.unwrap)

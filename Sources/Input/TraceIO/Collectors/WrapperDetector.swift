@@ -23,6 +23,9 @@ package struct WrapperDetector {
   /// Removes only the wrappers that cannot be a program's own format.
   package static var cautious: WrapperDetector { WrapperDetector { $1 != .documents } }
 
+  /// Removes all wrappers from a log that no format reads as it is.
+  package static var ofUnknownLog: WrapperDetector { WrapperDetector { _, _ in false } }
+
   /// - Parameter isOutermost: whether the bytes are those of the file; only there can records span lines.
   func wrapper(of prefix: [UInt8], isOutermost: Bool) -> Wrapper? {
     let sample = Self.firstLines(of: prefix)
@@ -30,13 +33,34 @@ package struct WrapperDetector {
     guard !prefix.prefix(64).contains(0), !Self.isClusterDump(prefix) else { return nil }
     if isOutermost, let layout = documentLayout(prefix, sample) { return .document(layout) }
     if CloudWatchText.occurs(in: sample), !isClaimed(prefix, .described) { return .cloudWatchText }
-    if isOutermost, let header = CSVEntries.Header(prefix.span), !isClaimed(prefix, .described) {
-      return .csv(header)
+    if isOutermost, let wrapper = table(prefix) ?? arrayBelowTitle(prefix, sample),
+      !isClaimed(prefix, .described)
+    {
+      return wrapper
     }
     if let lines = JSONLines(sample: sample), lines.threshold == .certain || !isClaimed(prefix, .described) {
       return .jsonLines(lines)
     }
     return linePrefix(prefix, sample).map(Wrapper.prefix)
+  }
+
+  /// A collector's export has a column with the program's line, and none with a term unless the program is known.
+  private func table(_ prefix: [UInt8]) -> Wrapper? {
+    let own = TableEntries.Header(prefix)
+    guard let export = CSVEntries.Header(prefix.span) else { return own.map(Wrapper.table) }
+    guard let own, own.hasTerm, !isClaimed(prefix, .all) else { return .csv(export) }
+    return .table(own)
+  }
+
+  private func arrayBelowTitle(_ prefix: [UInt8], _ sample: [ArraySlice<UInt8>]) -> Wrapper? {
+    guard sample.count > 1, sample[1].first?.is("[") == true, sample[0].first?.is("[") == false else {
+      return nil
+    }
+    let start = sample[1].startIndex
+    let array = Array(prefix[start...])
+    let endsFile = prefix.count >= LineReader.probeLength || array.last { !$0.isWhiteSpace }?.is("]") == true
+    guard endsFile else { return nil }
+    return documentLayout(array, []).map { .document($0, titleLength: start) }
   }
 
   /// Whether a file begins like the output of `kubectl cluster-info dump`, whose JSON documents precede the logs.

@@ -1,0 +1,45 @@
+/// Counts what the reader of an unknown log took from its lines, and what it left.
+extension ReadingTally {
+  mutating func note(_ line: GuessedLine, readBy rule: LineRule?, at number: Int, byMapping: Bool) {
+    if let rule { noteFields(of: line, rule) }
+    if line.fields.hasInvalidTerm { unreadElectionLines.add(.unparsed, line: number) }
+    if byMapping, skippedLeaderLine == nil, LogGuess.showsLeader(line) {
+      skippedLeaderLine = number
+    }
+    guard line.isUnreadStep(by: rule) else { return }
+    let isAboutVote = !RaftWords.mentionsApplyOrCommit(Array(line.wording.text.utf8).span)
+    unreadSteps.note(line: number, isAboutVote: isAboutVote)
+  }
+
+  mutating func noteLineWithoutServer(_ rule: LineRule, at number: Int) {
+    if rule.showsRole { linesWithoutServer += 1 }
+    if rule.role == .leader { unreadElectionLines.add(.noServer, line: number) }
+  }
+
+  mutating func noteCutLine(_ rule: LineRule, at number: Int) {
+    cutLines += 1
+    if rule.role == .leader { unreadElectionLines.add(.truncated, line: number) }
+  }
+
+  private mutating func noteFields(of line: GuessedLine, _ rule: LineRule) {
+    guard !line.fields.keys.isEmpty else { return }
+    for name in FieldName.allCases {
+      guard let key = line.fields.keys[name], namedFields.count < FieldName.allCases.count,
+        !namedFields.contains(where: { $0.key == key })
+      else { continue }
+      let number = line.fields[name].map { place in line.pieces[..<place].count { $0.text == nil } }
+      let slot = number.flatMap { rule.slots.indices.contains($0) ? rule.slots[$0] : .ignored }
+      guard slot != .ignored else { continue }
+      namedFields.append(
+        NamedField(key: key, meaning: (slot == .field(.event(.server)) ? .server : name).rawValue))
+    }
+  }
+}
+
+extension GuessedLine {
+  /// Whether the line is about applying, committing or voting, and the rule does not read that.
+  func isUnreadStep(by rule: LineRule?) -> Bool {
+    rule?.onlyObserves != false
+      && RaftWords.mentionsCheckedStep(Array(wording.compactMap(\.text).joined().utf8).span)
+  }
+}

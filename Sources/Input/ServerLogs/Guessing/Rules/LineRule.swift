@@ -1,0 +1,67 @@
+/// What the lines of one shape mean, whether a guess proposed that or a mapping with `lines: auto` states it.
+struct LineRule: Sendable {
+  /// The use of one value of a line.
+  enum Slot: Hashable, Sendable {
+    case ignored
+    case field(MappingField)
+    /// A term that the server has seen, which need not be its own.
+    case mention(Mention)
+
+    var isTerm: Bool {
+      guard case .field(let field) = self else { return self != .ignored }
+      return field.isTerm
+    }
+  }
+
+  /// The variables through which a line passes a term on to later lines.
+  enum Mention: String, CaseIterable, Sendable {
+    case term
+    /// A term in a line about an election.
+    case election
+  }
+
+  var slots: [Slot]
+  var events: [EventRule]
+  /// The index among the rules of its mapping.
+  var number: Int?
+
+  /// The constant that the first event gives to a field.
+  func constant(_ field: MappingField) -> UInt64? {
+    guard case .constant(let value)? = events.first?.settings.first(where: { $0.field == field })?.source
+    else { return nil }
+    return value
+  }
+
+  /// The role that the line's server takes or has.
+  var role: Role? {
+    if events.first?.name == .campaignStarted { return .candidate }
+    return (constant(.event(.role)) ?? constant(.shownRole)).flatMap { Role(rawValue: UInt8($0)) }
+  }
+
+  /// Whether the line says what role its own server has.
+  var showsRole: Bool {
+    role != nil || slots.contains(.field(.shownRole)) || slots.contains(.field(.event(.role)))
+  }
+
+  var hasTerm: Bool { slots.contains(where: \.isTerm) }
+
+  /// Whether the rule reads no more than a server and a term.
+  var onlyObserves: Bool { events.map(\.name) == [.observed] }
+}
+
+/// A rule with the values of one line.
+struct RuleMatch {
+  let rule: LineRule
+  let values: [String]
+
+  subscript(field: MappingField) -> String? { rule.slots.firstIndex(of: .field(field)).map { values[$0] } }
+}
+
+extension MappingField {
+  static let ownTerm = MappingField.state(.currentTerm, .after)
+  static let shownRole = MappingField.state(.role, .after)
+
+  var isTerm: Bool {
+    [.ownTerm, .state(.currentTerm, .before), .event(.term), .message(.term)].contains(self)
+  }
+}

@@ -1,0 +1,86 @@
+/// Finds the rule for a line: in a mapping with `lines: auto`, or else from the line's wording.
+struct RuleBook {
+  /// The maximum number of distinct shapes that are kept.
+  static let shapeCountMaximum = 20_000
+
+  private let style: LogStyle
+  private let stated: StatedRules?
+  private var known: [String: LineRule?] = [:]
+
+  init(style: LogStyle, stated: StatedRules? = nil) {
+    self.style = style
+    self.stated = stated
+  }
+
+  /// Whether a line can be skipped without splitting it.
+  func ignores(_ line: Span<UInt8>) -> Bool {
+    stated == nil && !style.tagsTerm && !RaftWords.mayShowStep(line) && !MermaidCalls.begins(line)
+  }
+
+  mutating func match(_ line: GuessedLine) -> RuleMatch? {
+    let shape = line.pieces.shape
+    if known[shape] == nil {
+      if known.count == Self.shapeCountMaximum { known.removeAll() }
+      known[shape] = .some(
+        stated == nil ? LineMeaning(line, style: style).rule : stated?.rule(ofShape: line.pieces))
+    }
+    guard let rule = known[shape] ?? nil else { return stated?.match(text: line.pieces.text) }
+    return RuleMatch(rule: rule, values: line.values)
+  }
+}
+
+/// The rules of a mapping with `lines: auto`.
+///
+/// A template with a placeholder for each value of a line, as a draft writes it, takes precedence over the others.
+struct StatedRules: Sendable {
+  private var rules: [(template: Template, rule: LineRule)] = []
+  /// The indices of the rules, by their fixed text.
+  private var outlines: [String: [Int]] = [:]
+
+  mutating func add(_ template: Template, _ rule: LineRule) {
+    let outline = template.parts.map {
+      $0.isPlaceholder ? "\u{0}" : String(decoding: template.literal($0), as: UTF8.self)
+    }
+    outlines[outline.joined(), default: []].append(rules.count)
+    rules.append((template, rule))
+  }
+
+  func rule(ofShape pieces: [MessagePiece]) -> LineRule? {
+    let values = pieces.filter { $0.text == nil }
+    let number = outlines[pieces.map { $0.text ?? "\u{0}" }.joined()]?.first { number in
+      zip(rules[number].template.placeholders, values).allSatisfy(Self.fits)
+    }
+    return number.map { rules[$0].rule }
+  }
+
+  private static func fits(_ placeholder: Template.Placeholder, _ value: MessagePiece) -> Bool {
+    switch placeholder.type.element {
+    case .int: value.isNumber
+    case .word: !value.isCommand && value != .list && !(value.isNumber && placeholder.target == .ignored)
+    case .text, .rest: value.isCommand || value == .list
+    case .table(let table):
+      table.kind == .role && table.entries.count == Role.allCases.count && !value.isNumber
+    default: false
+    }
+  }
+
+  /// The first rule whose template matches.
+  func match(text: String) -> RuleMatch? {
+    let bytes = Array(text.utf8)
+    var captures: [Capture] = []
+    for (template, rule) in rules {
+      captures.removeAll(keepingCapacity: true)
+      guard template.matches(bytes.span, &captures) else { continue }
+      let values = zip(template.placeholders, captures).map { placeholder, capture in
+        let text = String(decoding: bytes[capture.range], as: UTF8.self)
+        switch placeholder.type.element {
+        case .table(let table): return table.kind.words?.first { $0.value == capture.number }?.word ?? text
+        case .quoted: return String(text.dropFirst().dropLast())
+        default: return text
+        }
+      }
+      return RuleMatch(rule: rule, values: values)
+    }
+    return nil
+  }
+}

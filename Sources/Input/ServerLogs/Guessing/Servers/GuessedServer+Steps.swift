@@ -1,0 +1,91 @@
+/// Completes votes, messages and progress from a server's earlier lines, and withholds what those put in doubt.
+extension GuessedServer {
+  /// Nil if the event adds nothing.
+  mutating func complete(_ event: LineEvent, _ line: LineContext) -> LineEvent? {
+    let request = self.request
+    if event.name != .observed { self.request = nil }
+    switch event.name {
+    case .voteGranted:
+      var vote = event
+      let requested = request.flatMap { $0.candidate == event[.event(.candidate)] ? $0.term : nil }
+      let isForItself = event[.event(.candidate)] == line.server
+      if !isForItself { electionTerm = nil }
+      // A candidate may print its vote before it increments its term.
+      let implied = isForItself ? electionTerm : [requested, line.highestTerm].compactMap { $0 }.max()
+      vote[.event(.term)] = (event[.event(.term)] ?? implied).flatMap { $0 > 0 ? $0 : nil }
+      if vote[.ownTerm] != vote[.event(.term)] { vote[.ownTerm] = nil }
+      return vote
+    case .messageSent: return sent(event, line)
+    case .messageReceived: return received(event, line)
+    case .leaderObserved: return event[.ownTerm] ?? 0 > 0 ? event : nil
+    case .committed, .applied:
+      let verdict = progress.consider(event, shape: line.shape, showsRestarts: logsStarts || line.isRecord)
+      if verdict == .doubtful { outcome.ignoresDecrease = true }
+      return verdict == .new ? event : nil
+    case .observed:
+      let hasMore = event.assignments.contains { $0.field != .ownTerm }
+      return hasMore || event[.ownTerm] ?? shownTerm != shownTerm ? event : nil
+    default: return event
+    }
+  }
+
+  private mutating func sent(_ event: LineEvent, _ line: LineContext) -> LineEvent? {
+    var event = event
+    // A thread may print a request after its server has moved on.
+    if let sent = event[.message(.term)], sent == 0 || sent < term { event[.message(.term)] = nil }
+    if event.messageType == .requestVoteRequest { electionTerm = event[.message(.term)] ?? electionTerm }
+    guard event.messageType == .appendEntriesRequest else { return event }
+    // Only a leader sends this, but a deposed one may print its new term with a last request.
+    let isElected = role == nil || role == .candidate
+    if let led = event[.message(.term)] ?? (isElected ? event[.ownTerm] : nil), led > ledTerm { lead(led) }
+    if event[.ownTerm] != ledTerm { event[.ownTerm] = nil }
+    return event[.message(.term)] == nil && role == .follower ? nil : event
+  }
+
+  private mutating func received(_ event: LineEvent, _ line: LineContext) -> LineEvent? {
+    var event = event
+    let sender = event[.message(.from)]
+    // The line may come before or after the server has handled the message.
+    event[.ownTerm] = nil
+    if event[.message(.term)] == 0 { event[.message(.term)] = nil }
+    guard let stated = event[.message(.term)] else {
+      let isResponseByName = event.messageType == .appendEntriesRequest && role == .leader
+      return isResponseByName ? nil : event
+    }
+    if event.messageType == .requestVoteRequest { request = (sender, stated) }
+    guard event.messageType == .appendEntriesRequest else { return event }
+    // The first request of a new leader may be printed with the receiver's old term.
+    let hasOtherLeader =
+      stated == ledTerm || followed.map { $0.term == stated && $0.leader != sender } == true
+    if hasOtherLeader { event[.message(.term)] = nil } else { followed = (sender, stated) }
+    return event
+  }
+}
+
+/// Tells a server's new commits and applied entries from lines that repeat them.
+struct GuessedProgress {
+  enum Verdict { case new, repeated, doubtful }
+
+  private struct Step {
+    let index: UInt64
+    let shape: Int
+    let payload: UInt64?
+  }
+
+  private var latest: [EventName: Step] = [:]
+
+  mutating func consider(_ event: LineEvent, shape: Int, showsRestarts: Bool) -> Verdict {
+    // Index 0 is a placeholder, or the program counts from 0.
+    guard let index = event[.event(.index)], index > 0 else { return .repeated }
+    let step = Step(index: index, shape: shape, payload: event[.event(.payload)])
+    if let last = latest[event.name] {
+      let saysLess = step.payload == nil && last.payload != nil
+      let isSame = index == last.index && (shape != last.shape || step.payload == last.payload)
+      if saysLess || isSame { return .repeated }
+      // Two kinds of lines may follow the same entries at different paces.
+      if index <= last.index, shape != last.shape || !showsRestarts { return .doubtful }
+    }
+    latest[event.name] = step
+    return .new
+  }
+}

@@ -1,0 +1,166 @@
+/// Tracks one server's role and term through lines that often show only one of them.
+///
+/// A server adopts every higher term that it sees, so its current term is the highest one in its lines.
+struct GuessedServer {
+  /// What became of one line.
+  struct Outcome {
+    var events: [LineEvent] = []
+    var assumesStart = false
+    var ignoresDecrease = false
+  }
+
+  var outcome = Outcome()
+  var progress = GuessedProgress()
+  /// Whether a line has shown a start, so that a restart would have one too.
+  private(set) var logsStarts = false
+  private var hasActed = false
+  /// The latest vote request, which gives its term to a vote without one.
+  var request: (candidate: UInt64?, term: UInt64)?
+  /// The sender of the latest AppendEntries request.
+  var followed: (leader: UInt64?, term: UInt64)?
+  private(set) var role: Role?
+  private(set) var term: UInt64 = 0
+  /// The term of the election in progress, if a line has shown it.
+  var electionTerm: UInt64?
+  /// The shape of the line that began the election; the next such line begins another.
+  private var campaignShape: Int?
+  /// The shape of a line that begins an election and shows the term before it.
+  private var earlyCampaignShape: Int?
+  /// The last term that the server led.
+  private(set) var ledTerm: UInt64 = 0
+  /// Whether the server became leader in a line without a term, and no line has shown the term since.
+  private var leadsUnknownTerm = false
+  /// The last term that an event showed.
+  private(set) var shownTerm: UInt64 = 0
+  /// The last role that a line showed as the server's state.
+  private var shownRole: Role?
+
+  mutating func interpret(_ event: LineEvent, _ line: LineContext) -> Outcome {
+    outcome = Outcome()
+    let namesItself = event.name == .leaderObserved && event[.event(.leader)] == line.server
+    if event.name == .start {
+      start(event)
+    } else if event[.state(.currentTerm, .before)] != nil {
+      outcome.events.append(event)
+    } else if let new = event.name == .campaignStarted ? .candidate : event.role(.event(.role)) {
+      take(new, own: event[.ownTerm], line)
+    } else if namesItself {
+      if event[.ownTerm] ?? .max > ledTerm { lead(event[.ownTerm]) }
+    } else {
+      observe(event, line)
+    }
+    if outcome.events.contains(where: { ![.start, .observed].contains($0.name) }), term > 0 {
+      hasActed = true
+    }
+    return outcome
+  }
+
+  /// A start takes several lines, of which only the first counts.
+  private mutating func start(_ event: LineEvent) {
+    guard hasActed || !logsStarts else { return }
+    self = GuessedServer()
+    logsStarts = true
+    term = event[.ownTerm] ?? 0
+    show(event)
+  }
+
+  private mutating func take(_ new: Role, own: UInt64?, _ line: LineContext) {
+    let stated = new == .leader ? own ?? line.highestTerm : line.highestTerm
+    if let stated, new != .leader { assumeStart(ifBackIn: stated, campaigns: new == .candidate, line) }
+    switch new {
+    case .leader: lead(stated)
+    case .candidate: campaign(stated, line)
+    case .follower, .preCandidate, .learner:
+      let isNew = role != new || stated.map { $0 != shownTerm } ?? false
+      (role, electionTerm, campaignShape, leadsUnknownTerm) = (new, nil, nil, false)
+      let isLate = stated ?? .max < shownTerm && stated != own
+      if isLate { outcome.ignoresDecrease = true } else { term = stated ?? term }
+      if isNew { show(LineEvent(role: new, term: isLate ? nil : stated)) }
+    }
+  }
+
+  /// A server that is back in its first term was probably started again without its state.
+  private mutating func assumeStart(ifBackIn stated: UInt64, campaigns: Bool, _ line: LineContext) {
+    let firstTerm: UInt64 = campaigns || !line.isRecord ? 1 : 0
+    let isEarly =
+      campaigns && (line.shape == earlyCampaignShape || role == .candidate) && stated + 1 == shownTerm
+    guard stated <= firstTerm, stated < shownTerm, !isEarly, !logsStarts else { return }
+    self = GuessedServer()
+    outcome.assumesStart = true
+    show(LineEvent(.start))
+  }
+
+  /// Handles a line that changes no role, with the role and term that it shows as the server's state.
+  private mutating func observe(_ event: LineEvent, _ line: LineContext) {
+    var event = event
+    let own = event[.ownTerm]
+    if line.isRecord, let own { assumeStart(ifBackIn: own, campaigns: false, line) }
+    if line.isRecord, event.name == .committed || event.name == .applied {
+      shownRole = event.role(.shownRole) ?? shownRole
+    } else if let shown = event.role(.shownRole) {
+      observe(shown, own: own, line)
+      event[.shownRole] = nil
+    }
+    if leadsUnknownTerm, event.name != .leaderObserved, let own { lead(own) }
+    if let own, own < shownTerm, !line.isRecord || event.name == .leaderObserved {
+      outcome.ignoresDecrease = true
+      event[.ownTerm] = nil
+      event[.state(.votedFor, .after)] = nil
+    }
+    let completed = complete(event, line)
+    if let seen = line.highestTerm, seen >= term {
+      term = seen
+      let isCampaigning = role == .candidate || line.isAboutElection && role != .leader
+      if isCampaigning, !mayConcernOtherCandidate(event, line) { electionTerm = seen }
+    }
+    if let completed { show(completed) }
+  }
+
+  private func mayConcernOtherCandidate(_ event: LineEvent, _ line: LineContext) -> Bool {
+    event[.event(.candidate)].map { $0 != line.server } ?? (event.name == .messageReceived && request != nil)
+  }
+
+  private mutating func observe(_ shown: Role, own: UInt64?, _ line: LineContext) {
+    // A leader that adopts a higher term may print that before it changes its role.
+    let isElected =
+      (shownRole != .leader || line.isRecord) && own.map { $0 != ledTerm } ?? (role == .candidate)
+    let isLate = own ?? .max < shownTerm && !line.isRecord
+    let isNew = shown == .leader ? isElected : shown != role && (shown != shownRole || line.isRecord)
+    shownRole = shown
+    guard isNew, !isLate else { return }
+    take(
+      shown, own: own, LineContext(server: line.server, shape: -1, isRecord: line.isRecord, highestTerm: own))
+  }
+
+  /// Makes the server leader of the stated term, or else of its election's term.
+  mutating func lead(_ stated: UInt64?) {
+    let led = (stated ?? electionTerm).flatMap { $0 > 0 ? $0 : nil }
+    guard led.map({ $0 != ledTerm }) ?? (role != .leader) else { return }
+    (role, electionTerm, campaignShape) = (.leader, nil, nil)
+    leadsUnknownTerm = led == nil
+    if let led { (term, ledTerm) = (led, led) }
+    show(LineEvent(role: .leader, term: led))
+  }
+
+  /// A line about a new election shows either the term before it or its own; only a higher term must be its own.
+  private mutating func campaign(_ printed: UInt64?, _ line: LineContext) {
+    if printed == 0, line.shape != -1 { earlyCampaignShape = line.shape }
+    let stated = printed.map { line.shape == earlyCampaignShape ? $0 + 1 : $0 }
+    let isRepeated = stated != nil && stated == electionTerm
+    let begins = role != .candidate || line.shape == campaignShape && !isRepeated
+    (role, shownRole, leadsUnknownTerm) = (.candidate, .candidate, false)
+    if begins { (campaignShape, electionTerm) = (line.shape, nil) }
+    guard let stated, stated > term || line.isRecord && stated < shownTerm else {
+      if stated ?? .max < shownTerm, begins { outcome.ignoresDecrease = true }
+      if begins { show(LineEvent(.campaignStarted)) }
+      return
+    }
+    (term, electionTerm) = (stated, stated)
+    show(LineEvent(role: .candidate, term: stated))
+  }
+
+  private mutating func show(_ event: LineEvent) {
+    shownTerm = event[.ownTerm] ?? shownTerm
+    outcome.events.append(event)
+  }
+}

@@ -1,0 +1,64 @@
+/// An event of a line while its fields can still be completed or withheld.
+struct LineEvent {
+  var name: EventName
+  private(set) var assignments: [LineFacts.Assignment] = []
+
+  init(_ name: EventName, term: UInt64? = nil) {
+    self.name = name
+    self[.ownTerm] = term
+  }
+
+  init(role: Role, term: UInt64?) {
+    self.init(.roleChanged, term: term)
+    self[.event(.role)] = UInt64(role.rawValue)
+  }
+
+  subscript(field: MappingField) -> UInt64? {
+    get { assignments.first { $0.field == field }?.value }
+    set {
+      assignments.removeAll { $0.field == field }
+      if let newValue { assignments.append(LineFacts.Assignment(field: field, value: newValue)) }
+    }
+  }
+
+  func role(_ field: MappingField) -> Role? { self[field].flatMap { Role(rawValue: UInt8($0)) } }
+
+  var messageType: MessageType? { self[.message(.type)].map { MessageType.allCases[Int($0)] } }
+
+  /// Nil if a required field is missing.
+  func finished(of owner: LineOwner, at position: SourcePosition, time: WallTime?) -> TraceEvent? {
+    var draft = EventDraft()
+    draft.name = name
+    for assignment in assignments { draft.set(assignment.field, to: assignment.value) }
+    draft.server = .known(owner.server)
+    draft.group = owner.group
+    draft.time = Observed(time)
+    draft.completeMessage()
+    draft.settleMoment()
+    return try? draft.finish(at: position)
+  }
+}
+
+/// What is known about a line besides its event.
+struct LineContext {
+  /// The line's server, as the value of a field.
+  let server: UInt64
+  let shape: Int
+  /// Whether its fields have names, so that each value means what its name says.
+  let isRecord: Bool
+  /// The highest of its terms, whosever that is.
+  var highestTerm: UInt64?
+  var isAboutElection = false
+}
+
+extension LineContext {
+  init(_ match: RuleMatch, _ line: GuessedLine, of server: ServerID) {
+    self.init(
+      server: UInt64(server.rawValue), shape: line.pieces.shape.hashValue,
+      isRecord: line.fields[.term] != nil || line.fields[.index] != nil)
+    let terms = zip(match.rule.slots, match.values).filter { $0.0.isTerm }
+    highestTerm = terms.compactMap { UInt64(count: $0.1) }.max()
+    let type = match.rule.constant(.message(.type)).map { MessageType.allCases[Int($0)] }
+    isAboutElection = match.rule.slots.contains(.mention(.election)) || type == .requestVoteResponse
+  }
+}

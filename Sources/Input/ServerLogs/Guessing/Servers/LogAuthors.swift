@@ -1,0 +1,114 @@
+/// The servers that write an unknown log, as its sample shows them.
+struct LogAuthors {
+  enum Kind {
+    /// Each line belongs to the server that it names.
+    case several
+    /// All lines belong to one server, whatever others they name.
+    case one
+    /// Each line belongs to the pod or host that a collector names.
+    case sources
+  }
+
+  let kind: Kind
+  /// The servers that act in the lines.
+  let names: Set<String>
+  /// The name of the only server that shows its roles, which also gets the lines without a name.
+  let ownName: String?
+  /// The server after which the file is named.
+  let nameOfFile: String?
+
+  init(_ sample: LogSample, nameOfFile: String?, isAlone: Bool, _ style: LogStyle, _ rules: inout RuleBook) {
+    var withRoles: Set<String> = []
+    var starting: Set<String> = []
+    var all: Set<String> = []
+    var hasNamelessRoles = false
+    for line in sample.lines {
+      guard let match = rules.match(line) else { continue }
+      let name = (match[.event(.server)] ?? match.impliedServer).map(style.name)
+      if let name { all.insert(name) }
+      if let name, match.rule.events.first?.name == .start { starting.insert(name) }
+      guard match.rule.showsRole else { continue }
+      if let name { withRoles.insert(name) } else { hasNamelessRoles = true }
+    }
+    let authors = [withRoles, starting, hasNamelessRoles ? [] : all].first { !$0.isEmpty } ?? []
+    let namedByFile = nameOfFile.flatMap {
+      !isAlone && (authors.contains($0) || withRoles.isEmpty) ? $0 : nil
+    }
+    let isOnlyMentioned = withRoles.isEmpty && starting.isEmpty && namedByFile != nil
+    let only =
+      authors.count == 1 && !isOnlyMentioned
+      ? authors.first : namedByFile.flatMap { authors.contains($0) ? $0 : nil }
+    let isShared = only == nil && authors.count > 1 && namedByFile == nil
+    let mayBeShared = isAlone && !all.isEmpty && !(hasNamelessRoles && withRoles.isEmpty)
+    kind =
+      sample.isLabOutput
+      ? .several : sample.hasSeveralSources ? .sources : isShared || mayBeShared ? .several : .one
+    ownName = sample.isLabOutput || kind == .several && all.count > 1 ? nil : only
+    self.nameOfFile = nameOfFile
+    names = kind == .one ? Set([only ?? nameOfFile].compactMap { $0 }) : all
+  }
+}
+
+extension RuleMatch {
+  /// The server that a line without `{server}` is about: the sender of a sent message, or a new leader.
+  var impliedServer: String? {
+    switch rule.events.first?.name {
+    case .messageSent: self[.message(.from)]
+    case .messageReceived: self[.message(.to)]
+    case .leaderObserved: self[.event(.leader)]
+    default: nil
+    }
+  }
+}
+
+/// The servers of all unknown logs of an input, and the addresses at which they listen.
+struct ServerDirectory {
+  private(set) var names: Set<String> = []
+  private var serversAtAddresses: [Substring: Set<String>] = [:]
+
+  mutating func add(_ authors: LogAuthors, _ sample: LogSample, _ style: LogStyle) {
+    names.formUnion(authors.names)
+    for line in sample.lines {
+      let addresses = line.wording.indices.filter { Self.isAddress(line.wording, $0) }
+      guard addresses.count == 1, let address = line.wording[addresses[0]].value else { continue }
+      let phrase = Phrase(line.wording)
+      let isOwn =
+        phrase.has([
+          "listening", "listen", "starting", "started", "starts", "address", "addr", "serving", "running",
+        ])
+        && !phrase.has(["peer", "peers", "to", "from", "leader", "election"])
+      let named = style.server(in: line, phrase).flatMap { line.pieces[$0].value }.map(style.name)
+      guard isOwn, let server = authors.kind == .one ? authors.names.first : named else { continue }
+      for key in [address[...], Self.port(of: address)] {
+        serversAtAddresses[key, default: []].insert(server)
+      }
+    }
+  }
+
+  /// The name of the server that a line calls by its name, its number or its address.
+  func name(_ value: String, _ style: LogStyle) -> String {
+    let name = style.name(value)
+    guard !names.contains(name) else { return name }
+    let host = style.name(String(value.prefix { $0 != ":" }))
+    if names.contains(host) { return host }
+    let servers = serversAtAddresses[value[...]] ?? serversAtAddresses[Self.port(of: value)] ?? []
+    return servers.count == 1 ? servers.first ?? name : name
+  }
+
+  /// Whether a name is unlike those that the servers use for themselves, and so may be a second name of one.
+  func mayBeAlias(_ name: String) -> Bool {
+    func pattern(_ name: String) -> String {
+      name.count(where: \.isNumber) < 3 ? name.filter { !$0.isNumber } : name
+    }
+    return !names.contains(name) && !names.contains { pattern($0) == pattern(name) }
+  }
+
+  private static func port(of address: String) -> Substring { address.split(separator: ":").last ?? "" }
+
+  private static func isAddress(_ pieces: [MessagePiece], _ place: Int) -> Bool {
+    guard let value = pieces[place].value, 4...5 ~= port(of: value).count, Int(port(of: value)) != nil
+    else { return false }
+    return value.contains(":")
+      || [":", "port ", "port="].contains(where: pieces.text(before: place).hasSuffix)
+  }
+}

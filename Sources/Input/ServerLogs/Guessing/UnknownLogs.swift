@@ -1,0 +1,84 @@
+/// What the readers of one input's unknown logs share: the style, the rules and the names of the servers.
+///
+/// All logs are sampled together before the first is read, so that a line means the same in each of them.
+package final class UnknownLogs {
+  /// The number of lines that are sampled from all logs together, and from each at least.
+  private static let sampleSize = (total: 30_000, minimum: 200)
+
+  let mapping: LogMapping
+  private(set) var style = LogStyle()
+  /// The names of servers that have no digits.
+  private(set) var plainNames: Set<String> = []
+  private(set) var directory = ServerDirectory()
+  /// Whether the logs have errors but show no election, so that there is nothing to guess.
+  private(set) var haveOnlyErrors = false
+  var rules = RuleBook(style: LogStyle())
+  private var unsampled: [LineReader] = []
+  private var authors: [LogAuthors] = []
+
+  package init(mapping: LogMapping) { self.mapping = mapping }
+
+  var count: Int { authors.count + unsampled.count }
+
+  /// Registers a log before any is read, and returns its number.
+  func add(_ log: LineReader) -> Int {
+    unsampled.append(log)
+    return count - 1
+  }
+
+  /// Who wrote a log; the first call samples all of them.
+  func authors(ofLog number: Int) -> LogAuthors {
+    if number >= authors.count { survey() }
+    return authors[number]
+  }
+
+  private func survey() {
+    let share = max(Self.sampleSize.total / unsampled.count, Self.sampleSize.minimum)
+    let texts = unsampled.map { log in
+      let first = LogSample.firstLines(of: log).prefix(share)
+      let hasElection = first.contains { RaftWords.mentionsCheckedStep($0.span) }
+      let later = hasElection ? [] : LogSample.laterLines(of: log) ?? []
+      return (first + later.prefix(share)).map { Array($0)[...] }
+    }
+    let isFirst = authors.isEmpty
+    if isFirst { plainNames = PlainNames.all(in: texts.joined()) }
+    let samples = zip(unsampled, texts).map { log, text in
+      var sample = LogSample(text, names: plainNames)
+      sample.hasSeveralSources = Self.hasSeveralSources(log)
+      return sample
+    }
+    if isFirst {
+      haveOnlyErrors =
+        mapping.statedRules == nil
+        && unsampled.contains { LogEvidence.hasErrors($0.prefix(LogSample.longLength)) }
+        && !unsampled.contains { LogGuess($0).isRaftLog }
+      style = StyleSurvey(samples).style
+      rules = RuleBook(style: style, stated: mapping.statedRules)
+    }
+    let paths = unsampled.map(\.name)
+    for (path, sample) in zip(paths, samples) {
+      let name = Self.number(ofPath: path, among: paths).map { style.name(String($0)) }
+      let found = LogAuthors(sample, nameOfFile: name, isAlone: paths.count == 1 && isFirst, style, &rules)
+      directory.add(found, sample, style)
+      authors.append(found)
+    }
+    unsampled = []
+  }
+
+  /// The number of the server after which a log is named, unless another log has the same.
+  private static func number(ofPath path: String, among paths: [String]) -> Substring? {
+    guard let number = ServerName.number(ofPath: path) else { return nil }
+    let namesakes = paths.filter { $0.contains(number) && ServerName.number(ofPath: $0) == number }
+    return Set(namesakes.map { RotatedName($0).log }).count == 1 ? number : nil
+  }
+
+  private static func hasSeveralSources(_ log: LineReader) -> Bool {
+    guard log.isUnwrapped else { return false }
+    let preview = log.preview()
+    var sources: Set<LineSource> = []
+    while sources.count < 2, (try? preview.next()) != nil {
+      if let source = preview.origin.source { sources.insert(source.place) }
+    }
+    return sources.count > 1
+  }
+}
