@@ -46,8 +46,9 @@ public struct CheckResult {
   /// The display names of the servers.
   public var servers: [String] { report.servers.map(symbols.displayName) }
 
-  /// The violations of properties, then the events that no step of Raft explains.
+  /// The violations of properties, then the events that no step of Raft explains; a guess proves none.
   public var violations: [NamedViolation] {
+    let report = report.unconditional
     let ofProperties = report.violations.map { named($0.kind.name, $0.group, $0.witnesses) }
     let ofSteps = report.ownRefutations.map { refutation in
       let name = refutation.nearMisses.first?.rule.name ?? ConformanceDescription.name

@@ -86,6 +86,7 @@ struct CheckOfEach {
     do throws(ReadingError) {
       let result = try TraceChecker.check(paths: run.paths, options: job.options)
       Redaction.apply(to: result.symbols)
+      result.quoteGuessedLines()
       let (name, status) = (Redaction.path(path), Int(job.policy.status(of: result).rawValue))
       var context = ReportContext(result)
       (context.failingWarnings, context.failingState) = (job.policy.failingWarnings, job.policy.failingState)

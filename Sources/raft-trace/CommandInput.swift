@@ -89,16 +89,28 @@ struct CommandInput {
     checking.propertyKinds = properties
     checking.statistics = statistics
     checking.allowed = allowed
+    var pipes: HeldPipes?
     let result = try ProgressMeter.reading(files.paths) {
       let symbols = TraceSymbols()
       var trace = try open(rereadable, symbols: symbols)
+      pipes = trace.holdGuessedPipes()
       rereadable?.kept = KeptTrace(symbols: symbols)
       defer { rereadable?.kept?.input = trace }
       return TraceChecker.check(
         &trace, options: checking, symbols: symbols, beside: (rereadable?.kept?.add).asList)
     }
     Redaction.apply(to: result.symbols)
+    withExtendedLifetime(pipes) { result.quoteGuessedLines() }
     Console.say(errorsOf: result.files, refusals: result.refusals, continued: options.skipsBadLines)
     return result
+  }
+}
+
+extension TraceInput {
+  /// Keeps the pipes whose meaning is guessed, so that their lines can be quoted.
+  func holdGuessedPipes() -> HeldPipes {
+    let pipes = HeldPipes(among: GuessedLines.paths(among: files))
+    pipes.allowAnyLength()
+    return pipes
   }
 }

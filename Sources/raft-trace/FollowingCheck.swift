@@ -67,6 +67,8 @@ struct FollowingCheck {
     for refusal in result.refusals { Console.say("raft-trace: \(refusal)") }
     try Console.write(Self.text(of: news, in: result, command))
     Redaction.apply(to: result.symbols)
+    // After a gap, a line's number may denote another line.
+    if live.input.gapCount == 0 { result.quoteGuessedLines() }
     let (status, gaps) = (command.policy.status(of: result), live.input.gapCount)
     if command.output == .json {
       try Console.write(LiveJSON.summary(of: result, gaps: gaps, exitStatus: Int(status.rawValue)))

@@ -78,6 +78,7 @@ struct ResultTrace {
   func checked(as name: String) throws -> CheckResult {
     var options = CheckOptions(reading: ReadingOptions(format: .native))
     options.allowed = symbols.run.allowedNames
+    options.reading.trustsGuess = symbols.run.trustsGuess
     return try TraceChecker.check(sources: [ByteSource(bytes: native, name: name)], options: options)
   }
 

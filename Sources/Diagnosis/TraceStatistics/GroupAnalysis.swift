@@ -8,8 +8,6 @@ struct GroupAnalysis {
   let options: StatisticsOptions
   let gaps: FileGaps
   let missingEntries: MissingEntries?
-  /// The pairs of guessed events that apply different commands at one index.
-  let divergences: [Contradiction]
   /// The errors of the cluster's logs; nil unless this is its main group.
   let errors: [FileErrors]?
   let allFiles: [FileID: FileErrors]
@@ -42,8 +40,7 @@ struct GroupAnalysis {
     report.situation = situation(diagnosis, answers, analysis.evidence)
     report.ledger = keepsLedger || errors != nil ? diagnosis.ledger : nil
     report.warnings =
-      WarningEvidence(group, diagnosis, answers, incidents: report.incidents, divergences: divergences)
-      .warnings
+      WarningEvidence(group, diagnosis, answers, incidents: report.incidents).warnings
     report.warnings += progressWarnings(diagnosis.ledger)
     return report
   }

@@ -122,7 +122,7 @@ public struct StatisticsCollector {
     var alignment = ClockAlignment(tracks, errors.sorted { $0.key < $1.key }.map(\.value), symbols)
     let assigned = ClusterErrors(errors, groups: groups.map { byGroup[$0, default: []] }, of: tracks, symbols)
     func analyze(
-      _ record: GroupRecord, _ place: Int, missing: MissingEntries?, _ divergences: [Contradiction]
+      _ record: GroupRecord, _ place: Int, missing: MissingEntries?
     )
       -> StatisticsReport.Group
     {
@@ -130,7 +130,7 @@ public struct StatisticsCollector {
         GroupAnalysis(
           group: record, hosts: hosts ?? HostEvidence([], connections: [:], symbols), options: options,
           gaps: gaps,
-          missingEntries: missing, divergences: divergences, errors: assigned[place],
+          missingEntries: missing, errors: assigned[place],
           allFiles: errors, keepsLedger: groups.count <= Self.ledgerMaximum,
           hasOperator: symbols.run.kind != .model
         ).report)
@@ -157,7 +157,7 @@ public struct StatisticsCollector {
           (places + others).map { tracks[$0] }, connections: alignment.connections, exits: exits, symbols)
       }
       var answers = analyze(
-        record, place, missing: missingEntries[group], recorder.contradictions[group, default: []])
+        record, place, missing: missingEntries[group])
       answers.add(symbols.run.lifetimes, in: period)
       if let watch = progress[group], record.progress != nil {
         (answers.isFromTest, answers.firstPartialLine) = (true, watch.firstPartialLine)

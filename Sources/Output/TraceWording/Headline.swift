@@ -41,6 +41,7 @@ package struct Headline {
       tone = behavior.map { $0.behavior.failure == nil ? .held : .heading } ?? assessment.tone
     case .inconclusive:
       clause = behavior?.headline ?? InconclusiveReason(report, context: context)?.clause ?? ""
+      if report.suspectsViolation { return }
     }
     guard hasHistory else { return }
     if story == nil { cluster = account }
@@ -74,7 +75,7 @@ package struct Headline {
     let hasFault =
       story?.told != nil || story?.failures.isEmpty == false || cluster?.current.isEmpty == false
       || state == .outage
-    guard result.verdict != .violates, isRoutine, !hasFault, behavior == nil, !result.symbols.hasServerLogs,
+    guard !result.report.findsViolation, isRoutine, !hasFault, behavior == nil, !result.symbols.hasServerLogs,
       let correct = Story(ofCorrectRun: group, result.report)
     else { return nil }
     return correct.finalProgress?.commitIndex == .zero ? nil : correct

@@ -63,7 +63,10 @@ public struct Diagnosis: Sendable {
   }
 
   /// The warnings that say more than the sentence about the state at the end.
-  package var notableWarnings: [ClusterWarning] { warnings.filter { !$0.isAboutOneElection } }
+  package var notableWarnings: [ClusterWarning] { ownWarnings.filter { !$0.isAboutOneElection } }
+
+  /// The warnings that do not just name a suspected violation for scripts.
+  package var ownWarnings: [ClusterWarning] { warnings.filter { !$0.repeatsViolation } }
 
   /// The notable warnings that no incident explains.
   package var unexplainedWarnings: [ClusterWarning] {
@@ -116,6 +119,7 @@ public struct Diagnosis: Sendable {
     Self.merge(Self.suspicions(report, assumedStarts), into: &warnings)
     let refuted = Set(report.conformance?.refutations.map(\.position) ?? [])
     warnings.removeAll { $0.kind == .suspectedSecondVote && $0.evidence.contains(where: refuted.contains) }
+    if report.isConditional { Self.merge(report.violations.compactMap(ClusterWarning.init(suspecting:)), into: &warnings) }
     self.warnings = (warnings + Self.missingSteps(report)).sorted { $0.precedes($1) }
   }
 

@@ -4,6 +4,8 @@ extension InputDoubts {
     self.init()
     let (file, source) = (input.files[number], input.sources[number])
     if file.tally.unreadElectionLines.count > 0 { unread = [(file.name, file.tally.unreadElectionLines)] }
+    skippedLeaderLines[file.name] = file.tally.skippedLeaderLine
+    hasIgnoredDecrease = file.tally.ignoredDecreaseLine != nil
     separateScopes = input.aliases.separateScopes
     guard let mapping = file.format.mapping else {
       if !source.convertedOrder.doubts.isEmpty { placesOfLogs[number] = source.convertedOrder.doubts.places }

@@ -16,6 +16,8 @@ public struct ReadingOptions: Sendable {
   public var sizeLimit = SizeLimit()
   /// The kind of the run; nil infers it from the files.
   package var kind: RunKind?
+  /// Whether guessed events give a verdict, as with `--trust-guess`.
+  package var trustsGuess = false
 
   private var overrides: [(parameter: String, value: String)] = []
 

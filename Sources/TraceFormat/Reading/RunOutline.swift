@@ -73,7 +73,7 @@ struct RunOutline {
 
   var hasServers: Bool { !histories.isEmpty }
 
-  /// Reads the start of each file; guesses are left out, because they prove no violation.
+  /// Reads the start of each file.
   static func outlines(of paths: [String], options: ReadingOptions, symbols: TraceSymbols) -> [String:
     RunOutline]
   {
@@ -86,9 +86,7 @@ struct RunOutline {
     var outlines = [RunOutline](repeating: RunOutline(), count: input.files.count)
     var events: [TraceEvent] = []
     while let batch = input.readUnplaced(into: &events) {
-      if !batch.dialect.isGuess {
-        outlines[batch.file].consider(events, input.files[batch.file].format, batch.dialect, symbols)
-      }
+      outlines[batch.file].consider(events, input.files[batch.file].format, batch.dialect, symbols)
       events.removeAll(keepingCapacity: true)
       for file in sequence(first: batch.file, next: { input.sources[$0].successor })
       where input.files[file].tally.lines > lineMaximum {

@@ -205,6 +205,7 @@ public struct TraceInput {
     let own = RunKind(of: probe ?? lines, in: format, dialect: reader.dialect)
     kind = own?.joined(with: kind) ?? kind
     symbols.run.kind = options.kind ?? kind ?? .cluster
+    symbols.run.trustsGuess = options.trustsGuess
     sources.append(Source(lines: lines, reader: reader, kind: own))
   }
 
@@ -354,7 +355,15 @@ public struct TraceInput {
       queue.add(next, at: sources[next].progress)
     }
     if queue.isEmpty { batch.notes += reasonsForUnreadInput.map { (batch.source, .unread(reason: $0)) } }
+    if queue.isEmpty, symbols.hasGuesses { symbols.run.kind = options.kind ?? kindOfGuess }
     return batch
+  }
+
+  /// A guess misses too many lines to show a cluster's state, so only known errors make its reader an operator.
+  private var kindOfGuess: RunKind {
+    let hasEvents = files.contains { $0.tally.events > 0 }
+    let hasKnownErrors = files.compactMap(\.loggedErrors).flatMap(\.groups).contains { $0.cause != nil }
+    return hasEvents && !hasKnownErrors ? .test : kind ?? .cluster
   }
 
   /// Whether a file is a trace whose events may not be in the order in which they happened.

@@ -24,7 +24,8 @@ struct LayerChecker {
   private var voteTerms = VoteTerms()
   private var keySteps = KeyStepRecorder()
   private var events = 0
-  private var hasGuessedEvents = false
+  private var guessedFiles: Set<FileID> = []
+  private var showsLeader = false
   /// After `findings()`, the violations that further lines could explain.
   private(set) var excuses: [Violation: PossibleExcuse] = [:]
 
@@ -68,11 +69,8 @@ struct LayerChecker {
   /// Takes in an event whose `position.time` has been set to the event's time.
   private mutating func consider(stamped event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
     events += 1
-    guard !dialect.isGuess else {
-      _ = slots.slot(of: event, input: input)
-      hasGuessedEvents = true
-      return
-    }
+    if dialect.isGuess { guessedFiles.insert(event.position.file) }
+    if !showsLeader { event.forEachLeadership { _ in showsLeader = true } }
     suspicions.consider(asRead: event)
     switch event.kind {
     case .troubleReported:
@@ -199,7 +197,6 @@ struct LayerChecker {
   ///
   /// What was proven before stays proven; facts that hold only within one incarnation are no longer compared.
   mutating func noteGap(dialect: SourceDialect, input: Int = 0) {
-    guard !dialect.isGuess else { return }
     releaseHeldLines()
     clients.noteGap(input: input)
     messages.noteGap(input: input)
@@ -253,9 +250,11 @@ struct LayerChecker {
     ruling.frame.doubtfulServers = slots.servers.filter(symbols.isDoubtful)
     ruling.frame.serversInSeveralFiles = slots.serversInSeveralFiles
     ruling.frame.serversInParts = slots.serversInParts
-    ruling.frame.isGuess = hasGuessedEvents || symbols.hasGuesses
+    ruling.frame.showsLeader = showsLeader
     suspicions.complete(&ruling, lifetimes)
     ruling.object(by: doubts)
+    ruling.considerGuesses(in: guessedFiles)
+    ruling.considerOmissions(doubts)
   }
 }
 

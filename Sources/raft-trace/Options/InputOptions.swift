@@ -35,6 +35,11 @@ struct InputOptions: ParsableArguments {
   )
   var complete = false
 
+  @Flag(
+    help:
+      "Give a verdict and its exit status for a log whose meaning is guessed. See 'raft-trace explain guess'.")
+  var trustGuess = false
+
   @Flag(help: keepGoingHelp)
   var keepGoing = false
 
@@ -87,7 +92,8 @@ struct InputOptions: ParsableArguments {
   }
 
   private var flags: [String] {
-    (complete ? ["--complete"] : []) + (keepGoing ? ["--keep-going"] : [])
+    let switches: KeyValuePairs = ["--complete": complete, "--trust-guess": trustGuess, "--keep-going": keepGoing]
+    return switches.filter(\.value).map(\.key)
       + (maxGroups.map { ["--max-groups", "\($0)"] } ?? [])
       + (maxTerms.map { ["--max-terms", "\($0)"] } ?? [])
   }
@@ -119,6 +125,7 @@ struct InputOptions: ParsableArguments {
       table: table, format: try format.map { try Self.format($0, in: table) }, skipsBadLines: keepGoing)
     options.kind = kind
     options.assumesWholeLogs = complete
+    options.trustsGuess = trustGuess
     if let maxGroups { options.sizeLimit.groups = Int(clamping: maxGroups) }
     if let maxTerms { options.sizeLimit.terms = Int(clamping: maxTerms) }
     for text in dialect {

@@ -172,7 +172,7 @@ struct Check: Subcommand {
   private func diagram(
     of result: CheckResult, _ input: CommandInput, _ files: RereadableFiles
   ) throws -> SequenceDiagram? {
-    guard result.verdict == .violates else { return nil }
+    guard result.report.findsViolation else { return nil }
     let selection = try input.select(StorySelector(for: .sequenceDiagram, of: result), files, result.symbols)
     return SequenceDiagram(selection, symbols: result.symbols)
   }

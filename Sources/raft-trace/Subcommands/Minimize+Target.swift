@@ -26,7 +26,7 @@ extension Minimize {
     let isAskedFor = try Self.named(property, targets, report)
     if let target = targets.first(where: isAskedFor) { return target }
     let what =
-      targets.isEmpty ? Self.nothingViolated(report, context) : "it violates \(Self.names(targets, report))"
+      targets.isEmpty ? Self.nothingViolated(report, context) : "it \(Self.verb(report)) \(Self.names(targets, report))"
     let claim = report.verdict == .inconclusive ? "proves no violation of" : "does not violate"
     throw Console.fail("the trace \(claim) \(property): \(what)", .nothingToMinimize)
   }
@@ -52,7 +52,7 @@ extension Minimize {
     }
     if rule != nil { return { $0 == requirement.map(ViolationTarget.step) } }
     let violated = targets.isEmpty ? "nothing" : names(targets, report)
-    throw ValidationError("Unknown property or requirement '\(name)'. The trace violates \(violated).")
+    throw ValidationError("Unknown property or requirement '\(name)'. The trace \(verb(report)) \(violated).")
   }
 
   /// Prints which violation is kept if the trace has several.
@@ -61,7 +61,7 @@ extension Minimize {
     let others = targets.filter { $0.name != target.name }
     guard !others.isEmpty else { return }
     Console.say(
-      "raft-trace: minimizing the violation of \(target.name(in: report)); use --only to select another: \(Self.names(others, report))"
+      "raft-trace: minimizing the \(report.isConditional ? "suspected " : "")violation of \(target.name(in: report)); use --only to select another: \(Self.names(others, report))"
     )
   }
 
@@ -75,6 +75,8 @@ extension Minimize {
     return "no violation was found; \(report.count(.held)) of \(report.properties.count) properties held, "
       + "\(report.count(.notObservable)) not observable"
   }
+
+  private static func verb(_ report: CheckReport) -> String { report.isConditional ? "seems to violate" : "violates" }
 
   private static func names(_ targets: [ViolationTarget], _ report: CheckReport) -> String {
     targets.map { $0.name(in: report) }.uniqued.joined(separator: ", ")

@@ -112,14 +112,23 @@ struct Minimize: Subcommand {
     let files = writesLogs ? try RereadableFiles(input.files.paths) : nil
     let symbols = TraceSymbols()
     symbols.run.allowedNames = allowance.names
-    let (trace, whole, source) = try read(input, files, symbols)
+    symbols.payloadTexts.isBounded = false
+    var source = try input.open(files, symbols: symbols)
+    let pipes = source.holdGuessedPipes()
+    defer { withExtendedLifetime(pipes) {} }
+    let (trace, whole) = try read(&source, input, symbols)
     let wanted = try target(
       in: whole, preferring: Counterexample(trace, report: whole, symbols: symbols)?.target,
       context: ReportContext(symbols: symbols, inputs: source.files.map(ReportContext.Input.init)),
       wasReadToEnd: source.wasReadToEnd)
 
+    // A new run would state as facts what the lines only seem to say.
+    let isGuess = whole.guess != nil
+    if isGuess, approach == .rerun {
+      throw Console.fail("guessed lines cannot be re-executed; use --approach evidence to keep original lines", .undecided)
+    }
     var minimizer = Minimizer(trace, symbols: symbols, target: wanted, report: whole)
-    minimizer.approach = writesLogs ? .evidence : approach
+    minimizer.approach = writesLogs || isGuess ? .evidence : approach
     minimizer.needsOnlyWrongStep = property == nil
     let work = MinimizationBudget(seconds: maxSeconds, candidates: maxCandidates)
     guard let minimization = shorterByHarm(work.run(minimizer), minimizer, work, whole) else {
@@ -150,6 +159,8 @@ struct Minimize: Subcommand {
       Redaction.apply(to: symbols)
       (report, context) = try result.check(as: Redaction.path(name))
     }
+    GuessedLines(of: source.files, symbols).quote(minimization.result.lines.map(\.event.position))
+    context.symbols.run.quotations = symbols.run.quotations
     if let excerpts {
       try write(excerpts, of: minimization.target, input)
     } else if case .trace(let format) = to {
@@ -200,10 +211,8 @@ struct Minimize: Subcommand {
 
   /// Reads the trace into memory and checks it.
   private func read(
-    _ input: CommandInput, _ files: RereadableFiles?, _ symbols: TraceSymbols
-  ) throws -> (trace: RecordedTrace, report: CheckReport, source: TraceInput) {
-    symbols.payloadTexts.isBounded = false
-    var source = try input.open(files, symbols: symbols)
+    _ source: inout TraceInput, _ input: CommandInput, _ symbols: TraceSymbols
+  ) throws -> (trace: RecordedTrace, report: CheckReport) {
     var (trace, prefix) = RecordedTrace.read(&source)
     if writesLogs, let file = source.files.first(where: { !$0.isQuotable }) {
       throw Console.fail(
@@ -215,13 +224,13 @@ struct Minimize: Subcommand {
     Console.say(errorsOf: source, continued: input.options.skipsBadLines)
     var report = trace.check(symbols: symbols)
     // `check` replays a complete trace up to an unreadable line, so a violation may show in that prefix only.
-    if report.verdict != .violates, let prefix, case let early = prefix.check(symbols: symbols),
-      early.verdict == .violates
+    if !report.findsViolation, let prefix, case let early = prefix.check(symbols: symbols),
+      early.findsViolation
     {
       (trace, report) = (prefix, early)
     }
     trace.isMinimized = source.files.indices.allSatisfy { source.producer(of: $0) == ResultTrace.producer }
-    return (trace, report, source)
+    return (trace, report)
   }
 
   private func excerpts(

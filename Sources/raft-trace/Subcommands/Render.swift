@@ -202,7 +202,7 @@ struct Render: Subcommand {
 extension CheckResult {
   /// Whether the finding is a cluster's state or a test's lack of progress, and not a wrong step.
   var isBestDrawnOverTime: Bool {
-    verdict != .violates
+    !report.findsViolation
       && (Headline(self).cluster != nil && symbols.hasServerLogs || LoopRecorder(self) != nil)
   }
 

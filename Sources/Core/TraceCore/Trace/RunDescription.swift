@@ -25,6 +25,10 @@ package final class RunDescription {
 
   /// The rules and properties whose departures the user accepts, for every check of this run or of a part of it.
   package var allowedNames: Set<String> = []
+  /// Whether the user accepts guessed events as the basis of a verdict.
+  package var trustsGuess = false
+  /// The text of the guessed lines that findings cite, without secrets, by `file:line` as a report shows it.
+  package var quotations: [String: String] = [:]
 
   init(gate: ChangeGate) { self.gate = gate }
 }

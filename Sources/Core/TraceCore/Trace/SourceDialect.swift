@@ -46,7 +46,7 @@ public struct SourceDialect: Hashable, Sendable {
   public var showsMessages = false
   /// True when the events were guessed from the wording of a log that no mapping describes.
   ///
-  /// Such events can lead to warnings, but no verdict rests on them.
+  /// Such events are checked, but no verdict rests on them unless the user trusts the guess.
   public var isGuess = false
   /// What the source's implementation does differently from Figure 2.
   public var divergences: DivergenceSet = []

@@ -9,16 +9,12 @@ package struct TrackRecorder {
   private var places: [HistoryKey: Int] = [:]
   private var placesInFile: [FileGroup: [Int]] = [:]
   private var lastPlace: (key: HistoryKey, place: Int)?
-  private var commands = AppliedCommands()
   /// A log repeats its errors, and classifying one searches all causes.
   private var symptoms: [NameID: Cause.Effect] = [:]
   /// The files in which processes log their starts outside of their groups.
   private var filesWithProcessStarts: Set<FileID> = []
 
   package init(symbols: TraceSymbols) { self.symbols = symbols }
-
-  /// The guessed events that show different commands applied at one index.
-  package var contradictions: [GroupID: [Contradiction]] { commands.contradictions }
 
   /// Processes a server's event whose position already has its timestamp and a chronological line number.
   ///
@@ -37,10 +33,7 @@ package struct TrackRecorder {
     } else {
       tracks[place].consider(event)
     }
-    if dialect.isGuess {
-      tracks[place].isGuess = true
-      commands.consider(event)
-    }
+    if dialect.isGuess { tracks[place].isGuess = true }
     switch event.kind {
     case .troubleReported(let report) where report.trouble == .stopRequested: passToGroups(event, from: place)
     case .start, .stop: if !dialect.isComplete { passToGroups(event, from: place) }

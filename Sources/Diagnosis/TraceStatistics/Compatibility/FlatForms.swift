@@ -237,8 +237,8 @@ extension FlatForm {
     FlatForm(PossibleSecondVote.self) { _ in Finding(kind: .troubled, trouble: .secondVote) },
     FlatForm(Contradiction.self) {
       Finding(
-        kind: $0.isBetweenLeaders ? .possibleRivals : .troubled,
-        others: $0.isBetweenLeaders ? $0.servers : [], term: $0.term,
+        kind: $0.leaders.isEmpty ? .troubled : .possibleRivals,
+        others: $0.leaders, term: $0.term,
         trouble: $0.subject == nil ? nil : .secondVote, contradiction: $0.witnesses)
     },
     FlatForm(UnloggedStep.self) {

@@ -6,8 +6,6 @@ import TraceCore
 struct WarningEvidence {
   let group: GroupRecord
   let diagnosis: GroupDiagnosis
-  /// The pairs of guessed events that apply different commands at one index.
-  let divergences: [Contradiction]
   let incidents: [Incident]
   private let answers: [StatisticsAnswer]
   /// Where the facts of each type are in `answers`.
@@ -15,10 +13,11 @@ struct WarningEvidence {
 
   init(
     _ group: GroupRecord, _ diagnosis: GroupDiagnosis, _ answers: [StatisticsAnswer],
-    incidents: [Incident], divergences: [Contradiction]
+    incidents: [Incident]
   ) {
     (self.answers, self.incidents) = (answers, incidents)
-    (self.group, self.diagnosis, self.divergences) = (group, diagnosis, divergences)
+    self.group = group
+    self.diagnosis = diagnosis
     for (i, answer) in answers.enumerated() {
       for (j, fact) in answer.facts.enumerated() {
         places[ObjectIdentifier(type(of: fact)), default: []].append((i, j))

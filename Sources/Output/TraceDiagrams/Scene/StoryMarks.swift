@@ -12,6 +12,11 @@ package struct StoryMarks: Sendable {
 
   /// The violated property, or "Raft" for an event that no step explains; nil if nothing is violated.
   package private(set) var property: String?
+  /// Whether the property is violated only if a guess is right.
+  let isSuspected: Bool
+  /// Nil if nothing was guessed, or if the verdict's reason says so.
+  private let guessRemark: String?
+  private let othersLabel: String
   /// The title of the report: "n2 and n3 were both elected leader in term 2".
   private(set) var headline: String
   /// Why the verdict is inconclusive; nil if it is not.
@@ -62,6 +67,10 @@ package struct StoryMarks: Sendable {
     title: String? = nil
   ) {
     userTitle = title
+    isSuspected = result.report.suspectsViolation
+    othersLabel = result.report.alsoViolatedLabel
+    let isTrusted = result.report.guess == .trusted
+    guessRemark = isSuspected || isTrusted ? GuessWords.remark : nil
     let words = StatisticsSentences(forDiagrams: result.symbols)
     let lines = LinePlaces(result.symbols)
     let report = Headline(result)
@@ -70,6 +79,7 @@ package struct StoryMarks: Sendable {
       inconclusiveReason.map { "Inconclusive: \($0)" } ?? String(report.clause.asSentence.dropLast())
     (property, verdict) = (report.name, report.finding.map { _ in "\(outcome)." })
     headline = report.name == nil && report.finding == nil ? outcome : report.title
+    if isSuspected { property = ReportedViolation.leading(in: result.report, result.diagnosis)?.name }
     cause = report.story?.cause.map { "\($0.label) \($0.text)" }
     rule = report.story?.rule.map { "Rule: \($0)" }
     otherProperties = report.story?.alsoViolated ?? []
@@ -99,10 +109,11 @@ package struct StoryMarks: Sendable {
     finding = CitedFinding(result, report, words)
     heading = PictureHeading(report, result.verdict, focus: focus, words)
     heading.sentence = alternatives ?? heading.sentence
+    heading.remarks += guessRemark.asList
     heading = heading.titled(title)
     if let finding { markLines(of: finding, as: isViolation ? .context : .warning, lines) }
     var shown =
-      focus?.incidents.isEmpty == false ? result.diagnosis.unexplainedWarnings : result.diagnosis.warnings
+      focus?.incidents.isEmpty == false ? result.diagnosis.unexplainedWarnings : result.diagnosis.ownWarnings
     // In long logs, a warning of days ago does not explain the title.
     if focus?.begin != nil { shown = shown.filter((report.cluster?.warnings ?? []).contains) }
     if includesWarnings || !isViolation { mark(shown, words, lines) }
@@ -113,7 +124,7 @@ package struct StoryMarks: Sendable {
 
   /// Marks the beats in place of the report's lines; a cited line keeps the report's sentence.
   mutating func markOnly(_ beats: Beats, _ lines: LinePlaces) {
-    if !isBare { heading.sentence = beats.damage ?? heading.sentence }
+    if !isBare, !isSuspected { heading.sentence = beats.damage ?? heading.sentence }
     let marks = beats.all.flatMap { beat in
       let cited = mark(at: beat.position)
       let (part, word): (StoryMark.Part, String) =
@@ -164,7 +175,11 @@ package struct StoryMarks: Sendable {
   package var isViolation: Bool { property != nil }
 
   /// The first line of a diagram: "Violates ElectionSafety: n2 and n3 were both elected leader in term 2".
-  var title: String { userTitle ?? property.map { "Violates \($0): \(headline)" } ?? headline }
+  var title: String {
+    if let userTitle { return userTitle }
+    guard let property, !isSuspected else { return headline }
+    return "Violates \(property): \(headline)"
+  }
 
   /// Whether the diagram has no title and no prose.
   var isBare: Bool { userTitle == "" }
@@ -172,9 +187,9 @@ package struct StoryMarks: Sendable {
   /// The sentences that follow the title.
   var explanation: [String] {
     guard !isBare else { return [] }
-    let others = otherProperties.isEmpty ? nil : "Also violated: \(otherProperties.joined(separator: ", "))."
+    let others = otherProperties.isEmpty ? nil : "\(othersLabel) \(otherProperties.joined(separator: ", "))."
     let further = furtherWarnings > 0 ? ["\(Numerals.count(furtherWarnings, "more warning")) not shown."] : []
-    let findings = [unsaidCause, alternatives, rule, others].compactMap { $0 }
+    let findings = [unsaidCause, alternatives, rule, others, guessRemark].compactMap { $0 }
     let unsaid = warnings.filter { !headline.lowercased().contains($0.lowercased()) }.map {
       "Warning: \($0)."
     }
@@ -284,7 +299,9 @@ package struct StoryMarks: Sendable {
     let correct = CitedFinding(ofCorrectRun: story, words)
     finding = correct
     focus = nil
-    heading = PictureHeading(ofCorrectRun: story, report, result.verdict, words.sentences).titled(userTitle)
+    heading = PictureHeading(ofCorrectRun: story, report, result.verdict, words.sentences)
+    heading.remarks += guessRemark.asList
+    heading = heading.titled(userTitle)
     all = []
     places = [:]
     markLines(of: correct, as: .context, LinePlaces(result.symbols))
@@ -303,7 +320,7 @@ package struct StoryMarks: Sendable {
       add(
         StoryMark(
           position: last.position, server: last.server, part: .consequence,
-          word: "violates \(violation.kind.name)",
+          word: "\(isSuspected ? "may violate" : "violates") \(violation.kind.name)",
           sentences: [words.sentences.sentence(last.statement, of: last.server)],
           location: lines.location(last.position, isNamed: true), statements: [last.statement]))
     }

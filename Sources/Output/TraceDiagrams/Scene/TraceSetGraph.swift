@@ -29,7 +29,7 @@ package struct TraceSetGraph {
     }
     let steps = path.steps.prefix(end.map { $0 + 1 } ?? .max)
     var finding: FoldedGraph.Finding?
-    if let marks = selection.marks, let property = marks.property {
+    if let marks = selection.marks, let property = marks.property, !marks.isSuspected {
       finding = FoldedGraph.Finding(
         property: property, sentence: marks.headline,
         locations: [Self.location(end.map { path.steps[$0].step.location }, in: name)])

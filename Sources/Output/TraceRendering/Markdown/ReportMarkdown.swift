@@ -62,7 +62,9 @@ public struct ReportMarkdown {
   private func blocks(of story: RunStory) -> [String] {
     let steps = story.steps(atMost: Self.witnessMaximum)
     let rows = (story.failures + steps).map { step in
-      [place(step.line), MarkdownText.escaped(step.sentence) + (step.isWrong ? " **(wrong)**" : "")]
+      let text = step.line.flatMap(context.symbols.quotation(ofLine:)).map { "<br>" + MarkdownText.escaped($0) } ?? ""
+      let event = MarkdownText.escaped(step.sentence) + (step.isWrong ? " **(wrong)**" : "")
+      return [place(step.line), event + text]
     }
     var blocks = [table(["line", "event"], rows), omission(story.steps.count - steps.count, "more line")]
     blocks += paragraphs(story.remarks)
@@ -70,7 +72,7 @@ public struct ReportMarkdown {
     blocks += story.rule.map { labelled("Rule:", $0) }.asList + paragraphs(story.advice.asList)
     blocks += story.damage.map { labelled("Damage:", $0) }.asList
     guard !story.alsoViolated.isEmpty else { return blocks }
-    return blocks + [labelled("Also violated:", story.alsoViolated.joined(separator: ", "))]
+    return blocks + [labelled(story.alsoViolatedLabel, story.alsoViolated.joined(separator: ", "))]
   }
 
   private func blocks(of account: BehaviorAccount) -> [String] {

@@ -101,6 +101,7 @@ package struct ViewerTrace {
       json.member("title", title)
       json.member("userTitle", userTitle)
       json.member("verdict", report.verdict.rawValue)
+      if report.isConditional { json.member("isConditional", true) }
       writeReport(to: &json)
       firstScreen.write(to: &json, runs: runs, DerivationJSON(symbols: context.symbols, lines: lines))
       json.member("isFromLogs", headline.behavior == nil && (context.isFromLogs || report.isGuess))

@@ -55,7 +55,7 @@ package struct ClusterRow: Sendable {
   package init(_ name: String, _ result: CheckResult, exitStatus: Int, withJSON: Bool) {
     let context = ReportContext(result)
     let headline = Headline(result.report, context: context)
-    let worst = result.diagnosis.notableWarnings.first
+    let worst = result.diagnosis.notableWarnings.first ?? result.diagnosis.warnings.first(where: \.repeatsViolation)
     (self.name, self.exitStatus, warning, events) = (name, exitStatus, worst?.kind, result.report.events)
     standing =
       switch result.verdict {
@@ -102,6 +102,7 @@ package struct ClusterRow: Sendable {
   /// The name of the property, rule, cause or warning that a headline is about.
   private static func topic(of headline: Headline, _ result: CheckResult) -> String? {
     let diagnosis = result.diagnosis
+    if result.report.suspectsViolation { return diagnosis.warnings.first?.kind.name }
     switch ReportedViolation.leading(in: result.report, diagnosis) {
     case .property(let violation): return violation.kind.name
     case .step(let refutation):
@@ -132,6 +133,7 @@ package struct ClusterRow: Sendable {
       let place = LinePlaces(result.symbols).location(line.position, isNamed: true)
       parts.append("See the deviation at \(place): \(words.sentence(line)).")
     }
+    if result.report.guess == .trusted { parts.append(GuessWords.remark) }
     parts += omissions(of: result, context).asList
     if result.verdict != .violates {
       let input = InputAccount(result.report, context: context)

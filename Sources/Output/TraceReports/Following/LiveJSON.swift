@@ -34,7 +34,9 @@ package enum LiveJSON {
   private static func line(of finding: Announcement, _ report: ReportJSON) -> String {
     switch finding {
     case .violation(let violation), .confirmation(let violation):
-      line("violation") { write(violation, report, to: &$0) }
+      line(of: ReportedViolation.property(violation), report)
+    case .suspicion(let violation, _) where report.report.isConditional:
+      line(of: ReportedViolation.property(violation), report)
     case .suspicion(let violation, let excuse):
       line("suspicion") {
         $0.member("unless", excuse.rawValue)
@@ -42,7 +44,7 @@ package enum LiveJSON {
         write(violation, report, to: &$0)
       }
     case .refutation(let refutation):
-      line("violation") { $0.object("violation") { report.write(.step(refutation), to: &$0) } }
+      line(of: ReportedViolation.step(refutation), report)
     case .warning(let warning):
       line("warning") { $0.object("warning") { DiagnosisJSON(report.context).write(warning, to: &$0) } }
     case .state(let phase):
@@ -76,6 +78,17 @@ package enum LiveJSON {
         $0.member("property", property?.name ?? ConformanceDescription.name)
         $0.member("says", Announcement.limitSentence(property))
       }
+    }
+  }
+
+  private static func line(of violation: ReportedViolation, _ report: ReportJSON) -> String {
+    let isConditional = report.report.isConditional
+    return line(isConditional ? "suspicion" : "violation") { writer in
+      if isConditional {
+        writer.member("unless", "guessIsWrong")
+        writer.member("says", "This is a violation \(GuessWords.condition).")
+      }
+      writer.object("violation") { report.write(violation, to: &$0) }
     }
   }
 

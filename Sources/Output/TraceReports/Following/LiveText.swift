@@ -20,7 +20,7 @@ package struct LiveText {
   /// One line for each change of state, and for each other finding a paragraph and an empty line.
   package func text(of findings: [Announcement]) -> String {
     let rows = EventRows(context.symbols)
-    return findings.filter { !isToldByState($0) }.map { finding in
+    return findings.filter { !isToldByState($0) && !repeatsSuspicion($0) }.map { finding in
       guard case .state(let phase) = finding else {
         var page = TextPage(width: options.width) { write(finding, rows, to: &$0) }
         page.blank()
@@ -33,6 +33,14 @@ package struct LiveText {
       return spans.filter { !$0.text.isEmpty }.map { options.colour.paint($0.text, $0.tone) }.joined(
         separator: "  ") + "\n"
     }.joined()
+  }
+
+  private func repeatsSuspicion(_ finding: Announcement) -> Bool {
+    switch finding {
+    case .warning(let warning): warning.repeatsViolation
+    case .confirmation: report.isConditional
+    default: false
+    }
   }
 
   /// Whether a finding is a cause or a symptom of a cluster's state, which the summary gives with its advice.
@@ -48,19 +56,19 @@ package struct LiveText {
   private func write(_ finding: Announcement, _ rows: EventRows, to page: inout TextPage) {
     switch finding {
     case .violation(let violation):
-      writeHeading(TextSpan("VIOLATES", .violated), violation, to: &page)
+      writeHeading(report.violationWord, violation, to: &page)
       write(violation.witnesses, blaming: violation.blamedLine, rows, to: &page)
     case .suspicion(let violation, let excuse):
       writeHeading(TextSpan("SUSPECTED", .undecided), violation, to: &page)
       write(violation.witnesses, blaming: nil, rows, to: &page)
-      page.paragraph(excuse.sentence, indent: 2)
+      if !report.isConditional { page.paragraph(excuse.sentence, indent: 2) }
     case .confirmation(let violation):
-      writeHeading(TextSpan("VIOLATES", .violated), violation, remark: "(suspected above)", to: &page)
+      writeHeading(report.violationWord, violation, remark: "(suspected above)", to: &page)
     case .refutation(let refutation):
       page.flow(
         [
-          TextSpan("VIOLATES", .violated), TextSpan("Raft", .heading),
-          TextSpan("– " + sentences.sentence(refutation)), group(refutation.group),
+          report.violationWord, TextSpan("Raft", .heading),
+          TextSpan("– " + report.qualified(sentences.sentence(refutation))), group(refutation.group),
         ], hanging: 4)
       write(refutation.proof, blaming: refutation.position, rows, to: &page)
     case .warning(let warning):
@@ -104,7 +112,7 @@ package struct LiveText {
     page.flow(
       [
         word, TextSpan(violation.kind.name, .heading),
-        TextSpan("– " + sentences.title(of: violation)), group(violation.group),
+        TextSpan("– " + report.qualified(sentences.title(of: violation))), group(violation.group),
         TextSpan(remark, .remark, isUnbroken: true),
       ], hanging: 4)
   }

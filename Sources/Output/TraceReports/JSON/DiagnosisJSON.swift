@@ -19,7 +19,7 @@ struct DiagnosisJSON {
 
   /// The members of the report of `check`.
   func write(
-    _ diagnosis: Diagnosis, _ course: ClusterCourse?, behavior: BehaviorJSON?, to writer: inout JSONWriter
+    _ diagnosis: Diagnosis, _ course: ClusterCourse?, to writer: inout JSONWriter
   ) {
     if let statistics = diagnosis.statistics {
       writer.array("leaders") { list in
@@ -31,6 +31,9 @@ struct DiagnosisJSON {
       ClaimsJSON(situation: situation).write(statistics, to: &writer)
     }
     write(diagnosis.warnings, to: &writer)
+  }
+
+  func writeStory(of diagnosis: Diagnosis, behavior: BehaviorJSON?, to writer: inout JSONWriter) {
     guard let story = diagnosis.story else { return }
     writer.object("story") { writer in
       writer.member("group", symbols[story.group])

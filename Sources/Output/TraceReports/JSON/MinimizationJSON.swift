@@ -17,6 +17,7 @@ public struct MinimizationJSON {
   public var text: String {
     JSONWriter.document { writer in
       writer.member("schema", Self.schema)
+      if summary.report.isGuess { writer.member("guess", true) }
       writeTarget(to: &writer)
       Self.write(minimization.before, as: "before", to: &writer)
       Self.write(minimization.after, as: "after", to: &writer)

@@ -30,20 +30,32 @@ public struct ReportJSON {
   /// Writes the members of the document, which may be part of another.
   func write(to writer: inout JSONWriter) {
     writeSummary(to: &writer)
-    writeProperties(to: &writer)
-    writeConformance(to: &writer)
-    writeViolations(to: &writer)
+    ReportJSON(report.unconditional, context: context).writeResults(to: &writer)
     let behavior = BehaviorAccount(report, context: context).map {
       BehaviorJSON(account: $0, symbols: context.symbols)
     }
     let diagnosis = context.diagnosis(of: report)
     DiagnosisJSON(context).write(
-      diagnosis, diagnosis.course(report, context.symbols), behavior: behavior, to: &writer)
+      diagnosis, diagnosis.course(report, context.symbols), to: &writer)
+    if report.isConditional {
+      writer.object("ifGuessIsRight") { writer in
+        writeResults(to: &writer)
+        DiagnosisJSON(context).writeStory(of: diagnosis, behavior: behavior, to: &writer)
+      }
+    } else {
+      DiagnosisJSON(context).writeStory(of: diagnosis, behavior: behavior, to: &writer)
+    }
     if let behavior { writer.object("behavior", behavior.write(to:)) }
     if !report.deviations.isEmpty {
       writer.objects("deviations", report.deviations) { write($1, to: &$0) }
     }
     writeFiles(to: &writer)
+  }
+
+  private func writeResults(to writer: inout JSONWriter) {
+    writeProperties(to: &writer)
+    writeConformance(to: &writer)
+    writeViolations(to: &writer)
   }
 
   private func writeSummary(to writer: inout JSONWriter) {
@@ -149,6 +161,7 @@ public struct ReportJSON {
       writer.place(of: witness.position, context.symbols)
       writer.member("server", names[witness.server])
       writer.member("says", sentences.sentence(witness))
+      writer.member("text", context.symbols.text(ofLine: witness.position))
       let lines = context.symbols.located(witness.position).context.numbers
       if !lines.isEmpty { writer.member("contextLines", lines) }
     }
@@ -175,6 +188,13 @@ public struct ReportJSON {
           $0.member("line", example)
         }
       }
+      if !input.tally.namedFields.isEmpty {
+        writer.objects("namedFields", input.tally.namedFields) { writer, field in
+          writer.member("key", Redaction.quotation(field.key))
+          writer.member("meaning", field.meaning)
+        }
+      }
+      writer.member("ignoredDecreaseLine", input.tally.ignoredDecreaseLine)
       if let stated = input.tally.statedVerdict {
         writer.object("statedVerdict") {
           $0.member("line", stated.line)

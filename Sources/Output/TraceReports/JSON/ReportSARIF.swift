@@ -17,7 +17,7 @@ public struct ReportSARIF {
 
   /// - Parameter version: raft-trace's own.
   public init(_ report: CheckReport, context: ReportContext, version: String) {
-    self.report = report
+    self.report = report.unconditional
     self.context = context
     self.version = version
     warnings = context.diagnosis(of: report).warnings
@@ -32,6 +32,7 @@ public struct ReportSARIF {
     run.notes = report.properties.filter { $0.status == .notObservable }.map {
       "\($0.kind.name) is not observable: \($0.whyUndecided)"
     }
+    if report.guess == .trusted { run.notes += InputAccount(report, context: context).guessRemark.asList }
     if let account = BehaviorAccount(report, context: context) {
       run.notes += [account.opening, account.coverage()].filter { !$0.isEmpty }
     }
@@ -103,10 +104,11 @@ public struct ReportSARIF {
   }
 
   private func result(of reason: InconclusiveReason) -> SARIFResult {
-    SARIFResult(
+    let proof = reason.lines.map { (location: location($0.position), message: $0.says) }
+    return SARIFResult(
       rule: SARIFRun.Rule.inconclusive.id, level: .error,
       message: "\(reason.headline)." + (reason.explanation().map { " \($0)" } ?? ""),
-      locations: reason.place.map { [SARIFResult.Location(file: $0.file, line: $0.line ?? 1)] } ?? [])
+      locations: reason.place.map { [SARIFResult.Location(file: $0.file, line: $0.line ?? 1)] } ?? proof.suffix(1).map(\.location), proof: proof)
   }
 
   private func result(of violation: ReportedViolation) -> SARIFResult {

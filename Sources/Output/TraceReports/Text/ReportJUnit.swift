@@ -53,8 +53,8 @@ public struct ReportJUnit {
   }
 
   package func suite(named name: String) -> Suite {
-    var cases = [conclusiveness, reading] + report.properties.map(property)
-    if let conformance = report.conformance { cases.append(replay(conformance)) }
+    var cases = [conclusiveness, reading] + report.unconditional.properties.map(property)
+    if let conformance = report.unconditional.conformance { cases.append(replay(conformance)) }
     cases += [warnings, incidents]
     let headline = Headline(report, context: context)
     let violation = ReportedViolation.leading(in: report, context.diagnosis(of: report))
@@ -102,7 +102,8 @@ public struct ReportJUnit {
   private var conclusiveness: TestCase {
     var testCase = TestCase(name: "Conclusive", assertions: 1)
     if let reason = InconclusiveReason(report, context: context) {
-      testCase.outcome = ("error", reason.headline, [reason.explanation()].compactMap { $0 })
+      let lines = reason.lines.map { "\(sentences.location($0.position)): \($0.says)" }
+      testCase.outcome = ("error", reason.headline, reason.explanation().asList + lines)
     }
     return testCase
   }
@@ -168,6 +169,7 @@ public struct ReportJUnit {
     var testCase = TestCase(name: ConformanceDescription.name, assertions: conformance.facts)
     switch conformance.status {
     case .conforms where conformance.facts > 0: break
+    case .inconclusive where report.isConditional: testCase.outcome = ("skipped", CheckReport.guessReason, [])
     case .conforms, .inconclusive:
       let limits =
         conformance.limits.map { sentences.sentence($0) } + [conformance.whyInconclusive].compactMap { $0 }

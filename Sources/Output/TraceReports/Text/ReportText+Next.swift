@@ -8,9 +8,15 @@ extension ReportText {
     page.next { width in commands.flatMap { $0.lines(width: width, fileMaximum: options.fileMaximum) } }
   }
 
-  /// The command that leads from a guess towards a verdict; nil if the report is no guess.
+  /// The command that leads from a guess towards a verdict; nil if the report needs none.
   var commandAfterGuess: ShellCommand? {
     guard report.isGuess, !context.hasOnlyErrors(report) else { return nil }
+    let isUsable = report.findsViolation || report.showsLeader && report.reservation == nil
+    if isUsable, report.guess == .trusted { return nil }
+    if isUsable, report.isConditional {
+      let isLong = report.suspectsViolation && report.events > ScreenFrame.drawableEvents
+      return onInput(isLong ? ["minimize", "-o", "small.ndjson"] : ["check", GuessWords.option]).first ?? .explain("guess")
+    }
     let logs = context.inputs.filter { $0.format == LogGuess.format.name }.map(\.file)
     guard report.events > 0, !logs.isEmpty, !logs.contains(ByteSource.standardInputName) else {
       return .explain("guess")

@@ -35,8 +35,8 @@ extension ReportText {
   private func write(_ refutation: Refutation, to page: inout TextPage) {
     page.flow(
       [
-        TextSpan("VIOLATES", .violated), TextSpan("Raft", .heading),
-        TextSpan("– " + sentences.fault(refutation)),
+        report.violationWord, TextSpan("Raft", .heading),
+        TextSpan("– " + report.qualified(sentences.fault(refutation))),
       ], hanging: 4)
     page.flow([.location(sentences.location(refutation.position)), shown(refutation)], indent: 2, hanging: 4)
     if !refutation.nearMisses.isEmpty {

@@ -65,8 +65,8 @@ extension ReportText {
     guard report.layers != [.conformance] else { return }
     let open = TextSpan("\(report.count(.notObservable)) not observable", isUnbroken: true)
     page.flow([TextSpan("Checked", .heading), TextSpan(summary), open], hanging: 4)
-    writeDecided(.violated, "Violated", .violated, to: &page)
-    writeDecided(.held, "Held", .held, to: &page)
+    writeDecided(.violated, report.isConditional ? "Violated if the guess is right" : "Violated", .violated, to: &page)
+    writeDecided(.held, report.isConditional ? "Held if the guess is right" : "Held", .held, to: &page)
     writeUndecided(to: &page)
     if report.conformance == nil { page.blank() }
   }
@@ -105,7 +105,8 @@ extension ReportText {
     let events = Numerals.count(report.events, "event")
     let servers = Numerals.count(report.servers.count, "server")
     let groups = report.groups > 1 ? " in \(Numerals.count(report.groups, "group"))" : ""
-    return "\(properties) over \(events) from \(servers)\(groups): "
+    let condition = report.isConditional ? ". If the guess is right" : ""
+    return "\(properties) over \(events) from \(servers)\(groups)\(condition): "
       + "\(report.count(.violated)) violated, \(report.count(.held)) held,"
   }
 }

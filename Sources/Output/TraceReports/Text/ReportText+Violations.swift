@@ -37,14 +37,14 @@ extension ReportText {
     let description = context.description(of: kind)
     page.flow(
       [
-        TextSpan("VIOLATES", .violated), TextSpan(kind.name, .heading),
+        report.violationWord, TextSpan(kind.name, .heading),
         TextSpan("– \(description.sentence)"), .reference(description.reference),
       ], hanging: 4)
   }
 
   private func write(_ violation: Violation, linesAreKnown: Bool, to page: inout TextPage) {
     let group = report.groups > 1 ? "group \(sentences.name(violation.group)): " : ""
-    page.paragraph(group + sentences.title(of: violation), indent: 2, hanging: 4)
+    page.paragraph(group + report.qualified(sentences.title(of: violation)), indent: 2, hanging: 4)
     page.blank()
     defer { page.blank() }
     if linesAreKnown {
@@ -79,6 +79,7 @@ extension ReportText {
     _ position: SourcePosition, _ body: [TextSpan], _ column: Int, to page: inout TextPage
   ) {
     page.entry(.location(sentences.location(position)), column: column, body)
+    if let text = context.symbols.quotation(ofLine: position) { page.paragraph(text, .remark, indent: column, hanging: column + 1) }
   }
 
   private func sentenceColumn(_ violation: Violation) -> Int {

@@ -55,9 +55,9 @@ public struct ReportText {
     writeIdentities(to: &page)
     writeInputs(to: &page)
     // Without events, every property lacks the same facts.
-    if report.events > 0 || options.isDetailed, !report.isGuess || report.verdict == .violates {
+    if report.events > 0 || options.isDetailed, !report.isGuess || report.guess != nil || report.findsViolation {
       writeProperties(to: &page)
-      writeReplay(to: &page)
+      if report.isConditional { page.blank() } else { writeReplay(to: &page) }
     }
     writeNext(to: &page)
     return page
@@ -71,7 +71,10 @@ public struct ReportText {
     case .conforms: writeConformity(to: &page)
     case .inconclusive where report.isGuess:
       page.append(frame.heading)
+      page.paragraph(frame.input.indecision ?? "", indent: 2)
       page.blank()
+      writeRefutations(to: &page)
+      writeViolations(to: &page)
     case .inconclusive: writeIndecision(to: &page)
     }
   }

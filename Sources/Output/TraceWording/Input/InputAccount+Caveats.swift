@@ -4,12 +4,12 @@ import TraceFormat
 /// What was guessed, skipped or left unread.
 extension InputAccount {
   /// The remarks that qualify the verdict.
-  package var qualifications: [String] { [guessRemark, unreadSteps].compactMap { $0 } + exceptions }
+  package var qualifications: [String] { [guessRemark, namedFields, unreadSteps].compactMap { $0 } + exceptions }
 
   /// What the verdict does not cover; if there are too many sentences, the last one counts the rest.
   package func caveats(atMost limit: Int = .max) -> [String] {
     let remarks = ReadingRemark.all(report, context, Sentences(symbols: context.symbols)).filter {
-      report.verdict != .violates || !$0.limitsConformity
+      !report.findsViolation || !$0.limitsConformity
     }
     let parts: [[String]] = [
       unreadFiles, emptyJournals.asList, emptyFiles.asList, context.hasOnlyErrors(report) ? [] : skippedLines,
@@ -22,8 +22,13 @@ extension InputAccount {
     return all.prefix(limit - 1) + ["\(rest) of the input could not be checked (--details)."]
   }
 
-  private var guessRemark: String? {
+  /// Nil unless the meaning of lines was guessed.
+  package var guessRemark: String? {
     guard report.isGuess, !context.hasOnlyEmptyJournals else { return nil }
+    if report.guess == .trusted { return "The meaning of the lines was guessed, and \(GuessWords.option) accepts that." }
+    if report.suspectsViolation {
+      return "\(GuessWords.remark) For a verdict, add \(GuessWords.option)."
+    }
     guard report.events == 0 else { return Self.guessNotice }
     if context.hasOnlyErrors(report) { return nil }
     guard context.inputs.contains(where: \.tally.tests.isLabOutput) || testResults != nil else {
@@ -31,6 +36,13 @@ extension InputAccount {
     }
     return
       "No line shows a server's role. Print the server and its term at each change, as in “S1 T3 became leader”."
+  }
+
+  private var namedFields: String? {
+    let fields = context.inputs.flatMap(\.tally.namedFields).uniqued.map { field in
+      "“\(VisibleText.name(Redaction.quotation(field.key)))” as \(field.meaning)"
+    }
+    return fields.isEmpty ? nil : "Fields read: \(fields.joined(separator: ", "))."
   }
 
   private var unreadSteps: String? {

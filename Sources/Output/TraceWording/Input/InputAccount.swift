@@ -4,7 +4,7 @@ import TraceFormat
 /// What a report says about its input: what was read, what that cannot show, and what the input reports itself.
 package struct InputAccount {
   package static let guessNotice =
-    "No mapping describes this log, so its servers, roles and terms were guessed and may be wrong. A verdict needs a mapping."
+    "No mapping describes this log, so its servers, roles and terms were guessed and may be wrong."
 
   @Indirect private(set) var report: CheckReport
   @Indirect private(set) var context: ReportContext
@@ -34,7 +34,7 @@ package struct InputAccount {
     let response =
       stated.kind == .liveness
       ? " This check covers safety only."
-      : report.verdict == .violates ? "" : " This check found no safety violation that explains it."
+      : report.findsViolation ? "" : " This check found no safety violation that explains it."
     return ("\(name(input.file)):\(stated.line)", "says “\(stated.text)”\(response)")
   }
 
@@ -135,7 +135,10 @@ package struct InputAccount {
         ? "No mapping describes this log, so only its errors were read."
         : "A safety check needs a start or an election."
     }
-    if report.isGuess { return testResults }
+    if report.isGuess {
+      let parts = guessedScope.asList + testResults.asList
+      return parts.isEmpty ? nil : parts.joined(separator: " ")
+    }
     if report.isRestricted, !report.properties.isEmpty { return "The other properties were not checked." }
     let replay = report.conformance
     if let divergence = replay?.unsupportedDivergence {
@@ -176,6 +179,19 @@ package struct InputAccount {
         ? "They show what clients saw, not elections or replication."
         : "Votes and replication could not be checked."
     }
+  }
+
+  /// What a guess without a finding has checked.
+  private var guessedScope: String? {
+    guard report.guess != nil, !report.findsViolation, report.reservation == nil else { return nil }
+    guard report.showsLeader else { return "None shows a leader with its term." }
+    let topics: KeyValuePairs<PropertyKind, String> = [
+      .electionSafety: "leaders", .oneVotePerTerm: "votes", .termMonotonic: "terms",
+      .commitMonotonic: "commit indexes", .stateMachineSafety: "committed entries",
+    ]
+    let held = report.properties.filter { $0.status == .held }.map(\.kind)
+    let checked = topics.filter { held.contains($0.key) }.map(\.value)
+    return checked.isEmpty ? nil : "As guessed, their \(Numerals.list(checked, "and")) show no violation."
   }
 
   package static func wish(toLog fact: String) -> String { "To check more, log \(fact)." }

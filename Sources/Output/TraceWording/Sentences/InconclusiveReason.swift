@@ -22,11 +22,18 @@ package struct InconclusiveReason {
   ///
   /// If there is a place, the text continues a sentence that begins with the place.
   private var detail: String?
+  /// The lines of a violation that a guess suspects, each with its reading and its text.
+  package private(set) var lines: [(position: SourcePosition, says: String)] = []
 
   /// Returns nil if the verdict is not inconclusive.
   package init?(_ report: CheckReport, context: ReportContext) {
     guard report.verdict == .inconclusive else { return nil }
-    if !context.behaviors.isEmpty, context.behaviors.allSatisfy(\.value.hasNoServers) {
+    if report.suspectsViolation, let story = RunStory(report, context: context) {
+      self.init("guess", report.qualified(story.headline))
+      lines = story.steps.compactMap { step in
+        step.line.map { ($0, ([step.sentence] + context.symbols.quotation(ofLine: $0).asList).joined(separator: " ")) }
+      }
+    } else if !context.behaviors.isEmpty, context.behaviors.allSatisfy(\.value.hasNoServers) {
       self.init("missingVariables", "no variable was recognized as Raft's")
     } else if let parts = context.behaviors.map(\.value.missingParts).first(where: { !$0.isEmpty }) {
       self.init(
@@ -48,7 +55,7 @@ package struct InconclusiveReason {
       self.init("onlyErrors", Self.tooFewLines)
     } else if context.isRoutine(report) {
       self.init("noEvents", Self.tooFewLines)
-    } else if report.isGuess {
+    } else if report.isGuess, report.guess != .trusted {
       self.init("guess", CheckReport.guessReason)
     } else if let limit = report.properties.lazy.compactMap(\.gaveUp).first {
       self.init("searchLimit", limit)
@@ -104,6 +111,14 @@ package struct InconclusiveReason {
           "and \(VisibleText.name(Redaction.path(second))) each start the same servers from nothing, "
           + "so their terms and logs cannot be compared.")
     case .undecidedRestart(let restart, let property): self.init(restart, violating: property, symbols)
+    case .skippedLeader(let file, let line):
+      self.init(
+        "noLeaderRead", "the mapping read no leader", at: Place(file: Redaction.path(file), line: line),
+        detail: "seems to show a new leader, but the mapping does not read it as one. Add a rule for that line.")
+    case .noLeaderGuessed:
+      self.init(
+        "noLeaderRead", "no line was read as a leader with its term",
+        detail: "Print each new leader, as in “S1 T3 became leader”.")
     case .tooManyFindings:
       self.init(
         "tooManyFindings", "too many lines looked wrong to examine them all",

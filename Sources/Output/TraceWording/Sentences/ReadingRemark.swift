@@ -19,6 +19,19 @@ package struct ReadingRemark {
     -> [ReadingRemark]
   {
     ofOwners(report, sentences) + ofFiles(report, context, sentences) + ofOrder(report, sentences)
+      + ofIgnoredDecrease(context).asList
+  }
+
+  private static func ofIgnoredDecrease(_ context: ReportContext) -> ReadingRemark? {
+    for input in context.inputs {
+      guard let line = input.tally.ignoredDecreaseLine else { continue }
+      let place = "\(LinePlaces(context.symbols).name(input.file)):\(line)"
+      return ReadingRemark(
+        kind: "ignoredDecrease",
+        summary: "Not checked: a term or an index decreases at \(place), which may be a late print or a restart.",
+        advice: "Print each start, and print while holding the server's lock.")
+    }
+    return nil
   }
 
   /// The remarks on which cluster or server the lines belong to.

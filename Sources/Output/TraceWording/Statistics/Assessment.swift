@@ -72,6 +72,7 @@ package struct Assessment {
   {
     switch report.verdict {
     case .violates: return Answer(.bad, "violated")
+    case .inconclusive where report.suspectsViolation: return Answer(.warn, "violated, if the guess is right")
     case .inconclusive:
       let reason = InconclusiveReason(report, context: context)
       return Answer(.unknown, reason.map { "not decided; \($0.clause)" } ?? "not decided")

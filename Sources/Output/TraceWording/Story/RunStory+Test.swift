@@ -61,6 +61,7 @@ extension RunStory {
         opening += Self.leaders(of: groups, words).asList
       }
     }
+    if steps.isEmpty, failed.isEmpty, report.guess != nil { steps = Self.latestLeaders(of: groups, words) }
     if steps.isEmpty { steps = groups.compactMap(\.latestEntry).flatMap { $0.steps(words) } }
     headline = String(opening.joined(separator: " ").dropLast())
     alsoSeen = (warnings.map { $0.sentence(words) } + deviations.map(\.brief)).uniqued
@@ -122,6 +123,13 @@ extension RunStory {
     }
     rule = words.deviation.lines.first.map { words.sentences.explanation(of: $0).rule }
     remarks = [words.reason] + words.advice.asList
+  }
+
+  /// The lines that a guess took for the latest leaders.
+  private static func latestLeaders(of groups: [StatisticsReport.Group], _ words: StatisticsSentences) -> [Step] {
+    groups.flatMap(\.history.leaderships).suffix(GuessedLines.leaderMaximum).map {
+      Step(line: $0.start, sentence: "\(words.name($0.leader)) leads \(words.term($0.term)).")
+    }
   }
 
   private static func leaders(of groups: [StatisticsReport.Group], _ words: StatisticsSentences) -> String? {

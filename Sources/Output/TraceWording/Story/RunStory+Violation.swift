@@ -28,6 +28,7 @@ extension RunStory {
     case .lostState, .restarts: cause = words.cause(of: story)
     case .unknown where !report.allowed.isEmpty:
       remarks = ["An allowed departure may have caused this. Check again without --allow."]
+    case .unknown where report.isConditional: remarks = ["The lines do not show a cause."]
     case .unknown: remarks = ["The trace proves the violation but does not show its cause."]
     case .wrongStep where story.traced != nil: cause = words.cause(of: story)
     case .wrongStep:
@@ -50,7 +51,7 @@ extension RunStory {
     if let count = report.properties.first(where: { $0.kind == violation.kind })?.violationCount,
       count > 1
     {
-      rule = "\(explanation.rule) It is violated \(Numerals.times(count))."
+      rule = "\(explanation.rule) It \(report.isConditional ? "seems to be" : "is") violated \(Numerals.times(count))."
     }
   }
 }

@@ -33,6 +33,7 @@ package struct RunStory {
   package internal(set) var testerFaults: String?
   /// The names of the other violated properties, those with the same cause first.
   package var alsoViolated: [String] = []
+  package let alsoViolatedLabel: String
   /// One sentence for each warning or deviation that the story is not about.
   package internal(set) var alsoSeen: [String] = []
   /// The deviation or the unproven wrong step that the steps show, if nothing is violated.
@@ -45,6 +46,7 @@ package struct RunStory {
   /// Nil for a cluster without a violation, and for a test of which there is nothing to say.
   package init?(_ report: CheckReport, context: ReportContext) {
     let (diagnosis, words) = (context.diagnosis(of: report), StatisticsSentences(context))
+    alsoViolatedLabel = report.alsoViolatedLabel
     let failed = diagnosis.warnings.filter { $0.kind == .testFailed }
     failures = failed.map { warning in
       let isInHeadline = failed.count == 1 && diagnosis.story == nil
@@ -56,7 +58,9 @@ package struct RunStory {
     }
     if let story = diagnosis.story {
       describe(story, in: report, warnings: diagnosis.warnings, words)
-      if context.symbols.run.kind != .cluster, !context.isFromLogs { damage = Self.damage(in: report, story) }
+      if report.isConditional {
+        cause = cause.map { .init(text: $0.text, isCertain: false) }
+      } else if context.symbols.run.kind != .cluster, !context.isFromLogs { damage = Self.damage(in: report, story) }
     } else if !failed.isEmpty || Self.isTest(report, diagnosis, context) {
       describeTest(report, diagnosis, failed: failed, words)
     }

@@ -32,7 +32,7 @@ extension ClusterWarning {
       return name.isEmpty ? nil : name.hasPrefix("Test") ? "\(name) failed" : "test \(name) failed"
     case .suspectedTwoLeaders:
       return (facts[0] as? Contradiction).map {
-        "\(words.names($0.servers)) both appear to lead \(words.term($0.term))"
+        "\(words.names($0.leaders)) both appear to lead \(words.term($0.term))"
       }
     case .suspectedSecondVote: return "\(who) may have voted twice in one term"
     case .panic: return "\(who) panicked"

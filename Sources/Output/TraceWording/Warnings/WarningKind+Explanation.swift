@@ -36,7 +36,7 @@ extension WarningKind {
       (
         "In a log that was read by a guess, two lines appear to apply different commands at the same index.",
         "This violates StateMachineSafety, unless the guess misread the lines.",
-        "Read the two lines. For a proof, draft a mapping with raft-trace formats --draft."
+        "Read the two lines. If they were read correctly, --trust-guess gives the verdict."
       )
     case .suspectedLostWrites:
       (

@@ -8,6 +8,7 @@
  * @typedef {object} TraceData
  * @property {string} title The names of the input files.
  * @property {'conforms'|'violates'|'inconclusive'} verdict
+ * @property {boolean} [isConditional] Whether the violations and the properties' results hold only if a guess is right.
  * @property {string} [userTitle] The title that the user gave.
  * @property {string} [state] The word for a cluster's state.
  * @property {string} headline The sentence that says what the check found.

@@ -1,5 +1,10 @@
 import { button, fill, html } from './dom.js';
 
+/** @param {import('./run.js').Run} run */
+function violatedWord(run) {
+  return run.trace.isConditional ? 'suspected' : 'violated';
+}
+
 /** Which properties hold, and from which step on the trace proves the others violated. */
 export class PropertyList {
   /**
@@ -26,7 +31,7 @@ export class PropertyList {
     if (run !== this.run) this.list(run);
     for (const { item, state, from } of this.rows) {
       item.className = step >= from ? 'violated' : 'later';
-      state.textContent = step >= from ? `violated at ${run.name(from)}` : `not yet; ${run.name(from)}`;
+      state.textContent = step >= from ? `${violatedWord(run)} at ${run.name(from)}` : `not yet; ${run.name(from)}`;
     }
   }
 
@@ -49,7 +54,7 @@ export class PropertyList {
       this.rows.push({ item: item(property, state), state, from: step });
     }
     const elsewhere = properties.filter((one) => one.status === 'violated' && !run.data.violations.some((own) => own.property === one.name));
-    fill(this.violated, ...this.rows.map((row) => row.item), ...elsewhere.map((one) => item(one.name, html('span', {}, 'violated elsewhere'))));
+    fill(this.violated, ...this.rows.map((row) => row.item), ...elsewhere.map((one) => item(one.name, html('span', {}, `${violatedWord(run)} elsewhere`))));
     this.violated.hidden = this.violated.childElementCount === 0;
 
     /** @type {(group: HTMLElement, status: string, one: string, many: string) => void} */
@@ -58,11 +63,12 @@ export class PropertyList {
       group.hidden = members.length === 0;
       // The report counts the replay apart from the properties.
       const count = members.filter((property) => property.name !== 'Conformance').length;
-      const replay = count < members.length ? '; the replay conforms' : '';
+      const replay = count < members.length && !run.trace.isConditional ? '; the replay conforms' : '';
       fill(group, html('summary', {}, `${count} ${count === 1 ? one : many}${replay}`),
         html('ul', {}, ...members.map((property) => html('li', { title: property.rule }, property.name))));
     };
-    summarize(this.held, 'held', 'holds throughout', 'hold throughout');
+    const extent = run.trace.isConditional ? 'if the guess is right' : 'throughout';
+    summarize(this.held, 'held', `holds ${extent}`, `hold ${extent}`);
     summarize(this.undecided, 'notObservable', 'is not observable in this trace', 'are not observable in this trace');
   }
 }

@@ -149,7 +149,8 @@ export class Report {
       this.row('finding', finding.why || [], false, html('a', { href: linkTo(state, { finding: number }) }, finding.name), ' – ', ...this.words(`${finding.headline}.`))]));
     const groups = trace.runs.flatMap((other, number) => (other === run.data || other.overview.incidents.length === 0 ? [] : [
       html('p', {}, html('a', { href: linkTo(state, { run: number }) }, `Group ${other.group}`), ': ', ...this.words(other.overview.incidents[0].cells[0]))]));
-    const properties = [['violated', 'Violated:'], ['held', 'Held:'], ['notObservable', 'Not observable:']].flatMap(([status, label]) => {
+    const condition = trace.isConditional ? ' if the guess is right' : '';
+    const properties = [['violated', `Violated${condition}:`], ['held', `Held${condition}:`], ['notObservable', 'Not observable:']].flatMap(([status, label]) => {
       const members = trace.properties.filter((one) => one.status === status);
       return members.length === 0 ? [] : [html('p', {}, html('b', {}, label), ...members.map(({ name, rule }, i) => html('span', { title: rule }, `${i > 0 ? ',' : ''} ${name}`)))];
     });

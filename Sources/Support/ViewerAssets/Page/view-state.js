@@ -64,8 +64,8 @@ export class ViewState {
 
   /** A violation's proof is clearest as a diagram, and a trace or a model has nothing but its events. */
   get opensOnLogs() {
-    const { isFromLogs, verdict } = this.trace;
-    return (isFromLogs && verdict !== 'violates') || this.run.count === 0;
+    const { isFromLogs, findings } = this.trace;
+    return (isFromLogs && !findings.some(({ severity }) => severity === 'violation')) || this.run.count === 0;
   }
 
   /** @returns {number[]} The part of the axis with the incident or the finding; empty if there is none. */

@@ -39,8 +39,8 @@ struct EpochDivision {
     for (server, own) in servers { divide(own, of: server, otherStarts: nil) }
     let resets = epochs.compactMap(\.reset)
     let logsBlankStarts = numbers.contains { [.blank, .restored].contains(spans[$0].beginning) }
-    let hidesBlankStarts =
-      !logsBlankStarts && (resets.contains(.lowerTerm) || Self.isContested(epochs, symbols))
+    let suggestsReset = resets.contains(.lowerTerm) || Self.isContested(epochs, symbols) || mayRepeatRun
+    let hidesBlankStarts = !logsBlankStarts && suggestsReset
     let otherStarts: ServerEpoch.Reset? =
       hidesBlankStarts ? .possible : resets.contains(where: \.isForced) ? .restart : nil
     guard let otherStarts else { return }
@@ -52,6 +52,14 @@ struct EpochDivision {
     for i in epochs.indices where hidesBlankStarts {
       epochs[i].mayHideBlankStart = epochs[i].spans.first(where: \.hasRun)?.beginning == .silent
     }
+  }
+
+  /// Whether guessed lines may be of several runs in a row: all servers start again, and then repeat a term's election.
+  private var mayRepeatRun: Bool {
+    let processes = epochs.map { $0.spans.filter(\.hasRun) }
+    guard processes.allSatisfy({ $0.count > 1 && $0[0].dialect.isGuess }) else { return false }
+    let reached = processes.map { $0[0].highestTerm }.max() ?? .zero
+    return processes.flatMap { $0.dropFirst() }.compactMap(\.firstCandidacy).contains { $0 <= reached }
   }
 
   /// Whether the logs of a deployed system show two leaders of one term, which two lifetimes would explain.

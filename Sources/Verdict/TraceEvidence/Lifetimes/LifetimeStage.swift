@@ -65,7 +65,7 @@ package struct LifetimeStage<Batch: EventSource> {
   ///
   /// A source that is complete or shows only durable state has one lifetime, unless it accompanies server logs.
   package func surveys(_ dialect: SourceDialect) -> Bool {
-    !dialect.isGuess && (symbols.hasServerLogs || dialect.durability == .onEvidence && !dialect.isComplete)
+    (symbols.hasServerLogs || dialect.durability == .onEvidence && !dialect.isComplete)
       && symbols.run.kind != .model
   }
 

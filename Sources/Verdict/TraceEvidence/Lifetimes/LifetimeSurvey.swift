@@ -85,7 +85,8 @@ package struct LifetimeSurvey {
         let isRepeated =
           beginning == spans[previous].beginning && beginning != .unseen && spans[previous].elections.isEmpty
           && spans[previous].highestTerm == event.observation.currentTerm.value ?? .zero
-        guard !isRepeated, counts.restarts < Self.spanMaximum else { return previous }
+        // A guess may see nothing but the starts of a follower.
+        guard !isRepeated || dialect.isGuess, counts.restarts < Self.spanMaximum else { return previous }
         counts.restarts += 1
       } else {
         guard counts.resets < Self.spanMaximum else {

@@ -23,8 +23,9 @@ extension CheckReport {
     case tooManyFindings
     /// What clients saw at this line is wrong only if the lines of different servers are in order.
     case unorderedOperations(SourcePosition)
+    /// A user's mapping read no leader, and skips this line, which seems to show one.
+    case skippedLeader(file: String, line: Int)
+    /// A trusted guess read no leader with its term.
+    case noLeaderGuessed
   }
-
-  /// Why a guess decides nothing, as a clause.
-  package static let guessReason = "a guess from the log's wording"
 }

@@ -22,8 +22,14 @@ public struct CheckReport: Sendable {
   public var possibleLosses: [AbandonedEntries] = []
   /// The problems that servers reported.
   public var troubles = ReportedDiagnostics()
-  /// Whether events were guessed from the wording of a log that no mapping describes; the verdict is then never `conforms`.
+  /// Whether events were guessed from the wording of a log that no mapping describes.
+  ///
+  /// If the verdict is then `inconclusive`, the violations and the statuses of the properties hold only if the guess is right.
   public internal(set) var isGuess = false
+  /// Nil unless the results rest on guessed events.
+  package internal(set) var guess: Guess?
+  /// Whether any event shows a leader with its term.
+  package internal(set) var showsLeader = false
   /// Whether only some of the properties were asked for.
   public private(set) var isRestricted = false
   /// One result per property, in the order of `PropertyKind.all`; empty if the properties were not checked.
@@ -101,8 +107,9 @@ public struct CheckReport: Sendable {
 
   /// Derives the verdict from the results; nothing else assigns it.
   mutating func decide() {
-    let found = Verdict(properties, conformance)
-    let lacksEvidence = reservation != nil || isGuess || lacksVariables || lacksGuarantees
+    let found = isConditional ? .inconclusive : Verdict(properties, conformance)
+    let isUntrusted = isGuess && guess != .trusted
+    let lacksEvidence = reservation != nil || isUntrusted || lacksVariables || lacksGuarantees
     verdict = found == .conforms && lacksEvidence ? .inconclusive : found
   }
 

@@ -111,11 +111,7 @@ struct Ruling {
       return PropertyResult(
         kind: kind, status: .violated, facts: max(tested.facts, 1), violationCount: count, missing: [])
     }
-    if frame.isGuess {
-      var result = PropertyResult(kind, lacking: "anything for certain")
-      result.gaveUp = CheckReport.guessReason
-      return result
-    }
+    if frame.isGuess, frame.guess == nil { return PropertyResult(guessed: kind) }
     if allowed.contains(kind) { return PropertyResult(kind, lacking: "damage from the allowed departures") }
     let objected = violations.last { $0.finding.kind == kind && $0.objection?.need != nil }?.objection?.need
     let doubted = tested.status == .held ? doubtedProperties[kind] : nil

@@ -2,7 +2,5 @@ extension WarningKind {
   /// Different commands may have been applied at one index.
   public static let suspectedDivergence = WarningKind(
     name: "SuspectedDivergence", category: .suspectedViolation,
-    summary: "different commands may have been applied at one index",
-    holdsForGuess: true,
-    rule: { $0.divergences })
+    summary: "different commands may have been applied at one index")
 }

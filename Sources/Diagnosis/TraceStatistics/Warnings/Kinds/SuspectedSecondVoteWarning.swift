@@ -9,11 +9,5 @@ extension WarningKind {
   public static let suspectedSecondVote = WarningKind(
     name: "SuspectedSecondVote", category: .suspectedViolation,
     summary: "a server may have voted twice in one term",
-    holdsForGuess: true,
-    rule: { evidence in
-      let guessed = evidence.group.servers.filter(\.isGuess).flatMap {
-        Contradiction.all(among: $0.startsAndVotes)
-      }
-      return [any Fact](joining: evidence.isGuess ? [] : evidence.reports(.secondVote), guessed)
-    })
+    rule: { $0.reports(.secondVote) })
 }

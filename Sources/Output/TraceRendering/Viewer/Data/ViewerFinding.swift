@@ -46,8 +46,8 @@ struct ViewerFinding {
       .map {
         ViewerFinding(leading: $0, Headline(report, context: context), marks, words.sentences)
       }
-    return lead + rest.prefix(maximum - lead.count).map { ViewerFinding($0, words.sentences) }
-      + diagnosis.warnings.prefix(maximum).map {
+    return lead + rest.prefix(maximum - lead.count).map { ViewerFinding($0, words.sentences).qualified(by: report) }
+      + diagnosis.ownWarnings.prefix(maximum).map {
         ViewerFinding($0, in: diagnosis.statistics?.groups ?? [], marks, words)
       }
   }
@@ -68,6 +68,12 @@ struct ViewerFinding {
         }
         return finding
       }
+  }
+
+  private func qualified(by report: CheckReport) -> ViewerFinding {
+    var finding = self
+    finding.headline = report.qualified(headline)
+    return finding
   }
 
   private init(_ behavior: DrawnBehavior, _ cited: StoryMarks) {

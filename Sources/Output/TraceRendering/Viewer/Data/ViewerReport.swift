@@ -108,7 +108,7 @@ struct ViewerReport {
       text("", (story.remarks + story.testerFaults.asList).joined(separator: " ")),
       text("Values:", values), text("Rule:", story.rule), text("Damage:", story.damage),
       text("Hint:", story.advice),
-      text("Also violated:", story.alsoViolated.joined(separator: ", ")),
+      text(story.alsoViolatedLabel, story.alsoViolated.joined(separator: ", ")),
       text("Also seen:", story.alsoSeen.joined(separator: " ")),
     ]
     let rest = text("", omitted > 0 ? "and \(Numerals.count(omitted, "more line"))" : nil)

@@ -127,7 +127,7 @@ struct ClusterScreen {
     if page.height == 0 { page.paragraph("Evidence:", .heading) }
     cite(finding.support.prefix(max(limits.findings, warning.essentialFactCount)), limits, to: &page)
     guard finding.isAdvised else { return }
-    if limits.explainedWarnings > 0, !(warning.facts[0] is Contradiction) {
+    if limits.explainedWarnings > 0 {
       page.paragraph(warning.kind.background(isTest: false))
     }
     if limits.notes > 0 { page.labelled("What to do:", warning.advice(isTest: false)) }

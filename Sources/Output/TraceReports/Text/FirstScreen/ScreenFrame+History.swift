@@ -59,7 +59,7 @@ extension ScreenFrame {
   }
 
   private func shownWarnings(_ limits: ScreenLimits) -> [ClusterWarning] {
-    (limits.isDetailed ? diagnosis.warnings : diagnosis.notableWarnings).withoutIncidents
+    (limits.isDetailed ? diagnosis.ownWarnings : diagnosis.notableWarnings).withoutIncidents
   }
 
   /// Deviations are harmless, so they get the room that other warnings leave.

@@ -26,9 +26,11 @@ struct ScreenFrame {
 
   func section(_ write: (inout TextPage) -> Void) -> TextPage { TextPage(width: whole.options.width, write) }
 
-  /// The most detailed page that fits the height.
+  /// The most detailed page that fits the height; quoted lines get half a screen more.
   func fitted(_ sections: (ScreenLimits) -> [TextPage]) -> TextPage {
-    ScreenLimits.page(height: whole.options.heightMaximum, width: whole.options.width, sections: sections)
+    let height = whole.options.heightMaximum
+    let extra = context.symbols.run.quotations.isEmpty ? 0 : min(height / 2, .max - max(height, 0))
+    return ScreenLimits.page(height: height + extra, width: whole.options.width, sections: sections)
   }
 
   /// The first line.
@@ -80,7 +82,7 @@ struct ScreenFrame {
   }
 
   /// More events than this are easier to understand after minimization.
-  private static let drawableEvents = 40
+  static let drawableEvents = 40
 
   private var nextCommand: ShellCommand {
     func run(_ words: String...) -> ShellCommand? {

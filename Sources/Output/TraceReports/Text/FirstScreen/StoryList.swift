@@ -38,6 +38,10 @@ struct StoryList {
       page.row(
         cells, column: column, [TextSpan(step.sentence, step.isWrong ? .heading : .plain)],
         tail: callerColumn == nil ? nil : caller.map { .location($0) }, tailColumn: callerColumn)
+      if let text = symbols.quotation(ofLine: line) {
+        let indent = column + text.count <= page.width ? column : 4
+        page.paragraph(text, .remark, indent: indent, hanging: indent + 1)
+      }
       // A line for each caller would cost the story its steps.
       if callerColumn == nil, let caller, step.isWrong || !steps.contains(where: \.isWrong) {
         let indent = column + caller.count + 3 <= page.width ? column : 4

@@ -41,13 +41,15 @@ struct StoryScreen {
     }
     let (lines, conclusion) = ([failures, steps(of: story, limits)], conclusion(of: story, limits))
     guard !isViolation else {
-      return lines + [conclusion] + (frame.context.symbols.run.kind == .test ? [] : [frame.repair(limits)])
+      let needsRepair = frame.context.symbols.run.kind != .test && !frame.report.isConditional
+      return lines + [conclusion] + (needsRepair ? [frame.repair(limits)] : [])
     }
     // The leaders are the story of a run in which no step is to blame.
     let showsLeaders =
       !story.steps.contains(where: \.isWrong) && limits.showsContext
       && story.warning?.kind.category != .noProgress
-    return lines + (showsLeaders ? frame.leaders(limits) : []) + [conclusion]
+    let quotesLeaders = frame.report.guess != nil && story.warning == nil && story.failures.isEmpty
+    return lines + (showsLeaders && !quotesLeaders ? frame.leaders(limits) : []) + [conclusion]
   }
 
   func steps(of story: RunStory, _ limits: ScreenLimits) -> TextPage {
@@ -72,7 +74,7 @@ struct StoryScreen {
       if let advice = story.advice { page.labelled("Hint:", advice) }
       if !story.alsoViolated.isEmpty {
         page.flow(
-          [TextSpan("Also violated:", .heading), TextSpan(story.alsoViolated.joined(separator: ", "))],
+          [TextSpan(story.alsoViolatedLabel, .heading), TextSpan(story.alsoViolated.joined(separator: ", "))],
           hanging: 2,
           maximum: max(limits.textLines, 2))
       }

@@ -50,7 +50,7 @@ struct WarningList {
         page.flow([TextSpan("To fix it:", .heading), TextSpan(step.hint)], indent: 2)
         continue
       }
-      if i < limits.explainedWarnings, warning.kind != .testFailed, !(warning.facts[0] is Contradiction) {
+      if i < limits.explainedWarnings, warning.kind != .testFailed {
         page.paragraph(warning.kind.background(isTest: isTest), indent: 2)
       }
       if i == 0, withRemedy, limits.notes > 0, warning.kind.category != .failedTest {

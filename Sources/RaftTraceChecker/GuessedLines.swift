@@ -1,0 +1,57 @@
+package import TraceFormat
+
+/// Reads the text of the guessed lines that a report cites, so that its reader can judge the guess.
+package struct GuessedLines {
+  /// The number of leaders whose lines a report without a finding shows.
+  package static let leaderMaximum = 3
+
+  private let symbols: TraceSymbols
+  private let paths: [String]
+
+  package init(of files: [TraceInput.File], _ symbols: TraceSymbols) {
+    self.symbols = symbols
+    paths = Self.paths(among: files)
+  }
+
+  /// The logs whose meaning is guessed.
+  package static func paths(among files: [TraceInput.File]) -> [String] {
+    files.filter { $0.format.name == LogGuess.format.name }.map(\.name)
+  }
+
+  /// Adds lines to the run's quotations; a file that cannot be read again gives none.
+  package func quote(_ positions: [SourcePosition]) {
+    for path in paths where !InputPath.isPipe(path) {
+      let own = positions.map(symbols.located).filter { symbols.path(of: $0.file) == path }
+      guard !own.isEmpty, let source = try? ByteSource(path: path) else { continue }
+      quote(own, from: LineReader(source))
+    }
+    // A later line may have revealed a name.
+    symbols.run.quotations = symbols.run.quotations.mapValues(Redaction.renewed)
+  }
+
+  private func quote(_ places: [SourcePosition], from reader: LineReader) {
+    reader.skipHole()
+    if let unwrapping = symbols.entryLocator(ofFile: reader.name) as? Unwrapping { reader.unwrap(like: unwrapping) }
+    var wanted = Dictionary(grouping: places) { [$0.line, $0.state] }
+    var lines = QuotedLines()
+    while !wanted.isEmpty, let line = try? reader.nextReadable() {
+      let (number, entry) = reader.unwrapping.place(of: UInt32(clamping: line.number))
+      reader.withBytes(of: line) { bytes in
+        guard let place = wanted.removeValue(forKey: [number, entry])?.first else { return lines.skip(bytes) }
+        symbols.run.quotations[symbols.describe(place)] = String(decoding: lines.quotation(of: bytes), as: UTF8.self)
+      }
+    }
+  }
+}
+
+extension CheckResult {
+  /// Reads the guessed lines that the findings cite; call it once the symbols show the names to be printed.
+  package func quoteGuessedLines() {
+    guard report.guess != nil else { return }
+    let refutations = report.conformance?.refutations ?? []
+    let witnesses = report.violations.flatMap(\.witnesses) + refutations.flatMap { $0.causes + [$0.witness] }
+    let leaders = diagnosis.statistics?.groups.flatMap(\.history.leaderships) ?? []
+    let story = diagnosis.story?.told.steps.map(\.position) ?? leaders.suffix(GuessedLines.leaderMaximum).map(\.start)
+    GuessedLines(of: files, symbols).quote(witnesses.map(\.position) + story)
+  }
+}

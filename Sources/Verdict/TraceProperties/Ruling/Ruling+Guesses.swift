@@ -1,0 +1,32 @@
+import TraceCore
+
+/// Limits the conclusions from lines whose meaning was guessed, or that a reader left out.
+extension Ruling {
+  private static let monotonic: [PropertyKind] = [.termMonotonic, .commitMonotonic, .applyInOrder]
+
+  /// Decides whether the results rest on a guess; a violation that other files prove needs none.
+  mutating func considerGuesses(in files: Set<FileID>) {
+    frame.isGuess = !files.isEmpty || symbols.hasGuesses
+    guard !files.isEmpty else { return }
+    guard !symbols.run.trustsGuess else { return frame.guess = .trusted }
+    func isGuessed(_ lines: [Witness]) -> Bool { lines.contains { files.contains($0.position.file) } }
+    let proofs = standingViolations.map(\.witnesses) + standingRefutations.map { $0.causes + [$0.witness] }
+    guard !proofs.allSatisfy(isGuessed) else { return frame.guess = .unconfirmed }
+    raise(
+      Objection(coversSort: true), toViolations: { isGuessed($0.witnesses) },
+      toSteps: { isGuessed($0.causes + [$0.witness]) })
+  }
+
+  /// Withholds the `held` and the `conforms` that would rest on what a reader left out.
+  mutating func considerOmissions(_ doubts: InputDoubts) {
+    for kind in Self.monotonic where doubts.hasIgnoredDecrease {
+      doubtedProperties[kind] = "whether a lower term or index was printed late"
+    }
+    guard !frame.showsLeader, frame.reservation == nil, frame.events > 0 else { return }
+    if let skipped = doubts.skippedLeaderLines.min(by: { $0.key < $1.key }) {
+      frame.reservation = .skippedLeader(file: skipped.key, line: skipped.value)
+    } else if frame.guess == .trusted {
+      frame.reservation = .noLeaderGuessed
+    }
+  }
+}
