@@ -31,14 +31,17 @@ package struct GuessedLines {
 
   private func quote(_ places: [SourcePosition], from reader: LineReader) {
     reader.skipHole()
-    if let unwrapping = symbols.entryLocator(ofFile: reader.name) as? Unwrapping { reader.unwrap(like: unwrapping) }
+    if let unwrapping = symbols.entryLocator(ofFile: reader.name) as? Unwrapping {
+      reader.unwrap(like: unwrapping)
+    }
     var wanted = Dictionary(grouping: places) { [$0.line, $0.state] }
     var lines = QuotedLines()
     while !wanted.isEmpty, let line = try? reader.nextReadable() {
       let (number, entry) = reader.unwrapping.place(of: UInt32(clamping: line.number))
       reader.withBytes(of: line) { bytes in
         guard let place = wanted.removeValue(forKey: [number, entry])?.first else { return lines.skip(bytes) }
-        symbols.run.quotations[symbols.describe(place)] = String(decoding: lines.quotation(of: bytes), as: UTF8.self)
+        symbols.run.quotations[symbols.describe(place)] = String(
+          decoding: lines.quotation(of: bytes), as: UTF8.self)
       }
     }
   }
@@ -51,7 +54,8 @@ extension CheckResult {
     let refutations = report.conformance?.refutations ?? []
     let witnesses = report.violations.flatMap(\.witnesses) + refutations.flatMap { $0.causes + [$0.witness] }
     let leaders = diagnosis.statistics?.groups.flatMap(\.history.leaderships) ?? []
-    let story = diagnosis.story?.told.steps.map(\.position) ?? leaders.suffix(GuessedLines.leaderMaximum).map(\.start)
+    let story =
+      diagnosis.story?.told.steps.map(\.position) ?? leaders.suffix(GuessedLines.leaderMaximum).map(\.start)
     GuessedLines(of: files, symbols).quote(witnesses.map(\.position) + story)
   }
 }

@@ -50,7 +50,7 @@ struct GroupAnalysis {
   /// No rule and no warning runs for such a group, so whatever a warning can rest on must be excluded here.
   private func reportIfQuiet(_ analysis: HistoryAnalysis) -> StatisticsReport.Group? {
     let isOneOfMany = !keepsLedger && errors == nil && !group.symbols.isUnnamed(group.group)
-    guard !options.describesQuietGroups, isOneOfMany, divergences.isEmpty, analysis.isQuiet,
+    guard !options.describesQuietGroups, isOneOfMany, analysis.isQuiet,
       LostEntries(group: group, missing: missingEntries).answer.facts.isEmpty,
       !MembershipTimeline(group: group, history: analysis.history).hasMisfits
     else { return nil }

@@ -177,7 +177,7 @@ public struct StatisticsCollector {
     if groups.isEmpty, assigned[0] != nil {
       let empty = GroupRecord(
         group: TraceSymbols.defaultGroup, symbols: symbols, tracks: [], period: period, clocks: HostClocks())
-      report.groupWithoutEvents = analyze(empty, 0, missing: nil, [])
+      report.groupWithoutEvents = analyze(empty, 0, missing: nil)
     } else if report.clusters.isEmpty {
       report.groupWithoutEvents = answered.first { $0.situation != nil }
     }

@@ -119,7 +119,9 @@ public struct Diagnosis: Sendable {
     Self.merge(Self.suspicions(report, assumedStarts), into: &warnings)
     let refuted = Set(report.conformance?.refutations.map(\.position) ?? [])
     warnings.removeAll { $0.kind == .suspectedSecondVote && $0.evidence.contains(where: refuted.contains) }
-    if report.isConditional { Self.merge(report.violations.compactMap(ClusterWarning.init(suspecting:)), into: &warnings) }
+    if report.isConditional {
+      Self.merge(report.violations.compactMap(ClusterWarning.init(suspecting:)), into: &warnings)
+    }
     self.warnings = (warnings + Self.missingSteps(report)).sorted { $0.precedes($1) }
   }
 

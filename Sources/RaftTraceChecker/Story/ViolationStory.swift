@@ -108,7 +108,8 @@ public struct ViolationStory: Sendable {
     others = report.violations.filter { seen.insert($0.kind).inserted }
     var builder = StoryBuilder(subject, lines: steps, traced: traced, report, search.order)
     builder.add(damage: damage)
-    told = builder.story(blame: Self.blame(cause, traced, subject))
+    let blame = Self.blame(cause, traced, subject)
+    told = builder.story(blame: report.isConditional && blame == .wrong ? .probablyWrong : blame)
   }
 
   private static func blame(_ cause: Cause, _ traced: TracedCause?, _ subject: Subject) -> Story.Blame {

@@ -72,10 +72,11 @@ struct NativeScanner {
     }
   }
 
-  /// Consumes a whole number that is written like a double, such as `3.0` or `1.2E7`.
+  /// Consumes a whole number that is written like a double, such as `3.0` or `1.2E7`, or in quotes as by protobuf.
   @inline(never)
   private mutating func wholeDecimal(_ line: Span<UInt8>) -> UInt64? {
-    guard let token = try? json.number(line) else { return nil }
+    let isQuoted = json.skipWhiteSpace(line).is("\"")
+    guard let token = isQuoted ? try? json.string(line).range : try? json.number(line) else { return nil }
     return DecimalNumber(line.extracting(token))?.wholeValue
   }
 
@@ -100,12 +101,12 @@ struct NativeScanner {
     }
   }
 
-  /// One word of a vocabulary.
+  /// One word of a vocabulary, in any letter case.
   mutating func word<Value>(
     of vocabulary: NativeVocabulary<Value>, _ line: Span<UInt8>
   ) throws(ReadingError) -> Value {
     if let number = json.knownString(in: vocabulary.numbers, line) { return vocabulary.values[number] }
-    return try vocabulary.value(line, try string(line))
+    return try vocabulary.value(inAnyCase: try string(line), line)
   }
 
   /// Consumes a string if it is one of some words that need no escapes, and returns its number.

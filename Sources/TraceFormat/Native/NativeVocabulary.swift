@@ -6,12 +6,24 @@ final class NativeVocabulary<Value: Sendable>: Sendable {
   let numbers: KeyNumbers
   /// Indexed by the numbers in `numbers`.
   let values: [Value]
+  private let lowercased: [String: Value]
 
   init(_ title: String, _ pairs: [(String, Value)]) {
     self.title = title
     words = pairs.map { $0.0 }
     numbers = KeyNumbers(words)
     values = pairs.map { $0.1 }
+    lowercased = Dictionary(pairs.map { ($0.0.lowercased(), $0.1) }) { first, _ in first }
+  }
+
+  subscript(inAnyCase word: String) -> Value? { lowercased[word.lowercased()] }
+
+  /// The value of a scanned word whose letter case may differ.
+  @inline(never)
+  func value(inAnyCase word: JSONString, _ line: Span<UInt8>) throws(ReadingError) -> Value {
+    if let number = numbers.number(line, word) { return values[number] }
+    guard let value = self[inAnyCase: word.text(in: line)] else { throw unknown(line, word) }
+    return value
   }
 
   /// The value of a scanned word.

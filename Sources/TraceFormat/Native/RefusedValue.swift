@@ -66,7 +66,6 @@ struct RefusedValue {
     switch JSONError.Expectation(rawValue: expected) {
     case .string? where isNegative && key == "votedFor": return "; write null for no vote"
     case .string? where kind == .number: return "; put the value in quotation marks"
-    case .number? where UInt64(text) != nil: return "; remove the quotation marks"
     case .boolean? where text == "true" || text == "false": return "; remove the quotation marks"
     case .unsignedInteger? where isNegative:
       return key.lowercased().hasSuffix("index") || key.hasSuffix("LogTerm")

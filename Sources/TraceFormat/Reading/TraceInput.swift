@@ -197,6 +197,7 @@ public struct TraceInput {
   mutating func open(_ lines: LineReader, _ format: InputFormat, like probe: LineReader? = nil) {
     files.append(File(name: lines.name, format: format))
     if format.mapping != nil { symbols.noteServerLogs() }
+    if format.mapping?.isFromKnownSystem == false { symbols.run.hasUnknownSystem = true }
     lines.keepSources(ofLateTrace: format)
     if lines.isUnwrapped { symbols.note(lines.unwrapping, of: symbols.file(lines.name)) }
     // The reader of a server log detects reversed order itself, because it also uses the log's timestamps.
@@ -362,7 +363,7 @@ public struct TraceInput {
   /// A guess misses too many lines to show a cluster's state, so only known errors make its reader an operator.
   private var kindOfGuess: RunKind {
     let hasEvents = files.contains { $0.tally.events > 0 }
-    let hasKnownErrors = files.compactMap(\.loggedErrors).flatMap(\.groups).contains { $0.cause != nil }
+    let hasKnownErrors = files.compactMap(\.loggedErrors).flatMap(\.groups).contains { $0.match != nil }
     return hasEvents && !hasKnownErrors ? .test : kind ?? .cluster
   }
 

@@ -37,7 +37,8 @@ struct InputOptions: ParsableArguments {
 
   @Flag(
     help:
-      "Give a verdict and its exit status for a log whose meaning is guessed. See 'raft-trace explain guess'.")
+      "Give a verdict and its exit status for a log whose meaning is guessed. See 'raft-trace explain guess'."
+  )
   var trustGuess = false
 
   @Flag(help: keepGoingHelp)
@@ -92,7 +93,9 @@ struct InputOptions: ParsableArguments {
   }
 
   private var flags: [String] {
-    let switches: KeyValuePairs = ["--complete": complete, "--trust-guess": trustGuess, "--keep-going": keepGoing]
+    let switches: KeyValuePairs = [
+      "--complete": complete, "--trust-guess": trustGuess, "--keep-going": keepGoing,
+    ]
     return switches.filter(\.value).map(\.key)
       + (maxGroups.map { ["--max-groups", "\($0)"] } ?? [])
       + (maxTerms.map { ["--max-terms", "\($0)"] } ?? [])

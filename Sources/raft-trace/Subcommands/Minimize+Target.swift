@@ -26,7 +26,8 @@ extension Minimize {
     let isAskedFor = try Self.named(property, targets, report)
     if let target = targets.first(where: isAskedFor) { return target }
     let what =
-      targets.isEmpty ? Self.nothingViolated(report, context) : "it \(Self.verb(report)) \(Self.names(targets, report))"
+      targets.isEmpty
+      ? Self.nothingViolated(report, context) : "it \(Self.verb(report)) \(Self.names(targets, report))"
     let claim = report.verdict == .inconclusive ? "proves no violation of" : "does not violate"
     throw Console.fail("the trace \(claim) \(property): \(what)", .nothingToMinimize)
   }
@@ -76,7 +77,9 @@ extension Minimize {
       + "\(report.count(.notObservable)) not observable"
   }
 
-  private static func verb(_ report: CheckReport) -> String { report.isConditional ? "seems to violate" : "violates" }
+  private static func verb(_ report: CheckReport) -> String {
+    report.isConditional ? "seems to violate" : "violates"
+  }
 
   private static func names(_ targets: [ViolationTarget], _ report: CheckReport) -> String {
     targets.map { $0.name(in: report) }.uniqued.joined(separator: ", ")

@@ -125,7 +125,8 @@ struct Minimize: Subcommand {
     // A new run would state as facts what the lines only seem to say.
     let isGuess = whole.guess != nil
     if isGuess, approach == .rerun {
-      throw Console.fail("guessed lines cannot be re-executed; use --approach evidence to keep original lines", .undecided)
+      throw Console.fail(
+        "guessed lines cannot be re-executed; use --approach evidence to keep original lines", .undecided)
     }
     var minimizer = Minimizer(trace, symbols: symbols, target: wanted, report: whole)
     minimizer.approach = writesLogs || isGuess ? .evidence : approach

@@ -122,7 +122,12 @@ struct Render: Subcommand {
     let isPicture = format == .svg || format == .png
     // A client history has no servers, and so no states.
     let isHistory = isPicture && result.report.servers.isEmpty && result.symbols.run.behaviors.isEmpty
-    let asked = view ?? (marks != nil ? .timeline : format.isMermaid || isHistory ? .sequence : nil)
+    // Guessed lines show too little state for boxes.
+    let isPlainGuess =
+      isPicture && result.report.guess != nil && result.symbols.run.kind == .test
+      && !result.report.findsViolation
+    let prefersSequence = format.isMermaid || isHistory || isPlainGuess
+    let asked = view ?? (marks != nil ? .timeline : prefersSequence ? .sequence : nil)
     let choosesEvents = all || max != nil || filter.from != nil || filter.to != nil || filter.key != nil
     let wantsTimeline =
       asked == .timeline || asked == nil && isPicture && !choosesEvents && result.isBestDrawnOverTime

@@ -30,5 +30,14 @@ package final class RunDescription {
   /// The text of the guessed lines that findings cite, without secrets, by `file:line` as a report shows it.
   package var quotations: [String: String] = [:]
 
+  /// Whether a guess or a user's mapping reads any file.
+  package var hasUnknownSystem = false
+
   init(gate: ChangeGate) { self.gate = gate }
+
+  /// Whether a source's messages are those that some program happens to print, so that a missing side means nothing.
+  package func printsSomeMessages(_ dialect: SourceDialect) -> Bool {
+    guard !dialect.isComplete, !dialect.showsMessages else { return false }
+    return dialect.isGuess || hasUnknownSystem
+  }
 }

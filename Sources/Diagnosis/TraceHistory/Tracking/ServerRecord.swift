@@ -52,6 +52,8 @@ package struct ServerRecord {
   var denials: Repetition?
   /// Whether any of its events were guessed from the wording of its log.
   package var isGuess = false
+  /// Whether a message may have arrived without a line, although others have one.
+  package var printsSomeMessages = false
   package var standstills: [Sign] = []
   package var applyLags: [Lag] = []
   package var snapshots: [SnapshotTransfers] = []
@@ -116,7 +118,8 @@ package struct ServerRecord {
     memberRestarts.formUnion(track.process.memberRestarts)
     ownClusters.merge(track.process.ownClusters) { $1 }
     if !track.segments.isEmpty { denials = track.denials }
-    isGuess = isGuess || track.isGuess
+    isGuess = isGuess || track.dialect.isGuess
+    if track.symbols.run.printsSomeMessages(track.dialect) { printsSomeMessages = true }
     standstills += track.troubles.all.filter(Self.isStandstill)
     times.append(track.times)
     if first == nil { first = track.first }

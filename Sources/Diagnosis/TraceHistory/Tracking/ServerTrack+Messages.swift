@@ -12,11 +12,11 @@ extension ServerTrack {
     switch message.body {
     case .requestVoteRequest(let request):
       let log = LogEnd(index: request.lastLogIndex, term: request.lastLogTerm)
-      add(.asked(message.destination.value, isPreVote: false, term: message.term, log: log), stamp)
+      add(.asked(awaitedVoter(of: message), isPreVote: false, term: message.term, log: log), stamp)
       endLog(at: log, stamp)
     case .preVoteRequest(let request):
       let log = LogEnd(index: request.lastLogIndex, term: request.lastLogTerm)
-      add(.asked(message.destination.value, isPreVote: true, term: message.term, log: log), stamp)
+      add(.asked(awaitedVoter(of: message), isPreVote: true, term: message.term, log: log), stamp)
       endLog(at: log, stamp)
     case .appendEntriesRequest(let request):
       noteLeading(stamp)
@@ -45,6 +45,12 @@ extension ServerTrack {
     }
   }
 
+  /// The receiver of a vote request, unless nothing suggests that its reply would be printed.
+  private func awaitedVoter(of request: Message) -> ServerID? {
+    let hidesReplies = symbols.run.printsSomeMessages(dialect) && !hasVoteReply
+    return hidesReplies ? nil : request.destination.value
+  }
+
   /// Whether the role is unknown, or dates from before a term that has entries and no known leader.
   private var mayLead: Bool {
     guard role != nil else { return true }
@@ -65,6 +71,7 @@ extension ServerTrack {
       note(source, stamp)
       contacts.received.add(stamp, for: source)
       if message.body.isResponse { contacts.answered.add(stamp, for: source) }
+      if message.body.type == .requestVoteResponse { hasVoteReply = true }
       heard = message.term.value.map {
         (source, $0, message.body.type == .requestVoteRequest || message.body.isResponse)
       }

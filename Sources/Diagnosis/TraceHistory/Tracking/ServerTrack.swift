@@ -54,7 +54,8 @@ package struct ServerTrack {
   var undatedPanics: [SourcePosition] = []
   /// The lines since its last leader in which the server reports that it has none.
   @OutOfLine var denials: Repetition?
-  var isGuess = false
+  /// Whether any line shows a reply to one of its vote requests.
+  var hasVoteReply = false
   /// The last line with a timestamp that reports a problem.
   @OutOfLine private var lastTrouble: Stamp?
 

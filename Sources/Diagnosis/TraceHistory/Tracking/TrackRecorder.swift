@@ -33,7 +33,6 @@ package struct TrackRecorder {
     } else {
       tracks[place].consider(event)
     }
-    if dialect.isGuess { tracks[place].isGuess = true }
     switch event.kind {
     case .troubleReported(let report) where report.trouble == .stopRequested: passToGroups(event, from: place)
     case .start, .stop: if !dialect.isComplete { passToGroups(event, from: place) }

@@ -56,7 +56,7 @@ struct Reachability {
 
   /// Whether a server's log shows any message that it received.
   private func logsArrivals(_ server: ServerID) -> Bool {
-    guard let record = group.history(of: server) else { return false }
+    guard let record = group.history(of: server), !record.printsSomeMessages else { return false }
     return !record.contacts.received.isEmpty
   }
 

@@ -85,7 +85,9 @@ extension MappingLoader {
       guard let field = MappingField(name)?.meant(for: [event]),
         field.kind != .servers
       else {
-        throw key.error(found: "the field \"\(name)\"", expected: "a single-valued field")
+        let rule = EventRule(name: event, settings: [])
+        let choices = MappingField.choices(for: name) { rule.takes($0) && $0.kind != .servers }
+        throw key.error(found: "the field \"\(name)\"", expected: "a single-valued field: \(choices)")
       }
       settings.append(try setting(field, value))
     }

@@ -24,14 +24,15 @@ struct RuleCheck {
       seen.append(field)
       guard rule.events.isEmpty || rule.events.contains(where: { $0.takes(field) }) else {
         let names = rule.events.map(\.name.rawValue).joined(separator: ", ")
-        throw node.error(found: "the field \(field.name)", expected: "a field of \(names)")
+        let choices = MappingField.choices { choice in rule.events.contains { $0.takes(choice) } }
+        throw node.error(found: "the field \(field.name)", expected: "a field of \(names): \(choices)")
       }
     }
     for event in rule.events {
       for setting in event.settings where !event.takes(setting.field) {
         throw node.error(
           found: "the field \(setting.field.name)",
-          expected: "a field of \(event.name.rawValue)")
+          expected: "a field of \(event.name.rawValue): \(MappingField.choices(where: event.takes))")
       }
     }
   }

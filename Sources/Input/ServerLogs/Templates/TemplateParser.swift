@@ -133,7 +133,7 @@ struct TemplateParser {
     guard let field = MappingField(name) else {
       throw MappingFault(
         found: "the field \"\(name)\"",
-        expected: "an event field, message.…, before.… or after.…, a $variable or _")
+        expected: "a $variable, _ or a field: \(MappingField.choices(for: name))")
     }
     return field
   }

@@ -32,6 +32,11 @@ public struct EventSelection: Sendable {
   var asides: [SourcePosition: String] = [:]
   /// Whether the trace is known to lack no event.
   var isComplete = false
+  /// The servers of a program that prints only some sides of its messages; empty for other traces and for state graphs.
+  var printingServers: [ServerID] = []
+
+  /// Whether one side of a message is enough for an ordinary arrow.
+  var hasPrintedMessages: Bool { !printingServers.isEmpty }
 
   /// The chosen events in the order in which they were read.
   public var traceEvents: [TraceEvent] { events.map(\.event) }
@@ -53,6 +58,7 @@ extension EventSelection {
 
   /// The servers that get a lane although no arrow may reach them, so that a reader can count a quorum.
   var voters: [ServerID] {
+    if hasPrintedMessages { return printingServers }
     let hasStory = marks?.finding != nil || behavior != nil
     return hasStory && !isFromLogs ? beats?.servers ?? [] : []
   }
@@ -87,6 +93,23 @@ extension EventSelection {
     }
   }
 
+  private var hasUnseenArrivals: Bool {
+    guard hasPrintedMessages else { return false }
+    return zip(traceEvents, MessagePairing(traceEvents).arrivals).contains {
+      $0.departingMessage != nil && $1 == nil
+    }
+  }
+
+  /// The messages that a sending without a receipt stands for: a printed request without a receiver goes to all others.
+  func copies(of message: Message) -> [Message] {
+    let isBroadcast = hasPrintedMessages && !message.destination.isKnown && !message.body.isResponse
+    let receivers = isBroadcast ? printingServers.filter { $0 != message.source } : []
+    guard !receivers.isEmpty else { return [message] }
+    return receivers.map {
+      Message(source: message.source, destination: .known($0), term: message.term, body: message.body)
+    }
+  }
+
   /// The sentences below a diagram: the marked lines that it lacks, its group, and what it omits.
   func remarks(_ sentences: Sentences) -> [String] {
     guard marks?.isBare != true else { return [] }
@@ -108,6 +131,7 @@ extension EventSelection {
     let group = events.first.flatMap {
       omission.ofOtherGroups > 0 ? "Group \(sentences.name($0.event.group))." : nil
     }
+    if hasUnseenArrivals { remarks.append("An arrow is a printed message, which may not have arrived.") }
     let extent = [
       group,
       begin != .max

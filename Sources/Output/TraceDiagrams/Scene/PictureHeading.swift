@@ -26,7 +26,8 @@ struct PictureHeading: Sendable {
     } else if let story = report.story {
       let reason = story.cause.map { ($0.isCertain ? "" : "Probable cause: ") + $0.text.firstSentence }
       let isSuspected = verdict == .inconclusive && story.told != nil && story.blamed == nil
-      self.init(title: isSuspected ? outcome : story.headline, sentence: reason ?? story.failures.first?.sentence)
+      self.init(
+        title: isSuspected ? outcome : story.headline, sentence: reason ?? story.failures.first?.sentence)
       if let deviation = story.blamed, story.failures.isEmpty {
         let says = words.sentences.explanation(of: deviation)
         self.init(title: says.headline, sentence: says.cause?.firstSentence)

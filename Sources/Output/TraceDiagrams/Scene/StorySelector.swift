@@ -37,6 +37,7 @@ package struct StorySelector {
   private var pool: EventPool
   private var tally = EventTally()
   private var ordinal = 0
+  private var hasPrintedMessages = false
 
   /// - Parameters:
   ///   - result: a check of the same events; it needs statistics to find the cause and the warnings.
@@ -65,7 +66,9 @@ package struct StorySelector {
       reported == nil && picture == .stateGraph && result.files.count == 1
       ? DrawnBehavior(group ?? TraceSymbols.defaultGroup, symbols) : reported
     isFromLogs = result.hasServerLogs
-    conditions = ConditionPlacement(result, group: group)
+    // A guess misses too many lines to call a server silent.
+    let isGuessedTest = result.report.guess != nil && symbols.run.kind == .test
+    conditions = isGuessedTest ? ConditionPlacement() : ConditionPlacement(result, group: group)
     var capacity = 0
     if case .upTo(let maximum) = extent { capacity = maximum }
     let endsWithMarks = extent == .story && marks.finding != nil && result.files.count == 1 && !isFromLogs
@@ -84,6 +87,9 @@ package struct StorySelector {
     guard event.group == group else {
       tally.ofOtherGroups += 1
       return
+    }
+    if picture == .sequenceDiagram, event.kind.message != nil, symbols.run.printsSomeMessages(dialect) {
+      hasPrintedMessages = true
     }
     var selected = pool.advance(event.withCanonicalServers(symbols), ordinal: ordinal, dialect: dialect)
     var located = selected.event
@@ -147,8 +153,9 @@ package struct StorySelector {
   private func selection(of chosen: EventBeats, _ ranking: EventRanking, rowMaximum: Int, since begin: Int64?)
     -> EventSelection
   {
-    let script = SequenceScript(
+    var script = SequenceScript(
       chosen.beats, in: chosen.ordered, rowMaximum: rowMaximum, Sentences(forDiagrams: symbols))
+    if hasPrintedMessages { script.addPrintedMessages(within: rowMaximum) }
     var selection = selection(ranking, keeping: script.events)
     selection.takeWords(of: script)
     selection.beats = chosen.beats
@@ -197,6 +204,11 @@ package struct StorySelector {
     var selection = EventSelection(events: kept, omission: tally.omission(keeping: kept), context: context)
     selection.marks = ranking.marks
     selection.isComplete = isComplete
+    if hasPrintedMessages {
+      let messages = ranking.events.compactMap(\.event.kind.message)
+      let ends = messages.map(\.source) + messages.compactMap(\.destination.value)
+      selection.printingServers = (ranking.events.map(\.event.server) + ends).uniqued.sorted()
+    }
     selection.isExhaustive = extent == .all
     selection.background = ranking.background(besides: kept).map(marks.withoutMisstatedLog)
     (selection.conditions, selection.isFromLogs) = (conditions, isFromLogs)

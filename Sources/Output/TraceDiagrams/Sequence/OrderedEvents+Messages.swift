@@ -49,6 +49,25 @@ extension OrderedEvents {
     return isOver ? ofLine.first.map(conversation) ?? [] : conversation(at: latest)
   }
 
+  /// For each type and route, the nearest message of an event's server that may be of the event's term; the nearest first.
+  func firstRound(around place: Int) -> [Int] {
+    struct Route: Hashable {
+      let source: ServerID
+      let destination: Observed<ServerID>
+      let type: MessageType
+    }
+    let server = events[place].event.server
+    var seen: Set<Route> = []
+    return events.indices.sorted { abs($0 - place) < abs($1 - place) }.filter { other in
+      guard let message = events[other].event.arrivingMessage ?? message(at: other) else { return false }
+      let caller = message.body.isResponse ? message.destination.value : message.source
+      guard caller == server, message.term.agrees(with: events[place].after.term.exact) else { return false }
+      return seen.insert(
+        Route(source: message.source, destination: message.destination, type: message.body.type)
+      ).inserted
+    }
+  }
+
   /// The candidacy and the granted votes that gave the leader at a place its quorum.
   func votes(electing end: Int, in term: Term, _ symbols: TraceSymbols) -> [Int] {
     let election = ServerTerm(server: events[end].event.server, term: term)

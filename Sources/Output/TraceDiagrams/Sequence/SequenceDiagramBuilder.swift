@@ -170,7 +170,8 @@ struct SequenceDiagramBuilder {
     switch event.kind {
     case .messageSent(let message), .messageDuplicated(let message):
       if pairing.arrivals[place] == nil {
-        drawArrow(message, at: place, .unseen)
+        let fate: Arrow.Fate = selection.hasPrintedMessages ? .arrived : .unseen
+        for copy in selection.copies(of: message) { drawArrow(copy, at: place, fate) }
       } else if let arrival = pairing.arrivals[place], message.destination.isKnown,
         isBestDrawnAtOnce(place, arrival)
       {

@@ -51,6 +51,16 @@ struct SequenceScript {
     }
   }
 
+  /// Adds the messages around each election, or around each beat if there is none, where lines may lack the fields that link them.
+  mutating func addPrintedMessages(within rowMaximum: Int) {
+    let wins = beats.all.filter { ledTerm(at: $0) != nil }
+    let rounds = (wins.isEmpty ? beats.all : wins).map { ordered.firstRound(around: $0.place) }
+    let wanted = rounds.flatMap { $0.enumerated() }.sorted { $0.offset < $1.offset }.map(\.element)
+    for place in wanted where !exchanged.contains(place) {
+      add(ordered.exchange(of: place), within: rowMaximum)
+    }
+  }
+
   private mutating func add(_ places: [Int], within rowMaximum: Int) {
     var fuller = self
     fuller.add(places)

@@ -23,6 +23,7 @@ struct SpaceTimeArrows {
   private let pairing: MessagePairing
   private let participants: Participants
   private let words: SequenceWords
+  @Indirect private var selection: EventSelection
   /// The indices of the events that were visited, which are drawn above the current one.
   private var passed: Set<Int> = []
   private var candidacies: [Candidacy: Int] = [:]
@@ -32,8 +33,9 @@ struct SpaceTimeArrows {
   /// - Parameter order: the indices of the drawn events in display order.
   init(
     _ events: [SelectedEvent], order: [Int], pairing: MessagePairing, participants: Participants,
-    words: SequenceWords
+    words: SequenceWords, of selection: EventSelection
   ) {
+    self.selection = selection
     self.events = events
     self.pairing = pairing
     self.participants = participants
@@ -53,7 +55,7 @@ struct SpaceTimeArrows {
     case .messageSent(let message), .messageDuplicated(let message):
       // A trace that contradicts itself can put an arrival above its departure.
       if pairing.arrivals[place].map(passed.contains) ?? true {
-        add(message, .onlySent, from: place, to: nil)
+        for copy in selection.copies(of: message) { add(copy, .onlySent, from: place, to: nil) }
       }
     case .messageDropped(let message):
       if add(message, .lost, from: departure(of: place) ?? place, to: nil) { shown.insert(place) }
@@ -115,7 +117,7 @@ struct SpaceTimeArrows {
     arrows.append(
       Arrow(
         source: source, destination: destination, label: label, course: course,
-        isResponse: message.body.isResponse))
+        isResponse: message.body.isResponse, isPrinted: selection.hasPrintedMessages))
     return true
   }
 }

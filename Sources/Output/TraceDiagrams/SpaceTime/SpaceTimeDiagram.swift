@@ -142,7 +142,7 @@ package struct SpaceTimeDiagram {
     let roles: [SpaceTimeScene.Band] = [.role(.leader), .role(.candidate), .role(.follower)]
     shown.filter { roles.contains($0.family) }.forEach(add)
     // The label of an ordinary arrow says whether it is a request or a reply.
-    let unusual = scene.arrows.filter { $0.course != .delivered || $0.isDuplicate }
+    let unusual = scene.arrows.filter { $0.look != .delivered || $0.isDuplicate }
     for meaning in unusual.map(\.meaning).uniqued.sorted(by: { $0 == "lost" && $1 != "lost" }) {
       guard let arrow = unusual.first(where: { $0.meaning == meaning }) else { continue }
       legend.add(meaning) { left, right, y, canvas in

@@ -254,12 +254,16 @@ struct SpaceTimeLayout {
       return
     }
     // An arrow without an arrival stops short of the receiver's lane.
-    let end = x(of: arrow.destination) - arrow.direction * columnWidth * 0.3
+    let end = x(of: arrow.destination) - arrow.direction * gap(atOpenEndOf: arrow)
     add(
       Line(
         arrow: arrow, start: (x(of: arrow.source) + arrow.direction * Self.arrowInset, y),
         end: (end, y + 4 + 8 * spacing))
     )
+  }
+
+  private func gap(atOpenEndOf arrow: SpaceTimeScene.Arrow) -> Double {
+    arrow.look == .delivered ? Self.arrowInset : columnWidth * 0.3
   }
 
   private mutating func arrive(_ number: Int) {
@@ -271,7 +275,7 @@ struct SpaceTimeLayout {
       start.y = y
       for column in arrow.columns { flightsPerColumn[column] -= 1 }
     } else {
-      start.x = x(of: arrow.source) + arrow.direction * columnWidth * 0.3
+      start.x = x(of: arrow.source) + arrow.direction * gap(atOpenEndOf: arrow)
       start.y = max(cursor, arrow.columns.map { columnEnds[$0] }.max() ?? 0)
     }
     let y = max(cursor + 7 * spacing, start.y + slant, columnEnds[arrow.lastColumn] + 2)

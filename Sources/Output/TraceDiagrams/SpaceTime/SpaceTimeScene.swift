@@ -73,6 +73,11 @@ struct SpaceTimeScene {
     var isDuplicate = false
     /// Whether the trace shows only the vote, so that the request may have arrived earlier.
     var isArrivalImplied = false
+    /// Whether its program prints only some sides of its messages.
+    var isPrinted = false
+
+    /// The course as it is drawn.
+    var look: Course { isPrinted && course != .lost ? .delivered : course }
   }
 
   enum Item {

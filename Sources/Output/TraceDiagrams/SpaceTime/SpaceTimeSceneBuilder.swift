@@ -67,14 +67,15 @@ struct SpaceTimeSceneBuilder {
     ownBands = bands
     strips = Array(repeating: [], count: participants.names.count)
     scene.hasAtomicSteps = selection.behavior != nil
-    build()
+    build(selection)
     if scene.hasAtomicSteps { scene.axis = "state" }
   }
 
-  private mutating func build() {
+  private mutating func build(_ selection: EventSelection) {
     let (pairing, order) = (rows.pairing, rows.order)
     let arrows = SpaceTimeArrows(
-      events, order: order.filter(drawn.contains), pairing: pairing, participants: participants, words: words)
+      events, order: order.filter(drawn.contains), pairing: pairing, participants: participants, words: words,
+      of: selection)
     scene.arrows = arrows.arrows
     scene.lanes = participants.names.map { SpaceTimeScene.Lane(name: $0) }
     findGaps()

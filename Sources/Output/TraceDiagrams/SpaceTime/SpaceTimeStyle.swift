@@ -71,19 +71,19 @@ extension SpaceTimeScene.Arrow {
       x1: start.x, y1: start.y, x2: end.x, y2: end.y, stroke: colour, width: 1.2,
       dashes: isResponse ? "5 3" : nil)
     if course == .lost { return DiagramSymbol.drawCross(x: end.x, y: end.y, colour: colour, into: &canvas) }
-    if course == .onlyReceived {
+    if look == .onlyReceived {
       canvas.circle(x: start.x, y: start.y, radius: 3, fill: Palette.white, stroke: colour)
     }
     let length = ((end.x - start.x) * (end.x - start.x) + (end.y - start.y) * (end.y - start.y)).squareRoot()
     let (dx, dy) = ((end.x - start.x) / length, (end.y - start.y) / length)
     let (baseX, baseY) = (end.x - 9 * dx, end.y - 9 * dy)
     let head = [(x: baseX - 3.5 * dy, y: baseY + 3.5 * dx), end, (x: baseX + 3.5 * dy, y: baseY - 3.5 * dx)]
-    canvas.shape(head, fill: course == .onlySent ? Palette.white : colour, stroke: colour)
+    canvas.shape(head, fill: look == .onlySent ? Palette.white : colour, stroke: colour)
   }
 
   /// What the arrow's look means, for a legend.
   var meaning: String {
-    switch course {
+    switch look {
     case .delivered: isDuplicate ? "duplicate" : isResponse ? "reply" : "request"
     case .lost: "lost"
     case .onlySent: "arrival not shown"

@@ -55,7 +55,8 @@ package struct ClusterRow: Sendable {
   package init(_ name: String, _ result: CheckResult, exitStatus: Int, withJSON: Bool) {
     let context = ReportContext(result)
     let headline = Headline(result.report, context: context)
-    let worst = result.diagnosis.notableWarnings.first ?? result.diagnosis.warnings.first(where: \.repeatsViolation)
+    let worst =
+      result.diagnosis.notableWarnings.first ?? result.diagnosis.warnings.first(where: \.repeatsViolation)
     (self.name, self.exitStatus, warning, events) = (name, exitStatus, worst?.kind, result.report.events)
     standing =
       switch result.verdict {

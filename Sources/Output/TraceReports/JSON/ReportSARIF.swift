@@ -108,7 +108,8 @@ public struct ReportSARIF {
     return SARIFResult(
       rule: SARIFRun.Rule.inconclusive.id, level: .error,
       message: "\(reason.headline)." + (reason.explanation().map { " \($0)" } ?? ""),
-      locations: reason.place.map { [SARIFResult.Location(file: $0.file, line: $0.line ?? 1)] } ?? proof.suffix(1).map(\.location), proof: proof)
+      locations: reason.place.map { [SARIFResult.Location(file: $0.file, line: $0.line ?? 1)] }
+        ?? proof.suffix(1).map(\.location), proof: proof)
   }
 
   private func result(of violation: ReportedViolation) -> SARIFResult {

@@ -46,7 +46,9 @@ public struct MinimizationText {
     page.flow([TextSpan("Size:", .heading)] + TextSpan.list(sizes), hanging: 2)
     if account == nil || summary.isVerified || summary.ending != .finished { writeProof(to: &page) }
     if let hint = summary.original?.behavior.specificationHint { page.labelled("Hint:", hint) }
-    if let remark = InputAccount(summary.report, context: summary.context).guessRemark { page.paragraph(remark, .undecided, hanging: 2) }
+    if let remark = InputAccount(summary.report, context: summary.context).guessRemark {
+      page.paragraph(remark, .undecided, hanging: 2)
+    }
     let trust = summary.report.guess == .trusted ? [GuessWords.option] : []
     page.next(commands: Self.next(for: file, options: summary.context.allowingOptions + trust))
   }
@@ -115,7 +117,8 @@ public struct MinimizationText {
 
   private var method: String {
     switch minimization.method {
-    case .evidence where summary.report.isConditional: "Kept a subset of the original lines that shows the suspected violation."
+    case .evidence where summary.report.isConditional:
+      "Kept a subset of the original lines that shows the suspected violation."
     case .evidence: "Kept a subset of the original lines that proves the violation."
     case .untouched where summary.isVerified:
       "Re-executed in the model. No step could be removed, so the trace is unchanged."
@@ -216,7 +219,8 @@ public struct MinimizationText {
     let others = ViolationTarget.all(of: summary.report).map { $0.name(in: summary.report) }
       .filter { $0 != minimization.target.name(in: summary.report) }
     guard frame.diagnosis.story != nil, var story = frame.headline.story else {
-      return others.isEmpty ? [] : [section { $0.labelled(report.alsoViolatedLabel, others.joined(separator: ", ")) }]
+      return others.isEmpty
+        ? [] : [section { $0.labelled(report.alsoViolatedLabel, others.joined(separator: ", ")) }]
     }
     story.alsoViolated = others
     // The shorter run may end before the damage.

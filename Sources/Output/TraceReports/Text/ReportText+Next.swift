@@ -15,7 +15,8 @@ extension ReportText {
     if isUsable, report.guess == .trusted { return nil }
     if isUsable, report.isConditional {
       let isLong = report.suspectsViolation && report.events > ScreenFrame.drawableEvents
-      return onInput(isLong ? ["minimize", "-o", "small.ndjson"] : ["check", GuessWords.option]).first ?? .explain("guess")
+      return onInput(isLong ? ["minimize", "-o", "small.ndjson"] : ["check", GuessWords.option]).first
+        ?? .explain("guess")
     }
     let logs = context.inputs.filter { $0.format == LogGuess.format.name }.map(\.file)
     guard report.events > 0, !logs.isEmpty, !logs.contains(ByteSource.standardInputName) else {

@@ -65,7 +65,8 @@ extension ReportText {
     guard report.layers != [.conformance] else { return }
     let open = TextSpan("\(report.count(.notObservable)) not observable", isUnbroken: true)
     page.flow([TextSpan("Checked", .heading), TextSpan(summary), open], hanging: 4)
-    writeDecided(.violated, report.isConditional ? "Violated if the guess is right" : "Violated", .violated, to: &page)
+    writeDecided(
+      .violated, report.isConditional ? "Violated if the guess is right" : "Violated", .violated, to: &page)
     writeDecided(.held, report.isConditional ? "Held if the guess is right" : "Held", .held, to: &page)
     writeUndecided(to: &page)
     if report.conformance == nil { page.blank() }

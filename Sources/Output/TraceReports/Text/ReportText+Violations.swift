@@ -79,7 +79,9 @@ extension ReportText {
     _ position: SourcePosition, _ body: [TextSpan], _ column: Int, to page: inout TextPage
   ) {
     page.entry(.location(sentences.location(position)), column: column, body)
-    if let text = context.symbols.quotation(ofLine: position) { page.paragraph(text, .remark, indent: column, hanging: column + 1) }
+    if let text = context.symbols.quotation(ofLine: position) {
+      page.paragraph(text, .remark, indent: column, hanging: column + 1)
+    }
   }
 
   private func sentenceColumn(_ violation: Violation) -> Int {

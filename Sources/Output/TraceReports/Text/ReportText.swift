@@ -55,7 +55,9 @@ public struct ReportText {
     writeIdentities(to: &page)
     writeInputs(to: &page)
     // Without events, every property lacks the same facts.
-    if report.events > 0 || options.isDetailed, !report.isGuess || report.guess != nil || report.findsViolation {
+    if report.events > 0 || options.isDetailed,
+      !report.isGuess || report.guess != nil || report.findsViolation
+    {
       writeProperties(to: &page)
       if report.isConditional { page.blank() } else { writeReplay(to: &page) }
     }

@@ -10,7 +10,9 @@ package enum GuessWords {
 
 extension CheckReport {
   /// A finding, with the condition under which it holds if it rests on a guess.
-  package func qualified(_ clause: String) -> String { isConditional ? "\(GuessWords.condition), \(clause)" : clause }
+  package func qualified(_ clause: String) -> String {
+    isConditional ? "\(GuessWords.condition), \(clause)" : clause
+  }
 
   /// The word before the name of a violated property.
   package var violationWord: TextSpan {
@@ -32,5 +34,7 @@ extension TraceSymbols {
   }
 
   /// The same text in quotation marks.
-  package func quotation(ofLine position: SourcePosition) -> String? { text(ofLine: position).map { "“\($0)”" } }
+  package func quotation(ofLine position: SourcePosition) -> String? {
+    text(ofLine: position).map { "“\($0)”" }
+  }
 }

@@ -4,7 +4,9 @@ import TraceFormat
 /// What was guessed, skipped or left unread.
 extension InputAccount {
   /// The remarks that qualify the verdict.
-  package var qualifications: [String] { [guessRemark, namedFields, unreadSteps].compactMap { $0 } + exceptions }
+  package var qualifications: [String] {
+    [guessRemark, namedFields, unreadSteps].compactMap { $0 } + exceptions
+  }
 
   /// What the verdict does not cover; if there are too many sentences, the last one counts the rest.
   package func caveats(atMost limit: Int = .max) -> [String] {
@@ -25,7 +27,9 @@ extension InputAccount {
   /// Nil unless the meaning of lines was guessed.
   package var guessRemark: String? {
     guard report.isGuess, !context.hasOnlyEmptyJournals else { return nil }
-    if report.guess == .trusted { return "The meaning of the lines was guessed, and \(GuessWords.option) accepts that." }
+    if report.guess == .trusted {
+      return "The meaning of the lines was guessed, and \(GuessWords.option) accepts that."
+    }
     if report.suspectsViolation {
       return "\(GuessWords.remark) For a verdict, add \(GuessWords.option)."
     }

@@ -31,7 +31,9 @@ package struct InconclusiveReason {
     if report.suspectsViolation, let story = RunStory(report, context: context) {
       self.init("guess", report.qualified(story.headline))
       lines = story.steps.compactMap { step in
-        step.line.map { ($0, ([step.sentence] + context.symbols.quotation(ofLine: $0).asList).joined(separator: " ")) }
+        step.line.map {
+          ($0, ([step.sentence] + context.symbols.quotation(ofLine: $0).asList).joined(separator: " "))
+        }
       }
     } else if !context.behaviors.isEmpty, context.behaviors.allSatisfy(\.value.hasNoServers) {
       self.init("missingVariables", "no variable was recognized as Raft's")
@@ -114,7 +116,8 @@ package struct InconclusiveReason {
     case .skippedLeader(let file, let line):
       self.init(
         "noLeaderRead", "the mapping read no leader", at: Place(file: Redaction.path(file), line: line),
-        detail: "seems to show a new leader, but the mapping does not read it as one. Add a rule for that line.")
+        detail:
+          "seems to show a new leader, but the mapping does not read it as one. Add a rule for that line.")
     case .noLeaderGuessed:
       self.init(
         "noLeaderRead", "no line was read as a leader with its term",

@@ -28,7 +28,8 @@ package struct ReadingRemark {
       let place = "\(LinePlaces(context.symbols).name(input.file)):\(line)"
       return ReadingRemark(
         kind: "ignoredDecrease",
-        summary: "Not checked: a term or an index decreases at \(place), which may be a late print or a restart.",
+        summary:
+          "Not checked: a term or an index decreases at \(place), which may be a late print or a restart.",
         advice: "Print each start, and print while holding the server's lock.")
     }
     return nil

@@ -126,7 +126,9 @@ extension RunStory {
   }
 
   /// The lines that a guess took for the latest leaders.
-  private static func latestLeaders(of groups: [StatisticsReport.Group], _ words: StatisticsSentences) -> [Step] {
+  private static func latestLeaders(of groups: [StatisticsReport.Group], _ words: StatisticsSentences)
+    -> [Step]
+  {
     groups.flatMap(\.history.leaderships).suffix(GuessedLines.leaderMaximum).map {
       Step(line: $0.start, sentence: "\(words.name($0.leader)) leads \(words.term($0.term)).")
     }

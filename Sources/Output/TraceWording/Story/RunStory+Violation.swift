@@ -51,7 +51,8 @@ extension RunStory {
     if let count = report.properties.first(where: { $0.kind == violation.kind })?.violationCount,
       count > 1
     {
-      rule = "\(explanation.rule) It \(report.isConditional ? "seems to be" : "is") violated \(Numerals.times(count))."
+      rule =
+        "\(explanation.rule) It \(report.isConditional ? "seems to be" : "is") violated \(Numerals.times(count))."
     }
   }
 }

@@ -60,7 +60,9 @@ package struct RunStory {
       describe(story, in: report, warnings: diagnosis.warnings, words)
       if report.isConditional {
         cause = cause.map { .init(text: $0.text, isCertain: false) }
-      } else if context.symbols.run.kind != .cluster, !context.isFromLogs { damage = Self.damage(in: report, story) }
+      } else if context.symbols.run.kind != .cluster, !context.isFromLogs {
+        damage = Self.damage(in: report, story)
+      }
     } else if !failed.isEmpty || Self.isTest(report, diagnosis, context) {
       describeTest(report, diagnosis, failed: failed, words)
     }

@@ -46,7 +46,8 @@ struct ViewerFinding {
       .map {
         ViewerFinding(leading: $0, Headline(report, context: context), marks, words.sentences)
       }
-    return lead + rest.prefix(maximum - lead.count).map { ViewerFinding($0, words.sentences).qualified(by: report) }
+    return lead
+      + rest.prefix(maximum - lead.count).map { ViewerFinding($0, words.sentences).qualified(by: report) }
       + diagnosis.ownWarnings.prefix(maximum).map {
         ViewerFinding($0, in: diagnosis.statistics?.groups ?? [], marks, words)
       }

@@ -74,7 +74,9 @@ struct StoryScreen {
       if let advice = story.advice { page.labelled("Hint:", advice) }
       if !story.alsoViolated.isEmpty {
         page.flow(
-          [TextSpan(story.alsoViolatedLabel, .heading), TextSpan(story.alsoViolated.joined(separator: ", "))],
+          [
+            TextSpan(story.alsoViolatedLabel, .heading), TextSpan(story.alsoViolated.joined(separator: ", ")),
+          ],
           hanging: 2,
           maximum: max(limits.textLines, 2))
       }
