@@ -8,8 +8,6 @@ struct GroupAnalysis {
   let options: StatisticsOptions
   let gaps: FileGaps
   let missingEntries: MissingEntries?
-  /// The pairs of guessed events that apply different commands at one index.
-  let divergences: [Contradiction]
   /// The errors of the cluster's logs; nil unless this is its main group.
   let errors: [FileErrors]?
   let allFiles: [FileID: FileErrors]
@@ -42,8 +40,7 @@ struct GroupAnalysis {
     report.situation = situation(diagnosis, answers, analysis.evidence)
     report.ledger = keepsLedger || errors != nil ? diagnosis.ledger : nil
     report.warnings =
-      WarningEvidence(group, diagnosis, answers, incidents: report.incidents, divergences: divergences)
-      .warnings
+      WarningEvidence(group, diagnosis, answers, incidents: report.incidents).warnings
     report.warnings += progressWarnings(diagnosis.ledger)
     return report
   }
@@ -53,7 +50,7 @@ struct GroupAnalysis {
   /// No rule and no warning runs for such a group, so whatever a warning can rest on must be excluded here.
   private func reportIfQuiet(_ analysis: HistoryAnalysis) -> StatisticsReport.Group? {
     let isOneOfMany = !keepsLedger && errors == nil && !group.symbols.isUnnamed(group.group)
-    guard !options.describesQuietGroups, isOneOfMany, divergences.isEmpty, analysis.isQuiet,
+    guard !options.describesQuietGroups, isOneOfMany, analysis.isQuiet,
       LostEntries(group: group, missing: missingEntries).answer.facts.isEmpty,
       !MembershipTimeline(group: group, history: analysis.history).hasMisfits
     else { return nil }

@@ -199,6 +199,7 @@ public struct TraceInput {
   mutating func open(_ lines: LineReader, _ format: InputFormat, like probe: LineReader? = nil) {
     files.append(File(name: lines.name, format: format))
     if format.mapping != nil { symbols.noteServerLogs() }
+    if format.mapping?.isFromKnownSystem == false { symbols.run.hasUnknownSystem = true }
     lines.keepSources(ofLateTrace: format)
     if lines.isUnwrapped { symbols.note(lines.unwrapping, of: symbols.file(lines.name)) }
     // The reader of a server log detects reversed order itself, because it also uses the log's timestamps.
@@ -207,6 +208,7 @@ public struct TraceInput {
     let own = RunKind(of: probe ?? lines, in: format, dialect: reader.dialect)
     kind = own?.joined(with: kind) ?? kind
     symbols.run.kind = options.kind ?? kind ?? .cluster
+    symbols.run.trustsGuess = options.trustsGuess
     sources.append(Source(lines: lines, reader: reader, kind: own))
   }
 
@@ -365,7 +367,15 @@ public struct TraceInput {
       queue.add(next, at: sources[next].progress)
     }
     if queue.isEmpty { batch.notes += reasonsForUnreadInput.map { (batch.source, .unread(reason: $0)) } }
+    if queue.isEmpty, symbols.hasGuesses { symbols.run.kind = options.kind ?? kindOfGuess }
     return batch
+  }
+
+  /// A guess misses too many lines to show a cluster's state, so only known errors make its reader an operator.
+  private var kindOfGuess: RunKind {
+    let hasEvents = files.contains { $0.tally.events > 0 }
+    let hasKnownErrors = files.compactMap(\.loggedErrors).flatMap(\.groups).contains { $0.match != nil }
+    return hasEvents && !hasKnownErrors ? .test : kind ?? .cluster
   }
 
   /// Whether a file is a trace whose events may not be in the order in which they happened.

@@ -25,6 +25,19 @@ package final class RunDescription {
 
   /// The rules and properties whose departures the user accepts, for every check of this run or of a part of it.
   package var allowedNames: Set<String> = []
+  /// Whether the user accepts guessed events as the basis of a verdict.
+  package var trustsGuess = false
+  /// The text of the guessed lines that findings cite, without secrets, by `file:line` as a report shows it.
+  package var quotations: [String: String] = [:]
+
+  /// Whether a guess or a user's mapping reads any file.
+  package var hasUnknownSystem = false
 
   init(gate: ChangeGate) { self.gate = gate }
+
+  /// Whether a source's messages are those that some program happens to print, so that a missing side means nothing.
+  package func printsSomeMessages(_ dialect: SourceDialect) -> Bool {
+    guard !dialect.isComplete, !dialect.showsMessages else { return false }
+    return dialect.isGuess || hasUnknownSystem
+  }
 }
