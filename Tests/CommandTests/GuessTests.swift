@@ -26,13 +26,13 @@ struct GuessTests {
     #expect(schema.accepts(try JSONValue(outcome.output)))
   }
 
-  @Test("Two leaders stay a warning, also after conversion", arguments: ["native", "shiviz"])
+  @Test("Two leaders stay a suspicion, also after conversion", arguments: ["native", "shiviz"])
   func conversion(_ format: String) throws {
     let sandbox = try Sandbox()
     _ = try sandbox.run("raft-trace convert --to \(format) -o converted \(Self.failing)")
     let outcome = try sandbox.run("raft-trace check --complete --dialect isComplete=true converted")
     #expect(outcome.status == 2 && outcome.output.contains("guess"), "\(outcome)")
-    #expect(outcome.output.contains("S1 and S2 both appear to lead term 2"), "\(outcome)")
+    #expect(outcome.words.contains("S2 becomes leader in term 2, in which S1 was leader too"), "\(outcome)")
   }
 
   @Test("A format that cannot record a guess is refused")
@@ -66,12 +66,13 @@ struct GuessTests {
 
     """
 
-  @Test("Different commands are a warning in a guess, and a violation with the drafted mapping")
+  @Test("Different commands are a suspicion in a guess, and a violation with the drafted mapping")
   func commands() throws {
     let sandbox = try Sandbox()
     try sandbox.write(Self.diverged, to: "run.log")
     let guess = try sandbox.run("raft-trace check run.log").output
-    #expect(guess.hasPrefix("INCONCLUSIVE") && guess.contains("Different commands may have been applied"))
+    #expect(guess.hasPrefix("INCONCLUSIVE – if these lines") && guess.contains("Applying index 1 cmd noop”"))
+    #expect(try sandbox.run("raft-trace check --fail-on SuspectedDivergence run.log").status == 1)
     _ = try sandbox.run("raft-trace formats --draft run.log > my.yaml")
     let outcome = try sandbox.run("raft-trace check --mapping my.yaml run.log")
     #expect(outcome.output.hasPrefix("VIOLATES StateMachineSafety"), "\(outcome)")

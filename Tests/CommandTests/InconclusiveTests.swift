@@ -16,7 +16,10 @@ struct InconclusiveTests {
     Cause(
       kind: "unreadElectionLines", reason: "1 election line could not be checked",
       input: "sed '/became leader at term 3/q' samples/etcd-leader-killed/n1.log | head -c -3 > in"),
-    Cause(kind: "guess", reason: "a guess from the log", input: "cp Documentation/Guides/Lab/run-2.log in"),
+    Cause(kind: "guess", reason: "a guess from the log", input: "cp Documentation/Guides/Lab/run-1.log in"),
+    Cause(
+      kind: "guess", reason: "if these lines mean what they say",
+      input: "cp Documentation/Guides/Lab/run-2.log in"),
     Cause(
       kind: "tooLittleInformation", reason: "too little information to check safety",
       input: #"echo '{"event":"observed","server":"n1","after":{"role":"follower"}}' > in"#),

@@ -92,12 +92,12 @@ struct NativeErrorTests {
       #"t.ndjson:2:55: found "18446744073709551616" in the key "currentTerm", expected a whole number from 0 to 18446744073709551615"#
     ),
     (
-      #"{"event":"start","server":"n1","after":{"currentTerm":"4"}}"#,
-      #"t.ndjson:2:55: found "4" in the key "currentTerm", expected a number; remove the quotation marks"#
+      #"{"event":"start","server":"n1","after":{"currentTerm":"4x"}}"#,
+      #"t.ndjson:2:55: found "4x" in the key "currentTerm", expected a number"#
     ),
     (
-      #"{"event":"start","server":"n1","after":{"role":"Leader"}}"#,
-      #"t.ndjson:2:48: found "Leader" in the key "role", expected a role, perhaps "leader""#
+      #"{"event":"start","server":"n1","after":{"role":"Leeder"}}"#,
+      #"t.ndjson:2:48: found "Leeder" in the key "role", expected a role, perhaps "leader""#
     ),
     (
       #"{"event":"start","server":"n1","after":{"role":"primary"}}"#,

@@ -130,6 +130,11 @@ struct NativeReaderTests {
       ("\n" + #" {"server":"n1","event":"voteGranted","cand"#, true),
       (#"{"event":"vote","server":"n1"}"#, false), (#"{"format":"shiviz"}"#, false),
       (#"{"level":"debug","tag":"trace","event":{"name":"Commit","nid":"2"}}"#, false),
+      (#"{"event":"START","server":"n1"}"#, true), (#"{"event":"start","node":"n1"}"#, false),
+      (#"{"event":"start","server":"n1","term":0}"#, false),
+      (#"{"event":"start","server":"n1","state":"follower"}"#, false),
+      (#"{"event":"start","server":"n1"}\#n{"event":"won_election","server":"n1"}"#, false),
+      (#"{"event":"start","server":"n1"}\#n{"event":"strat","server":"n2"}"#, true),
       (#"{"ver"#, false), ("", false), ("2024-04-05 raft: became leader", false), ("[]", false),
     ])
   func recognition(prefix: String, isNative: Bool) {

@@ -8,6 +8,9 @@ final class Sandbox {
     var status: Int32
     var output: String
     var errors: String
+
+    /// The output on one line, with single blanks.
+    var words: String { output.split(whereSeparator: \.isWhitespace).joined(separator: " ") }
   }
 
   let folder: URL
