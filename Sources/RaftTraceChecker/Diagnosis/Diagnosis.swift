@@ -122,8 +122,15 @@ public struct Diagnosis: Sendable {
     if report.isConditional {
       Self.merge(report.violations.compactMap(ClusterWarning.init(suspecting:)), into: &warnings)
     }
-    self.warnings = (warnings + Self.missingSteps(report)).sorted { $0.precedes($1) }
+    warnings += Self.missingSteps(report)
+    if report.guess != nil { warnings.removeAll { Self.beyondGuess.contains($0.kind) } }
+    self.warnings = warnings.sorted { $0.precedes($1) }
   }
+
+  /// The warnings that a line which a guess missed, or the next run in the same file, would raise.
+  private static let beyondGuess: Set<WarningKind> = [
+    .missingStep, .stateLost, .clusterRecreated, .splitCluster,
+  ]
 
   /// Adds the suspicions whose lines no warning of the same name cites yet.
   private static func merge(_ suspicions: [ClusterWarning], into warnings: inout [ClusterWarning]) {

@@ -326,7 +326,11 @@ public struct TraceInput {
     }
     if let fault { take(fault, of: next, into: &batch) }
     batch.dialect = currentDialect(of: next)
-    if batch.dialect.isGuess { symbols.hasGuesses = true }
+    if batch.dialect.isGuess, !symbols.hasGuesses {
+      symbols.hasGuesses = true
+      // A converted guess has the lifetimes of the log that it came from.
+      symbols.noteServerLogs()
+    }
     files[next].tally = sources[next].reader.tally
     let copyCount = sources[next].lines.unwrapping.filteredCopyCount
     files[next].tally.lines += copyCount

@@ -41,7 +41,8 @@ extension SequenceScript {
   private func isToldByArrows(_ place: Int) -> Bool {
     let selected = ordered.events[place]
     if let message = selected.event.arrivingMessage ?? selected.event.departingMessage {
-      let hasReceiver = message.destination.isKnown || ordered.pairing.arrivals[place] != nil
+      let isBroadcast = drawsBroadcasts && !message.body.isResponse && ordered.servers.count > 1
+      let hasReceiver = isBroadcast || message.destination.isKnown || ordered.pairing.arrivals[place] != nil
       return exchanged.contains(place) && hasReceiver && message.destination != .known(message.source)
     }
     if selected.becomes(.candidate) {

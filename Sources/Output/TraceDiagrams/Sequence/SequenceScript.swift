@@ -28,6 +28,8 @@ struct SequenceScript {
   let sentences: Sentences
   /// The events that are drawn as they are.
   private(set) var exchanged: Set<Int> = []
+  /// Whether a request without a receiver is drawn to all servers.
+  private(set) var drawsBroadcasts = false
   /// The elections that no beat tells, of leaders that act in the diagram.
   private(set) var elections: Set<Int> = []
   /// The exchanges on which each decision rests, by the place of its beat.
@@ -53,6 +55,7 @@ struct SequenceScript {
 
   /// Adds the messages around each election, or around each beat if there is none, where lines may lack the fields that link them.
   mutating func addPrintedMessages(within rowMaximum: Int) {
+    drawsBroadcasts = true
     let wins = beats.all.filter { ledTerm(at: $0) != nil }
     let rounds = (wins.isEmpty ? beats.all : wins).map { ordered.firstRound(around: $0.place) }
     let wanted = rounds.flatMap { $0.enumerated() }.sorted { $0.offset < $1.offset }.map(\.element)

@@ -5,7 +5,7 @@ import TraceFormat
 extension InputAccount {
   /// The remarks that qualify the verdict.
   package var qualifications: [String] {
-    [guessRemark, namedFields, unreadSteps].compactMap { $0 } + exceptions
+    [guessRemark, separateRuns, namedFields, unreadSteps].compactMap { $0 } + exceptions
   }
 
   /// What the verdict does not cover; if there are too many sentences, the last one counts the rest.
@@ -40,6 +40,11 @@ extension InputAccount {
     }
     return
       "No line shows a server's role. Print the server and its term at each change, as in “S1 T3 became leader”."
+  }
+
+  private var separateRuns: String? {
+    guard report.guess != nil, groups.contains(where: \.history.isReplaced) else { return nil }
+    return "All servers seem to start anew, so each lifetime was checked by itself."
   }
 
   private var namedFields: String? {

@@ -129,8 +129,12 @@ extension RunStory {
   private static func latestLeaders(of groups: [StatisticsReport.Group], _ words: StatisticsSentences)
     -> [Step]
   {
-    groups.flatMap(\.history.leaderships).suffix(GuessedLines.leaderMaximum).map {
-      Step(line: $0.start, sentence: "\(words.name($0.leader)) leads \(words.term($0.term)).")
+    let all = groups.flatMap { group in group.history.leaderships.map { (group.group, $0) } }
+    return all.suffix(GuessedLines.leaderMaximum).map { group, leadership in
+      let place = groups.count > 1 ? " (group \(words.sentences.name(group)))" : ""
+      return Step(
+        line: leadership.start,
+        sentence: "\(words.name(leadership.leader)) leads \(words.term(leadership.term))\(place).")
     }
   }
 

@@ -8,6 +8,7 @@ struct EpochDivision {
   private let spans: [ServerSpan]
   private let symbols: TraceSymbols
   private let hasForcedRecovery: Bool
+  private var repeatsRun = false
 
   /// What a server is known to have had so far in its current epoch.
   private struct State {
@@ -36,11 +37,12 @@ struct EpochDivision {
     let servers = byServer.sorted { NaturalOrder.isBefore(symbols[$0.key], symbols[$1.key]) }.map {
       (server: $0.key, spans: inOrder($0.value))
     }
+    repeatsRun = mayRepeatRun(servers.map(\.spans))
     for (server, own) in servers { divide(own, of: server, otherStarts: nil) }
     let resets = epochs.compactMap(\.reset)
     let logsBlankStarts = numbers.contains { [.blank, .restored].contains(spans[$0].beginning) }
-    let suggestsReset = resets.contains(.lowerTerm) || Self.isContested(epochs, symbols) || mayRepeatRun
-    let hidesBlankStarts = !logsBlankStarts && suggestsReset
+    let hidesBlankStarts =
+      !logsBlankStarts && (resets.contains(.lowerTerm) || Self.isContested(epochs, symbols))
     let otherStarts: ServerEpoch.Reset? =
       hidesBlankStarts ? .possible : resets.contains(where: \.isForced) ? .restart : nil
     guard let otherStarts else { return }
@@ -55,9 +57,10 @@ struct EpochDivision {
   }
 
   /// Whether guessed lines may be of several runs in a row: all servers start again, and then repeat a term's election.
-  private var mayRepeatRun: Bool {
-    let processes = epochs.map { $0.spans.filter(\.hasRun) }
-    guard processes.allSatisfy({ $0.count > 1 && $0[0].dialect.isGuess }) else { return false }
+  private func mayRepeatRun(_ spansByServer: [[Int]]) -> Bool {
+    guard spansByServer.joined().allSatisfy({ spans[$0].dialect.isGuess }) else { return false }
+    let processes = spansByServer.map { own in own.map { spans[$0] }.filter(\.hasRun) }
+    guard processes.allSatisfy({ $0.count > 1 }) else { return false }
     let reached = processes.map { $0[0].highestTerm }.max() ?? .zero
     return processes.flatMap { $0.dropFirst() }.compactMap(\.firstCandidacy).contains { $0 <= reached }
   }
@@ -168,7 +171,7 @@ struct EpochDivision {
       return nil
     }
     let isLower = span.firstTerm.map { $0 < state.highestTerm } ?? false
-    if span.beginning == .silent { return isLower ? .lowerTerm : nil }
+    if span.beginning == .silent { return isLower || repeatsRun ? .lowerTerm : nil }
     guard symbols.hasServerLogs, span.dialect.isFromDeployedSystem else { return nil }
     if span.beginning == .unseen { return isLower && !isSameFile ? .lowerTerm : nil }
     let hasLostTerm = span.firstTerm.map { $0 < state.durableTerm } ?? false
