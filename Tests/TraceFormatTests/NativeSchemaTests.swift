@@ -76,6 +76,18 @@ struct NativeSchemaTests {
   }
 
   @Test(
+    "The reader also takes quoted numbers and other letter case, which the schema does not",
+    arguments: [
+      #"{"event":"Start","server":"n1"}"#, #"{"event":"start","server":"n1","after":{"currentTerm":"1"}}"#,
+      #"{"event":"start","server":"n1","after":{"role":"Leader"}}"#,
+      #"{"event":"start","server":"n1","clock":{"n1":"3"}}"#,
+    ])
+  func lenient(line: String) throws {
+    #expect(!schema.accepts(try JSONValue(line)))
+    #expect(NativeReading.complaint(line) == nil)
+  }
+
+  @Test(
     "The schema and the reader allow the same keys in each event",
     arguments: TestScale.sample(EventName.allCases, quick: 3))
   func keysAgree(name: EventName) throws {

@@ -131,7 +131,8 @@ extension RunStory {
   {
     let all = groups.flatMap { group in group.history.leaderships.map { (group.group, $0) } }
     return all.suffix(GuessedLines.leaderMaximum).map { group, leadership in
-      let place = groups.count > 1 ? " (group \(words.sentences.name(group)))" : ""
+      let name = words.sentences.symbols.lifetimeName(of: group) ?? "group \(words.sentences.name(group))"
+      let place = groups.count > 1 ? " (\(name))" : ""
       return Step(
         line: leadership.start,
         sentence: "\(words.name(leadership.leader)) leads \(words.term(leadership.term))\(place).")
