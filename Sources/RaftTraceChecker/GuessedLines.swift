@@ -31,7 +31,7 @@ package struct GuessedLines {
 
   private func quote(_ places: [SourcePosition], from reader: LineReader) {
     reader.skipHole()
-    if let unwrapping = symbols.entryLocator(ofFile: reader.name) as? Unwrapping {
+    if let unwrapping = symbols.entryLocator(ofFile: reader.name) as? Unwrapping, !unwrapping.isTable {
       reader.unwrap(like: unwrapping)
     }
     var wanted = Dictionary(grouping: places) { [$0.line, $0.state] }

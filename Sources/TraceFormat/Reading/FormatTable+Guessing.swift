@@ -29,13 +29,17 @@ extension FormatTable {
       }
     }
     let guesses = zip(readers, isOpen).map { $1 ? LogGuess($0) : nil }
-    let showsRaft = guesses.contains { $0?.isRaftLog == true }
+    let kindsOfRaft = Set(
+      zip(readers, guesses).filter { $1?.isRaftLog == true }.map { RotatedName($0.0.name).kind })
+    let showsRaft = !kindsOfRaft.isEmpty
     return detected.indices.map { i in
       guard let guess = guesses[i] else { return detected[i] }
       if !showsRaft, let mapping = routineLog(readers[i])?.mapping {
         return .success(.mapped(mapping))
       }
-      let isGuessed = guess.isRaftLog || guess.hasErrors || showsRaft && guess.showsTerms
+      let isCompanion =
+        showsRaft && guess.showsTerms || kindsOfRaft.contains(RotatedName(readers[i].name).kind)
+      let isGuessed = guess.isRaftLog || guess.hasErrors || isCompanion
       return isGuessed ? .success(.mapped(LogGuess.format)) : detected[i]
     }
   }
@@ -60,7 +64,7 @@ extension FormatTable {
     guard ofRaft.isEmpty else {
       // The log of a follower that never voted is named like the others.
       let kinds = Set(ofRaft.map { RotatedName($0.0).kind })
-      return guesses.filter { $0.1.isRaftLog || $0.1.showsTerms && kinds.contains(RotatedName($0.0).kind) }
+      return guesses.filter { $0.1.isRaftLog || kinds.contains(RotatedName($0.0).kind) }
         .map(\.0)
     }
     let others = guesses.filter { $0.isRoutine || $0.1.hasErrors }.map(\.0)

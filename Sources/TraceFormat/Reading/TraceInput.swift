@@ -371,7 +371,9 @@ public struct TraceInput {
       queue.add(next, at: sources[next].progress)
     }
     if queue.isEmpty { batch.notes += reasonsForUnreadInput.map { (batch.source, .unread(reason: $0)) } }
-    if queue.isEmpty, symbols.hasGuesses { symbols.run.kind = options.kind ?? kindOfGuess }
+    if queue.isEmpty, symbols.hasGuesses || files.allSatisfy({ $0.format.mapping?.findsLayout == true }) {
+      symbols.run.kind = options.kind ?? kindOfGuess
+    }
     return batch
   }
 

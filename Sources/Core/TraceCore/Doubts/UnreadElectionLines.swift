@@ -5,6 +5,8 @@ package struct UnreadElectionLines: Hashable, Sendable {
   package enum Cause: Hashable, Sendable {
     /// Nothing says which server logged the line.
     case noServer
+    /// The line shows a new leader, and no line shows its term.
+    case noTerm
     case truncated
     /// The line or its wrapper is malformed.
     case unparsed

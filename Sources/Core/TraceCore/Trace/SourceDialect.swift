@@ -48,8 +48,13 @@ public struct SourceDialect: Hashable, Sendable {
   ///
   /// Such events are checked, but no verdict rests on them unless the user trusts the guess.
   public var isGuess = false
+  /// Whether a drafted mapping reads the lines as a guess would.
+  package var isDrafted = false
   /// What the source's implementation does differently from Figure 2.
   public var divergences: DivergenceSet = []
 
   public init() {}
+
+  /// Whether the events come from a program's prints, which may be of several runs and show little of some servers.
+  package var isFromPrints: Bool { isGuess || isDrafted }
 }

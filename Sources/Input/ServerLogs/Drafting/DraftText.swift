@@ -23,10 +23,10 @@ struct DraftText {
     add("# Draft mapping: how raft-trace reads \(names) (\(shapes.lineCount) lines) without a mapping.")
     add("# With a mapping, that guess becomes a verdict. Compare each rule with its sample line.")
     if !reports.isEmpty {
-      add("#", "# With this mapping, check reports:")
+      add("#", "# If the logs are of one run, check with this mapping reports:")
       for report in reports { add("#   \(ReadingError.escape(Redaction.quotation(report)))") }
       add(
-        "# If the logs mix several runs or groups, this may be false. Split them, or capture their IDs with {group}."
+        "# If they mix several runs or groups, split them, or capture their IDs with {group}."
       )
     }
     add("mapping: draft", "title: drafted from a log", "")

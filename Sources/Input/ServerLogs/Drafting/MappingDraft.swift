@@ -50,7 +50,7 @@ public struct MappingDraft {
         "a rule for applied entries captures no command, so it cannot show that servers applied different ones"
       )
     }
-    warnings += reports.map { "with this draft, check reports \($0)" }
+    warnings += reports.map { "if the logs are of one run, check with this draft reports \($0)" }
     if ruleCount == 0 {
       warnings.append("no line was clear enough for a rule; start with the questions in the draft")
     }

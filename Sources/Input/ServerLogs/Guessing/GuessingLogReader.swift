@@ -30,6 +30,8 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
   private lazy var splitter = LineSplitter(names: logs.plainNames)
   private var servers: [LineOwner: GuessedServer] = [:]
   private var testClusters = SuccessiveClusters()
+  /// Whether a lab's test has passed; the next one starts its servers before it prints its name.
+  private var isBetweenTests = false
   private var killed = KilledServers()
   private var writers: FileWriters
 
@@ -61,12 +63,18 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
   /// Reads one line; false at the end of the input.
   mutating func readLine(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
     let hasSources = owners.authors.kind == .sources
+    if tally.lines == 0 { isBetweenTests = owners.authors.beginsBeforeTest }
     let (lines, before) = (lines, events.count)
     records?.removeAll()
-    guard let line = try nextLine() else { return false }
+    guard let line = try nextLine() else {
+      if !lines.isGrowing { endCluster() }
+      return false
+    }
     latestLine = line.number
     lines.withBytes(of: line) { bytes in
-      guard writers.enter(bytes, lines.origin, at: position) == .program else { return }
+      // `==> n1 is leader <==` is no heading of a section.
+      let isEmphasized = bytes.byte(0).is("=") && LogGuess.showsLeader(bytes)
+      guard isEmphasized || writers.enter(bytes, lines.origin, at: position) == .program else { return }
       if !logs.haveOnlyErrors || records != nil {
         read(bytes, isTerminated: line.isTerminated, into: &events)
       }
@@ -108,7 +116,9 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
   private mutating func read(_ bytes: Span<UInt8>, isTerminated: Bool, into events: inout [TraceEvent]) {
     switch tally.tests.consider(bytes, line: latestLine) {
     case .beginsTest: return beginCluster()
-    case .tester: return
+    case .tester:
+      if Platform.firstOffset(of: "... Passed", in: bytes) != nil { isBetweenTests = true }
+      return
     case .other: if records == nil, logs.rules.ignores(bytes) { return }
     }
     let endsInValue = !isTerminated && bytes.byte(bytes.count - 1).isWordByte
@@ -125,12 +135,16 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     _ match: RuleMatch, _ record: inout Record, endsInValue: Bool, into events: inout [TraceEvent]
   ) {
     guard !match.rule.events.isEmpty else { return }
+    if isBetweenTests {
+      guard match.rule.events[0].name == .roleChanged, match.rule.role == .leader else { return }
+      beginCluster()
+    }
     guard let server = owners.server(of: match, source: lines.origin.source) else {
       record.hasServer = false
       return tally.noteLineWithoutServer(match.rule, at: lineOfFile)
     }
     let owner = LineOwner(server: server, group: group(of: match))
-    let context = LineContext(match, record.line, of: server)
+    let context = LineContext(match, record.line, number: lineOfFile, of: server)
     if endsInValue, mayBeCut(match, record.line) {
       record.isCut = true
       return tally.noteCutLine(match.rule, at: lineOfFile)
@@ -179,8 +193,16 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     // Another file may hold another run of the same test.
     let origin = symbols.fileNames.count > 1 ? " in \(lines.name)" : ""
     tally.tests.currentGroup = testClusters.begin(tally.tests.currentName, suffix: origin, symbols)
+    endCluster()
+    isBetweenTests = false
+    killed.beginCluster(keepingAllTerms: true)
+  }
+
+  private mutating func endCluster() {
+    for line in servers.values.compactMap(\.lineWithoutTerm) {
+      tally.unreadElectionLines.add(.noTerm, line: line)
+    }
     servers = [:]
-    killed.beginCluster()
   }
 
   private func group(of match: RuleMatch) -> GroupID {

@@ -26,6 +26,7 @@ struct LogEvidence {
   private var namesRaft = false
   private var isReport = false
   private var documentLineCount = 0
+  private var timedLineCount = 0
   /// Whether a plain print shows a role or a vote.
   private var printsElection = false
   /// Whether any log line has a term, even if it is not about an election.
@@ -43,6 +44,7 @@ struct LogEvidence {
   private mutating func add(_ line: GuessedLine, text: [UInt8]) {
     lines.all += 1
     if Self.reportOpenings.contains(where: { text.starts(with: $0.utf8) }) { isReport = true }
+    if line.hasTimestamp || line.fields.isRecord { timedLineCount += 1 }
     if !line.hasTimestamp, Self.isMarkdown(text) { documentLineCount += 1 }
     let isPrint = !line.hasTimestamp && Self.mayBePrint(line, text)
     guard line.mayShowStep else {
@@ -91,7 +93,10 @@ struct LogEvidence {
     {
       return true
     }
-    guard lines.likeLog * 4 >= lines.all, electionLines.likeLog * 3 >= electionLines.all * 2 else {
+    // A whole election among other output, such as that of a compiler.
+    let showsElection = hasTerms && roles.contains(.leader) && kinds > 1
+    guard lines.likeLog * 4 >= lines.all || showsElection, electionLines.likeLog * 3 >= electionLines.all * 2
+    else {
       return false
     }
     return hasTerms && kinds > 0 || kinds > 1 && (namesRaft || roles.contains(.candidate))
@@ -100,7 +105,10 @@ struct LogEvidence {
   /// Whether the lines look like a log or like plain prints, and some have a term.
   var printsTerms: Bool { !isDocument && mentionsTerms && (lines.likeLog + lines.prints) * 4 >= lines.all }
 
-  private var isDocument: Bool { isReport || documentLineCount >= 2 && documentLineCount * 25 >= lines.all }
+  private var isDocument: Bool {
+    let hasMarkup = documentLineCount >= 2 && documentLineCount * 25 >= lines.all
+    return isReport || hasMarkup && timedLineCount * 2 < lines.all
+  }
 
   /// Whether the first bytes of a text are a log with a warning, an error or a known cause.
   ///
@@ -167,6 +175,6 @@ struct LogEvidence {
   private static func isCodeOrRequest(_ text: [UInt8]) -> Bool {
     let code = text.drop { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: "\t") }
     return ["//", "/*", "\"", "#\""].contains { code.starts(with: $0.utf8) }
-      || ["%d", "%v", "%s", "(\"", " HTTP/"].contains { code.contains($0.utf8) }
+      || ["%d", "%v", "%s", "(\"", " HTTP/"].contains { text.span.contains(phrase: Array($0.utf8)) }
   }
 }

@@ -14,13 +14,13 @@ package struct LogGuess {
   package let isRaftLog: Bool
   /// Whether the text is a log with terms, as that of a follower which took part in no election.
   package let showsTerms: Bool
-  /// Whether the text is a log of any program with warnings or errors, of which a report can give a digest.
+  /// Whether the text is a log of another program with warnings or errors, of which a report can give a digest.
   package let hasErrors: Bool
 
   /// Looks at the first bytes without consuming them, and at more if those show no election.
   package init(_ lines: LineReader) {
     var evidence = LogEvidence(LogSample.firstLines(of: lines))
-    var hasErrors = LogEvidence.hasErrors(lines.prefix(LineReader.probeLength))
+    var hasErrors = !evidence.showsRaftLog && LogEvidence.hasErrors(lines.prefix(LineReader.probeLength))
     if !evidence.showsRaftLog, let later = LogSample.laterLines(of: lines) {
       evidence = LogEvidence(later)
       hasErrors = hasErrors || LogEvidence.hasErrors(lines.prefix(LogSample.longLength))

@@ -34,6 +34,7 @@ struct MappingLoader {
     if (try? required("lines").text()) == "auto" {
       try Self.require(Self.autoKeys, in: root)
       parts.statedRules = StatedRules()
+      parts.dialect.isDrafted = true
       parts.hasOneServerPerFile = true
     } else {
       for line in try required("lines").list() { parts.shapes.append(try shape(line)) }

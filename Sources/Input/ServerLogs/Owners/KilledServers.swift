@@ -23,8 +23,11 @@ struct KilledServers {
   private static let firstTerm = Term(2)
 
   /// Records that all servers are new from now on.
-  mutating func beginCluster() {
-    if highest > .zero { (earlier, earlierWonTerms) = (highest, wonTerms) }
+  ///
+  /// - Parameter keepingAllTerms: whether the servers of the tests before the previous one may still be running too.
+  mutating func beginCluster(keepingAllTerms: Bool = false) {
+    let reached = keepingAllTerms ? max(highest, earlier ?? .zero) : highest
+    if highest > .zero { (earlier, earlierWonTerms) = (reached, wonTerms) }
     (highest, early, wonTerms) = (.zero, 0, [:])
   }
 

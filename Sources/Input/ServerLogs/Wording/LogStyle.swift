@@ -15,6 +15,8 @@ struct LogStyle {
   var namesGroups = false
   /// Whether the program has pre-votes, but no line of its own for granting one.
   var hidesPreVotes = false
+  /// Whether the program has a line such as `became leader`.
+  var announcesLeaders = false
 
   /// The place of the server that logged a line; nil if the line does not name it.
   func server(in line: GuessedLine, _ phrase: Phrase) -> Int? {

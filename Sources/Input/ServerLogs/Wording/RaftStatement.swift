@@ -75,9 +75,9 @@ enum RaftStatement: Hashable {
       self = role
     } else if Self.losesLeadership(phrase.tokens) {
       self = .takesRole(.follower, .printer)
-    } else if Self.has(tokens, ["won", "wins", "win", "winning"], before: ["election", "term"]) {
+    } else if Self.has(tokens, ["won", "wins", "win"], before: ["election", "term"]) {
       self = .winsElection
-    } else if !isDoubtful, Self.hasMajority(tokens) {
+    } else if !isDoubtful, Self.hasMajority(tokens) || Self.has(tokens, ["winning"], before: ["election"]) {
       self = .hasMajority
     } else if campaigns {
       self = .campaigns
@@ -185,7 +185,7 @@ enum RaftStatement: Hashable {
   /// Whether a value after the role names the leader, as in `elected leader n2`; `became leader id=2` does not count.
   private static func namesValue(_ tokens: [Phrase.Token], after place: Int) -> Bool {
     var next = place + 1
-    if place > 0, tokens[place - 1].isOne(of: Vocabulary.becomes) { return false }
+    if tokens[..<place].suffix(3).has(Vocabulary.becomes.union(["am"])) { return false }
     // The role is only a part of another noun: `leader election`, `LeaderCommit`.
     if next < tokens.count, tokens[next].isOne(of: ["election", "commit", "lease", "s", "heartbeat", "id"]) {
       return true

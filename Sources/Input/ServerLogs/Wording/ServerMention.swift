@@ -18,7 +18,7 @@ struct ServerMention {
   }
 
   /// Words that introduce the logging server anywhere in a line.
-  private static let labels = Vocabulary.serverLabels.union(["me"])
+  private static let labels = Vocabulary.serverLabels.union(["me", "serve", "srv"])
   /// Words that introduce the logging server only at the start of a line; later they introduce a peer.
   private static let openingLabels: Set<String> = [
     "peer", "raft", "rf", "instance", "leader", "candidate", "follower", "s", "n", "p", "r",
@@ -72,7 +72,8 @@ struct ServerMention {
   private static func formOfSubject(
     _ pieces: [MessagePiece], _ place: Int, _ phrase: Phrase, after tokens: ArraySlice<Phrase.Token>
   ) -> Form? {
-    guard isSubject(place, in: phrase), tokens.last == .stop || tokens.last?.place != nil,
+    let endsPrefix = tokens.last?.word == nil || pieces.text(before: place).hasSuffix("== ")
+    guard isSubject(place, in: phrase), endsPrefix,
       ValueMeaning(after: tokens) == .unknown, let value = pieces[place].value
     else { return nil }
     if pieces[place].isNumber { return mayBeCode(value) ? nil : .number(after: nil) }
@@ -86,7 +87,7 @@ struct ServerMention {
     guard let last = rest.last else { return false }
     // An arrow after a value that is not a name closes a tag such as `<main>`.
     return last.isOne(of: prepositions) || last == .backArrow
-      || last == .arrow && tokens.last != .stop && rest.count > 1
+      || last == .arrow && tokens.last != .stop && rest.dropLast().contains { $0.place != nil }
   }
 
   private static func form(

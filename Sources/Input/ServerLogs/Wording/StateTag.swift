@@ -14,12 +14,14 @@ struct StateTag {
       if case .word(let word) = pieces[$0] { Role(word: word) != nil } else { false }
     }
     guard server + 2 < pieces.count, case .text(let gap) = pieces[server + 1], pieces[server + 2].isNumber,
-      gap.utf8.count <= 16, gap.utf8.contains(where: Self.openings.contains), !gap.contains(">"),
+      gap.utf8.count <= 16, gap == " at " || gap.utf8.contains(where: Self.openings.contains),
+      !gap.contains(">"),
       !gap.contains("<-")
     else { return }
     let letters = gap.filter(\.isLetter)
     let rest = if server + 3 < pieces.count, case .text(let text) = pieces[server + 3] { text } else { "" }
-    guard letters.isEmpty || Role(word: letters) != nil && rest.first?.isWhitespace != true else { return }
+    let isFiller = letters.isEmpty || letters == "at" || LogLevel(named: Array(letters.utf8).span) != nil
+    guard isFiller || Role(word: letters) != nil && rest.first?.isWhitespace != true else { return }
     number = server + 2
     let inside = rest.prefix { !")]}".contains($0) }
     role = Role(word: letters) ?? (inside.count < rest.count ? Role(word: inside.filter(\.isLetter)) : nil)

@@ -73,6 +73,9 @@ struct StyleSurvey {
     style.countsTime = differences.count(where: { $0 }) * 2 > differences.count
     let preVotes = distinctShapes.filter(\.phrase.isAboutPreVote)
     style.hidesPreVotes = !preVotes.isEmpty && !preVotes.contains { $0.phrase.has(Vocabulary.grants) }
+    style.announcesLeaders = elections.contains {
+      if case .takesRole(.leader, _)? = $0.shape.statement { true } else { false }
+    }
     return style
   }
 

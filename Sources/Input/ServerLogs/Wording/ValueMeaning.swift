@@ -54,7 +54,9 @@ enum ValueMeaning: Hashable {
   init(after tokens: ArraySlice<Phrase.Token>) {
     var rest = tokens
     // Skip at most one separator, such as the colon in `term: 3`.
-    while let token = rest.last, case .stop = token, rest.count == tokens.count { rest.removeLast() }
+    while let token = rest.last, token == .stop || token == .arrow, rest.count == tokens.count {
+      rest.removeLast()
+    }
     while case .word(let word, let joined)? = rest.last {
       rest.removeLast()
       if let meaning = Self.meaning(of: word, isJoined: joined, after: rest) {

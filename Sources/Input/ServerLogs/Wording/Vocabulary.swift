@@ -31,6 +31,6 @@ enum Vocabulary {
   /// Verbs whose subject is a server.
   static let deeds = becomes.union([
     "sends", "sent", "sending", "receives", "received", "voted", "grants", "granted", "starts", "starting",
-    "started", "won", "wins", "elected", "steps", "converts",
+    "started", "begins", "won", "wins", "elected", "steps", "converts",
   ])
 }

@@ -51,6 +51,9 @@ package final class Unwrapping: EntryLocator {
     !hasJoinedLines && !renumbers && wrappers.allSatisfy { if case .prefix = $0 { true } else { false } }
   }
 
+  /// Whether the lines are the rows of a table, which were rewritten as records.
+  package var isTable: Bool { if case .table? = wrappers.first { true } else { false } }
+
   package var renumbers: Bool { !sharedLines.isEmpty || !formerNumbers.isEmpty }
 
   /// The number of the next entry of a document: that of its line, plus one for each extra entry of the lines so far.

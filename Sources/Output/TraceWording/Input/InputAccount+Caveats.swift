@@ -59,6 +59,11 @@ extension InputAccount {
     guard let input = context.inputs.first(where: { $0.tally.unreadSteps.count > 0 }),
       let line = input.tally.unreadSteps.example
     else { return nil }
+    if report.isGuess {
+      guard report.events > 0, !report.findsViolation else { return nil }
+      return
+        "Not understood: \(Numerals.count(count, "line")) about applying, committing or voting, such as \(name(input.file)):\(line)."
+    }
     return "Not checked: \(Numerals.count(count, "line")) about applying, committing or voting, such as "
       + "\(name(input.file)):\(line). Add rules to the mapping (formats --test lists the lines)."
   }

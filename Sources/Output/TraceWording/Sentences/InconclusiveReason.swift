@@ -230,6 +230,7 @@ package struct InconclusiveReason {
     case .noServer:
       "names no server, and the file seems to hold several servers' logs. "
         + "Pass one file per server, or keep the pod or host name on each line."
+    case .noTerm: "shows a new leader, but no line shows its term. Print it, as in “S1 T3 became leader”."
     case .truncated:
       "may be truncated. If it is the last one, pass the whole log, including its final newline."
     case .unparsed: "is malformed. Repair the line, or copy the log again."

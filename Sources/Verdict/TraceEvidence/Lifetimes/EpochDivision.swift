@@ -58,7 +58,7 @@ struct EpochDivision {
 
   /// Whether guessed lines may be of several runs in a row: all servers start again, and then repeat a term's election.
   private func mayRepeatRun(_ spansByServer: [[Int]]) -> Bool {
-    guard spansByServer.joined().allSatisfy({ spans[$0].dialect.isGuess }) else { return false }
+    guard spansByServer.joined().allSatisfy({ spans[$0].dialect.isFromPrints }) else { return false }
     let processes = spansByServer.map { own in own.map { spans[$0] }.filter(\.hasRun) }
     guard processes.allSatisfy({ $0.count > 1 }) else { return false }
     let reached = processes.map { $0[0].highestTerm }.max() ?? .zero

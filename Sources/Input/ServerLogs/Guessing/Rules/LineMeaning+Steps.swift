@@ -3,7 +3,9 @@ extension LineMeaning {
   mutating func readStep() {
     switch statement {
     case .takesRole(let role, let subject)?: readRole(role, subject)
-    case .winsElection?, .hasMajority?: take(.leader)
+    case .winsElection?: take(.leader)
+    // The votes may arrive after the server has lost.
+    case .hasMajority?: if !style.announcesLeaders { take(.leader) }
     case .campaigns?: take(.candidate)
     case .seesLeader(let leader)? where !phrase.isAboutMessage: see(leader)
     case .votes(let candidate)? where mayBeServer(candidate): vote(for: candidate)

@@ -12,7 +12,8 @@ struct GuessedServer {
   var outcome = Outcome()
   var progress = GuessedProgress()
   /// Whether a line has shown a start, so that a restart would have one too.
-  private(set) var logsStarts = false
+  var logsStarts: Bool { startLine != nil }
+  private var startLine: LineContext?
   private var hasActed = false
   /// The latest vote request, which gives its term to a vote without one.
   var request: (candidate: UInt64?, term: UInt64)?
@@ -30,6 +31,13 @@ struct GuessedServer {
   private(set) var ledTerm: UInt64 = 0
   /// Whether the server became leader in a line without a term, and no line has shown the term since.
   private var leadsUnknownTerm = false
+  /// The first such line whose term no later line has supplied.
+  private(set) var lineWithoutTerm: Int?
+  private var latestLine = 0
+  /// The line in which the server last became leader.
+  private var leaderLine = 0
+  /// The shape of the server's previous line, if that was back in the first term.
+  private var fallenShape: Int?
   /// The last term that an event showed.
   private(set) var shownTerm: UInt64 = 0
   /// The last role that a line showed as the server's state.
@@ -37,15 +45,19 @@ struct GuessedServer {
 
   mutating func interpret(_ event: LineEvent, _ line: LineContext) -> Outcome {
     outcome = Outcome()
+    latestLine = line.number
     let namesItself = event.name == .leaderObserved && event[.event(.leader)] == line.server
     if event.name == .start {
-      start(event)
+      start(event, line)
+    } else if event.name == .crash {
+      // A tester kills each server before it first starts it.
+      if hasActed { show(event) }
     } else if event[.state(.currentTerm, .before)] != nil {
       outcome.events.append(event)
     } else if let new = event.name == .campaignStarted ? .candidate : event.role(.event(.role)) {
       take(new, own: event[.ownTerm], line)
     } else if namesItself {
-      if event[.ownTerm] ?? .max > ledTerm { lead(event[.ownTerm]) }
+      if event[.ownTerm].map({ $0 > ledTerm }) ?? (role == .candidate) { lead(event[.ownTerm]) }
     } else {
       observe(event, line)
     }
@@ -56,10 +68,11 @@ struct GuessedServer {
   }
 
   /// A start takes several lines, of which only the first counts.
-  private mutating func start(_ event: LineEvent) {
-    guard hasActed || !logsStarts else { return }
-    self = GuessedServer()
-    logsStarts = true
+  private mutating func start(_ event: LineEvent, _ line: LineContext) {
+    let recurs = startLine.map { $0.shape == line.shape && $0.number + 1 < line.number } ?? true
+    guard hasActed || recurs else { return }
+    forgetState()
+    startLine = line
     term = event[.ownTerm] ?? 0
     show(event)
   }
@@ -85,9 +98,27 @@ struct GuessedServer {
     let isEarly =
       campaigns && (line.shape == earlyCampaignShape || role == .candidate) && stated + 1 == shownTerm
     guard stated <= firstTerm, stated < shownTerm, !isEarly, !logsStarts else { return }
-    self = GuessedServer()
+    assumeStart()
+  }
+
+  /// Any other line may be printed late, so it takes two kinds of them in a row.
+  private mutating func assumeStart(ifAgainIn stated: UInt64, _ line: LineContext) {
+    let earlier = fallenShape
+    fallenShape = stated <= 1 && shownTerm > 1 && !logsStarts ? line.shape : nil
+    if let earlier, let fallenShape, earlier != fallenShape { assumeStart() }
+  }
+
+  private mutating func assumeStart() {
+    forgetState()
     outcome.assumesStart = true
     show(LineEvent(.start))
+  }
+
+  private mutating func forgetState() {
+    let earlier = self
+    self = GuessedServer()
+    lineWithoutTerm = earlier.lineWithoutTerm
+    latestLine = earlier.latestLine
   }
 
   /// Handles a line that changes no role, with the role and term that it shows as the server's state.
@@ -95,6 +126,8 @@ struct GuessedServer {
     var event = event
     let own = event[.ownTerm]
     if line.isRecord, let own { assumeStart(ifBackIn: own, campaigns: false, line) }
+    let sent = event.name == .messageSent ? event[.message(.term)] : nil
+    if !line.isRecord, let stated = own ?? sent { assumeStart(ifAgainIn: stated, line) }
     if line.isRecord, event.name == .committed || event.name == .applied {
       shownRole = event.role(.shownRole) ?? shownRole
     } else if let shown = event.role(.shownRole) {
@@ -128,8 +161,10 @@ struct GuessedServer {
     let isNew = shown == .leader ? isElected : shown != role && (shown != shownRole || line.isRecord)
     shownRole = shown
     guard isNew, !isLate else { return }
-    take(
-      shown, own: own, LineContext(server: line.server, shape: -1, isRecord: line.isRecord, highestTerm: own))
+    var state = line
+    state.shape = LineContext.shapeOfState
+    state.highestTerm = own
+    take(shown, own: own, state)
   }
 
   /// Makes the server leader of the stated term, or else of its election's term.
@@ -137,14 +172,17 @@ struct GuessedServer {
     let led = (stated ?? electionTerm).flatMap { $0 > 0 ? $0 : nil }
     guard led.map({ $0 != ledTerm }) ?? (role != .leader) else { return }
     (role, electionTerm, campaignShape) = (.leader, nil, nil)
+    if leadsUnknownTerm, lineWithoutTerm == leaderLine { lineWithoutTerm = nil }
     leadsUnknownTerm = led == nil
+    leaderLine = latestLine
+    if leadsUnknownTerm { lineWithoutTerm = lineWithoutTerm ?? latestLine }
     if let led { (term, ledTerm) = (led, led) }
     show(LineEvent(role: .leader, term: led))
   }
 
   /// A line about a new election shows either the term before it or its own; only a higher term must be its own.
   private mutating func campaign(_ printed: UInt64?, _ line: LineContext) {
-    if printed == 0, line.shape != -1 { earlyCampaignShape = line.shape }
+    if printed == 0, line.shape != LineContext.shapeOfState { earlyCampaignShape = line.shape }
     let stated = printed.map { line.shape == earlyCampaignShape ? $0 + 1 : $0 }
     let isRepeated = stated != nil && stated == electionTerm
     let begins = role != .candidate || line.shape == campaignShape && !isRepeated

@@ -41,9 +41,13 @@ struct LineEvent {
 
 /// What is known about a line besides its event.
 struct LineContext {
+  /// Stands for all lines that show a role as a state, and not as a change.
+  static let shapeOfState = -1
+
   /// The line's server, as the value of a field.
   let server: UInt64
-  let shape: Int
+  let number: Int
+  var shape: Int
   /// Whether its fields have names, so that each value means what its name says.
   let isRecord: Bool
   /// The highest of its terms, whosever that is.
@@ -52,9 +56,9 @@ struct LineContext {
 }
 
 extension LineContext {
-  init(_ match: RuleMatch, _ line: GuessedLine, of server: ServerID) {
+  init(_ match: RuleMatch, _ line: GuessedLine, number: Int, of server: ServerID) {
     self.init(
-      server: UInt64(server.rawValue), shape: line.pieces.shape.hashValue,
+      server: UInt64(server.rawValue), number: number, shape: line.pieces.shape.hashValue,
       isRecord: line.fields[.term] != nil || line.fields[.index] != nil)
     let terms = zip(match.rule.slots, match.values).filter { $0.0.isTerm }
     highestTerm = terms.compactMap { UInt64(count: $0.1) }.max()

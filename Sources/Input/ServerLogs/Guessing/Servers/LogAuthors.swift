@@ -16,6 +16,8 @@ struct LogAuthors {
   let ownName: String?
   /// The server after which the file is named.
   let nameOfFile: String?
+  /// Whether the log has tests, and no leader before the first.
+  let beginsBeforeTest: Bool
 
   init(_ sample: LogSample, nameOfFile: String?, isAlone: Bool, _ style: LogStyle, _ rules: inout RuleBook) {
     var withRoles: Set<String> = []
@@ -45,6 +47,8 @@ struct LogAuthors {
       ? .several : sample.hasSeveralSources ? .sources : isShared || mayBeShared ? .several : .one
     ownName = sample.isLabOutput || kind == .several && all.count > 1 ? nil : only
     self.nameOfFile = nameOfFile
+    beginsBeforeTest =
+      sample.clusters.count > 1 && !sample.clusters[0].contains { rules.match($0)?.rule.role == .leader }
     names = kind == .one ? Set([only ?? nameOfFile].compactMap { $0 }) : all
   }
 }
