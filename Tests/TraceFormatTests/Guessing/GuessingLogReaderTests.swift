@@ -118,6 +118,17 @@ struct GuessingLogReaderTests {
     )
   }
 
+  @Test("A log of several runs without a line between them is divided where the terms begin again")
+  func runs() throws {
+    let log = [(1, 1), (2, 2), (2, 1)].map { "S\($0) T\($1) became candidate\nS\($0) T\($1) became leader" }
+    #expect(try leaders(log.joined(separator: "\n")) == ["S1@1", "S2@2", "run 2/S2@1"])
+  }
+
+  @Test("A majority that arrives too late elects nobody, if the program announces its leaders")
+  func lateMajority() throws {
+    #expect(try leaders("S1 T2 became leader\nS0 T2 got majority of votes") == ["S1@2"])
+  }
+
   @Test("Each test and each run of it is a cluster of its own")
   func tests() throws {
     let run = "=== RUN   TestA\nTest (3A): a ...\nS1 T1 became leader\n--- PASS: TestA (1s)"

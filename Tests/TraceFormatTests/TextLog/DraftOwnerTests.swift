@@ -20,7 +20,7 @@ struct DraftOwnerTests {
     }
     let text = try draft(log.joined(separator: "\n") + "\n")
     let rules = text.split(separator: "\n").filter { !$0.hasPrefix("  #") }.joined(separator: "\n")
-    #expect(!rules.contains("voteGranted"), "\(text)")
+    #expect(!rules.contains("event: voteGranted"), "\(text)")
     #expect(!rules.contains("{currentTerm}"), "\(text)")
     #expect(text.contains("command:{payload:rest}"), "\(text)")
   }
@@ -28,8 +28,12 @@ struct DraftOwnerTests {
   @Test("No server leads term 0, and a new leader need not have been a candidate", arguments: [0, 1])
   func leaders(term: Int) throws {
     let text = try draft("2026-12-19 18:31:51 INFO state: CANDIDATE -> LEADER (term=\(term))\n")
-    #expect(
-      text.contains("state: {_:word} -> LEADER (term=\(term == 0 ? "{_:int}" : "{currentTerm}"))"), "\(text)")
+    let log = ByteSource(
+      bytes: Array("2026-12-19 18:31:51 INFO state: FOLLOWER -> LEADER (term=\(term))\n".utf8))
+    var test = MappingTest(
+      LineReader(log), mapping: try LogMapping(yaml: Array(text.utf8), file: "draft.yaml"))
+    let line = try #require(try test.next()).description
+    #expect(line.hasSuffix("role=leader") && line.contains("currentTerm") == (term > 0), "\(line)")
   }
 
   @Test("The number of a process, which each container has, is no server where a collector names that")

@@ -59,7 +59,9 @@ struct MappingDraftTests {
       (1...9).map { "2026-03-04 05:06:0\($0) INFO \(server) heartbeat timer started" }.joined(separator: "\n")
         + "\n2026-03-04 05:06:10 INFO \(message)\n"
     }
-    #expect(try !events([log("k7"), log("k9")]).contains { $0.contains("role=leader") })
+    #expect(
+      try !events([log("k7"), log("k9")]).contains { $0.contains("role=leader") && !$0.contains("server=k8") }
+    )
   }
 
   @Test(
@@ -162,7 +164,14 @@ struct MappingDraftTests {
   @Test("A line with which a test begins makes new clusters")
   func tests() throws {
     let test = "=== RUN   TestElection\n2026-03-04 05:06:07 INFO [k7] became leader in term 4\n"
-    #expect(try draft([test + test]).text.contains("  - line: \"RUN   {cluster}\"\n    beginsCluster: true"))
+    let mapping = try LogMapping(yaml: Array(try draft([test]).text.utf8), file: "draft.yaml")
+    let symbols = TraceSymbols()
+    var input = try TraceInput(
+      sources: [ByteSource(bytes: Array((test + test).utf8))], table: FormatTable(mappings: [mapping]),
+      symbols: symbols)
+    var groups: [String] = []
+    input.forEachBatch { events, _ in groups += events.map { symbols[$0.group] } }
+    #expect(groups == ["TestElection", "TestElection 2"])
   }
 
   /// Holds against a log that two lines cannot both be.
@@ -187,9 +196,9 @@ struct MappingDraftTests {
   }
 
   @Test(
-    "A capture that would cause a violation is dropped, unless otherwise identical lines show it",
-    arguments: [("", "", true, true), ("", "", false, false), (" at rack-1", " at rack-2", true, false)])
-  func objections(_ first: String, _ second: String, _ isOfTwoLines: Bool, _ isKept: Bool) throws {
+    "A capture that causes a violation is kept, and the draft names the violation",
+    arguments: [("", "", true), ("", "", false), (" at rack-1", " at rack-2", true)])
+  func objections(_ first: String, _ second: String, _ isOfTwoLines: Bool) throws {
     let logs = [("k7", first), ("k8", second)].map { name, end in
       (1...3).map { "2026-03-04 05:06:0\($0) INFO [\(name)] ticks\n" }.joined()
         + "2026-03-04 05:06:07 INFO [\(name)] became leader in term 4\(end)\n"
@@ -198,9 +207,9 @@ struct MappingDraftTests {
       number throws(ReadingError) in
       LineReader(ByteSource(bytes: Array(logs[number].utf8), name: "k\(number).log"))
     }
-    #expect(draft.text.contains("in term {currentTerm}") == isKept, "\(draft.text)")
+    #expect(draft.text.contains("in term {currentTerm}"), "\(draft.text)")
     #expect(draft.text.contains("ElectionSafety: two lead (k0.log:4, k1.log:4)"))
-    #expect(draft.text.contains("Did this happen?") == !isKept)
+    #expect(draft.questionCount == 0)
     #expect(draft.warnings.contains { $0.contains("check") })
   }
 
@@ -214,29 +223,29 @@ struct MappingDraftTests {
   func namedVotes() throws {
     let key =
       #"{"msg":"vote request handled","node":"k7","raft":{"candidate":"k8","candidateTerm":4,"granted":true}}"#
-    #expect(try events([key + "\n" + key.replacing("true", with: "false") + "\n"]).count == 1)
-    let accepted = "2026-03-04 05:06:07 INFO k7 accepted VoteRequest{term=4, candidate=8, lastLogTerm=3}\n"
-    #expect(try events([accepted]).isEmpty)
     #expect(
-      try draft([accepted]).text.contains(
-        "VoteRequest{{term={term}, candidate={candidate}, lastLogTerm={_:int}}"))
+      try events([key + "\n" + key.replacing("true", with: "false") + "\n"]).count {
+        $0.contains("voteGranted")
+      } == 1)
+    let accepted = "2026-03-04 05:06:07 INFO k7 accepted VoteRequest{term=4, candidate=8, lastLogTerm=3}\n"
+    #expect(
+      try events([accepted]) == [
+        "1: messageReceived server=k7 message.term=4 message.from=8 message.type=RequestVoteRequest"
+      ])
   }
 
-  @Test("A number that falls while a process runs is not treated as its term, and the draft says where")
+  @Test("A term that falls while a process runs is passed on to the checker")
   func fall() throws {
     let log = [7, 5, 8].map { "2026-03-04 05:06:07 INFO [k7] became follower in term \($0)\n" }.joined()
-    let text = try draft([log]).text
-    #expect(!text.contains("{currentTerm}\""))
-    #expect(text.contains("it would decrease from 7 to 5 at k.log:2"))
+    #expect(try events([log]).contains("2: roleChanged server=k7 after.currentTerm=5 role=follower"))
   }
 
-  /// The reader holds the second line until the third, because 7 may be what is left of 75.
-  @Test("A decrease is blamed on the rule of its own line")
+  @Test("A decrease leaves the other rules as they are")
   func fallInHeldLine() throws {
     let messages = ["follower in term 75", "follower in term 7", "leader in term 80", "follower in term 81"]
     let log = messages.map { "2026-03-04 05:06:07 INFO k7 became \($0)\n" }.joined()
     #expect(try events([log]).contains { $0.contains("after.currentTerm=80 role=leader") })
-    #expect(try draft([log]).text.contains("it would decrease from 75 to 7 at k.log:2"))
+    #expect(try events([log]).count == 4)
   }
 
   @Test("A server after other values is found by the word before its number")

@@ -40,12 +40,12 @@ struct DraftCheckTests {
         "ElectionSafety: server 1 and server 2 were both elected leader in term 2 (lab.log:"))
   }
 
-  @Test("Leaders that may be of two groups are a question")
+  @Test("Leaders that may be of two groups are reported, and the draft says how to separate them")
   func groups() throws {
     let log = start + election(1, 0) + election(2, 1, ", peers p1") + election(2, 2, ", peers p2")
     let (properties, draft) = try violated(log)
-    #expect(properties.isEmpty)
-    #expect(draft.text.contains("Did this happen?"))
+    #expect(properties == [.electionSafety])
+    #expect(draft.text.contains("capture their IDs with {group}"))
   }
 
   @Test("Each test of a file has a cluster of its own")
@@ -53,6 +53,6 @@ struct DraftCheckTests {
     let log = (0..<3).map { "=== RUN   Test\($0)\n" + start + election(1, $0) }.joined()
     let (properties, draft) = try violated(log)
     #expect(properties.isEmpty)
-    #expect(!draft.text.contains("Did this happen?"))
+    #expect(draft.warnings.isEmpty)
   }
 }

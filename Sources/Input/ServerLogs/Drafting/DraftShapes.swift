@@ -25,7 +25,6 @@ struct DraftShapes {
 
   /// In the order of their first lines.
   private(set) var all: [Shape] = []
-  private(set) var lineCount = 0
   /// The lines with a rule whose shape was one too many.
   private(set) var omittedLineCount = 0
   private var numbers: [String: Int] = [:]
@@ -42,7 +41,6 @@ struct DraftShapes {
       } catch {
         guard error.linesBehindAreReadable else { throw error }
       }
-      lineCount += 1
       for event in events { consider(event) }
       for record in reader.records ?? [] {
         add(record, place: "\(DraftText.shortName(of: path)):\(reader.lineOfFile)")

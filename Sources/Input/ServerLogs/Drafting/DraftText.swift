@@ -20,7 +20,7 @@ struct DraftText {
     let names =
       paths.prefix(3).map(ReadingError.escape).joined(separator: ", ")
       + (paths.count > 3 ? " and others" : "")
-    add("# Draft mapping: how raft-trace reads \(names) (\(shapes.lineCount) lines) without a mapping.")
+    add("# Draft mapping: how raft-trace reads \(names) without a mapping.")
     add("# With a mapping, that guess becomes a verdict. Compare each rule with its sample line.")
     if !reports.isEmpty {
       add("#", "# If the logs are of one run, check with this mapping reports:")
@@ -70,7 +70,14 @@ struct DraftText {
     written.add(template, rule)
     ruleCount += 1
     if ruleCount <= Self.sampledRuleMaximum { addSample(shape) }
-    add("  - line: \(Self.quoted(line))", "    event: \(rule.events[0].name.rawValue)")
+    var lines = Self.quoted(line)
+    // A healthy run shows only candidates becoming leader, but a faulty server may become leader from another role.
+    let wider = line.replacing(/([ .:=])(?i:candidate)( ?[-=]+> ?(?i:leader))/) { "\($0.1){_:word}\($0.2)" }
+    if wider != line, let template = parsed(wider) {
+      written.add(template, rule)
+      lines = "[\(lines), \(Self.quoted(wider))]"
+    }
+    add("  - line: \(lines)", "    event: \(rule.events[0].name.rawValue)")
     let settings = rule.events[0].settings.map { setting in
       let word = setting.field.kind.words?.first { $0.value == rule.constant(setting.field) }?.word
       return "\(setting.field.shortName): \(word ?? "$server")"

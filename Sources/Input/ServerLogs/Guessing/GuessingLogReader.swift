@@ -32,6 +32,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
   private var testClusters = SuccessiveClusters()
   /// Whether a lab's test has passed; the next one starts its servers before it prints its name.
   private var isBetweenTests = false
+  private var runs = RepeatedRuns()
   private var killed = KilledServers()
   private var writers: FileWriters
 
@@ -143,8 +144,9 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
       record.hasServer = false
       return tally.noteLineWithoutServer(match.rule, at: lineOfFile)
     }
-    let owner = LineOwner(server: server, group: group(of: match))
-    let context = LineContext(match, record.line, number: lineOfFile, of: server)
+    var owner = LineOwner(server: server, group: group(of: match))
+    var context = LineContext(match, record.line, number: lineOfFile, of: server)
+    context.isInTest = testClusters.latest != nil && runs.count == 1
     if endsInValue, mayBeCut(match, record.line) {
       record.isCut = true
       return tally.noteCutLine(match.rule, at: lineOfFile)
@@ -153,6 +155,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     let time = time(of: record.line.time)
     for rule in match.rule.events {
       guard let stated = owners.event(rule, match, of: server) else { continue }
+      if beginsRun(stated, context, owner) { owner = LineOwner(server: server, group: group(of: match)) }
       let outcome = servers[owner, default: GuessedServer()].interpret(stated, context)
       if outcome.assumesStart, tally.assumedStarts.count < ReadingTally.assumedStartMaximum {
         tally.assumedStarts.append(latestLine)
@@ -196,6 +199,16 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     endCluster()
     isBetweenTests = false
     killed.beginCluster(keepingAllTerms: true)
+  }
+
+  private mutating func beginsRun(_ event: LineEvent, _ line: LineContext, _ owner: LineOwner) -> Bool {
+    guard !line.isInTest, owners.authors.kind == .several, logs.count == 1, !logs.style.namesGroups,
+      let state = servers[owner], runs.isBegun(by: event, line, of: owner.server, in: state)
+    else { return false }
+    testClusters.begin("run \(runs.count)", symbols)
+    endCluster()
+    tally.ignoredDecreaseLine = tally.ignoredDecreaseLine ?? lineOfFile
+    return true
   }
 
   private mutating func endCluster() {

@@ -38,6 +38,13 @@ package struct LogGuess {
     return rule.role == .leader || rule.events[0].name == .leaderObserved
   }
 
+  /// Whether a line says that its own server becomes leader.
+  static func announcesLeader(_ line: GuessedLine) -> Bool {
+    guard RaftWords.mayShowLeader(Array(line.wording.text.utf8).span) else { return false }
+    let rule = LineMeaning(line, style: LogStyle(announcesLeaders: true)).rule
+    return rule?.role == .leader && rule?.events[0].name == .roleChanged
+  }
+
   static func showsLeader(_ text: Span<UInt8>) -> Bool {
     var splitter = LineSplitter(names: [])
     return RaftWords.mayShowLeader(text) && splitter.split(text).contains { showsLeader($0) }

@@ -6,6 +6,10 @@ extension ReadingTally {
     if byMapping, skippedLeaderLine == nil, LogGuess.showsLeader(line) {
       skippedLeaderLine = number
     }
+    // A faulty run may announce a leader in words that the drafted run did not have.
+    if byMapping, rule == nil, LogGuess.announcesLeader(line) {
+      unreadElectionLines.add(.unknownFormat, line: number)
+    }
     guard line.isUnreadStep(by: rule) else { return }
     let isAboutVote = !RaftWords.mentionsApplyOrCommit(Array(line.wording.text.utf8).span)
     unreadSteps.note(line: number, isAboutVote: isAboutVote)

@@ -17,9 +17,7 @@ enum PlainNames {
         if isLettered(word) || hasLabel && isLetter(word) { labelled.insert(word) }
         guard isObject || acts, mayBeName(word) else { continue }
         if isObject { objects.insert(word) }
-        let isFirstName = !words[..<i].contains {
-          ServerName($0)?.isUsual == true || $0.count < 3 && Int($0) != nil
-        }
+        let isFirstName = words.indices.prefix(i).allSatisfy { isPrefix(words, $0) }
         if acts, isFirstName {
           subjectsOfDeeds[after.prefix(2).joined(separator: " "), default: []].insert(word)
         }
@@ -33,6 +31,16 @@ enum PlainNames {
     var names = areServers && labelled.isEmpty ? subjects : labelled
     if names.contains(where: isLetter) { names.formUnion(objects.filter(isLetter)) }
     return names.count <= LogStyle.serverCountMaximum ? names : []
+  }
+
+  /// Whether a word may stand before the server: a time, a level or a label, but no other server.
+  private static func isPrefix(_ words: [String], _ i: Int) -> Bool {
+    let clocks = ["t", "time", "tick", "step", "ms", "s"]
+    let word = words[i]
+    let labelsServer = i > 0 && Vocabulary.serverNouns.contains(words[i - 1].lowercased())
+    if word.contains(where: \.isNumber) { return ServerName(word)?.isUsual != true && !labelsServer }
+    let isKnown = clocks.contains(word.lowercased()) || Vocabulary.serverNouns.contains(word.lowercased())
+    return isKnown || LogLevel(named: Array(word.utf8).span) != nil
   }
 
   private static func isLetter(_ word: String) -> Bool { word.utf8.count == 1 && "A"..."H" ~= word }
@@ -56,7 +64,8 @@ enum PlainNames {
   }
 
   private static let commonWords: Set = [
-    "it", "to", "not", "be", "a", "the", "all", "out", "log", "index", "expired", "elapsed", "will", "so",
+    "it", "to", "from", "not", "be", "a", "the", "all", "out", "log", "index", "expired", "elapsed", "will",
+    "so",
     "but",
     "there", "that", "who", "which", "peers", "nodes", "cluster", "client", "entry", "entries", "enough",
     "of",

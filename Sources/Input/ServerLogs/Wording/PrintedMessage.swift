@@ -54,7 +54,7 @@ struct PrintedMessage {
     if sender == nil, receiver == nil, sends != true, !isResponse {
       sender = Self.author(of: subject, phrase, values, known)
     }
-    let isVerbNear = verb.map { (name.lowerBound - 3...name.upperBound) ~= $0 } ?? false
+    let isVerbNear = verb.map { (name.lowerBound - 4...name.upperBound) ~= $0 } ?? false
     guard orient(sends: sends, mayBroadcast: isVerbNear && !isResponse, known) else { return nil }
     if subject == .vote {
       // A bare `vote` may as well be the request.

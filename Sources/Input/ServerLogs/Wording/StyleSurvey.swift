@@ -3,6 +3,8 @@ struct StyleSurvey {
   private final class Shape {
     let phrase: Phrase
     let mentions: [ServerMention]
+    /// The places of the mentions that a verb follows.
+    let subjects: [Int]
     let statement: RaftStatement?
     /// Whether only the server itself would log this.
     let isFirstPerson: Bool
@@ -15,6 +17,7 @@ struct StyleSurvey {
       let values = ShapeValues(line.wording, phrase)
       self.phrase = phrase
       mentions = ServerMention.all(in: line, phrase)
+      subjects = mentions.map(\.place).filter { ServerMention.isSubject($0, in: phrase) }
       statement = RaftStatement(phrase)
       isFirstPerson =
         statement?.isFirstPerson(phrase) == true || (line.fields.role ?? phrase.labelledRole) != nil
@@ -110,6 +113,10 @@ struct StyleSurvey {
         usage.shapesOfValues[line[mention.place], default: []].insert(ObjectIdentifier(line.shape))
         if case .takesRole(_, .value(mention.place))? = line.shape.statement { usage.isSubject = true }
         if line.shape.isFirstPerson, !seen.contains(.labelled) { usage.isNeeded = true }
+        if case .number = mention.form, line.shape.subjects.contains(mention.place), !seen.contains(.labelled)
+        {
+          (usage.isSubject, usage.isNeeded) = (true, true)
+        }
         usages[mention.form] = usage
       }
       for case (let place, .word(let word)) in line.pieces.enumerated()

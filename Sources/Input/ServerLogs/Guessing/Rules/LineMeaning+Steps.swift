@@ -150,6 +150,8 @@ extension LineMeaning {
     let known = PrintedMessage.Known(
       server: server, sender: fields[.sender], receiver: fields[.receiver], peer: peer, answer: fields.answer)
     guard let message = PrintedMessage(phrase, values, known) else { return }
+    let mayBePreVote = style.hidesPreVotes && message.type == .requestVoteResponse
+    guard !mayBePreVote else { return }
     event = message.isSent ? .messageSent : .messageReceived
     set(.message(.type), to: MessageType.allCases.firstIndex(of: message.type) ?? 0)
     if let answer = message.answer {
@@ -157,6 +159,7 @@ extension LineMeaning {
     }
     if message.sender != server || !message.isSent { fill(.message(.from), message.sender) }
     if message.receiver != server || message.isSent { fill(.message(.to), message.receiver) }
+    if style.hidesPreVotes, message.type == .requestVoteRequest { return }
     guard !phrase.isAboutPreVote, !message.isAboutOutcome || !terms.quoted.isEmpty else { return }
     fill(.message(.term), terms.ofSubject)
   }

@@ -36,8 +36,6 @@ struct GuessedServer {
   private var latestLine = 0
   /// The line in which the server last became leader.
   private var leaderLine = 0
-  /// The shape of the server's previous line, if that was back in the first term.
-  private var fallenShape: Int?
   /// The last term that an event showed.
   private(set) var shownTerm: UInt64 = 0
   /// The last role that a line showed as the server's state.
@@ -86,7 +84,7 @@ struct GuessedServer {
     case .follower, .preCandidate, .learner:
       let isNew = role != new || stated.map { $0 != shownTerm } ?? false
       (role, electionTerm, campaignShape, leadsUnknownTerm) = (new, nil, nil, false)
-      let isLate = stated ?? .max < shownTerm && stated != own
+      let isLate = stated ?? .max < shownTerm && (stated != own || line.isInTest)
       if isLate { outcome.ignoresDecrease = true } else { term = stated ?? term }
       if isNew { show(LineEvent(role: new, term: isLate ? nil : stated)) }
     }
@@ -97,18 +95,7 @@ struct GuessedServer {
     let firstTerm: UInt64 = campaigns || !line.isRecord ? 1 : 0
     let isEarly =
       campaigns && (line.shape == earlyCampaignShape || role == .candidate) && stated + 1 == shownTerm
-    guard stated <= firstTerm, stated < shownTerm, !isEarly, !logsStarts else { return }
-    assumeStart()
-  }
-
-  /// Any other line may be printed late, so it takes two kinds of them in a row.
-  private mutating func assumeStart(ifAgainIn stated: UInt64, _ line: LineContext) {
-    let earlier = fallenShape
-    fallenShape = stated <= 1 && shownTerm > 1 && !logsStarts ? line.shape : nil
-    if let earlier, let fallenShape, earlier != fallenShape { assumeStart() }
-  }
-
-  private mutating func assumeStart() {
+    guard stated <= firstTerm, stated < shownTerm, !isEarly, !logsStarts, !line.isInTest else { return }
     forgetState()
     outcome.assumesStart = true
     show(LineEvent(.start))
@@ -126,8 +113,6 @@ struct GuessedServer {
     var event = event
     let own = event[.ownTerm]
     if line.isRecord, let own { assumeStart(ifBackIn: own, campaigns: false, line) }
-    let sent = event.name == .messageSent ? event[.message(.term)] : nil
-    if !line.isRecord, let stated = own ?? sent { assumeStart(ifAgainIn: stated, line) }
     if line.isRecord, event.name == .committed || event.name == .applied {
       shownRole = event.role(.shownRole) ?? shownRole
     } else if let shown = event.role(.shownRole) {
@@ -175,6 +160,7 @@ struct GuessedServer {
     if leadsUnknownTerm, lineWithoutTerm == leaderLine { lineWithoutTerm = nil }
     leadsUnknownTerm = led == nil
     leaderLine = latestLine
+    shownRole = .leader
     if leadsUnknownTerm { lineWithoutTerm = lineWithoutTerm ?? latestLine }
     if let led { (term, ledTerm) = (led, led) }
     show(LineEvent(role: .leader, term: led))

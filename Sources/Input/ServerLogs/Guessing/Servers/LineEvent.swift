@@ -53,6 +53,8 @@ struct LineContext {
   /// The highest of its terms, whosever that is.
   var highestTerm: UInt64?
   var isAboutElection = false
+  /// Whether a test is running, whose killed servers may go on printing.
+  var isInTest = false
 }
 
 extension LineContext {

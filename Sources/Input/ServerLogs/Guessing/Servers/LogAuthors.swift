@@ -32,24 +32,34 @@ struct LogAuthors {
       guard match.rule.showsRole else { continue }
       if let name { withRoles.insert(name) } else { hasNamelessRoles = true }
     }
-    let authors = [withRoles, starting, hasNamelessRoles ? [] : all].first { !$0.isEmpty } ?? []
-    let namedByFile = nameOfFile.flatMap {
-      !isAlone && (authors.contains($0) || withRoles.isEmpty) ? $0 : nil
-    }
-    let isOnlyMentioned = withRoles.isEmpty && starting.isEmpty && namedByFile != nil
-    let only =
-      authors.count == 1 && !isOnlyMentioned
-      ? authors.first : namedByFile.flatMap { authors.contains($0) ? $0 : nil }
-    let isShared = only == nil && authors.count > 1 && namedByFile == nil
-    let mayBeShared = isAlone && !all.isEmpty && !(hasNamelessRoles && withRoles.isEmpty)
-    kind =
-      sample.isLabOutput
-      ? .several : sample.hasSeveralSources ? .sources : isShared || mayBeShared ? .several : .one
-    ownName = sample.isLabOutput || kind == .several && all.count > 1 ? nil : only
     self.nameOfFile = nameOfFile
     beginsBeforeTest =
       sample.clusters.count > 1 && !sample.clusters[0].contains { rules.match($0)?.rule.role == .leader }
-    names = kind == .one ? Set([only ?? nameOfFile].compactMap { $0 }) : all
+    let acting = withRoles.isEmpty ? starting : withRoles
+    let only = acting.count == 1 ? acting.first : nil
+    if sample.isLabOutput || sample.hasSeveralSources {
+      kind = sample.isLabOutput ? .several : .sources
+      ownName = nil
+    } else if isAlone {
+      let namesOnlyPeers = hasNamelessRoles && acting.count < 2 && withRoles.isEmpty
+      kind = all.isEmpty || namesOnlyPeers ? .one : .several
+      ownName = kind == .one || all.count == 1 ? only : nil
+    } else {
+      let namesake = nameOfFile.flatMap { acting.contains($0) || acting.isEmpty ? $0 : nil }
+      ownName = namesake ?? Self.prevailingName(in: sample, style) ?? only
+      kind = ownName == nil && acting.count > 1 ? .several : .one
+    }
+    names = kind == .one ? Set([ownName ?? nameOfFile].compactMap { $0 }) : all
+  }
+
+  /// The server with which nearly all of the first lines begin.
+  private static func prevailingName(in sample: LogSample, _ style: LogStyle) -> String? {
+    let lines = sample.lines.prefix(100)
+    let names = lines.compactMap { line in
+      style.server(in: line, Phrase(line.wording)).flatMap { line.pieces[$0].value }
+    }
+    let counts = Dictionary(names.map { (style.name($0), 1) }, uniquingKeysWith: +)
+    return counts.first { $0.value * 10 >= lines.count * 9 }?.key
   }
 }
 
