@@ -45,6 +45,7 @@ struct GuessingLogReaderTests {
     "Several servers in one file; % is the server and # its term",
     arguments: [
       ("000120 LEAD S% Achieved Majority for T#, converting to Leader", "S"),
+      ("server%-0017 role=LEADER term=00#", "server"),
       ("S% T# became leader", "S"), ("S%T#: won the election", "S"),
       ("010105  [VOTE-#] p%(L,#): Got 5 votes", "p"), ("00000013 STAT S%(#,Leader), timer reset", "S"),
       ("2026/01/02 03:04:05 % becomes leader (term: #, commitIndex: 0)", ""),

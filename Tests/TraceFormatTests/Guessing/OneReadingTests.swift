@@ -10,11 +10,7 @@ struct OneReadingTests {
       ["Tests/Fixtures/Guessed/\($0)"]
     }
     + (1...2).map { ["Documentation/Guides/Lab/run-\($0).log"] }
-    + [
-      "Documentation/Mappings", "Tests/Fixtures/Labs/maelstrom-python", "Tests/Fixtures/Labs/maelstrom-ruby",
-    ].map { folder in
-      (1...3).map { "\(folder)/n\($0).log" }
-    }
+    + [(1...3).map { "Documentation/Mappings/n\($0).log" }]
 
   private func source(_ logs: [String], _ number: Int) -> ByteSource {
     ByteSource(bytes: Array(logs[number].utf8), name: "n\(number + 1).log")

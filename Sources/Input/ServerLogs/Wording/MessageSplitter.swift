@@ -111,14 +111,16 @@ struct MessageSplitter {
     return ServerName(String(decoding: run[(slash + 1)...], as: UTF8.self))?.isUsual == true ? slash : nil
   }
 
-  /// The colon in `S1:became` and `2:term`.
+  /// The mark after the server in `S1:became`, `2:term` and `server2-0017`.
   private static func nameEnd(_ run: ArraySlice<UInt8>) -> Int? {
-    guard let colon = run.firstIndex(of: UInt8(ascii: ":")), run[(colon + 1)...].first?.isLetter == true
+    guard let digit = run.firstIndex(where: \.isDigit),
+      let mark = run[digit...].firstIndex(where: { !$0.isDigit }),
+      let next = run[(mark + 1)...].first
     else { return nil }
-    let name = run[..<colon]
-    let isName =
-      name.allSatisfy(\.isDigit) || ServerName(String(decoding: name, as: UTF8.self))?.isUsual == true
-    return isName ? colon : nil
+    let isNumber = digit == run.startIndex
+    let isName = ServerName(String(decoding: run[..<mark], as: UTF8.self))?.isUsual == true
+    if run[mark].is(":") { return next.isLetter && (isNumber || isName) ? mark : nil }
+    return isName && run[mark].isOne(of: "-/") ? mark : nil
   }
 
   /// The hyphen between a group label and the group's name, as in `group-7A2B`.

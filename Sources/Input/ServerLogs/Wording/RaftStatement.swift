@@ -57,7 +57,7 @@ enum RaftStatement: Hashable {
     "before", "failed", "fail", "unable", "want", "wants", "try", "trying", "attempt", "attempting", "lost",
     "never", "isn", "don", "doesn", "didn", "couldn",
     "ignoring", "ignore", "refusing", "only", "already", "maybe", "longer", "unknown", "false", "whether",
-    "who",
+    "who", "nobody",
   ]
 
   init?(_ phrase: Phrase) {

@@ -9,6 +9,8 @@ struct StyleSurvey {
     /// Whether only the server itself would log this.
     let isFirstPerson: Bool
     let hasGroup: Bool
+    /// The place of the term in a line about a new leader.
+    let statedTerm: Int?
     /// The places of two numbers that are labelled `t` and `term`.
     let rivalTerms: (short: Int, long: Int)?
 
@@ -23,6 +25,9 @@ struct StyleSurvey {
         statement?.isFirstPerson(phrase) == true || (line.fields.role ?? phrase.labelledRole) != nil
       hasGroup = (line.fields[.group] ?? values.group) != nil
       let terms = values.places(of: .term, .ownTerm)
+      var leads = phrase.labelledRole == .leader && !phrase.isAboutMessage
+      if case .takesRole(.leader, _)? = statement { leads = true }
+      statedTerm = leads && terms.count == 1 ? terms[0] : nil
       let short = terms.first.flatMap { phrase.word(before: $0) == "t" ? $0 : nil }
       rivalTerms = short.flatMap { short in
         terms.last { phrase.word(before: $0) == "term" }.map { (short, $0) }
@@ -156,6 +161,8 @@ struct StyleSurvey {
       guard let server = line.server(style) else { continue }
       named += 1
       guard let number = StateTag(line.pieces, server: server).number else { continue }
+      // A line that states its term shows whether the number is something else.
+      if let term = line.shape.statedTerm, Int(line[term]) != Int(line[number]) { return false }
       tagged += 1
       columns["\(line.cluster) \(line[server])", default: Column()].add(line[number])
     }

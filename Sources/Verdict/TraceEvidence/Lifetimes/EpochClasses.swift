@@ -150,6 +150,7 @@ struct EpochClasses {
   ///
   /// The highest terms come first, because two lifetimes most often agree by chance on their first leader.
   mutating func uniteByElections() {
+    unitePrintedRuns()
     // Classes only grow, so a pair that contradicts itself once is not examined again.
     var rejected: Set<[Int]> = []
     for election in holders.keys.filter({ $0.term != nil }).sorted(by: >) {
@@ -162,6 +163,21 @@ struct EpochClasses {
           if rejected.contains(pair) || conflict(a, b) { rejected.insert(pair) } else { unite(a, b) }
         }
       }
+    }
+  }
+
+  /// Unites the servers of each run in a program's prints, even if they disagree about a leader.
+  ///
+  /// The runs are known if all servers start equally often, and the first one also if a single log has all of them.
+  private mutating func unitePrintedRuns() {
+    guard epochs.allSatisfy({ $0.spans[0].dialect.isFromPrints }) else { return }
+    let startEqually = Set(sequences.values.map(\.count)).count == 1
+    let isOneLog = Set(epochs.map(\.first.position.file)).count == 1
+    let firstReset = epochs.filter { $0.previous != nil }.map(\.first.position.line).min() ?? .max
+    var founders: [Int: Int] = [:]
+    for (run, epoch) in sequences.values.flatMap({ $0.enumerated() }).sorted(by: { $0.1 < $1.1 }) {
+      guard startEqually || isOneLog && epochs[epoch].first.position.line < firstReset else { continue }
+      if let founder = founders[run] { unite(founder, epoch) } else { founders[run] = epoch }
     }
   }
 

@@ -61,7 +61,7 @@ struct EpochDivision {
     guard spansByServer.joined().allSatisfy({ spans[$0].dialect.isFromPrints }) else { return false }
     let processes = spansByServer.map { own in own.map { spans[$0] }.filter(\.hasRun) }
     guard processes.allSatisfy({ $0.count > 1 }) else { return false }
-    let reached = processes.map { $0[0].highestTerm }.max() ?? .zero
+    let reached = processes.map { $0[0].highestTerm }.filter { $0 > .zero }.min() ?? .zero
     return processes.flatMap { $0.dropFirst() }.compactMap(\.firstCandidacy).contains { $0 <= reached }
   }
 

@@ -18,7 +18,9 @@ struct RepeatedRuns {
       return false
     }
     fallen.insert(server)
-    guard fallen.count > 1 || campaigns && state.role != .candidate else { return false }
+    guard fallen.count > 1 || campaigns && state.role != .candidate || sent != nil && state.ledTerm > 1 else {
+      return false
+    }
     fallen = []
     count += 1
     return true
