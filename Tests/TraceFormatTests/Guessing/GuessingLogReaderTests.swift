@@ -130,6 +130,13 @@ struct GuessingLogReaderTests {
     #expect(try leaders("S1 T2 became leader\nS0 T2 got majority of votes") == ["S1@2"])
   }
 
+  @Test("A leader takes its term from a voter's dump of its request, if the fields are in the paper's order")
+  func dumpedRequest() throws {
+    let log = "S1 starts election\nS2 received RequestVote &{5 1 0 0}\nS1 became leader"
+    #expect(try leaders(log) == ["S1@5"])
+    #expect(try leaders(log.replacing("5 1", with: "1 5")) == ["S1@?"])
+  }
+
   @Test("Each test and each run of it is a cluster of its own")
   func tests() throws {
     let run = "=== RUN   TestA\nTest (3A): a ...\nS1 T1 became leader\n--- PASS: TestA (1s)"

@@ -162,6 +162,9 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
       }
       if outcome.ignoresDecrease, tally.ignoredDecreaseLine == nil { tally.ignoredDecreaseLine = lineOfFile }
       for event in outcome.events {
+        if let (candidate, term) = event.candidacy {
+          servers[LineOwner(server: candidate, group: owner.group)]?.noteCandidacy(in: term)
+        }
         guard let finished = event.finished(of: owner, at: position, time: time) else { continue }
         events.append(finished)
         record.events.append(

@@ -93,8 +93,8 @@ struct LogEvidence {
     {
       return true
     }
-    // A whole election among other output, such as that of a compiler.
-    let showsElection = hasTerms && roles.contains(.leader) && kinds > 1
+    // A leader and its term among other output, such as that of a compiler.
+    let showsElection = hasTerms && roles.contains(.leader)
     guard lines.likeLog * 4 >= lines.all || showsElection, electionLines.likeLog * 3 >= electionLines.all * 2
     else {
       return false

@@ -13,6 +13,10 @@ struct LogStyle {
   var countsTime = false
   /// Whether the lines about elections name a Raft group.
   var namesGroups = false
+  /// Whether that group is the word directly after the server.
+  var tagsGroup = false
+  /// Whether the requests that are printed without field names have the order of Figure 2.
+  var dumpsRequests = false
   /// Whether the program has pre-votes, but no line of its own for granting one.
   var hidesPreVotes = false
   /// Whether the program has a line such as `became leader`.

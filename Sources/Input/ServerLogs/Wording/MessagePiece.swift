@@ -56,6 +56,12 @@ extension [MessagePiece] {
   /// The text directly before a value.
   func text(before place: Int) -> String { place > 0 ? self[place - 1].text ?? "" : "" }
 
+  /// The place of a word that follows a value with only punctuation between them: `[n1 - orders]`.
+  func tag(after place: Int) -> Int? {
+    guard place + 2 < count, case .word = self[place + 2] else { return nil }
+    return text(before: place + 2).contains(where: \.isLetter) ? nil : place + 2
+  }
+
   /// Appends pieces, and joins texts that touch.
   mutating func add(_ pieces: [MessagePiece]) {
     for piece in pieces {

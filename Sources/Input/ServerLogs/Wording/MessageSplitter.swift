@@ -187,6 +187,9 @@ extension [UInt8] {
   }
 
   private func isInBrackets(_ word: Range<Int>) -> Bool {
+    if self[..<word.lowerBound].suffix(3).elementsEqual(" - ".utf8), self[word.upperBound].is("]") {
+      return true
+    }
     switch (word.lowerBound == 0 ? 0 : self[word.lowerBound - 1], self[word.upperBound]) {
     case (UInt8(ascii: "("), UInt8(ascii: ")")), (UInt8(ascii: "["), UInt8(ascii: "]")),
       (UInt8(ascii: "<"), UInt8(ascii: ">")):

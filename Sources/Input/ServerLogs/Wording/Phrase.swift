@@ -72,7 +72,7 @@ struct Phrase {
       // The last byte of `←`.
       0x90 where text[..<position].suffix(2) == [0xe2, 0x86]:
       tokens.append(.backArrow)
-    case UInt8(ascii: "!"), UInt8(ascii: "|"),
+    case UInt8(ascii: "!"), UInt8(ascii: "|"), UInt8(ascii: "@"),
       UInt8(ascii: ".") where text.span.byte(position + 1).is(" "),
       UInt8(ascii: "-") where text.span.byte(position - 1).is(" ") && text.span.byte(position + 1).is(" "),
       // The last byte of a dash.

@@ -42,7 +42,7 @@ struct PrintedMessage {
   init?(_ phrase: Phrase, _ values: ShapeValues, _ known: Known) {
     let tokens = phrase.tokens
     guard let (subject, name) = Self.subject(in: tokens), !phrase.has(Self.failures),
-      !tokens[..<name.lowerBound].has(["no", "not", "didn", "without", "if"])
+      !tokens[..<name.lowerBound].has(["no", "not", "didn", "without", "if", "before"])
     else { return nil }
     let verb = tokens.indices.first { Self.direction(of: tokens, at: $0) != nil }
     let sends = verb.flatMap { Self.direction(of: tokens, at: $0) }
@@ -99,7 +99,8 @@ struct PrintedMessage {
       }
       let namesEntries = ["append", "ae", "hb", "pli"].contains(word) || word.hasPrefix("appendentr")
       let listsRequest = word + next == "leaderid" && tokens[i...].has(["prev"])
-      let sendsEntries = word == "entries" && tokens[..<i].suffix(3).has(Vocabulary.sends)
+      let sendsEntries =
+        ["entries", "log", "logs"].contains(word) && tokens[..<i].suffix(3).has(Vocabulary.sends)
       if namesEntries || listsRequest || sendsEntries || word.hasPrefix("heart") {
         return (.entries, i..<i + 1)
       }

@@ -18,7 +18,8 @@ extension RaftStatement {
       !tokens[..<place].has(Vocabulary.receives), !tokens.has(Vocabulary.responses)
     else { return nil }
     let gives =
-      tokens.has(Vocabulary.grants) || tokens.has(["cast", "casts", "casting", "gave", "gives", "giving"])
+      tokens.has(Vocabulary.grants)
+      || tokens.has(["cast", "casts", "casting", "gave", "gives", "giving", "agree", "agrees"])
     // `vote for 2` is the logging server's own action unless another verb precedes it.
     let isVerb = place == 0 || tokens[place - 1].word.map(printers.contains) ?? true
     let isPast = tokens[place].isOne(of: ["voted", "votes", "voting"]) || gives || isVerb

@@ -10,12 +10,11 @@ struct ShapeValues {
   private let tokens: [Phrase.Token]
   private var meanings: [(place: Int, meaning: ValueMeaning)] = []
 
-  /// - Parameters:
-  ///   - ownTerm: the place of a term that is known to be the logging server's.
-  ///   - countsTime: whether `t=3` is a time, and not a term.
-  init(_ pieces: [MessagePiece], _ phrase: Phrase, ownTerm: Int? = nil, countsTime: Bool = false) {
+  /// - Parameter ownTerm: the place of a term that is known to be the logging server's.
+  init(_ pieces: [MessagePiece], _ phrase: Phrase, ownTerm: Int? = nil, style: LogStyle = LogStyle()) {
     self.pieces = pieces
     tokens = phrase.tokens
+    let dump = style.dumpsRequests ? RequestDump(pieces) : nil
     var previous = 0
     for case (let i, .value(let place)) in tokens.enumerated() {
       defer { previous = i }
@@ -27,7 +26,9 @@ struct ShapeValues {
         let changed = ValueMeaning(after: tokens[..<end])
         if changed.isNumbered { (meanings[meanings.count - 1].meaning, meaning) = (.former, changed) }
       }
-      if countsTime, phrase.word(before: place) == "t" { meaning = .former }
+      if place == dump?.term { meaning = .messageTerm }
+      if let dump, place == dump.sender { meaning = dump.isForVote ? .candidate : .leader }
+      if style.countsTime, phrase.word(before: place) == "t" { meaning = .former }
       if pieces.isNegative(place) { meaning = .nobody }
       meanings.append((place, place == ownTerm ? .ownTerm : meaning))
     }

@@ -9,6 +9,7 @@ struct StyleSurvey {
     /// Whether only the server itself would log this.
     let isFirstPerson: Bool
     let hasGroup: Bool
+    let dump: RequestDump?
     /// The place of the term in a line about a new leader.
     let statedTerm: Int?
     /// The places of two numbers that are labelled `t` and `term`.
@@ -21,6 +22,7 @@ struct StyleSurvey {
       mentions = ServerMention.all(in: line, phrase)
       subjects = mentions.map(\.place).filter { ServerMention.isSubject($0, in: phrase) }
       statement = RaftStatement(phrase)
+      dump = RequestDump(line.wording)
       isFirstPerson =
         statement?.isFirstPerson(phrase) == true || (line.fields.role ?? phrase.labelledRole) != nil
       hasGroup = (line.fields[.group] ?? values.group) != nil
@@ -75,7 +77,9 @@ struct StyleSurvey {
       of: lines.flatMap { $0.pieces.compactMap(\.value) }, own: ownNames(style))
     style.tagsTerm = tagsTerm(style)
     let elections = lines.filter(\.shape.isFirstPerson)
-    style.namesGroups = elections.count(where: \.shape.hasGroup) * 3 > elections.count * 2
+    style.dumpsRequests = dumpsRequests(style)
+    style.tagsGroup = tagsGroup(in: elections, style)
+    style.namesGroups = style.tagsGroup || elections.count(where: \.shape.hasGroup) * 3 > elections.count * 2
     let differences = lines.compactMap { line in line.shape.rivalTerms.map { line[$0.short] != line[$0.long] }
     }
     style.countsTime = differences.count(where: { $0 }) * 2 > differences.count
@@ -169,6 +173,38 @@ struct StyleSurvey {
     let rises = columns.values.reduce(0) { $0 + $1.rises }
     let falls = columns.values.reduce(0) { $0 + $1.falls }
     return tagged * 2 > named && rises > falls && (falls == 0 || (rises + falls) * 5 < tagged)
+  }
+
+  /// Whether several words after the server each have whole elections of their own, as no thread or topic does.
+  private func tagsGroup(in elections: [Line], _ style: LogStyle) -> Bool {
+    var roles: [String: Set<Role>] = [:]
+    for line in elections {
+      guard case .takesRole(let role, _)? = line.shape.statement,
+        let tag = line.server(style).flatMap(line.pieces.tag)
+      else { continue }
+      roles[line[tag], default: []].insert(role)
+    }
+    let servers = Dictionary(grouping: elections) { line in
+      line.server(style).flatMap(line.pieces.tag).map { line[$0] }
+    }
+    .mapValues { Set($0.compactMap { line in line.server(style).map { line[$0] } }) }
+    let groups = roles.filter { tag, taken in
+      taken.isSuperset(of: [.candidate, .leader]) && Role(word: tag) == nil && servers[tag]?.count ?? 0 > 1
+    }
+    return groups.count > 1
+  }
+
+  /// Whether each dump begins with a possible term and a server, which is the line's own if that sends it.
+  private func dumpsRequests(_ style: LogStyle) -> Bool {
+    let servers = Set(Set(ownNames(style)).map(style.name))
+    return lines.allSatisfy { line in
+      guard let dump = line.shape.dump, let server = line.server(style) else { return true }
+      let sender = style.name(line[dump.sender])
+      let isOwn = sender == style.name(line[server])
+      let sends = line.shape.phrase.has(Vocabulary.sends)
+      let receives = line.shape.phrase.has(Vocabulary.receives)
+      return line[dump.term] != "0" && servers.contains(sender) && (sends == receives || isOwn == sends)
+    }
   }
 
   /// The prefix of the names that servers use for themselves, or if they use none, for each other.

@@ -25,7 +25,7 @@ struct LineMeaning {
     server = style.server(in: line, phrase)
     let tag = server.map { StateTag(line.wording, server: $0) }
     let taggedTerm = tag?.role != nil || style.tagsTerm ? tag?.number : nil
-    values = ShapeValues(line.wording, phrase, ownTerm: taggedTerm, countsTime: style.countsTime)
+    values = ShapeValues(line.wording, phrase, ownTerm: taggedTerm, style: style)
     shownRole = line.fields.role ?? tag?.role ?? phrase.labelledRole
     roleWord = tag?.roleWord
     terms = LineTerms(line, phrase, values, server: server, showsRole: shownRole != nil)
@@ -33,7 +33,10 @@ struct LineMeaning {
     readStep()
     readState()
     fill(.event(.server), server)
-    if style.namesGroups { fill(.event(.group), fields[.group] ?? values.group) }
+    if style.namesGroups {
+      fill(
+        .event(.group), style.tagsGroup ? server.flatMap(line.wording.tag) : fields[.group] ?? values.group)
+    }
   }
 
   /// Nil if the line says nothing about Raft, or not about which group.

@@ -29,6 +29,12 @@ extension GuessedServer {
     }
   }
 
+  /// Takes the term of its election from another server's line about its request.
+  mutating func noteCandidacy(in requested: UInt64) {
+    guard role != .leader, requested >= term, requested > max(electionTerm ?? 0, ledTerm) else { return }
+    electionTerm = requested
+  }
+
   private mutating func sent(_ event: LineEvent, _ line: LineContext) -> LineEvent? {
     var event = event
     // A thread may print a request after its server has moved on.

@@ -25,6 +25,16 @@ struct LineEvent {
 
   var messageType: MessageType? { self[.message(.type)].map { MessageType.allCases[Int($0)] } }
 
+  /// The candidate and the term of a granted vote, or of a vote request that was received.
+  var candidacy: (server: ServerID, term: UInt64)? {
+    let isRequest = name == .messageReceived && messageType == .requestVoteRequest
+    guard isRequest || name == .voteGranted,
+      let server = self[isRequest ? .message(.from) : .event(.candidate)],
+      let term = self[isRequest ? .message(.term) : .event(.term)]
+    else { return nil }
+    return (ServerID(UInt32(server)), term)
+  }
+
   /// Nil if a required field is missing.
   func finished(of owner: LineOwner, at position: SourcePosition, time: WallTime?) -> TraceEvent? {
     var draft = EventDraft()
