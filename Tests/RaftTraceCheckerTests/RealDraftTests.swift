@@ -5,14 +5,14 @@ import TraceFormat
 
 @Suite("Mappings drafted from real logs, used as they are")
 struct RealDraftTests {
-  /// How many terms have a leader, by the words of the log alone; NATS and hashicorp/raft 1.1 name no term there.
+  /// How many terms have a leader, by the words of the log alone; dqlite names no term there.
   @Test(
     "No false alarm, and the leaders that the log shows", .long,
     arguments: [
       ("etcd-3.5/s2-kill9-leader", 4), ("hashicorp-1.7/s2-kill9-leader", 3),
       ("ovsdb-3.1/s3-partition-leader", 3),
       ("rabbitmq-3.10/s2-kill9-leader", 3), ("pysyncobj/s2-kill9-leader", 4),
-      ("nats-2.15/s2-kill9-leader", 0),
+      ("nats-2.15/s2-kill9-leader", 3),
       ("dqlite/s2-kill9-leader", 0),
     ])
   func conformingRuns(_ scenario: String, termCount: Int) throws {

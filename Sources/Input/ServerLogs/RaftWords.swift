@@ -5,8 +5,10 @@ package enum RaftWords {
     "term", "epoch", "lead", "candidate", "follower", "vot", "elect", "campaign", "commit", "appl", "start",
     "boot", "recover", "restor", "init", "launch", "listen", "step",
   ].map { Array($0.utf8) }
-  private static let messageWords = ["appen", "heart", "send", "sent", "rece", "recv", "crash", "timeout"].map
-  {
+  private static let messageWords = [
+    "appen", "heart", "send", "sent", "rece", "recv", "crash", "timeout", "down", "dead", "kill", "stop",
+    "offline",
+  ].map {
     Array($0.utf8)
   }
   private static let leaderWords = ["lead", "elect", "majority"].map { Array($0.utf8) }

@@ -29,14 +29,15 @@ struct FileCopies {
 
   /// Whether two equal files may be the logs of two quiet servers that started in the same second.
   ///
-  /// Such a log is short, has no line about Raft's state, and has whole seconds only. A copy keeps the name of its original.
+  /// Such a log is short, has no line about Raft's state, and has whole seconds only; or it has no times at all. A copy keeps the name of its original.
   static func mayBeEqualByChance(_ path: String, _ other: String) -> Bool {
     func stem(_ path: String) -> Substring { RotatedName(path).log.dropLast(".log".count) }
     guard !path.hasPrefix(stem(other)), !other.hasPrefix(stem(path)),
       let source = try? ByteSource(path: path),
       let text = nextBlock(of: source), text.count < startLength
     else { return false }
-    return LogGuess.isQuiet(text) || EmptyJournal.matches(text)
+    return LogGuess.isQuiet(text) || LogGuess.mayBeOfTwoServers(text, path, other)
+      || EmptyJournal.matches(text)
   }
 
   private static func hash(of path: String, isWhole: Bool) -> Int? {

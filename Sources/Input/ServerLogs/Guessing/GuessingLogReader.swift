@@ -64,7 +64,10 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
   /// Reads one line; false at the end of the input.
   mutating func readLine(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
     let hasSources = owners.authors.kind == .sources
-    if tally.lines == 0 { isBetweenTests = owners.authors.beginsBeforeTest }
+    if tally.lines == 0 {
+      isBetweenTests = owners.authors.beginsBeforeTest
+      if owners.authors.isNewestFirst { symbols.doubtOrder(of: .all, in: file) }
+    }
     let (lines, before) = (lines, events.count)
     records?.removeAll()
     guard let line = try nextLine() else {
@@ -120,7 +123,9 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     case .tester:
       if Platform.firstOffset(of: "... Passed", in: bytes) != nil { isBetweenTests = true }
       return
-    case .other: if records == nil, logs.rules.ignores(bytes) { return }
+    case .other:
+      runs.consider(bytes)
+      if records == nil, logs.rules.ignores(bytes) { return }
     }
     let endsInValue = !isTerminated && bytes.byte(bytes.count - 1).isWordByte
     for line in splitter.split(bytes) {
@@ -147,6 +152,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     var owner = LineOwner(server: server, group: group(of: match))
     var context = LineContext(match, record.line, number: lineOfFile, of: server)
     context.isInTest = testClusters.latest != nil && runs.count == 1
+    context.mayBeLeftOver = testClusters.latest != nil && logs.style.announcesLeaders
     if endsInValue, mayBeCut(match, record.line) {
       record.isCut = true
       return tally.noteCutLine(match.rule, at: lineOfFile)
@@ -206,11 +212,13 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
 
   private mutating func beginsRun(_ event: LineEvent, _ line: LineContext, _ owner: LineOwner) -> Bool {
     guard !line.isInTest, owners.authors.kind == .several, logs.count == 1, !logs.style.namesGroups,
-      let state = servers[owner], runs.isBegun(by: event, line, of: owner.server, in: state)
+      runs.isBegun(by: event, line, of: owner.server, in: servers[owner] ?? GuessedServer())
     else { return false }
     testClusters.begin("run \(runs.count)", symbols)
+    if servers.values.contains(where: { $0.term > 1 }) {
+      tally.ignoredDecreaseLine = tally.ignoredDecreaseLine ?? lineOfFile
+    }
     endCluster()
-    tally.ignoredDecreaseLine = tally.ignoredDecreaseLine ?? lineOfFile
     return true
   }
 

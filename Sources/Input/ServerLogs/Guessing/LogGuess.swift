@@ -59,6 +59,14 @@ package struct LogGuess {
     return tests.isLabOutput
   }
 
+  /// Whether two files are named after different servers, and their text has no timestamp that would tell them apart.
+  package static func mayBeOfTwoServers(_ text: [UInt8], _ path: String, _ other: String) -> Bool {
+    let numbers = Set([path, other].compactMap(ServerName.number(ofPath:)))
+    let lines = text.split(separator: UInt8(ascii: "\n"))
+    return numbers.count == 2
+      && LogSample(lines, names: []).lines.allSatisfy { !$0.hasTimestamp && $0.fields[.server] == nil }
+  }
+
   /// Whether a log has timestamps without fractions of a second, and no line that may show the state of Raft.
   package static func isQuiet(_ text: [UInt8]) -> Bool {
     let lines = text.nonEmptyLines

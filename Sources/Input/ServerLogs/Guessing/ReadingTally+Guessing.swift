@@ -37,6 +37,8 @@ extension ReadingTally {
       namedFields.append(
         NamedField(key: key, meaning: (slot == .field(.event(.server)) ? .server : name).rawValue))
     }
+    let entries = line.fields.keyOfEntries.map { NamedField(key: $0, meaning: "entries (not checked)") }
+    if let entries, !namedFields.contains(entries) { namedFields.append(entries) }
   }
 }
 

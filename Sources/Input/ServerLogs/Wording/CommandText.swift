@@ -10,7 +10,7 @@ enum CommandText {
   private static let endings: Set<String> = [
     "at", "in", "on", "to", "for", "from", "with", "by", "of", "and", "is", "was", "has", "index", "idx",
     "term", "t", "valid", "snapshot", "commit", "committed", "applied", "failed", "server", "node", "result",
-    "took", "successfully", "success", "done",
+    "state", "role", "status", "leader", "time", "ts", "latency", "took", "successfully", "success", "done",
   ]
 
   /// The range of the command; nil if the message names none, or is about something else.
@@ -22,6 +22,23 @@ enum CommandText {
       // Every label has 2 to 7 bytes, so other words need no lookup.
       if 2...7 ~= end - position, let range = range(in: text, afterWord: position..<end) { return range }
       position = end + 1
+    }
+    return unlabelledRange(in: text)
+  }
+
+  /// The command in `applied index 1: SET x 1` and `committed "a" at index 1`.
+  private static func unlabelledRange(in text: [UInt8]) -> Range<Int>? {
+    for start in text.indices.dropFirst(3) where text[start - 1].is(" ") {
+      let isQuoted = text[start].is("\"")
+      let followsIndex = text[start - 2].is(":") && text[start - 3].isDigit && text[start].isLetter
+      guard isQuoted || followsIndex else { continue }
+      let words = Phrase(text: String(decoding: text[..<start], as: UTF8.self)).words
+      let verbs: Set = ["applied", "applies", "applying", "committed", "commits"]
+      let nouns = ["index", "entry", "log", "at"]
+      guard words.last(where: { !nouns.contains($0) }).map(verbs.contains) == true,
+        !resumesMessage(text, at: start)
+      else { continue }
+      return start..<end(in: text, from: start)
     }
     return nil
   }

@@ -65,9 +65,14 @@ enum RaftStatement: Hashable {
     let tokens = isDoubtful ? Self.certainClauses(phrase.tokens) : phrase.tokens
     let role = Self.roleTaken(tokens)
     let campaigns = ["election", "campaign"].contains { Self.begins(tokens, $0) }
+    let subjectWords = tokens.prefix { !$0.isOne(of: ["won", "wins", "win", "leader"]) }.suffix(5)
+    let isAboutOther = subjectWords.has(["another", "someone", "somebody", "else"])
     if case .takesRole(.leader, let subject)? = role {
+      guard !isAboutOther else { return nil }
       self = .takesRole(.leader, subject)
-    } else if !isDoubtful, !campaigns, let vote = Self.vote(tokens) {
+    } else if !campaigns,
+      let vote = Self.vote(isDoubtful ? Self.grant(beforeReasonIn: phrase.tokens) : tokens)
+    {
       self = vote
     } else if Self.isStart(tokens) {
       self = .starts
@@ -75,7 +80,9 @@ enum RaftStatement: Hashable {
       self = role
     } else if Self.losesLeadership(phrase.tokens) {
       self = .takesRole(.follower, .printer)
-    } else if Self.has(tokens, ["won", "wins", "win"], before: ["election", "term"]) {
+    } else if !isAboutOther, !Self.isPurpose("win", in: tokens),
+      Self.has(tokens, ["won", "wins", "win"], before: ["election", "term"])
+    {
       self = .winsElection
     } else if !isDoubtful, Self.hasMajority(tokens) || Self.has(tokens, ["winning"], before: ["election"]) {
       self = .hasMajority
@@ -131,7 +138,7 @@ enum RaftStatement: Hashable {
       {
         return .takesRole(.leader, .printer)
       }
-      guard verb >= 0 else { continue }
+      guard verb >= 0, role != .leader || !isPurpose("become", in: tokens) else { continue }
       // The name of a callback, such as `onLeader`, reports a role change too.
       let isCallback =
         tokens[verb] == .word("on", isJoined: false) && tokens[place] == .word("\(role)", isJoined: true)
@@ -152,6 +159,21 @@ enum RaftStatement: Hashable {
       }
     }
     return nil
+  }
+
+  /// Whether a verb says what is still to happen: `needs 2 votes to become leader`.
+  private static func isPurpose(_ verb: String, in tokens: [Phrase.Token]) -> Bool {
+    let isInfinitive = zip(tokens, tokens.dropFirst()).contains {
+      $0.isOne(of: ["to", "will", "may"]) && $1.word == verb
+    }
+    return isInfinitive && !tokens.has(["enough"])
+  }
+
+  /// The words before a reason such as `(not voted yet)`, if they grant a vote.
+  private static func grant(beforeReasonIn tokens: [Phrase.Token]) -> [Phrase.Token] {
+    let start = tokens.prefix { !$0.isOne(of: doubts) }
+    let isGiven = start.has(Vocabulary.grants) && tokens[start.endIndex...].has(["voted", "yet"])
+    return isGiven && !tokens.has(Vocabulary.refusals) && !tokens.has(["already"]) ? Array(start) : []
   }
 
   /// Whether a token is an arrow, or the punctuation in `[Candidate] -> Leader` and `changed to: Leader`.

@@ -95,7 +95,8 @@ struct ServerMention {
   ) -> Form? {
     let text = if place > 0, case .text(let text) = pieces[place - 1] { text } else { "" }
     let label = tokens.last == .stop ? tokens.dropLast() : tokens
-    let isLabelled = isLabel(label, wordCount: wordCount)
+    let endsInComma = text.last { $0 != " " } == ","
+    let isLabelled = !endsInComma && isLabel(label, wordCount: wordCount)
     let mark = text.last { $0 != " " }.flatMap { $0.isLetter ? nil : $0 }
     switch pieces[place] {
     case .number(let digits):

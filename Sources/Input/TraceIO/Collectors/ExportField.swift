@@ -30,6 +30,8 @@ struct ExportField {
     case marker
     /// A key of a program's own JSON logger.
     case logger
+    /// A Raft term, which only a program's own record has.
+    case term
 
     static let scopes: [Role] = [.account, .cluster, .environment, .logGroup, .namespace, .project]
   }
@@ -93,7 +95,7 @@ struct ExportField {
     (.marker, ["kubernetes", "ingestionTime", "@ptr", "__CURSOR", "_index", "source_type"]),
     (.marker, ["gl2_source_input", "gl2_message_id", "_container_id", "display_received_at", "ddsource"]),
     (.logger, ["msg", "level", "@level", "lvl", "logger", "logger_name", "@module"]),
-    (.logger, ["term", "Term", "currentTerm", "current_term"]),
+    (.term, ["term", "Term", "currentTerm", "current_term"]),
   ]
 
   private static let table = ByteKeyTable(

@@ -78,7 +78,7 @@ struct JSONEntry {
 
   var evidence: Evidence {
     if isMarked || fields[.collectedText] != nil { return .certain }
-    if hasLoggerKeys { return .none }
+    if hasLoggerKeys || fields[.term] != nil { return .none }
     if fields[.rawText] != nil, fields[.message] == nil { return .certain }
     guard let message = fields[.message] else { return .none }
     let isFromContainer = fields[.place] != nil && fields[.container] != nil

@@ -21,14 +21,16 @@ struct MermaidCalls {
     let text = String(decoding: line, as: UTF8.self)
     let heads = text.matches(
       of:
-        /(?:(?i:note) (?:left of|right of|over)|([^\s:>]{1,80}?) ?(--?)(?:>>|>|\))[+-]?) ?([^\s:,]{1,80}) ?: ?/
+        /(?:(?i:note) (?:left of|right of|over)|([^\s:>]{1,80}?) ?(--?)(?:>>|>|\)|x)[+-]?) ?([^\s:,]{1,80}) ?: ?/
     )
     let ends = heads.dropFirst().map(\.range.lowerBound) + [text.endIndex]
     return zip(heads, ends).map { head, end in
       let label = text[head.range.upperBound..<end]
       let target = Self.name(head.3)
       guard let source = head.1.map(Self.name) else {
-        return Self.record(["node": target, "event": String(label)])
+        // The messages of an action such as `SendHeartbeat` are the arrows that follow.
+        let sends = Phrase(text: String(label)).has(Vocabulary.sends)
+        return Self.record(["node": target, "event": sends ? "" : String(label)])
       }
       return message(label, from: source, to: target, isReturn: head.2 == "--")
     }
@@ -39,7 +41,7 @@ struct MermaidCalls {
   {
     let name = label.prefix { $0 != "(" }
     var fields = ["from": source, "to": target, "event": String(label)]
-    let answer = Phrase(text: String(label)).words.first { ["true", "false"].contains($0) }
+    let answer = Phrase(text: String(label)).words.first { RecordSplitter.answers[$0] != nil }
     if isReturn, !RaftWords.mayShowStep(Array(name.utf8).span), let call = calls[[target, source]] {
       fields["event"] = "\(call) reply"
       fields["success"] = answer
@@ -49,6 +51,7 @@ struct MermaidCalls {
       fields["term"] = label.firstMatch(of: /[(, ](?:leader|candidate)?[tT]erm[:= ] ?(\d+)/).map {
         String($0.1)
       }
+      if isReturn, !label.lowercased().contains("false") { fields["success"] = answer }
       if fields["term"] != nil, !isReturn { fields["event"] = String(name) }
     }
     return Self.record(fields)

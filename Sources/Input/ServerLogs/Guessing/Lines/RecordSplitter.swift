@@ -3,6 +3,8 @@ struct RecordFields {
   var isRecord = false
   var role: Role?
   var answer: Bool?
+  /// The key of a list of entries, which is not read.
+  var keyOfEntries: String?
   /// Whether a term is something other than a number.
   var hasInvalidTerm = false
   /// The places of the values among the line's pieces.
@@ -19,7 +21,9 @@ struct RecordSplitter {
 
   private static let fieldCountMaximum = 40
   private static let cachedKeyMaximum = 10_000
-  private static let answers = [
+  private static let absences: Set = ["down", "dead", "crashed", "killed", "stopped", "offline"]
+  private static let directions = ["in": "received", "out": "sent"]
+  static let answers = [
     "true": true, "yes": true, "ok": true, "granted": true, "success": true, "1": true,
     "false": false, "no": false, "denied": false, "rejected": false, "0": false,
   ]
@@ -67,10 +71,14 @@ struct RecordSplitter {
       .sorted { ($0.meaning?.rank ?? .max, $0.key) < ($1.meaning?.rank ?? .max, $1.key) }
     for field in fields where field.meaning?.name == .event {
       line.pieces.add(line.pieces.isEmpty ? [] : [.text(", ")])
-      line.pieces.add(LineSplitter.pieces(of: field.value, names: names))
+      let direction =
+        field.value.count > 3
+        ? nil : Self.directions[String(decoding: field.value, as: UTF8.self).lowercased()]
+      line.pieces.add(direction.map { [.text($0)] } ?? LineSplitter.pieces(of: field.value, names: names))
       line.fields.keys[.event] = line.fields.keys[.event] ?? field.key
     }
     line.wording = line.pieces
+    line.fields.keyOfEntries = fields.first { ["log", "logs", "entries"].contains($0.key.lowercased()) }?.key
     for (key, value, meaning) in fields where meaning?.name != .event {
       let name = meaning.flatMap { line.fields.keys[$0.name] == nil ? $0.name : nil }
       if name == .time, let time = Timestamp.read(value.span), time.hasSeconds {
@@ -89,6 +97,9 @@ struct RecordSplitter {
     let isObject = value.starts(with: "{\"".utf8) || value.starts(with: "{ \"".utf8)
     if isObject { return name == .command && key != "data" ? known : nil }
     let isRole = value.count > 1 && Role(word: String(decoding: value, as: UTF8.self)) != nil
+    if name == .role, Self.absences.contains(String(decoding: value, as: UTF8.self).lowercased()) {
+      return (.event, 0)
+    }
     // In `from=Candidate to=Leader`, the two ends are roles.
     if isRole, name == .receiver { return (.role, 0) }
     if isRole, name == .sender { return nil }

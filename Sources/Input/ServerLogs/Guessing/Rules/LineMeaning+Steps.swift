@@ -52,7 +52,7 @@ extension LineMeaning {
     switch name.compactMap(\.word).filter({ !["node", "log", "entry"].contains($0) }).joined() {
     case "commit", "committed": return .commits
     case "start", "boot", "init", "startup", "recover": return .starts
-    case "kill", "killed", "down": return .crashes
+    case "kill", "killed", "down", "dead", "stopped", "offline": return .crashes
     case "", "leaderchange", "leaderchanged":
       return shownRole == nil ? fields[.leader].map { .seesLeader($0) } : nil
     default: return RaftStatement.keyword(Array(name))

@@ -19,7 +19,7 @@ extension GuessedServer {
     case .messageReceived: return received(event, line)
     case .leaderObserved: return event[.ownTerm] ?? 0 > 0 ? event : nil
     case .committed, .applied:
-      let verdict = progress.consider(event, shape: line.shape, showsRestarts: logsStarts || line.isRecord)
+      let verdict = progress.consider(event, line, showsRestarts: logsStarts)
       if verdict == .doubtful { outcome.ignoresDecrease = true }
       return verdict == .new ? event : nil
     case .observed:
@@ -41,6 +41,10 @@ extension GuessedServer {
     if let sent = event[.message(.term)], sent == 0 || sent < term { event[.message(.term)] = nil }
     if event.messageType == .requestVoteRequest { electionTerm = event[.message(.term)] ?? electionTerm }
     guard event.messageType == .appendEntriesRequest else { return event }
+    if line.mayBeLeftOver, !leadsUnknownTerm {
+      event[.ownTerm] = nil
+      if event[.message(.term)] != ledTerm { event[.message(.term)] = nil }
+    }
     // Only a leader sends this, but a deposed one may print its new term with a last request.
     let isElected = role == nil || role == .candidate
     if let led = event[.message(.term)] ?? (isElected ? event[.ownTerm] : nil), led > ledTerm { lead(led) }
@@ -65,33 +69,5 @@ extension GuessedServer {
       stated == ledTerm || followed.map { $0.term == stated && $0.leader != sender } == true
     if hasOtherLeader { event[.message(.term)] = nil } else { followed = (sender, stated) }
     return event
-  }
-}
-
-/// Tells a server's new commits and applied entries from lines that repeat them.
-struct GuessedProgress {
-  enum Verdict { case new, repeated, doubtful }
-
-  private struct Step {
-    let index: UInt64
-    let shape: Int
-    let payload: UInt64?
-  }
-
-  private var latest: [EventName: Step] = [:]
-
-  mutating func consider(_ event: LineEvent, shape: Int, showsRestarts: Bool) -> Verdict {
-    // Index 0 is a placeholder, or the program counts from 0.
-    guard let index = event[.event(.index)], index > 0 else { return .repeated }
-    let step = Step(index: index, shape: shape, payload: event[.event(.payload)])
-    if let last = latest[event.name] {
-      let saysLess = step.payload == nil && last.payload != nil
-      let isSame = index == last.index && (shape != last.shape || step.payload == last.payload)
-      if saysLess || isSame { return .repeated }
-      // Two kinds of lines may follow the same entries at different paces.
-      if index <= last.index, shape != last.shape || !showsRestarts { return .doubtful }
-    }
-    latest[event.name] = step
-    return .new
   }
 }

@@ -15,6 +15,7 @@ struct GuessedServer {
   var logsStarts: Bool { startLine != nil }
   private var startLine: LineContext?
   private var hasActed = false
+  private var hasCommitted = false
   /// The latest vote request, which gives its term to a vote without one.
   var request: (candidate: UInt64?, term: UInt64)?
   /// The sender of the latest AppendEntries request.
@@ -30,7 +31,7 @@ struct GuessedServer {
   /// The last term that the server led.
   private(set) var ledTerm: UInt64 = 0
   /// Whether the server became leader in a line without a term, and no line has shown the term since.
-  private var leadsUnknownTerm = false
+  private(set) var leadsUnknownTerm = false
   /// The first such line whose term no later line has supplied.
   private(set) var lineWithoutTerm: Int?
   private var latestLine = 0
@@ -49,7 +50,7 @@ struct GuessedServer {
       start(event, line)
     } else if event.name == .crash {
       // A tester kills each server before it first starts it.
-      if hasActed { show(event) }
+      if hasActed { crash(event) }
     } else if event[.state(.currentTerm, .before)] != nil {
       outcome.events.append(event)
     } else if let new = event.name == .campaignStarted ? .candidate : event.role(.event(.role)) {
@@ -63,6 +64,13 @@ struct GuessedServer {
       hasActed = true
     }
     return outcome
+  }
+
+  private mutating func crash(_ event: LineEvent) {
+    let earlierStart = startLine
+    forgetState()
+    startLine = earlierStart
+    show(event)
   }
 
   /// A start takes several lines, of which only the first counts.
@@ -96,6 +104,10 @@ struct GuessedServer {
     let isEarly =
       campaigns && (line.shape == earlyCampaignShape || role == .candidate) && stated + 1 == shownTerm
     guard stated <= firstTerm, stated < shownTerm, !isEarly, !logsStarts, !line.isInTest else { return }
+    assumeStart()
+  }
+
+  private mutating func assumeStart() {
     forgetState()
     outcome.assumesStart = true
     show(LineEvent(.start))
@@ -113,6 +125,10 @@ struct GuessedServer {
     var event = event
     let own = event[.ownTerm]
     if line.isRecord, let own { assumeStart(ifBackIn: own, campaigns: false, line) }
+    if let commit = event[.state(.commitIndex, .after)] {
+      if commit == 0, hasCommitted, !logsStarts { assumeStart() }
+      hasCommitted = commit > 0
+    }
     if line.isRecord, event.name == .committed || event.name == .applied {
       shownRole = event.role(.shownRole) ?? shownRole
     } else if let shown = event.role(.shownRole) {

@@ -65,6 +65,8 @@ struct LineContext {
   var isAboutElection = false
   /// Whether a test is running, whose killed servers may go on printing.
   var isInTest = false
+  /// Whether a sender of AppendEntries that has not announced its win may be left from an earlier run.
+  var mayBeLeftOver = false
 }
 
 extension LineContext {

@@ -18,6 +18,8 @@ struct LogAuthors {
   let nameOfFile: String?
   /// Whether the log has tests, and no leader before the first.
   let beginsBeforeTest: Bool
+  /// Whether its times fall more often than they rise.
+  let isNewestFirst: Bool
 
   init(_ sample: LogSample, nameOfFile: String?, isAlone: Bool, _ style: LogStyle, _ rules: inout RuleBook) {
     var withRoles: Set<String> = []
@@ -33,6 +35,9 @@ struct LogAuthors {
       if let name { withRoles.insert(name) } else { hasNamelessRoles = true }
     }
     self.nameOfFile = nameOfFile
+    let times = sample.lines.compactMap(\.time?.nanoseconds)
+    let steps = zip(times, times.dropFirst())
+    isNewestFirst = steps.count { $1 < $0 } > steps.count { $1 > $0 }
     beginsBeforeTest =
       sample.clusters.count > 1 && !sample.clusters[0].contains { rules.match($0)?.rule.role == .leader }
     let acting = withRoles.isEmpty ? starting : withRoles

@@ -1,8 +1,20 @@
-/// Finds where a log of all servers begins another run, if no line shows that.
+/// Finds where a log of all servers begins another run, if no tester says so.
 struct RepeatedRuns {
   /// The servers whose latest term was back at the beginning.
   private var fallen: Set<ServerID> = []
   private(set) var count = 1
+  private var hasTerms = false
+  /// Whether no line has shown a term since a heading.
+  private var followsHeading = false
+
+  /// Notes a heading such as `--- Trial 2 ---`, which may also begin a further phase of the same run.
+  mutating func consider(_ line: Span<UInt8>) {
+    let start = line.skipping(from: 0) { !$0.isWordByte }
+    guard line.byte(start).isOne(of: "RrTtSsIiEe") else { return }
+    let word = line.extracting(start..<line.skipping(from: start, while: \.isLetter)).decoded.lowercased()
+    let isHeading = ["run", "trial", "test", "seed", "simulation", "iteration", "experiment"].contains(word)
+    if isHeading, hasTerms, !RaftWords.occur(in: line) { followsHeading = true }
+  }
 
   /// Whether a line begins a run: its server campaigns for the first term again, or is the second that is back in it.
   mutating func isBegun(
@@ -12,7 +24,11 @@ struct RepeatedRuns {
       event.messageType == .requestVoteRequest && event.name == .messageSent ? event[.message(.term)] : nil
     let campaigns = event.name == .campaignStarted
     let stated = campaigns || event.name == .roleChanged ? line.highestTerm : event[.ownTerm] ?? sent
-    guard let stated, !state.logsStarts, event.role(.event(.role)) != .leader else { return false }
+    guard let stated, !state.logsStarts else { return false }
+    let opensSection = followsHeading && (campaigns || event.name == .roleChanged)
+    (hasTerms, followsHeading) = (true, false)
+    if opensSection, stated <= 1 { return begin() }
+    guard event.role(.event(.role)) != .leader else { return false }
     guard stated <= 1, state.term > max(stated, 1) else {
       fallen.remove(server)
       return false
@@ -21,6 +37,10 @@ struct RepeatedRuns {
     guard fallen.count > 1 || campaigns && state.role != .candidate || sent != nil && state.ledTerm > 1 else {
       return false
     }
+    return begin()
+  }
+
+  private mutating func begin() -> Bool {
     fallen = []
     count += 1
     return true

@@ -71,7 +71,9 @@ struct OneVotePerTermProperty: FactProperty {
       ],
       firstUnexplained: event.position)
     let ballot = Ballot(group: context.group, voter: event.server, term: vote.term)
-    if earlier.incarnation == context.incarnation(of: event) || earlier.isDurable {
+    // A program that prints its vote for another server says that it has given that vote.
+    let isGiven = context.dialect.isFromPrints && earlier.candidate != event.server
+    if earlier.incarnation == context.incarnation(of: event) || earlier.isDurable || isGiven {
       prove(violation, ballot)
     } else if context.dialect.isComplete || !context.dialect.reusesIdentities {
       suspicions.append(Suspicion(key: ballot, earlier: earlier, later: violation))
