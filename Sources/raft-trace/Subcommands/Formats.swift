@@ -75,7 +75,7 @@ struct Formats: Subcommand {
     try Console.write(draft.text)
     for warning in draft.warnings { Console.say(Redaction.quotation(warning)) }
     Console.say(
-      "\(draft.ruleCount) rules are active; \(draft.questionCount) more are commented out, with a question to answer"
+      "active rules: \(draft.ruleCount); commented out, with a question to answer: \(draft.questionCount)"
     )
   }
 

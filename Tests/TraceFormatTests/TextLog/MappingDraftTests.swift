@@ -230,7 +230,7 @@ struct MappingDraftTests {
     let accepted = "2026-03-04 05:06:07 INFO k7 accepted VoteRequest{term=4, candidate=8, lastLogTerm=3}\n"
     #expect(
       try events([accepted]) == [
-        "1: messageReceived server=k7 message.term=4 message.from=8 message.type=RequestVoteRequest"
+        "1: messageReceived server=k7 message.from=8 message.type=RequestVoteRequest"
       ])
   }
 

@@ -32,6 +32,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
   private var testClusters = SuccessiveClusters()
   /// Whether a lab's test has passed; the next one starts its servers before it prints its name.
   private var isBetweenTests = false
+  private var leaderLines = LeaderLines()
   private var runs = RepeatedRuns()
   private var killed = KilledServers()
   private var writers: FileWriters
@@ -77,7 +78,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     latestLine = line.number
     lines.withBytes(of: line) { bytes in
       // `==> n1 is leader <==` is no heading of a section.
-      let isEmphasized = bytes.byte(0).is("=") && LogGuess.showsLeader(bytes)
+      let isEmphasized = bytes.byte(0).is("=") && leaderLines.kind(of: bytes) != .none
       guard isEmphasized || writers.enter(bytes, lines.origin, at: position) == .program else { return }
       if !logs.haveOnlyErrors || records != nil {
         read(bytes, isTerminated: line.isTerminated, into: &events)
@@ -131,7 +132,10 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     for line in splitter.split(bytes) {
       let match = logs.rules.match(line)
       var record = Record(line: line, rule: match?.rule)
-      tally.note(line, readBy: match?.rule, at: lineOfFile, byMapping: logs.mapping.statedRules != nil)
+      tally.note(line, readBy: match?.rule, at: lineOfFile)
+      if logs.mapping.statedRules != nil {
+        tally.note(leaderLines.kind(of: bytes), hasRule: match != nil, at: lineOfFile)
+      }
       if let match { read(match, &record, endsInValue: endsInValue, into: &events) }
       records?.append(record)
     }

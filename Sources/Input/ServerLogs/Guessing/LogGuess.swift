@@ -30,26 +30,6 @@ package struct LogGuess {
     self.hasErrors = hasErrors
   }
 
-  /// Whether a guess would read a line as that of a leader.
-  static func showsLeader(_ line: GuessedLine) -> Bool {
-    guard RaftWords.mayShowLeader(Array(line.pieces.text.utf8).span),
-      let rule = LineMeaning(line, style: LogStyle()).rule
-    else { return false }
-    return rule.role == .leader || rule.events[0].name == .leaderObserved
-  }
-
-  /// Whether a line says that its own server becomes leader.
-  static func announcesLeader(_ line: GuessedLine) -> Bool {
-    guard RaftWords.mayShowLeader(Array(line.wording.text.utf8).span) else { return false }
-    let rule = LineMeaning(line, style: LogStyle(announcesLeaders: true)).rule
-    return rule?.role == .leader && rule?.events[0].name == .roleChanged
-  }
-
-  static func showsLeader(_ text: Span<UInt8>) -> Bool {
-    var splitter = LineSplitter(names: [])
-    return RaftWords.mayShowLeader(text) && splitter.split(text).contains { showsLeader($0) }
-  }
-
   /// Whether a text begins with output of the tester of MIT's Raft lab.
   package static func isLabOutput(_ lines: LineReader) -> Bool {
     var tests = TesterOutput()

@@ -1,18 +1,17 @@
 /// Counts what the reader of an unknown log took from its lines, and what it left.
 extension ReadingTally {
-  mutating func note(_ line: GuessedLine, readBy rule: LineRule?, at number: Int, byMapping: Bool) {
+  mutating func note(_ line: GuessedLine, readBy rule: LineRule?, at number: Int) {
     if let rule { noteFields(of: line, rule) }
     if line.fields.hasInvalidTerm { unreadElectionLines.add(.unparsed, line: number) }
-    if byMapping, skippedLeaderLine == nil, LogGuess.showsLeader(line) {
-      skippedLeaderLine = number
-    }
-    // A faulty run may announce a leader in words that the drafted run did not have.
-    if byMapping, rule == nil, LogGuess.announcesLeader(line) {
-      unreadElectionLines.add(.unknownFormat, line: number)
-    }
     guard line.isUnreadStep(by: rule) else { return }
     let isAboutVote = !RaftWords.mentionsApplyOrCommit(Array(line.wording.text.utf8).span)
     unreadSteps.note(line: number, isAboutVote: isAboutVote)
+  }
+
+  /// A faulty run may announce a leader in words that the drafted run did not have.
+  mutating func note(_ leader: LeaderLines.Kind, hasRule: Bool, at number: Int) {
+    if leader != .none { skippedLeaderLine = skippedLeaderLine ?? number }
+    if leader == .announced, !hasRule { unreadElectionLines.add(.unknownFormat, line: number) }
   }
 
   mutating func noteLineWithoutServer(_ rule: LineRule, at number: Int) {

@@ -6,6 +6,7 @@ struct LineCount {
   /// The number of the latest line; it decreases in a file that is read in reverse.
   var latestLine = 0
   private var unwrapping: Unwrapping
+  private var leaderLines = LeaderLines()
   private var skippedLinesOfOlderFile = false
   private let mapping: LogMapping
   /// Built when the first unreadable line has to be searched.
@@ -77,7 +78,7 @@ struct LineCount {
     _ line: Span<UInt8>, number: Int, _ outcome: LineMatcher.Outcome, _ reading: LineReading,
     _ matcher: LineMatcher
   ) {
-    if tally.skippedLeaderLine == nil, LogGuess.showsLeader(line) {
+    if tally.skippedLeaderLine == nil, leaderLines.kind(of: line) != .none {
       tally.skippedLeaderLine = unwrapping.line(of: number)
     }
     if case .rule(_, let first) = outcome, reading != .noRule {

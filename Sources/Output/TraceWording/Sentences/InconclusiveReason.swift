@@ -239,7 +239,7 @@ package struct InconclusiveReason {
     case .lostInConversion:
       "records that the conversion could not read such lines. Check the original logs to see why."
     case .unknownFormat:
-      "has an election message in an unknown wrapper or line format. Pass the log as the server wrote it, or add a rule if the mapping is yours."
+      "has an election message in an unknown wrapper or line format. Pass the log as the server wrote it. A mapping of your own may lack a rule."
     }
   }
 }
