@@ -123,6 +123,8 @@ struct GuessingLogReaderTests {
   func runs() throws {
     let log = [(1, 1), (2, 2), (2, 1)].map { "S\($0) T\($1) became candidate\nS\($0) T\($1) became leader" }
     #expect(try leaders(log.joined(separator: "\n")) == ["S1@1", "S2@2", "run 2/S2@1"])
+    let larger = log.prefix(2) + ["S3 T1 became candidate", "S2 T1 became follower", "S3 T1 became leader"]
+    #expect(try leaders(larger.joined(separator: "\n")).last == "run 2/S3@1")
   }
 
   @Test("A majority that arrives too late elects nobody, if the program announces its leaders")

@@ -3,7 +3,8 @@ enum ChineseWords {
   /// A word must precede any shorter word that is its prefix.
   private static let table: [(bytes: [UInt8], word: String)] = [
     ("成为", "became"), ("变为", "became"), ("变成", "became"), ("转为", "became"), ("转化为", "became"),
-    ("转变为", "became"), ("转换为", "became"), ("当选", "became"), ("领导", "leader"), ("候选", "candidate"),
+    ("转变为", "became"), ("转换为", "became"), ("当选", "became"), ("胜选", "won"), ("领导", "leader"),
+    ("候选", "candidate"),
     ("跟随", "follower"), ("追随", "follower"), ("任期", "term"), ("选举", "election"), ("发起", "start"),
     ("开始", "start"), ("投票", "vote"), ("心跳", "heartbeat"), ("节点", "node"), ("服务器", "server"),
     ("拒绝", "reject"), ("失败", "failed"), ("不", "not"), ("未", "not"), ("向", "to"), ("给", "to"),

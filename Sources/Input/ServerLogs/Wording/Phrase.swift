@@ -122,7 +122,7 @@ extension Phrase {
   /// The role in `state=Leader` or `role: follower`.
   var labelledRole: Role? {
     let words = tokens.filter { $0 != .stop }
-    for (i, token) in words.enumerated().dropLast() where token.isOne(of: ["state", "role", "status"]) {
+    for (i, token) in words.enumerated().dropLast() where token.isOne(of: ["state", "st", "role", "status"]) {
       guard i == 0 || !words[i - 1].isOne(of: ["old", "prev", "previous", "peer", "clear"]),
         let word = words[i + 1].word, word.count > 1,
         !words.dropFirst(i + 2).prefix(1).contains(where: { $0 == .arrow || $0.word == "to" }),

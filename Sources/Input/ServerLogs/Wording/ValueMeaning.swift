@@ -90,6 +90,7 @@ enum ValueMeaning: Hashable {
     switch word {
     case "term", "terms", "t", "epoch": return term(isJoined, rest)
     case "index", "idx": return index(rest)
+    case "ct": return .ownTerm
     case "entry": return .index
     case "commit", "committed", "commits":
       return rest.last?.isOne(of: roles) == true ? .otherIndex : .commitIndex

@@ -52,7 +52,7 @@ package struct InconclusiveReason {
     } else if report.lacksGuarantees {
       self.init("tooLittleInformation", "none of Raft's five safety properties could be checked")
     } else if context.hasOnlyTestResults(report) {
-      self.init("onlyTestResults", "the log has only the tester's results")
+      self.init("onlyTestResults", "only the tester's results were understood")
     } else if context.hasOnlyErrors(report) {
       self.init("onlyErrors", Self.tooFewLines)
     } else if context.isRoutine(report) {

@@ -134,6 +134,8 @@ struct GuessedServer {
     } else if let shown = event.role(.shownRole) {
       observe(shown, own: own, line)
       event[.shownRole] = nil
+      // A higher term alone would say that this leader has stepped down.
+      if shown == .leader, role == .leader, own != ledTerm { event[.ownTerm] = nil }
     }
     if leadsUnknownTerm, event.name != .leaderObserved, let own { lead(own) }
     if let own, own < shownTerm, !line.isRecord || event.name == .leaderObserved {

@@ -3,7 +3,9 @@ struct RepeatedRuns {
   /// The servers whose latest term was back at the beginning.
   private var fallen: Set<ServerID> = []
   private(set) var count = 1
-  private var hasTerms = false
+  private var highestTerm: UInt64?
+  /// Whether the previous line was of a new server that is in the first term, long after the others.
+  private var followsNewcomer = false
   /// Whether no line has shown a term since a heading.
   private var followsHeading = false
 
@@ -13,7 +15,7 @@ struct RepeatedRuns {
     guard line.byte(start).isOne(of: "RrTtSsIiEe") else { return }
     let word = line.extracting(start..<line.skipping(from: start, while: \.isLetter)).decoded.lowercased()
     let isHeading = ["run", "trial", "test", "seed", "simulation", "iteration", "experiment"].contains(word)
-    if isHeading, hasTerms, !RaftWords.occur(in: line) { followsHeading = true }
+    if isHeading, highestTerm != nil, !RaftWords.occur(in: line) { followsHeading = true }
   }
 
   /// Whether a line begins a run: its server campaigns for the first term again, or is the second that is back in it.
@@ -26,7 +28,10 @@ struct RepeatedRuns {
     let stated = campaigns || event.name == .roleChanged ? line.highestTerm : event[.ownTerm] ?? sent
     guard let stated, !state.logsStarts else { return false }
     let opensSection = followsHeading && (campaigns || event.name == .roleChanged)
-    (hasTerms, followsHeading) = (true, false)
+    let hasCompany = followsNewcomer
+    followsNewcomer = stated <= 1 && state.term <= 1 && highestTerm ?? 0 > 1
+    highestTerm = max(highestTerm ?? 0, stated)
+    followsHeading = false
     if opensSection, stated <= 1 { return begin() }
     guard event.role(.event(.role)) != .leader else { return false }
     guard stated <= 1, state.term > max(stated, 1) else {
@@ -34,7 +39,10 @@ struct RepeatedRuns {
       return false
     }
     fallen.insert(server)
-    guard fallen.count > 1 || campaigns && state.role != .candidate || sent != nil && state.ledTerm > 1 else {
+    guard
+      fallen.count > 1 || hasCompany || campaigns && state.role != .candidate
+        || sent != nil && state.ledTerm > 1
+    else {
       return false
     }
     return begin()
@@ -42,6 +50,8 @@ struct RepeatedRuns {
 
   private mutating func begin() -> Bool {
     fallen = []
+    highestTerm = 1
+    followsNewcomer = false
     count += 1
     return true
   }
