@@ -191,7 +191,7 @@ lint: tools spark-tools
 	$(PYTOOL)/mypy --strict --cache-dir .build-browser/mypy Packaging/Action
 	Packaging/lint-workflows
 	@Packaging/require-tool checkstyle checkstyle
-	checkstyle -c Tests/TLC/checkstyle.xml Sources/Support/TLCBridge/Successors.java
+	checkstyle -c Tests/TLC/checkstyle.xml Sources/Support/TLCBridge/Java
 
 # Chromium, Playwright, Mermaid and the Python linters.
 tools:

@@ -130,7 +130,7 @@ let package = Package(
     .target(
       name: "BuiltInMappings", path: "Sources/Support/BuiltInMappings",
       exclude: ["Advice", "Mappings", "causes.yaml", "programs.yaml"]),
-    .target(name: "TLCBridge", path: "Sources/Support/TLCBridge", exclude: ["Successors.java"]),
+    .target(name: "TLCBridge", path: "Sources/Support/TLCBridge", exclude: ["Java"]),
     .target(name: "ViewerAssets", path: "Sources/Support/ViewerAssets", exclude: ["Page"]),
     .target(name: "WhiteboardAssets", path: "Sources/Support/WhiteboardAssets", exclude: ["Page"]),
     library("Core/TraceCore", settings: inlinable, linking: allowsCopies),

@@ -47,6 +47,7 @@ struct ResultTrace {
       symbols: symbols)
     trace = RecordedTrace.read(&input).whole
     if shortening.isConfirmed { symbols.run.behaviors[TraceSymbols.defaultGroup]?.origin = .shortened }
+    symbols.run.behaviors[TraceSymbols.defaultGroup]?.failure = shortening.failure
     behaviors = symbols.run.behaviors
     Redaction.apply(to: symbols)
   }

@@ -29,6 +29,7 @@ extension Story {
   }
 
   private static func blame(for step: BehaviorStory.WrongStep) -> Blame {
+    if step.onlyShowsFault { return .nobody }
     guard step.traced == nil, case .violated(let violation) = step.fault else {
       return step.isCertain ? .wrong : .probablyWrong
     }
@@ -69,6 +70,8 @@ extension Story {
     let rest = related.prefix(behavior.hasNoServers || report.verdict == .inconclusive ? .max : 8)
     let tiers: [[Int]] = [
       proof, leading, wrong == nil ? [] : decisions, told.sorted(by: >), isFinite ? Array(rest) : [],
+      // TLC needs every step of a run that it has shortened.
+      behavior.origin == .shortened ? numbers.reversed() : [],
     ]
     return Array(tiers.joined()).uniqued
   }

@@ -2,8 +2,19 @@
 
 #include "../EmbeddedFiles.h"
 
-static const unsigned char source[] = {
-#embed "Successors.java"
-  , 0};
+static const embedded_file files[] = {
+  {"FailingConjunct.java", (text){
+#embed "Java/FailingConjunct.java"
+  , 0}},
+  {"Formula.java", (text){
+#embed "Java/Formula.java"
+  , 0}},
+  {"Successors.java", (text){
+#embed "Java/Successors.java"
+  , 0}},
+  {"TakenAction.java", (text){
+#embed "Java/TakenAction.java"
+  , 0}},
+};
 
-const char *rt_tlc_bridge_source(void) { return (const char *)source; }
+EXPORT_FILES(rt_tlc_source, files)

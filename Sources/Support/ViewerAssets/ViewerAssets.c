@@ -102,6 +102,9 @@ static const embedded_file files[] = {
   {"space-time-diagram.js", (text){
 #embed "Page/space-time-diagram.js"
   , 0}},
+  {"spec-value.js", (text){
+#embed "Page/spec-value.js"
+  , 0}},
   {"splitter.js", (text){
 #embed "Page/splitter.js"
   , 0}},
@@ -122,6 +125,9 @@ static const embedded_file files[] = {
   , 0}},
   {"toolbar.js", (text){
 #embed "Page/toolbar.js"
+  , 0}},
+  {"variable-table.js", (text){
+#embed "Page/variable-table.js"
   , 0}},
   {"view-state.js", (text){
 #embed "Page/view-state.js"

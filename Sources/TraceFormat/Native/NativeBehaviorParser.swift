@@ -35,7 +35,9 @@ struct NativeBehaviorParser {
 
   private mutating func readBehavior(_ line: Span<UInt8>) throws(ReadingError) {
     var (behavior, group) = (CheckedBehavior(), TraceSymbols.defaultGroup)
-    var (property, loop, action): (String?, Int?, BehaviorState.Action?) = (nil, nil, nil)
+    var (loop, action): (Int?, BehaviorState.Action?) = (nil, nil)
+    var failure = CheckedBehavior.Failure(.error)
+    var unread = CheckedBehavior.UnreadMembership(variable: "", state: 0)
     var seen: KeySet<BehaviorKey> = []
     try values.scanner.enterObject(line)
     while let key = try values.scanner.nextKey(Self.behaviorKeys, seen: &seen, line) {
@@ -43,9 +45,15 @@ struct NativeBehaviorParser {
       case .directive: try values.scanner.skipValue(line)
       case .group: group = try values.group(line)
       case .checker: behavior.checker = try text(line)
-      case .failure:
-        behavior.failure = CheckedBehavior.Failure(try values.scanner.word(of: Self.failures, line))
-      case .property: property = try text(line)
+      case .failure: failure.kind = try values.scanner.word(of: Self.failures, line)
+      case .property: failure.name = try text(line)
+      case .message: failure.message = try text(line)
+      case .conjunct: failure.conjunct = try conjunct(line)
+      case .failingAction: failure.action = try self.action(line)
+      case .isCutOff: behavior.isCutOff = try values.scanner.boolean(line)
+      case .qualifier: behavior.qualifier = try text(line)
+      case .unreadMembership: unread.variable = try text(line)
+      case .unreadFrom: unread.state = try count(line)
       case .stutters: behavior.ending = try values.scanner.boolean(line) ? .stuttering : .finite
       case .loopsTo: loop = try count(line)
       case .action: action = try self.action(line)
@@ -63,11 +71,38 @@ struct NativeBehaviorParser {
       }
     }
     try values.scanner.end(line)
-    behavior.failure?.name = property
+    if seen.contains(.failure) { behavior.failure = failure }
+    if seen.contains(.unreadMembership) { behavior.unreadMembership = unread }
     if let loop { behavior.ending = .loop(toState: loop, action) }
     recorder.begin(group)
     values.symbols.run.behaviors[group] = behavior
     self.group = group
+  }
+
+  private mutating func conjunct(_ line: Span<UInt8>) throws(ReadingError) -> FailingConjunct {
+    var conjunct = FailingConjunct()
+    var seen: KeySet<ConjunctKey> = []
+    try values.scanner.enterObject(line)
+    while let key = try values.scanner.nextKey(Self.conjunctKeys, seen: &seen, line) {
+      switch key {
+      case .text: conjunct.text = try text(line)
+      case .holds: conjunct.holds = try values.scanner.boolean(line)
+      case .definition: conjunct.definition = try action(line)
+      case .bindings: conjunct.bindings = try expressions(line)
+      case .operands: conjunct.operands = try expressions(line)
+      }
+    }
+    try Self.require(.text, in: seen, of: "a conjunct")
+    return conjunct
+  }
+
+  private mutating func expressions(_ line: Span<UInt8>) throws(ReadingError) -> [FailingConjunct.Value] {
+    var found: [FailingConjunct.Value] = []
+    try values.scanner.enterObject(line)
+    while let name = try values.scanner.nextName(line) {
+      found.append(FailingConjunct.Value(SecretMask.masked(name.text(in: line)), try text(line)))
+    }
+    return found
   }
 
   private mutating func state(_ line: Span<UInt8>, number: Int) throws(ReadingError) -> BehaviorState {
@@ -183,6 +218,7 @@ struct NativeBehaviorParser {
   }
 
   private static let behaviorKeys = BehaviorKey.vocabulary
+  private static let conjunctKeys = ConjunctKey.vocabulary
   private static let stateKeys = StateKey.vocabulary
   private static let serverKeys = StateServerKey.vocabulary
   private static let actionKeys = ActionKey.vocabulary

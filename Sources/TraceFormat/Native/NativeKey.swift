@@ -78,8 +78,15 @@ enum DirectiveKey: UInt8, NativeKey {
 enum BehaviorKey: UInt8, NativeKey {
   case directive, group, checker, failure, property, stutters, loopsTo, action, origin, droppedStates
   case usedVariables, unusedVariables, missingParts, mappingDraft, hasFixedMembers
+  case message, conjunct, failingAction, isCutOff, qualifier, unreadMembership, unreadFrom
 
   static var title: String { "a key of a behavior" }
+}
+
+enum ConjunctKey: UInt8, NativeKey {
+  case text, holds, definition, bindings, operands
+
+  static var title: String { "a key of a conjunct" }
 }
 
 enum StateKey: UInt8, NativeKey {

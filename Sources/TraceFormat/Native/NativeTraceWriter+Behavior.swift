@@ -26,7 +26,7 @@ extension NativeTraceWriter {
     case .stuttering: json.member("stutters", true)
     case .loop(let number, let action):
       json.member("loopsTo", number)
-      write(action: action)
+      action?.write(as: "action", to: &json)
     }
     if behavior.origin != .printed { json.member("origin", verbatim: behavior.origin.rawValue) }
     if behavior.droppedStates > 0 { json.member("droppedStates", behavior.droppedStates) }
@@ -40,6 +40,17 @@ extension NativeTraceWriter {
     write("missingParts", texts: behavior.missingParts)
     json.member("mappingDraft", verbatim: behavior.mappingDraft)
     if behavior.hasFixedMembers, admits(version: 6) { json.member("hasFixedMembers", true) }
+    if let failure = behavior.failure, failure.hasReason, admits(version: 7) {
+      failure.writeReason(to: &json)
+    }
+    if behavior.isCutOff, admits(version: 7) { json.member("isCutOff", true) }
+    if let qualifier = behavior.qualifier, admits(version: 7) {
+      json.member("qualifier", verbatim: qualifier)
+    }
+    if let unread = behavior.unreadMembership, admits(version: 7) {
+      json.member("unreadMembership", verbatim: unread.variable)
+      json.member("unreadFrom", unread.state)
+    }
     json.endObject()
     endLine()
   }
@@ -49,7 +60,7 @@ extension NativeTraceWriter {
     json.member("directive", verbatim: "state")
     json.member("number", state.number)
     if state.position.line > 0 { write("at", state.position) }
-    write(action: state.action)
+    state.action?.write(as: "action", to: &json)
     json.member("globalTerm", state.globalTerm?.rawValue)
     write("changedVariables", texts: state.changedVariables)
     json.key("servers")
@@ -76,17 +87,6 @@ extension NativeTraceWriter {
     writeObservation(observation, of: server.id)
     if let log = server.log { write(EntryBatch(count: .known(log.count), entries: log)) }
     if let volatile = server.volatile { write(volatile) }
-    json.endObject()
-  }
-
-  private mutating func write(action: BehaviorState.Action?) {
-    guard let action else { return }
-    json.key("action")
-    json.beginObject()
-    json.member("name", verbatim: action.name)
-    write("arguments", texts: action.arguments.map { Redaction.quotation($0) })
-    json.member("module", verbatim: action.module)
-    json.member("line", action.line)
     json.endObject()
   }
 

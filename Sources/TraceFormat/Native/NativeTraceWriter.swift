@@ -60,7 +60,7 @@ public struct NativeTraceWriter {
 
   /// Removes and returns the buffered bytes.
   public mutating func takeBytes() -> [UInt8] {
-    if expectsBatches { require(version: 2) }
+    if expectsBatches { require(version: symbols.run.behaviors.isEmpty ? 2 : 7) }
     headerWasTaken = true
     let bytes = json.bytes
     json.bytes = []

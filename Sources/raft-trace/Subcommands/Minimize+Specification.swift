@@ -29,9 +29,8 @@ extension Minimize {
     var source = try input.open(symbols: symbols)
     let original = RecordedTrace.read(&source).whole
     Console.say(errorsOf: source, continued: true)
-    let groups = symbols.run.behaviors.keys.sorted()
-    guard source.files.count == 1,
-      let group = groups.first(where: { symbols.run.behaviors[$0]?.failure != nil }) ?? groups.first,
+    let group = BehaviorStory.chosenGroup(of: original.check(symbols: symbols), symbols)
+    guard source.files.count == 1, let group,
       let behavior = symbols.run.behaviors[group], behavior.checker == "TLC",
       case let states = collector[group],
       !states.isEmpty
@@ -60,10 +59,13 @@ extension Minimize {
       ? try TraceChecker.check(
         sources: [ByteSource(bytes: bytes, name: name)], options: CheckOptions(reading: options))
       : try result.checked(as: Redaction.path(name))
+    // TLC's text has no place for the conjunct.
+    if to == .tlc { checked.symbols.run.behaviors[TraceSymbols.defaultGroup]?.failure = shortening.failure }
     let before = TraceSize(of: original, symbols, steps: states.count - 1)
     guard
       let report = ShorteningReport(
-        shortening, checked, before: before, after: result.size, ending: work.ending)
+        shortening, checked, before: before, after: result.size, ending: work.ending,
+        choice: BehaviorAccount.choice(of: group, symbols))
     else { throw Console.fail("the result cannot be read back; this is a bug in raft-trace", .internalError) }
     try Console.write(
       json
@@ -79,7 +81,7 @@ extension ExitStatus {
       switch error {
       case .noJava, .noCompiler, .noJar, .missingFile, .incompatibleJar, .missingModule: .missingInput
       case .invalidModel, .noSharedVariable, .departs, .gap, .excluded: .malformedInput
-      case .notConfigured, .holds: .nothingToMinimize
+      case .notConfigured, .holds, .noException: .nothingToMinimize
       case .unsupported, .stopped: .undecided
       case .ended: .internalError
       case .noFolder: .cannotWrite

@@ -8,6 +8,11 @@ package struct CheckedBehavior: Equatable, Sendable {
 
     package var kind: Kind
     package var name: String?
+    /// The model checker's text for an assertion or an error.
+    package var message: String?
+    package var conjunct: FailingConjunct?
+    /// The action in which an assertion or an error arises after the last state.
+    package var action: BehaviorState.Action?
 
     package init(_ kind: Kind, name: String? = nil) { (self.kind, self.name) = (kind, name) }
   }
@@ -30,9 +35,27 @@ package struct CheckedBehavior: Equatable, Sendable {
     case shortened
   }
 
+  /// A value that was not understood and could be a configuration, so that quorums prove nothing.
+  package struct UnreadMembership: Equatable, Sendable {
+    package var variable: String
+    /// The number of the first state that it may govern.
+    package var state: Int
+
+    package init(variable: String, state: Int) {
+      self.variable = variable
+      self.state = state
+    }
+  }
+
   /// The tool's name, such as TLC.
   package var checker: String?
   package var failure: Failure?
+  /// Whether the input may end before the state that fails.
+  package var isCutOff = false
+  /// The module that TLC was started with, as a path.
+  package var rootModule: String?
+  /// The qualifier that all variables had, which their names here omit.
+  package var qualifier: String?
   package var ending = Ending.finite
   package var origin = Origin.printed
   package var states: [BehaviorState] = []
@@ -46,7 +69,8 @@ package struct CheckedBehavior: Equatable, Sendable {
   /// A mapping for the user to complete, if a part is missing.
   package var mappingDraft: String?
 
-  /// Whether the variables that describe membership name all servers and never change.
+  package var unreadMembership: UnreadMembership?
+  /// Whether all servers are voters although the states show no configuration; only native format 6 says so.
   package var hasFixedMembers = false
 
   package init() {}
@@ -58,4 +82,17 @@ package struct CheckedBehavior: Equatable, Sendable {
 
   /// Whether the states come from the model checker, and are neither an excerpt nor an imitation of its steps.
   package var isChecked: Bool { origin == .printed || origin == .shortened }
+
+  /// The log entries that are configurations.
+  package var configurationEntries: [LogPosition: ConfigurationID] {
+    var entries: [LogPosition: ConfigurationID] = [:]
+    for state in states {
+      for event in state.events {
+        guard case .configurationProposed(let change) = event.kind else { continue }
+        let entry = state[event.server]?.log?.first { .known($0.index) == change.index }
+        if let position = entry?.position.value { entries[position] = change.configuration }
+      }
+    }
+    return entries
+  }
 }

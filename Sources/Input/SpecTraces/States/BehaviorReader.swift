@@ -69,7 +69,7 @@ struct BehaviorReader<Source: StateSource>: TraceReader {
       // Keep the events that precede the fault.
       finish(&events)
       // The last state that was read need not be the failing one.
-      symbols.run.behaviors[interpreter.group]?.failure = nil
+      symbols.run.behaviors[interpreter.group]?.isCutOff = true
       throw error
     }
     guard hasEnded, let refusal = interpreter.refusal.take() else { return !hasEnded }

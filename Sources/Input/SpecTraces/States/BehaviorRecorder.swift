@@ -54,6 +54,25 @@ package struct BehaviorRecorder {
     symbols.run.behaviors[group]?.states = states
   }
 
+  /// Records the first value that could be a configuration and is not understood.
+  func note(_ membership: SpecMembership, in group: GroupID) {
+    guard let unread = membership.unread, let behavior = symbols.run.behaviors[group],
+      behavior.unreadMembership == nil,
+      let state = unread.coversPast ? behavior.states.first : behavior.states.last
+    else { return }
+    symbols.run.behaviors[group]?.unreadMembership = .init(variable: unread.variable, state: state.number)
+  }
+
+  /// Withdraws the assumption that all servers were voters in the kept states.
+  func forgetConfigurations(in group: GroupID) {
+    var states = symbols.run.behaviors[group]?.states ?? []
+    for i in states.indices {
+      for k in states[i].servers.indices { states[i].servers[k].observation.configuration = .unknown }
+      for k in states[i].events.indices { states[i].events[k].observation.configuration = .unknown }
+    }
+    symbols.run.behaviors[group]?.states = states
+  }
+
   /// Discards the states of an earlier reading of the same input.
   package mutating func begin(_ group: GroupID) {
     groups.append(group)

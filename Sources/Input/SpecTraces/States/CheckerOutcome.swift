@@ -2,6 +2,7 @@
 struct CheckerOutcome {
   var checker: String?
   var failure: CheckedBehavior.Failure?
+  var rootModule: String?
   var ending = CheckedBehavior.Ending.finite
 
   /// Notes a step back to the same or an earlier state, which only the counterexample of a temporal property has.
@@ -14,6 +15,7 @@ struct CheckerOutcome {
   func record(for group: GroupID, in symbols: TraceSymbols) {
     symbols.run.behaviors[group]?.checker = checker
     symbols.run.behaviors[group]?.failure = failure
+    symbols.run.behaviors[group]?.rootModule = rootModule
     symbols.run.behaviors[group]?.ending = ending
   }
 }

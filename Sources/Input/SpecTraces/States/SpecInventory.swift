@@ -37,9 +37,8 @@ struct SpecInventory {
     used[.messages] = layout.messages
     if let described, described == (used, unknownRoles, lacksRoles) { return }
     described = (used, unknownRoles, lacksRoles)
-    if !layout.servers.contains(where: { reading.configuration(of: $0, in: state).isKnown }) {
-      used[.configuration] = nil
-    }
+    if reading.membership.unread?.variable == used[.configuration]?.name { used[.configuration] = nil }
+    if case .shared(let place) = reading.membership.source { used[.configuration] = place }
     used[.action] = SpecLayout.actionVariable(in: state, reading.vocabulary).map { SpecPlace(path: [$0]) }
     if let term = layout.globalTerm { used[.currentTerm] = term }
     if let commits, used[.commitIndex] == nil { used[.commitIndex] = SpecPlace(path: [commits]) }

@@ -16,8 +16,6 @@ struct SpecLayout {
   private(set) var globalTerm: SpecPlace?
   /// The number of entries, if a log is a record that states it.
   private(set) var logLength: SpecPlace?
-  /// Whether all servers are members, because no variable describes membership.
-  private(set) var allServersAreMembers = true
   /// Whether variables that are not interpreted determine which entries are on disk.
   private(set) var modelsDisk = false
   /// The further variables with a record for each server, whose fields may hold what the columns lack.
@@ -48,22 +46,7 @@ struct SpecLayout {
     try checkNames(among: all, state, vocabulary.mapping)
     guard messages != nil || [SpecConcept.role, .votedFor, .log].contains(where: { places[$0] != nil })
     else { throw Self.unrecognized(state, vocabulary.mapping) }
-    allServersAreMembers = !(all + columns).contains {
-      $0.mentions(["config", "member", "learner", "quorum", "cluster", "peers", "observer", "joint"])
-    }
-    // Whatever its name, a variable in which a server starts with a set of servers may be the membership.
-    if unusedColumns.contains(where: { $0.values(in: state).contains(where: listsServers) }) {
-      allServersAreMembers = false
-    }
     modelsDisk = unusedColumns.contains { $0.mentions(["durable", "persist", "fsync", "flush", "stable"]) }
-  }
-
-  /// Stops taking all servers for members once a step is named after a change of membership that no variable shows.
-  mutating func note(action: String?) {
-    let changes = ["config", "member", "addserver", "removeserver", "addnode", "removenode", "joint"]
-    if allServersAreMembers, action.map({ SpecWord($0).contains(anyOf: changes) }) == true {
-      allServersAreMembers = false
-    }
   }
 
   /// The step name that a variable of the state holds; it is looked up in every state, because the first may have none.
@@ -85,16 +68,6 @@ struct SpecLayout {
 
   var unusedColumns: [SpecPlace] {
     columns.filter { column in column != messages && !places.values.contains { column.contains($0) } }
-  }
-
-  /// Whether a value contains a collection of servers; a sequence of numbers is more likely one of indices.
-  private func listsServers(_ value: SpecValue) -> Bool {
-    let parts = value.elements ?? value.pairs?.map(\.value) ?? []
-    guard value.elements?.isEmpty == false, parts.allSatisfy({ servers.contains($0.name ?? "") }) else {
-      return parts.contains(where: listsServers)
-    }
-    guard case .set = value else { return !parts[0].isNumber }
-    return true
   }
 
   /// Stops reading a concept whose values are not understood.

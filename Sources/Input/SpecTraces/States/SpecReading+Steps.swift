@@ -9,6 +9,7 @@ extension SpecReading {
     where layout.places[.log] != nil && entries(of: .set(elements)) == nil {
       layout.abandon(.log)
     }
+    membership.note(state, self)
     var servers = try plainServers(in: state)
     if let previous, logsAreTrimmed, keepsSnapshottedEntries(previous.servers, servers) {
       logsAreTrimmed = false
@@ -75,16 +76,19 @@ extension SpecReading {
   ) -> Bool {
     guard layout.places[.logOffset] == nil, layout.places[.snapshotIndex] == nil,
       let old = previous.servers[name]?.log, let new = server.log, new.offset == old.offset,
-      new.entries.count < old.entries.count, !vocabulary.restarts(state.action),
+      new.entries.count < old.entries.count, !vocabulary.restarts(vocabulary.declared(state.action)),
       old.entries.suffix(new.entries.count).elementsEqual(
         new.entries, by: { $0.term == $1.term && $0.payload == $1.payload })
     else { return false }
     let hints = ["snap", "compact", "trim", "prune", "purge"]
     let removed = Int64(old.entries.count - new.entries.count)
+    var shortened = previous.servers[name]
+    shortened?.log = new
+    let dropsOnlyCommitted = shortened == server && server.commitIndex.value?.rawValue ?? 0 >= UInt64(removed)
     return layout.unusedColumns.contains { place in
       let (from, to) = (place.value(of: name, in: previous.state), place.value(of: name, in: state))
       guard from != to else { return false }
-      return place.mentions(hints) || SpecWord(state.action ?? "").contains(anyOf: hints)
+      return place.mentions(hints) || dropsOnlyCommitted && to?.caseName == nil
         || to?.integer != nil && from?.integer.map({ $0 &+ removed }) == to?.integer
     }
   }

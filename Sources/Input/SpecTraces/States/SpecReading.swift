@@ -2,6 +2,7 @@
 struct SpecReading {
   let vocabulary: SpecVocabulary
   var layout: SpecLayout
+  var membership = SpecMembership()
   let symbols: TraceSymbols
   /// What is added to the specification's indexes to count from 1, as Raft does.
   private(set) var indexShift: Int64 = 0
@@ -26,6 +27,7 @@ struct SpecReading {
     decideBase(state)
     decideShapeOfLogs(state)
     noteInitialVotes(state)
+    membership = SpecMembership(first: state, &self)
   }
 
   /// Begins to read a variable that still has its initial values in `state`.
@@ -121,7 +123,7 @@ struct SpecReading {
       server.commitPoint = LogPosition(term: Term(term), index: index)
       if server.log?.term(at: index) != .known(Term(term)) { server.commitIndex = .unknown }
     }
-    server.configuration = configuration(of: name, in: state)
+    server.configuration = membership.configuration(of: name, log: server.log, in: state, self)
     server.volatile.votesGranted = layout.value(.votesGranted, of: name, in: state)
     server.volatile.votesResponded = layout.value(.votesResponded, of: name, in: state)
     server.volatile.nextIndex = indices(.nextIndex, of: name, in: state)
@@ -252,6 +254,11 @@ struct SpecReading {
       log.offsetTerm = .unknown
     }
     log.entries.append(entry(pair.value, at: LogIndex(index)))
+    if membership.source != .allServers,
+      let members = SpecConfiguration(reading: self).configuration(inEntry: pair.value)
+    {
+      log.configurations[LogIndex(index)] = symbols.configuration(members)
+    }
   }
 
   /// The entries of a log, which may be wrapped in a record; nil for a set whose elements do not state consecutive indices.
@@ -321,23 +328,6 @@ struct SpecReading {
       symbols.payloadTexts.describe(digest, as: text.span)
     }
     return digest
-  }
-
-  func configuration(of name: String, in state: SpecState) -> Observed<ConfigurationID> {
-    if let value = layout.value(.configuration, of: name, in: state) { return members(value) }
-    guard layout.allServersAreMembers else { return .unknown }
-    return .known(symbols.configuration(Configuration(voters: layout.servers.map { symbols.server($0) })))
-  }
-
-  /// Reads a configuration from a set of servers, or from a pair of the new and the old set; unknown for any other shape.
-  private func members(_ value: SpecValue) -> Observed<ConfigurationID> {
-    if let voters = servers(value), !voters.isEmpty {
-      return .known(symbols.configuration(Configuration(voters: voters)))
-    }
-    guard case .sequence(let parts) = value, parts.count == 2, let new = servers(parts[0]), !new.isEmpty,
-      let old = servers(parts[1])
-    else { return .unknown }
-    return .known(symbols.configuration(Configuration(voters: new, outgoingVoters: old)))
   }
 
   /// The servers of a set; nil if it has other elements.

@@ -7,6 +7,7 @@
 /// - `votedFor`: A value that first changes to a candidate.
 /// - `log`: An empty sequence that first gains a record with its leader's term.
 /// - `commitIndex`: A number with `commit` in its name that first rises at a leader.
+/// - `votesGranted`: An empty set of a candidate that first gains servers which have voted for it.
 /// - `messages`: An empty collection that gains a Raft request before there is a leader.
 struct SpecRecognition {
   /// The unused variables that have not changed yet.
@@ -42,7 +43,7 @@ struct SpecRecognition {
   mutating func recognize(from old: SpecState, to new: SpecState, _ reading: inout SpecReading)
     -> [SpecConcept]
   {
-    let wanted = [SpecConcept.currentTerm, .votedFor, .log, .commitIndex].filter {
+    let wanted = [SpecConcept.currentTerm, .votedFor, .log, .commitIndex, .votesGranted].filter {
       reading.layout.places[$0] == nil && reading.layout.unread[$0] == nil
         && ($0 != .currentTerm || reading.layout.globalTerm == nil && !hasSeenCampaign)
     }
@@ -83,6 +84,11 @@ struct SpecRecognition {
             && (to.variant?.value ?? to).serverName.map { role($0, in: new) == .candidate } == true
             && (!to.isNumber || place.mentions(["vote"]))
         case .log: return place.holds(in: old) { $0.elements == [] } && isFirstEntry(to, of: name)
+        case .votesGranted:
+          let voters = to.elements?.compactMap(\.serverName) ?? []
+          return from.elements == [] && !voters.isEmpty && role(name, in: new) == .candidate
+            && voters.allSatisfy { reading.layout.value(.votedFor, of: $0, in: new)?.serverName == name }
+            && !place.mentions(["respon", "repl", "answer", "request", "sent", "ask", "pre"])
         default:
           // Other indices move in the same way, so the name has to agree.
           return place.mentions(["commit"]) && !place.mentions(["term", "epoch", "count", "ctr", "num"])

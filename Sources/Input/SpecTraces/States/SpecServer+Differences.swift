@@ -18,6 +18,23 @@ extension SpecServer {
         || votedFor != earlier.votedFor)
   }
 
+  /// Whether the server has no new term, vote, entry, commit or office.
+  func gainsNothing(over earlier: SpecServer) -> Bool {
+    let keepsVote =
+      votedFor == earlier.votedFor || votedFor == .known(nil) || currentTerm != earlier.currentTerm
+    let hasNewEntry = log?.entries.contains { earlier.log?[$0.index] != $0 } == true
+    return keepsVote && (!hasNewEntry || !isLogDurable) && (role == earlier.role || !hasCampaigned)
+      && !earlier.currentTerm.isBelow(currentTerm) && !earlier.commitIndex.isBelow(commitIndex)
+  }
+
+  /// Whether the step is legal only as a restart.
+  func losesWhatOnlyRestartMay(since earlier: SpecServer, asIn first: SpecServer) -> Bool {
+    let isReset = [first.commitIndex, .known(.zero), snapshot.map(\.index)].contains(commitIndex)
+    if commitIndex.isBelow(earlier.commitIndex), isReset || !isLogDurable { return true }
+    if lastApplied.isBelow(earlier.lastApplied) { return true }
+    return !isLogDurable && (currentTerm != earlier.currentTerm || votedFor != earlier.votedFor)
+  }
+
   /// Whether the server has counted a new vote or a higher match index of a peer, in the same term and role.
   func counts(more earlier: SpecServer, except own: String) -> Bool {
     guard currentTerm == earlier.currentTerm, role == earlier.role else { return false }
@@ -41,5 +58,13 @@ extension SpecServer {
   /// A leader's match index for a server, in the specification's numbering.
   func match(of server: String) -> Int64? {
     volatile.matchIndex?.pairs?.first { $0.key.serverName == server }?.value.integer
+  }
+}
+
+extension Observed where Value: Comparable {
+  /// Whether both are known, and this is the lower.
+  func isBelow(_ other: Self) -> Bool {
+    guard let own = value, let other = other.value else { return false }
+    return own < other
   }
 }

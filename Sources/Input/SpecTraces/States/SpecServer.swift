@@ -60,6 +60,8 @@ struct SpecLog: Equatable {
   var offsetTerm: Observed<Term> = .known(.zero)
   /// Consecutive entries, starting after `offset`.
   var entries: [LogEntry] = []
+  /// The entries that are configurations.
+  var configurations: [LogIndex: ConfigurationID] = [:]
 
   var firstIndex: LogIndex { offset.next }
   var lastIndex: LogIndex { LogIndex(offset.rawValue + UInt64(entries.count)) }

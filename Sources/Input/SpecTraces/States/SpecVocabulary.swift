@@ -11,6 +11,7 @@ struct SpecVocabulary {
   private let restartActions: [SpecWord]
   private let lossActions: [SpecWord]
   private let duplicationActions: [SpecWord]
+  private let declaredActions: [SpecWord]
 
   init(_ mapping: SpecMapping) {
     self.mapping = mapping
@@ -28,6 +29,9 @@ struct SpecVocabulary {
     restartActions = mapping.restartActions.map { SpecWord($0) }
     lossActions = mapping.lossActions.map { SpecWord($0) }
     duplicationActions = mapping.duplicationActions.map { SpecWord($0) }
+    declaredActions = [\SpecMapping.restartActions, \.lossActions, \.duplicationActions].flatMap {
+      mapping[keyPath: $0].trimmingPrefix(SpecMapping.standard[keyPath: $0]).map { SpecWord($0) }
+    }
   }
 
   /// If a word occurs twice, its first entry wins.
@@ -46,6 +50,11 @@ struct SpecVocabulary {
   }
 
   func isNone(_ name: String) -> Bool { name.isEmpty || none.contains(SpecWord(name)) }
+
+  /// The action's name, if the user's mapping or FizzBee itself says what it means.
+  func declared(_ action: String?) -> String? {
+    Self.hasPart(of: declaredActions, action) || action?.hasPrefix("crash-role") == true ? action : nil
+  }
 
   func restarts(_ action: String?) -> Bool { Self.hasPart(of: restartActions, action) }
   func loses(_ action: String?) -> Bool {

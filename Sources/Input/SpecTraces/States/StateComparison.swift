@@ -113,11 +113,12 @@ package struct StateComparison {
   private mutating func add(
     _ kind: StateDifference.Kind, key: String? = nil, old: SpecValue?, new: SpecValue?
   ) {
-    differences.append(StateDifference(kind, at: path, key: key, old: old.map(text), new: new.map(text)))
+    let texts = [old, new].map { [path] in $0.map { Self.text($0, at: path) } }
+    differences.append(StateDifference(kind, at: path, key: key, old: texts[0], new: texts[1]))
   }
 
   /// A value without secrets, which only the name of its variable or field may reveal.
-  private func text(_ value: SpecValue) -> String {
+  package static func text(_ value: SpecValue, at path: [String]) -> String {
     guard case .text(let word) = value, !value.isNumber else { return SecretMask.masked(value.shownText) }
     // In a specification, a token or a key is usually a server or a short word.
     let looksSecret = word.utf8.count >= 8 && word.utf8.contains(where: \.isDigit)

@@ -9,8 +9,9 @@
 /// - A commit point with a term and an index counts only at a server whose log holds that entry.
 /// - A message is delivered in the step that handles it, not in an earlier one that only adopts its term, such as
 ///   `UpdateTerm`.
-/// - A message is lost if it leaves the network without changing its destination, and either the action's name says so or
-///   the message should have had an effect. Otherwise it was handled.
+/// - A message is lost if it leaves the network without changing its destination, although it should have had an effect.
+///   Otherwise it was handled.
+/// - No verdict depends on an action's name, unless a mapping declares what that action does.
 public struct StateInterpreter {
   /// The assumptions that the checker may make about the specification, given its states so far.
   public private(set) var dialect: SourceDialect
@@ -50,8 +51,6 @@ public struct StateInterpreter {
     var calls = CallInterpreter()
     var progress: SpecProgress?
     var commitHistory: SpecCommitHistory?
-    /// The unread variables of membership, as long as they name all servers and have not changed.
-    var membership: Set<String>?
     /// By server, the vote of an older term that the state still shows.
     var oldVotes: [String: Observed<ServerID?>] = [:]
   }
@@ -87,8 +86,11 @@ public struct StateInterpreter {
   }
 
   /// Appends the events of a state if it can be read as Raft's, and records its differences in any case.
-  mutating func append(_ state: SpecState, of file: String, to events: inout [TraceEvent]) {
+  mutating func append(_ printed: SpecState, of file: String, to events: inout [TraceEvent]) {
+    var state = printed
+    let qualifier = state.removeQualifier()
     let compared = compare(state)
+    symbols.run.behaviors[group]?.qualifier = qualifier
     do throws(StateError) {
       if !onlyCompares { return try interpret(state, compared, &events) }
     } catch {
@@ -150,8 +152,7 @@ public struct StateInterpreter {
     }
     recorder.keep(state, in: group)
     if layout.globalTerm != nil || !layout.unread.isEmpty { dialect.isComplete = false }
-    if kept.membership?.isDisjoint(with: state.changedVariables) == false { kept.membership = nil }
-    symbols.run.behaviors[group]?.hasFixedMembers = kept.membership?.isEmpty == false
+    recorder.note(behavior.reading.membership, in: group)
     kept.inventory.noteRoles(behavior.servers, after: self.behavior?.servers ?? [], behavior.state, layout)
     kept.inventory.describe(
       behavior.state, behavior.reading, commits: behavior.commitHistory?.variable,
@@ -191,15 +192,30 @@ public struct StateInterpreter {
     try recognizeVariables(&last, state)
     recognizeNetwork(&last, state)
     let action = state.action ?? SpecLayout.action(in: state, vocabulary)
-    last.reading.layout.note(action: action)
+    let source = last.reading.membership.source
     var next = try read(state, &last.reading, after: (last.state, last.servers))
+    if source != last.reading.membership.source {
+      // The first configuration is a constant of the specification, and need not be all servers.
+      for i in last.servers.indices { last.servers[i].server.configuration = .unknown }
+      recorder.forgetConfigurations(in: group)
+    }
+    // The replay of a complete trace would require the paper's own way to change the membership.
+    if next.servers.contains(where: { $0.server.log?.configurations.isEmpty == false }) {
+      dialect.isComplete = false
+    }
     noteElectionsInOneStep(last, next.servers)
     noteUnknownWords(next.servers)
     note(next.network, in: last.reading)
     var step = StepInterpreter(
       before: last.servers, after: next.servers, initial: last.initial, networkBefore: last.network,
-      networkAfter: next.network, state: state, action: action,
+      networkAfter: next.network, state: state, action: vocabulary.declared(action), hint: action,
       vocabulary: vocabulary, symbols: symbols, group: group, indexShift: last.reading.indexShift)
+    step.touchedServers = Set(
+      last.reading.layout.servers.filter { name in
+        last.reading.layout.unusedColumns.contains {
+          $0.value(of: name, in: last.state) != $0.value(of: name, in: state)
+        }
+      })
     if forgetOldVotes(&last, &next.servers, step) { step.after = next.servers }
     if step.hidesReception { noteHiddenReception() }
     if !holdsMessagesBack, step.handlesInSteps { dialect.divergences[.handlesInSteps] = true }
@@ -209,16 +225,25 @@ public struct StateInterpreter {
     var known: [TraceEvent] = []
     last.calls.emit(&step, last.reading, to: &known)
     if last.calls.hidesSteps { dialect.isComplete = false }
+    var told = step
+    let calls = known
     step.emit(to: &known)
     last.unfinished = step.unfinished
-    emitCommitHistory(&last, next.servers, state, &known)
-    events += emitsMessages ? known : known.compactMap(\.withoutMessage)
+    var commits: [TraceEvent] = []
+    emitCommitHistory(&last, next.servers, state, &commits)
+    events += (emitsMessages ? known : known.compactMap(\.withoutMessage)) + commits
+    // If only the network changes, reports tell the step as its name suggests.
+    if told.noServerChanges {
+      told.action = action
+      known = calls
+      told.emit(to: &known)
+    }
     noteConfigurations(last.servers, next.servers)
     last.servers = next.servers
     last.network = next.network
     for (name, server) in next.servers where last.initial[name] == nil { last.initial[name] = server }
     last.state = state
-    return step.includingOwnMessages(known)
+    return told.includingOwnMessages(known + commits)
   }
 
   private func progressChanges(_ last: inout Behavior, _ servers: SpecServers, _ network: SpecNetwork)
@@ -286,7 +311,6 @@ public struct StateInterpreter {
     }
     noteStages(state)
     noteUnknownWords(first.servers)
-    new.membership = new.reading.membershipOfAllServers(in: state)
     note(first.network, in: new.reading)
     new.servers = first.servers
     new.network = first.network

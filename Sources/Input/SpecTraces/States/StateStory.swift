@@ -6,6 +6,8 @@ struct StateStory {
   private let group: GroupID
   private let position: SourcePosition
   private(set) var view: SpecServer
+  /// Whether another server already had the term into which the step leads.
+  var isTermOfAnother = false
 
   init(of server: ServerID, as state: SpecServer, _ group: GroupID, _ position: SourcePosition) {
     id = server
@@ -55,8 +57,10 @@ struct StateStory {
     _ after: SpecServer, _ received: [Message], _ events: inout [TraceEvent]
   ) {
     guard after.currentTerm != view.currentTerm else { return }
-    // A leader without a vote in its new term has taken that term from another server.
-    let staysLeader = view.role == .known(.leader) && after.role == view.role && after.votedFor == .known(nil)
+    // A leader without its own vote in its new term has taken that term from another server.
+    let lacksOwnVote = after.votedFor.isKnown && after.votedFor != .known(id)
+    let staysLeader =
+      view.role == .known(.leader) && after.role == view.role && (lacksOwnVote || isTermOfAnother)
     let isTermOfMessage = received.contains { $0.term == after.currentTerm }
     let campaigns = after.currentTerm.isKnown && after.hasCampaigned && !isTermOfMessage && !staysLeader
     if campaigns, after.currentTerm.value ?? .zero > view.currentTerm.value ?? .zero {
@@ -130,6 +134,12 @@ struct StateStory {
       index = index.next
     }
     if !entries.isEmpty { emit(.entriesAppended(EntryBatch(entries)), &events) }
+    for entry in entries where view.role == .known(.leader) {
+      guard let members = target.configurations[entry.index] else { continue }
+      emit(
+        .configurationProposed(ConfigurationChange(configuration: members, index: .known(entry.index))),
+        &events)
+    }
   }
 
   /// Emits a snapshot, taken or installed, when the log's first index moves.

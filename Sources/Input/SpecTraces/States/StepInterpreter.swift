@@ -7,7 +7,10 @@ struct StepInterpreter {
   let networkBefore: SpecNetwork
   let networkAfter: SpecNetwork
   let state: SpecState
-  let action: String?
+  /// The action's name, if the events may rest on it.
+  var action: String?
+  /// Its name in any case, which only chooses between readings that get the same verdict.
+  let hint: String?
   let vocabulary: SpecVocabulary
   let symbols: TraceSymbols
   let group: GroupID
@@ -19,6 +22,9 @@ struct StepInterpreter {
   var volatileStates: [String: VolatileState] = [:]
   /// By server, the request that its last step began to handle and left in the network.
   var unfinished: [String: Message] = [:]
+
+  /// The servers of which a variable that is not read changes, as if they had put a message aside.
+  var touchedServers: Set<String> = []
 
   /// The messages that the step removes from the network or adds to it; `repeated` ones are duplicates.
   private struct Traffic {
@@ -78,6 +84,7 @@ struct StepInterpreter {
       for message in causes where emitsMessages && (causes.count > 1 || message != begun) {
         story.emit(.messageReceived(message), &events, .before)
       }
+      story.isTermOfAnother = movesAloneIntoKnownTerm(name, server)
       story.emitChanges(to: server, received: received, &events)
     }
     for message in sent where emitsMessages { story.emit(.messageSent(message), &events) }
@@ -168,22 +175,35 @@ struct StepInterpreter {
     StateStory(of: server, as: earlier, group, state.position).emit(kind, &events, .before)
   }
 
-  /// Whether the step restarts the server: its action's name says so, or nothing else explains the lost state.
+  private func movesAloneIntoKnownTerm(_ name: String, _ server: SpecServer) -> Bool {
+    before.contains { $0.server.currentTerm == server.currentTerm }
+      && after.allSatisfy { $0.name == name || before[$0.name] == $0.server }
+  }
+
+  /// Whether the step restarts the server: a mapping says so, or nothing else explains the lost state.
   private func restarts(
     _ name: String, from earlier: SpecServer, to server: SpecServer, _ received: [Message], _ sent: [Message]
   ) -> Bool {
     guard server != earlier else { return false }
     if vocabulary.restarts(action) { return true }
     // Only an empty disk returns a server to its initial state.
-    if let first = initial[name], server == first, server.currentTerm.isKnown,
-      server.currentTerm.value ?? .zero < earlier.currentTerm.value ?? .zero
-    {
-      return true
+    if server == initial[name], server.currentTerm.isBelow(earlier.currentTerm) { return true }
+    // A crash may empty the server's channels, but one request that leaves them was handled.
+    let handlesRequest = received.count == 1 && received[0].body.type == .appendEntriesRequest
+    guard let first = initial[name], sent.isEmpty, server.gainsNothing(over: earlier) else { return false }
+    if server.losesWhatOnlyRestartMay(since: earlier, asIn: first) {
+      let wasAsked =
+        handlesRequest && earlier.role == .known(.follower) && earlier.volatile == server.volatile
+      return !wasAsked
     }
-    guard !vocabulary.describesRaftStep(action), let first = initial[name], received.isEmpty, sent.isEmpty
-    else {
-      return false
-    }
+    // A step-down is legal with or without a restart, and the loss of a durable term or vote is wrong with or without one.
+    let losesEntries = server.observation.lastLogIndex.isBelow(earlier.observation.lastLogIndex)
+    let isHintSafe =
+      server.isLogDurable && !losesEntries && server.commitIndex == earlier.commitIndex
+      && !server.hasCampaigned
+    if isHintSafe, vocabulary.restarts(hint) { return true }
+    guard received.isEmpty, !(isHintSafe && vocabulary.describesRaftStep(hint)) else { return false }
+    if losesEntries, isUnprompted(name, earlier, server) { return true }
     // A leader never truncates its log, but a restart may lose entries that were not durable.
     if earlier.role == .known(.leader), server.role == .known(.follower),
       server.currentTerm == earlier.currentTerm, let log = server.log, let earlierLog = earlier.log,
@@ -194,6 +214,15 @@ struct StepInterpreter {
     guard server.forgets(what: earlier, asIn: first) else { return false }
     return server.commitIndex != earlier.commitIndex || earlier.role == server.role
       || !hasAppendInFlight(name, earlier)
+  }
+
+  /// Whether no leader can have made a server remove its entries: nothing is in flight to it, and no log conflicts with its own.
+  private func isUnprompted(_ name: String, _ earlier: SpecServer, _ server: SpecServer) -> Bool {
+    guard !hasAppendInFlight(name, earlier), let last = earlier.log?.entries.last,
+      server.role.value ?? .follower == .follower
+    else { return false }
+    return !server.isLogDurable
+      || !before.contains { last.term.isBelow($0.server.currentTerm.or($0.server.observation.lastLogTerm)) }
   }
 
   /// Whether an AppendEntries request of the server's term is in flight to it, which may explain a step-down.
@@ -251,7 +280,7 @@ struct StepInterpreter {
     }
   }
 
-  private var noServerChanges: Bool {
+  var noServerChanges: Bool {
     before.count == after.count && zip(before, after).allSatisfy { $0.server == $1.server }
   }
 
@@ -278,7 +307,7 @@ struct StepInterpreter {
     guard let destination = message.destination.value else { return true }
     guard isUnchanged(destination), !sent.contains(where: { $0.source == destination }) else { return false }
     if vocabulary.loses(action) { return true }
-    if vocabulary.describesRaftStep(action) { return false }
+    if vocabulary.describesRaftStep(action) || touchedServers.contains(symbols[destination]) { return false }
     // A set hides a response that equals one in flight.
     if networkBefore.hidesRepetitions, !message.body.isResponse,
       networkAfter.packets.values.contains(where: {

@@ -1,7 +1,7 @@
 /// Reads the forms in which TLC names an action.
 extension BehaviorState.Action {
   /// Reads `Vote(n1,n2) line 12, col 5 to line 14, col 9 of module M>`; the arguments and the location are optional.
-  init(label: Substring) {
+  package init(label: Substring) {
     self.init(String(label.prefix { $0 != " " && $0 != "(" && $0 != ">" }))
     let rest = Array(label.utf8.dropFirst(name.utf8.count))
     var scanner = TLAValueScanner()

@@ -64,4 +64,14 @@ extension SpecState {
     }
     definition = BehaviorState.Action(name, arguments: picks.sorted())
   }
+
+  /// Removes and returns the modules with which the names of all variables begin.
+  mutating func removeQualifier() -> String? {
+    let paths = variables.keys.filter { !$0.hasPrefix("mbt::") }.map { $0.split(separator: "::").dropLast() }
+    let common = paths.reduce(paths.first ?? []) { $0.prefix(zip($0, $1).prefix { $0 == $1 }.count) }
+    guard !common.isEmpty else { return nil }
+    let qualifier = common.joined(separator: "::")
+    variables = Dictionary(variables.map { (String($0.trimmingPrefix(qualifier + "::")), $1) }) { $1 }
+    return qualifier
+  }
 }

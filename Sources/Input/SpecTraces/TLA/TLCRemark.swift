@@ -7,9 +7,6 @@ enum TLCRemark {
   /// The beginnings of the messages that name no property.
   private static let failures: KeyValuePairs<String, CheckedBehavior.Failure.Kind> = [
     "Temporal properties ": .temporalProperty, "Deadlock reached": .deadlock,
-    "The first argument of Assert": .assertion, "TLC threw an unexpected exception": .error,
-    "Evaluating invariant ": .error, "Evaluating action property ": .error, "Attempted to ": .error,
-    "Successor state is not completely specified": .error,
   ]
   private static let properties: KeyValuePairs<String, CheckedBehavior.Failure.Kind> = [
     "Invariant ": .invariant, "Action property ": .actionProperty, "Temporal property ": .temporalProperty,

@@ -18,6 +18,7 @@ public struct TLCTextReader: TraceReader {
   private var outcome = CheckerOutcome(checker: "TLC")
   /// The failure whose behavior comes next.
   private var nextFailure: CheckedBehavior.Failure?
+  private var errorText = TLCErrorText()
   /// The header of the state whose lines come next, and its line.
   private var header: (TLCHeader, line: Int)?
   /// The action from the comment that precedes a state in a file of `-simulate`.
@@ -64,7 +65,7 @@ public struct TLCTextReader: TraceReader {
       guard let line else {
         hasEnded = true
         try finishState(&events)
-        if hasBanner, endsInState, outcome.ending == .finite { withdrawFailure() }
+        if hasBanner, endsInState, outcome.ending == .finite { noteCut() }
         guard let refusal = interpreter.refusal.take() else { return false }
         tally.badLines += 1
         throw refusal
@@ -118,11 +119,14 @@ public struct TLCTextReader: TraceReader {
     if remark.contains("states generated") || remark.hasPrefix("Finished") || remark.hasPrefix("Error") {
       endsInState = false
     }
+    if outcome.rootModule == nil, remark.hasPrefix("Parsing file "), let end = remark.firstRange(of: ".tla") {
+      outcome.rootModule = String(remark[..<end.upperBound].trimmingPrefix("Parsing file "))
+    }
     switch TLCRemark(remark) {
     case .failure(let failure): nextFailure = failure
     case .stuttering: outcome.close(from: lastNumber, to: lastNumber, by: nil)
     case .loop(let number, let action): outcome.close(from: lastNumber, to: number, by: action)
-    case nil: return
+    case nil: return errorText.note(remark)
     }
     outcome.record(for: interpreter.group, in: symbols)
   }
@@ -138,7 +142,11 @@ public struct TLCTextReader: TraceReader {
       text.removeAll(keepingCapacity: true)
     }
     let isNewBehavior = header.isInitial || header.number <= max(lastNumber, 1)
-    if isNewBehavior || lastNumber == 0 { (outcome.failure, outcome.ending) = (nextFailure.take(), .finite) }
+    if isNewBehavior || lastNumber == 0 {
+      outcome.failure = nextFailure.take() ?? errorText.failure
+      outcome.ending = .finite
+      errorText = TLCErrorText()
+    }
     if isNewBehavior {
       interpreter.beginBehavior()
       variables = [:]
@@ -156,10 +164,11 @@ public struct TLCTextReader: TraceReader {
       if keepsText { state.printedText = String(decoding: text, as: UTF8.self) }
       interpreter.append(state, of: lines.name, to: &events)
       outcome.record(for: interpreter.group, in: symbols)
+      symbols.run.behaviors[interpreter.group]?.isCutOff = false
     } catch {
       interpreter.forgetState()
       variables = [:]
-      withdrawFailure()
+      noteCut()
       tally.badLines += 1
       throw error
     }
@@ -177,11 +186,11 @@ public struct TLCTextReader: TraceReader {
     }
   }
 
-  /// Notes that the latest state need not be the failing one; the next state that is read restores the failure.
-  private func withdrawFailure() { symbols.run.behaviors[interpreter.group]?.failure = nil }
+  /// Notes that the latest state need not be the failing one, until a further state is read.
+  private func noteCut() { symbols.run.behaviors[interpreter.group]?.isCutOff = true }
 
   private mutating func loseState() {
-    withdrawFailure()
+    noteCut()
     header = nil
     text = []
     variables = [:]

@@ -66,6 +66,12 @@ extension Argument {
         own.plain("\(name)'s term when it got the entry", "\(helperTerm)"),
         "\(helperTerm) > \(term), so \(own.n) must not count \(name).")
     case .committedOldTerm(let entry, let term): self = own.commitOfOldTerm(entry.index, entry.term, in: term)
+    case .matchOverstated, .acknowledgedUnheld, .acceptedFromOldLeader:
+      self.init()
+      subject = .logs
+    case .changedMembers:
+      self.init()
+      subject = .members
     case .refuted(let refutation): self.init(refutation, sentences)
     case .violated(let violation): self.init(violation, sentences)
     }

@@ -23,7 +23,7 @@ struct BeatCaptions {
     switch (statement, event.kind) {
     case (.stopped, .crash): return "\(name) crashes"
     case (.configurationIs(let members), .configurationProposed):
-      return "\(name) proposes the configuration {\(sentences.phrase(members))}"
+      return "\(name) proposes the configuration \(sentences.set(members))"
     default: return caption(statement, of: event.server, before: before)
     }
   }
@@ -86,7 +86,7 @@ struct BeatCaptions {
     case .entryFollows(let entry, let previous):
       "has entry \(entry.index)\(sentences.phrase(entry.term, after: "of")) after one of term \(previous)"
     case .configurationIs(let members):
-      "uses the configuration {\(sentences.phrase(members))}"
+      "uses the configuration \(sentences.set(members))"
     case .followsLeader(let leader, let term): "follows \(name(leader)) in term \(term)"
     case .votedForIs(let candidate?, let term):
       "has voted for \(name(candidate))" + sentences.phrase(term, after: "in")

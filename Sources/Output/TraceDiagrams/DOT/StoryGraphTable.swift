@@ -133,7 +133,7 @@ struct StoryGraphTable {
     }
     let isLogUnknown = !values.log.end.isKnown && values.log.lastKnownIndex == .zero
     if isLogUnknown, !indices.isEmpty { remarks.append("log not shown") }
-    if showsMembers { remarks.append(values.members.map { "{\(sentences.phrase($0))}" }) }
+    if showsMembers { remarks.append(values.members.map { sentences.set($0) }) }
     if values.isCutOff, values.role != .down { remarks.append("cut off") }
     return remarks.compactMap(\.self)
   }

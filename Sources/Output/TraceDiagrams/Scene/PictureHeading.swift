@@ -114,7 +114,8 @@ struct PictureHeading: Sendable {
       ? "Inconclusive: \(account.headline)" : account.headline.asSentence.withoutFullStop
     self.init(title: account.title ?? (verdict == .violates ? account.headline.asSentenceStart : outcome))
     sentence = account.title == nil ? account.words.statedFailure : account.assessment
-    remarks = account.caveats + account.hedge.asList
+    let reason = account.words.reason.flatMap { [$0.label, $0.text] }.filter { !$0.isEmpty }
+    remarks = (reason.isEmpty ? [] : [reason.joined(separator: " ")]) + account.caveats + account.hedge.asList
     if verdict == .violates { name = "Violates \(account.violation?.name ?? "Raft"): \(account.headline)" }
   }
 }

@@ -123,7 +123,7 @@ extension SequenceScript {
     let members = ordered.changes[place].after.members.flatMap { id in
       Set(sentences.symbols[id].voters.map(sentences.symbols.canonical)) == Set(beats.servers) ? nil : id
     }
-    return ["leader in term \(term)"] + members.map { "of {\(sentences.phrase($0))}" }.asList
+    return ["leader in term \(term)"] + members.map { "of \(sentences.set($0))" }.asList
   }
 
   /// The compared values of the server's own state, which no arrow shows.

@@ -83,7 +83,9 @@ public struct ReportMarkdown {
       return [number] + paragraphs([account.words.label(of: state) ?? "", account.words.effect(of: state)])
     }
     var blocks = [MarkdownText.escaped(account.opening), table(["state", "action", "effect"], rows)]
-    blocks += (account.findings + account.asides).map { labelled($0.label, $0.text) }
+    blocks += (account.findings + account.asides).map {
+      $0.label.isEmpty ? MarkdownText.escaped($0.text) : labelled($0.label, $0.text)
+    }
     return blocks + paragraphs([account.ending, account.coverage()])
   }
 

@@ -16,8 +16,12 @@ struct BehaviorJSON {
       writer.object("failure") {
         $0.member("kind", failure.kind.rawValue)
         $0.member("name", failure.name)
+        failure.writeReason(to: &$0)
       }
     }
+    if behavior.isCutOff { writer.member("isCutOff", true) }
+    writer.member("unreadMembership", behavior.unreadMembership?.variable)
+    writer.member("unreadFrom", behavior.unreadMembership?.state)
     if case .loop(let first, _) = behavior.ending { writer.member("loopsTo", first) }
     if behavior.ending == .stuttering { writer.member("stutters", true) }
     if let step = account.wrongStep {

@@ -51,6 +51,11 @@ public struct MinimizationSummary {
     return StepTable(words: words, states: steps, marked: account.wrongStep?.state)
   }
 
+  /// Which of the input's behaviors was minimized; nil if there is one.
+  var choice: String? {
+    minimization.counterexample.flatMap { BehaviorAccount.choice(of: $0.group, symbols) }
+  }
+
   /// The behavior that was minimized.
   var original: BehaviorSentences? {
     minimization.counterexample.flatMap { symbols.run.behaviors[$0.group] }.map {

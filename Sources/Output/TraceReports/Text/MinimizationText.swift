@@ -41,6 +41,7 @@ public struct MinimizationText {
   }
 
   private func writeStatistics(_ account: BehaviorAccount?, to page: inout TextPage) {
+    if let choice = summary.choice { page.labelled("Input:", choice) }
     if let failure = summary.original?.statedFailure { page.labelled("Original:", failure) }
     page.labelled("Method:", account.map { method(for: $0.behavior) } ?? method)
     page.flow([TextSpan("Size:", .heading)] + TextSpan.list(sizes), hanging: 2)

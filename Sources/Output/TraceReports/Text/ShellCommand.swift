@@ -19,7 +19,9 @@ struct ShellCommand {
     let arguments = files.prefix(fileMaximum + 1).map { Self.quote(Self.argument($0)) }
     let whole = (words + arguments).joined(separator: " ")
     if files.count <= fileMaximum, whole.count <= width { return [whole] }
-    let isTooWide = arguments.contains { $0.count + Self.indent.count + Self.continuation.count > width }
+    let isTooWide = (words + arguments).contains {
+      $0.count + Self.indent.count + Self.continuation.count > width
+    }
     return files.count > fileMaximum || isTooWide
       ? [abridged(arguments, width: width)] : continued(arguments, width: width)
   }

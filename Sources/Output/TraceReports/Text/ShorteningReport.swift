@@ -10,12 +10,15 @@ package struct ShorteningReport {
   private let before: TraceSize
   private let after: TraceSize
   private let ending: MinimizationSummary.Ending
+  /// Which of the input's behaviors was shortened.
+  private let choice: String?
 
   /// - Parameter result: the check of the behavior that was written.
   package init?(
     _ shortening: TLCShortening, _ result: CheckResult, before: TraceSize, after: TraceSize,
-    ending: MinimizationSummary.Ending
+    ending: MinimizationSummary.Ending, choice: String?
   ) {
+    self.choice = choice
     let (report, context) = (result.report, ReportContext(result))
     (self.report, self.context) = (report, context)
     guard let account = BehaviorAccount(report, context: context) else { return nil }
@@ -47,6 +50,12 @@ package struct ShorteningReport {
       section(StepTable(words: account.words, states: states, marked: account.wrongStep?.state).write),
       section { for (label, text) in account.findings { $0.labelled(label, text) } },
       section { page in
+        if let choice { page.labelled("Input:", choice) }
+        if let shortfall = shortening.shortfall {
+          let reason = VisibleText.escaped(Redaction.quotation(String(shortfall.prefix(200))))
+          page.labelled(
+            "Not explained:", "The failing conjunct or the name of an action is missing: \(reason).")
+        }
         page.labelled("Method:", method)
         page.labelled("Size:", "steps \(Numerals.grouped(before.steps ?? 0)) → \(Numerals.grouped(count))")
         page.labelled("1-minimal:", minimality)

@@ -47,8 +47,9 @@ package struct TextPage {
     flow([TextSpan(text, tone)], indent: indent, hanging: hanging, maximum: maximum)
   }
 
-  /// Adds a paragraph after a label such as "Cause:".
+  /// Adds a paragraph after a label such as "Cause:"; one without a label is indented, as a part of the one before.
   mutating func labelled(_ label: String, _ text: String, _ tone: TextTone = .plain) {
+    guard !label.isEmpty else { return paragraph(text, tone, indent: 4, hanging: 8) }
     flow([TextSpan(label, .heading), TextSpan(text, tone)], hanging: 2)
   }
 

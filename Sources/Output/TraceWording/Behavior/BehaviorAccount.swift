@@ -16,10 +16,14 @@ package struct BehaviorAccount {
   /// Nil unless the input is the states of a model.
   package init?(_ report: CheckReport, context: ReportContext) {
     let behaviors = context.behaviors
-    guard let first = behaviors.first else { return nil }
+    guard !behaviors.isEmpty, let group = BehaviorStory.chosenGroup(of: report, context.symbols) else {
+      return nil
+    }
     let diagnosis = context.diagnosis(of: report)
-    violation = ReportedViolation.leading(in: report, diagnosis)
-    let group = violation?.group ?? (behaviors.first { !$0.value.missingParts.isEmpty } ?? first).key
+    let leading = ReportedViolation.leading(in: report, diagnosis)
+    violation =
+      leading?.group ?? group == group
+      ? leading : ReportedViolation.all(in: report).first { $0.group == group }
     guard let behavior = context.symbols.run.behaviors[group] else { return nil }
     (self.group, self.report, self.context) = (group, report, context)
     let story =
@@ -48,7 +52,8 @@ package struct BehaviorAccount {
     guard let failure = words.failureClause else { return clause }
     let isPlain =
       !report.isRestricted && context.unfinishedCount == 0 && context.tally.badLines == 0 && words.gaps == nil
-      && asides.isEmpty && story.followsRules && report.conformance?.isPartial != true
+      && behavior.unreadMembership == nil && asides.isEmpty && story.followsRules
+      && report.conformance?.isPartial != true
     return "\(isPlain ? "Raft's rules hold" : clause), but \(failure)"
   }
 
@@ -75,13 +80,23 @@ package struct BehaviorAccount {
   }
 
   /// How the states differ from a whole behavior.
-  package var caveats: [String] { [words.origin, words.gaps].compactMap { $0 } }
+  package var caveats: [String] {
+    [words.origin, words.gaps, words.cut, words.uncheckedQuorums].compactMap { $0 }
+  }
 
   /// The model checker's verdict, and how the check relates to it.
   package var opening: String {
-    let count = context.behaviors.count
-    let choice = count > 1 ? "Of \(count) behaviors, this is \(words.sentences.name(group))." : nil
-    return Self.paragraph([choice, words.origin, statedFailure, wrongPlace, doubt, words.gaps])
+    Self.paragraph([
+      Self.choice(of: group, context.symbols), words.origin, statedFailure, words.cut, wrongPlace, doubt,
+      words.gaps,
+    ])
+  }
+
+  /// Which of several behaviors a report is about; nil if there is one.
+  package static func choice(of group: GroupID, _ symbols: TraceSymbols) -> String? {
+    let groups = symbols.run.behaviors.keys.sorted()
+    guard groups.count > 1, let place = groups.firstIndex(of: group) else { return nil }
+    return "Of \(groups.count) behaviors, this is behavior \(place + 1)."
   }
 
   /// The first line already has the failure if nothing is violated, so this only says who reports it.
@@ -92,6 +107,7 @@ package struct BehaviorAccount {
 
   private var wrongPlace: String? {
     guard let wrongStep else { return violation?.position.map { "The violation is in \(place(of: $0))." } }
+    if wrongStep.onlyShowsFault { return "The violation of Raft shows in state \(wrongStep.state)." }
     if words[wrongStep.state]?.followsGap == true {
       return "The wrong step shows in state \(wrongStep.state), after a gap."
     }
@@ -122,6 +138,7 @@ package struct BehaviorAccount {
       }
     }
     if wrongStep != nil { return hedge }
+    guard failure.conjunct == nil else { return nil }
     return failure.name.map { "This check does not evaluate \(VisibleText.escaped($0))." }
   }
 
@@ -135,10 +152,21 @@ package struct BehaviorAccount {
   package var findings: [(label: String, text: String)] { findings(isBrief: false) }
 
   package func findings(isBrief: Bool) -> [(label: String, text: String)] {
-    guard let wrongStep else { return [] }
+    words.reason + (wrongStep.map { findings(of: $0, isBrief: isBrief) } ?? [])
+  }
+
+  private func label(ofCause step: BehaviorStory.WrongStep) -> String {
+    if step.onlyShowsFault { return "Cause unknown:" }
+    if hedge != nil { return "Wrong step:" }
+    return step.traced?.isCertain == false ? "Probable cause:" : "Cause:"
+  }
+
+  private func findings(of wrongStep: BehaviorStory.WrongStep, isBrief: Bool) -> [(
+    label: String, text: String
+  )] {
     var findings = [
       (
-        label: wrongStep.traced?.isCertain == false ? "Probable cause:" : "Cause:",
+        label: label(ofCause: wrongStep),
         text: words.cause(wrongStep)
       ), (label: "Rule:", text: words.rule(wrongStep)),
     ]
@@ -198,10 +226,12 @@ package struct BehaviorAccount {
 
   /// What was read, and what the verdict does not cover.
   package func coverage(variableMaximum: Int = .max) -> String {
-    let read = "Read \(Numerals.count(stateCount, "state")) (--details)."
+    let states =
+      Numerals.count(stateCount, "state")
+      + (behavior.qualifier.map { " of \(VisibleText.escaped($0))" } ?? "")
+    let read = "Read \(states) (--details)."
     if behavior.hasNoServers {
-      return
-        "Read \(Numerals.count(stateCount, "state")). --details has all steps, and a mapping if this is Raft."
+      return "Read \(states). --details has all steps, and a mapping if this is Raft."
     }
     let unused = behavior.unusedVariables.map { VisibleText.escaped($0) }
     let rest = unused.count > variableMaximum ? " and \(unused.count - variableMaximum) more" : ""
@@ -210,7 +240,7 @@ package struct BehaviorAccount {
     let other = main.isEmpty ? "" : "other "
     let others = Numerals.count(open.count - main.count, "\(other)property", "\(other)properties")
     return Self.paragraph([
-      read,
+      words.uncheckedQuorums, read,
       behavior.droppedStates == 0
         ? nil : "The search for the wrong step omits \(Numerals.grouped(behavior.droppedStates)) of them.",
       unused.isEmpty ? nil : "Not used: \(unused.prefix(variableMaximum).joined(separator: ", "))\(rest).",

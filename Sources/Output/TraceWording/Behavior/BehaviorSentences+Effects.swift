@@ -27,7 +27,8 @@ extension BehaviorSentences {
     let before = predecessor(of: state)
     if before == nil, state.number <= 1 { return "The run begins" }
     guard state.differences.isEmpty || resemblesRaft && before?.servers.isEmpty != true else { return nil }
-    return StepEffect(before: before, after: state, sentences: sentences).caption(preferring: actor)
+    return StepEffect(before: before, after: state, configurationEntries, sentences: sentences).caption(
+      preferring: actor)
   }
 
   /// The differences of a step that say most about it, the most telling first.
@@ -54,7 +55,7 @@ extension BehaviorSentences {
       }
       return ("The run begins with \(words(for: state).text(state.differences))", true)
     }
-    let effect = StepEffect(before: before, after: state, sentences: sentences)
+    let effect = StepEffect(before: before, after: state, configurationEntries, sentences: sentences)
     // After a state that could not be read, the events only start the servers again.
     let isUnderstood = state.differences.isEmpty || resemblesRaft && before?.servers.isEmpty != true
     guard isUnderstood, let deeds = effect.text else {

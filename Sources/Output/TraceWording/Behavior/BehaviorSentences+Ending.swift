@@ -7,6 +7,7 @@ extension BehaviorSentences {
     guard let failure = behavior.failure, behavior.origin != .rerun else { return nil }
     let checker = VisibleText.escaped(behavior.checker ?? "The model checker")
     let name = failure.name.map { VisibleText.escaped($0) }
+    if behavior.isCutOff, let failureClause { return "\(checker) reports that \(failureClause)." }
     let place = finalState.map { "in state \($0.number)" } ?? "in a state"
     return switch failure.kind {
     case .invariant: "\(checker) stopped \(place), where \(name ?? "an invariant") fails."
@@ -15,7 +16,8 @@ extension BehaviorSentences {
     case .temporalProperty: "\(checker) found that this behavior violates \(name ?? "a temporal property")."
     case .deadlock: "\(checker) found a deadlock \(place): no action is enabled."
     case .assertion: "\(checker) stopped \(place), because \(name ?? "an assertion") fails."
-    case .error: "\(checker) stopped \(place) with an error."
+    case .error:
+      "\(checker) stopped \(place)\(name.map { ", where it cannot evaluate \($0)" } ?? " with an error")."
     }
   }
 
@@ -25,14 +27,24 @@ extension BehaviorSentences {
       return nil
     }
     let name = failure.name.map { VisibleText.escaped($0) }
+    let state = "state \(last)" + (behavior.isCutOff ? " or later" : "")
     return switch failure.kind {
-    case .invariant: "\(name ?? "an invariant") fails in state \(last)"
-    case .actionProperty: "the step to state \(last) violates \(name ?? "an action property")"
+    case .invariant: "\(name ?? "an invariant") fails in \(state)"
+    case .actionProperty: "the step to \(state) violates \(name ?? "an action property")"
     case .temporalProperty: "the behavior violates \(name ?? "a temporal property")"
-    case .deadlock: "state \(last) is a deadlock"
-    case .assertion: "\(name ?? "an assertion") fails after state \(last)"
-    case .error: "the model checker stopped with an error in state \(last)"
+    case .deadlock: "\(state) is a deadlock"
+    case .assertion: "\(name ?? "an assertion") fails after \(state)"
+    case .error: "\(name ?? "an expression") cannot be evaluated in \(state)"
     }
+  }
+
+  var cut: String? { behavior.isCutOff && behavior.failure != nil ? "The output looks cut off." : nil }
+
+  var uncheckedQuorums: String? {
+    guard let unread = behavior.unreadMembership, resemblesRaft else { return nil }
+    let period = unread.state > 1 ? " from state \(unread.state) on" : ""
+    return
+      "Quorums were not checked\(period): a value in \(VisibleText.escaped(unread.variable)) could be a configuration, and was not understood."
   }
 
   /// The states that the input omits.

@@ -7,7 +7,15 @@ extension BehaviorSentences {
   package func headline(_ step: BehaviorStory.WrongStep) -> String { words(for: step).headline }
 
   /// The sentence that blames the action, with the place of its definition.
-  package func cause(_ step: BehaviorStory.WrongStep) -> String { words(for: step).cause }
+  package func cause(_ step: BehaviorStory.WrongStep) -> String {
+    guard step.onlyShowsFault else { return words(for: step).cause }
+    guard !step.unreadTallies.isEmpty else {
+      return "The fault is in the step to state \(step.state), or in an earlier one."
+    }
+    let variables = Numerals.list(step.unreadTallies.prefix(3).map { VisibleText.escaped($0) }, "or")
+    return words(for: step).cause
+      + " An earlier step may have written a wrong value to \(variables), which was not understood."
+  }
 
   /// The rule that the step breaks, as a sentence with its reference.
   package func rule(_ step: BehaviorStory.WrongStep) -> String {
@@ -20,6 +28,9 @@ extension BehaviorSentences {
     case .voteMiscounted(_, nil, _):
       return "A candidate counts only the votes that were granted to it (Raft §5.2)."
     case .voteMiscounted: return "A candidate counts only the votes of its current term (Raft §5.2)."
+    case .changedMembers(_, .entryLeftBehind):
+      return
+        "Before the next change, a quorum of the current members has all committed entries (dissertation §4.1)."
     case .committedWithLaterTerm:
       return
         "A server in a later term rejects the entries of an old leader, which cannot count it (Raft §5.1, §5.3)."
@@ -45,7 +56,7 @@ extension BehaviorSentences {
     let action =
       self[step.state]?.followsGap == true
       ? "A step in the gap up to state \(step.state)"
-      : definedAction(of: step.state) ?? "The step to state \(step.state)"
+      : (step.onlyShowsFault ? nil : definedAction(of: step.state)) ?? "The step to state \(step.state)"
     switch step.fault {
     case .secondVote(let first, let second, let term):
       let (first, second) = (
@@ -74,9 +85,11 @@ extension BehaviorSentences {
         "\(action) let \(server) vote for \(name(candidate)), whose log \(end(theirs)), although \(server)'s log \(end(own))."
       )
     case .voteMiscounted(let voter, let voteTerm?, let term):
+      let wasCounted = self[step.state].flatMap(predecessor)?[step.server]?.volatile?.votesGranted.value?
+        .contains(voter)
       return (
         "\(server) counted a vote of \(voteTerm < term ? "an earlier" : "another") term",
-        "\(action) counted \(voter == step.server ? "\(server)'s own" : "\(name(voter))'s") vote of term \(voteTerm) for the election of term \(term)."
+        "\(action) \(wasCounted == true ? "kept" : "counted") \(voter == step.server ? "\(server)'s own" : "\(name(voter))'s") vote of term \(voteTerm) for the election of term \(term)."
       )
     case .voteMiscounted(let voter, nil, let term):
       return (
@@ -108,6 +121,31 @@ extension BehaviorSentences {
         sentences.headline(.commitNeedsCurrentTerm, by: step.server),
         "\(action) let \(server), the leader of term \(term), commit \(phrase(entry))."
       )
+    case .matchOverstated(let follower, let index, let isKept):
+      let deed =
+        isKept
+        ? "kept \(server)'s old match index \(index) for \(name(follower))"
+        : "set \(server)'s match index for \(name(follower)) to \(index)"
+      return (
+        "\(server) counted an entry that \(name(follower)) did not have",
+        "\(action) \(deed), although \(name(follower)) did not have \(server)'s entries up to there. A commit relied on it."
+      )
+    case .acknowledgedUnheld(let index, let leader):
+      return (
+        "\(server) acknowledged an entry that it did not have",
+        "\(action) let \(server) report the match index \(index), although it did not have \(name(leader))'s entries up to there. A commit relied on it."
+      )
+    case .acceptedFromOldLeader(let entry, let leader, let term):
+      return (
+        "\(server) accepted an entry from a deposed leader",
+        "\(action) let \(server) store \(phrase(entry)), although it was in term \(term). \(name(leader)) counted it for a commit."
+      )
+    case .changedMembers(let new, let fault):
+      let (when, obstacle) = words(for: fault)
+      return (
+        "\(server) changed the members \(when)",
+        "\(action) let \(server) change the members to \(sentences.set(new)), although \(obstacle)."
+      )
     case .refuted(let refutation): return words(for: refutation, in: step.state)
     case .violated(let violation):
       let place = definedAction(of: step.state) ?? "the step to state \(step.state)"
@@ -120,6 +158,22 @@ extension BehaviorSentences {
         traced
           ?? "\(action) violates \(violation.kind.name). The fault is in this step, or in one that enabled it."
       )
+    }
+  }
+
+  private func words(for fault: MembershipFault) -> (when: String, obstacle: String) {
+    switch fault {
+    case .quorumsApart(let old):
+      ("too much at once", "their quorums need not share a server with those of \(sentences.set(old))")
+    case .previousIsUncommitted(let old):
+      ("before the last change was committed", "the change to \(sentences.set(old)) was not committed")
+    case .entryLeftBehind(let entry, let current):
+      (
+        "while a committed entry lacked a quorum",
+        "no quorum of \(sentences.set(current)) had the committed \(phrase(entry))"
+      )
+    case .noCommitInTerm(let term):
+      ("before its first commit", "it had committed no entry of its term \(term)")
     }
   }
 

@@ -7,6 +7,7 @@ package struct BehaviorSentences {
   package var detail = Detail.brief
   let sentences: Sentences
   let rates: ChangeRates
+  let configurationEntries: [LogPosition: ConfigurationID]
   /// Whether the steps may be told in Raft's terms.
   let resemblesRaft: Bool
   /// Whether the steps are defined in several places, so that even a step called `Next` has a telling line.
@@ -16,6 +17,7 @@ package struct BehaviorSentences {
   package init(_ behavior: CheckedBehavior, sentences: Sentences) {
     (self.behavior, self.sentences) = (behavior, sentences)
     (rates, resemblesRaft) = (ChangeRates(behavior), behavior.resemblesRaft)
+    configurationEntries = behavior.configurationEntries
     offsets = Dictionary(zip(behavior.states.map(\.number), 0...)) { first, _ in first }
     hasSeveralDefinitions = Set(behavior.states.dropFirst().compactMap { $0.action?.line }).count > 1
   }
@@ -32,8 +34,11 @@ package struct BehaviorSentences {
 
   /// An action with its arguments, as in `RequestVote(n2)`; long arguments, such as a whole message, are omitted.
   package static func label(_ action: BehaviorState.Action) -> String {
-    let arguments = action.arguments.map { Redaction.quotation($0) }.joined(separator: ", ")
-    return VisibleText.escaped(action.name + ((1...20).contains(arguments.count) ? "(\(arguments))" : ""))
+    let all = action.arguments.map { Redaction.quotation($0) }
+    let short = all.filter { $0.count <= 20 }
+    let arguments = all.map { short.contains($0) ? $0 : "…" }.joined(separator: ", ")
+    return VisibleText.escaped(
+      action.name + (!short.isEmpty && arguments.count <= 24 ? "(\(arguments))" : ""))
   }
 
   /// The action that led to a state, unless its name says nothing.

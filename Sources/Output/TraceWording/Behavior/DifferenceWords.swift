@@ -97,7 +97,7 @@ struct DifferenceWords {
   }
 
   /// Cuts a value after a whole element if possible, so that no number or name appears in part.
-  private static func shortened(_ text: String, to maximum: Int) -> String {
+  static func shortened(_ text: String, to maximum: Int) -> String {
     guard text.dropFirst(maximum).first != nil else { return text }
     let start = text.prefix(maximum - 2)
     guard let comma = start.lastIndex(of: ",") else { return start + "…" }

@@ -14,9 +14,14 @@ struct StepEffect {
   let before: BehaviorState?
   let after: BehaviorState
   let sentences: Sentences
+  private let configurationEntries: [LogPosition: ConfigurationID]
   private var all: [(server: ServerID, deeds: [Deed])] = []
 
-  init(before: BehaviorState?, after: BehaviorState, sentences: Sentences) {
+  init(
+    before: BehaviorState?, after: BehaviorState, _ configurationEntries: [LogPosition: ConfigurationID],
+    sentences: Sentences
+  ) {
+    self.configurationEntries = configurationEntries
     (self.before, self.after, self.sentences) = (before, after, sentences)
     let ids = (after.servers.map(\.id) + after.events.map(\.server)).uniqued
     // An atomic election is told from its winner.
@@ -153,10 +158,11 @@ struct StepEffect {
     let (was, now, id) = (old.observation, new.observation, new.id)
     let isNewTerm = was.currentTerm != now.currentTerm
     var deeds: [Deed] = []
-    if let role = now.role.value, was.role != now.role || isNewTerm && [.candidate, .leader].contains(role) {
-      let staysLeader = role == .leader && was.role == now.role && now.votedFor == .known(nil)
-      let staying = Deed("move", "to term \(now.currentTerm.value ?? .zero) as leader")
-      deeds.append(staysLeader ? staying : deed(becoming: role, id))
+    let staysLeader = isNewTerm && was.role == .known(.leader) && now.role == was.role && !isElectedAgain(new)
+    if let role = now.role.value, !staysLeader,
+      was.role != now.role || isNewTerm && [.candidate, .leader].contains(role)
+    {
+      deeds.append(deed(becoming: role, id))
     }
     if case .known(let candidate?) = now.votedFor, was.votedFor != now.votedFor {
       if candidate != id || deeds.isEmpty { deeds = [vote(of: id, for: candidate, in: term(of: id))] }
@@ -165,6 +171,14 @@ struct StepEffect {
     }
     if deeds.isEmpty, isNewTerm, let term = now.currentTerm.value {
       deeds.append(Deed(was.currentTerm.value ?? term > term ? "return" : "move", "to term \(term)"))
+    }
+    if staysLeader { deeds.append(Deed("stay", "leader")) }
+    let carried = (new.volatile?.votesGranted.value ?? []).filter {
+      $0 != id && old.volatile?.votesGranted.value?.contains($0) == true
+    }
+    if isNewTerm, now.role == .known(.candidate), !carried.isEmpty {
+      deeds.append(
+        Deed("keep", "the \(carried.count == 1 ? "vote" : "votes") of \(sentences.names(carried))"))
     }
     // The states do not tell whether this is a new vote, or one that was not cleared.
     if case .known(let candidate?) = now.votedFor, isNewTerm, was.votedFor == now.votedFor, candidate != id {
@@ -185,6 +199,14 @@ struct StepEffect {
       received.map { $0.term == now.currentTerm ? "" : sentences.phrase($0.term, after: "of") } ?? ""
     let current = deeds.isEmpty ? sentences.phrase(now.currentTerm, after: "in") : ""
     return [Deed("count", votes + origin + current)] + deeds
+  }
+
+  /// Whether a leader has won its new term in one step, rather than taken it from another server.
+  private func isElectedAgain(_ leader: BehaviorState.Server) -> Bool {
+    let now = leader.observation
+    guard now.votedFor.agrees(with: .known(leader.id)) else { return false }
+    let isKnownTerm = before?.servers.contains { $0.observation.currentTerm == now.currentTerm } == true
+    return !isKnownTerm || after.servers.contains { $0.id != leader.id && before?[$0.id] != $0 }
   }
 
   private func log(_ old: BehaviorState.Server, _ new: BehaviorState.Server) -> [Deed] {
@@ -208,9 +230,13 @@ struct StepEffect {
         if case .committed = event.kind, let deed = deed(event.kind, of: new.id) { deeds.append(deed) }
       }
     }
-    if was.configuration != now.configuration, let members = now.configuration.value {
-      let origin = was.configuration.value.map { " from {\(sentences.phrase($0))}" } ?? ""
-      deeds.append(Deed("change", "the members\(origin) to {\(sentences.phrase(members))}"))
+    let logged = (new.log ?? []).compactMap(configuration).last
+    let isSaid =
+      old.log != new.log && logged == now.configuration.value
+      && logged != (old.log ?? []).compactMap(configuration).last
+    if was.configuration != now.configuration, !isSaid, let members = now.configuration.value {
+      let origin = was.configuration.value.map { " from \(sentences.set($0))" } ?? ""
+      deeds.append(Deed("change", "the members\(origin) to \(sentences.set(members))"))
     }
     if deeds.isEmpty, was.durableIndex != now.durableIndex, let index = now.durableIndex.value {
       deeds.append(Deed("persist", "the log up to entry \(index)"))
@@ -231,7 +257,14 @@ struct StepEffect {
   private func deed(_ verb: String, _ entries: [LogEntry]) -> Deed? {
     guard let first = entries.first, let last = entries.last else { return nil }
     let term = first.term == last.term ? sentences.phrase(last.term, after: "of") : ""
-    return Deed(verb, Numerals.entries(from: first.index, to: last.index) + term)
+    let sets = verb == "append" ? entries.compactMap(configuration).map(sentences.set) : []
+    let content =
+      sets.isEmpty ? "" : " with the configuration\(sets.count == 1 ? "" : "s") \(Numerals.list(sets, "and"))"
+    return Deed(verb, Numerals.entries(from: first.index, to: last.index) + term + content)
+  }
+
+  private func configuration(of entry: LogEntry) -> ConfigurationID? {
+    entry.position.value.flatMap { configurationEntries[$0] }
   }
 
   private func deed(_ kind: EventKind, of id: ServerID) -> Deed? {

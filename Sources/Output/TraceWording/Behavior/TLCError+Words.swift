@@ -15,6 +15,10 @@ extension TLCError {
     let limits =
       "--spec does not support RandomElement, or a TLCGet that asks about the whole search, such as \"diameter\"."
     switch self {
+    case .invalidModel(let output) where output.contains("TLCGet(config)"),
+      .departs(_, _, let output?) where output.contains("TLCGet(config)"):
+      return
+        "the specification reads TLCGet(\"config\"), the options of a running search, but --spec only asks TLC for single steps. Replace it with the values of your run, such as [mode |-> \"simulate\", depth |-> 100]."
     case .noJava(let reason):
       return
         "--spec needs Java, which could not be started (\(reason)). Install Java 11 or later, such as Debian's default-jre-headless, or set JAVA_HOME."
@@ -33,7 +37,7 @@ extension TLCError {
         "\(VisibleText.name(path)) does not have the API of TLC that raft-trace uses: \(quoted(output)). Name a tla2tools.jar of 2021 to 2025 with --tla2tools."
     case .missingModule(let name):
       return
-        "TLC cannot find the module \(VisibleText.escaped(name)). Put \(VisibleText.escaped(name)).tla beside the specification, or the jar that has it, such as CommunityModules-deps.jar, into CLASSPATH."
+        "TLC cannot find the module \(VisibleText.escaped(name)). Put \(VisibleText.escaped(name)).tla beside the specification, its folder into TLA_LIBRARY, or the jar that has it, such as CommunityModules-deps.jar, into CLASSPATH."
     case .invalidModel(let output):
       return
         "TLC cannot evaluate the model: \(quoted(output)). \(output.contains("TLCGet") ? limits : "Correct it until TLC itself runs it.")"
@@ -44,7 +48,7 @@ extension TLCError {
       return "cannot write TLC's temporary files (\(reason)). Set TMPDIR to a writable folder."
     case .unsupported(let failure):
       return
-        "--spec does not support the counterexample of \(failure). It shortens those of invariants, action properties and deadlocks."
+        "--spec does not support the counterexample of \(failure). It shortens those of invariants, action properties, assertions, evaluation errors and deadlocks."
     case .noSharedVariable: return "the counterexample has none of the specification's variables. \(remedy)"
     case .departs(let state, let variables, let error):
       let place =
@@ -68,7 +72,11 @@ extension TLCError {
       return
         "no invariant or action property of the configuration fails in the last state. If the file was cut off, pass TLC's whole output. Otherwise: \(remedy)"
     case .holds(let name, let state):
-      return "in this specification, \(VisibleText.escaped(name)) holds in state \(state). \(remedy)"
+      return
+        "in this specification, \(VisibleText.escaped(name)) holds in state \(state). If the file was cut off, pass TLC's whole output. Otherwise: \(remedy)"
+    case .noException(let state):
+      return
+        "in this specification, TLC's error arises neither in state \(state) nor in an action from it. \(remedy)"
     case .stopped:
       return
         "the search stopped before TLC had followed the counterexample, so nothing was written. Let it run longer (--max-seconds)."
@@ -77,11 +85,19 @@ extension TLCError {
 }
 
 extension CheckedBehavior {
-  /// The advice to let TLC shorten the behavior; nil if it cannot.
-  package var specificationHint: String? {
-    guard checker == "TLC", origin == .printed, ending == .finite,
-      [.invariant, .actionProperty, .deadlock, nil].contains(failure?.kind)
+  /// The file name of the module with which TLC can shorten the behavior; nil if it cannot.
+  package var specificationFile: String? {
+    guard checker == "TLC", origin == .printed, ending == .finite, failure?.kind != .temporalProperty,
+      !states.contains(where: \.followsGap)
     else { return nil }
-    return "With --spec and your module, such as MC.tla, TLC shortens any counterexample to a real behavior."
+    let root = rootModule?.split { $0 == "/" || $0 == "\\" }.last.map(String.init)
+    return root ?? (states.lazy.compactMap(\.action?.module).first ?? "MC") + ".tla"
+  }
+
+  /// The advice to let TLC shorten the behavior.
+  package var specificationHint: String? {
+    specificationFile.map {
+      "With --spec and your module, such as \(VisibleText.escaped($0)), TLC shortens any counterexample to a real behavior."
+    }
   }
 }

@@ -83,6 +83,18 @@ extension Sentences {
     return old + names(configuration.voters) + learners
   }
 
+  /// Servers as TLA+ prints a set: `{n1, n2}`.
+  package func set(_ servers: [ServerID]) -> String {
+    "{\(servers.map { name($0) }.joined(separator: ", "))}"
+  }
+
+  package func set(_ id: ConfigurationID) -> String {
+    let configuration = symbols[id]
+    let old = configuration.isJoint ? "\(set(configuration.outgoingVoters)) joint with " : ""
+    let learners = configuration.learners.isEmpty ? "" : " and the learners \(set(configuration.learners))"
+    return old + set(configuration.voters) + learners
+  }
+
   /// A list of servers in running text; `none` if it is empty.
   package func names(_ servers: [ServerID]) -> String {
     servers.isEmpty ? "none" : Numerals.list(servers.map { name($0) }, "and")

@@ -71,7 +71,7 @@ extension Sentences {
     case .disjointQuorums(let first, let firstQuorum, let second, let secondQuorum):
       words(
         "moved to a configuration whose quorums need not overlap those of one still in use",
-        "{\(names(firstQuorum))} decided for {\(phrase(first))}, and {\(names(secondQuorum))} for {\(phrase(second))}."
+        "\(set(firstQuorum)) decided for \(set(first)), and \(set(secondQuorum)) for \(set(second))."
       )
     case .commitsOutOfOrder(let lower, let higher):
       words(

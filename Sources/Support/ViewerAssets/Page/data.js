@@ -81,6 +81,7 @@
  * @property {[previous: number, index: Numeral, text: number][]} payloads
  * @property {MessageData[]} messages
  * @property {OperationData[]} operations
+ * @property {{number: number, differences: import('./spec-value.js').Difference[]}[]} [variables] The states of a specification that is not about Raft.
  * @property {[step: number, earlier: number][]} dependencies What a step needs besides the earlier steps of its own lane.
  * @property {number[]} elections The steps at which a server became leader.
  * @property {[from: number, to: number, isGuess: number][]} outages The first and last step of each period without a leader.

@@ -17,6 +17,7 @@ import { SpaceTimeDiagram } from './space-time-diagram.js';
 import { Splitter } from './splitter.js';
 import { Timeline } from './timeline.js';
 import { Toolbar } from './toolbar.js';
+import { VariableTable } from './variable-table.js';
 import { ViewState } from './view-state.js';
 
 /**
@@ -47,6 +48,7 @@ export class Viewer {
     this.panels = {
       servers: panel('Servers', 'servers'), logs: panel('Raft logs', 'logs'), messages: panel('Messages in flight', 'messages'),
       properties: panel('Properties', 'properties'), operations: panel('Open client operations', 'operations'),
+      variables: panel('Variables', 'variables'),
     };
     this.state = state;
     /** The tab's title, with the times as the logs have them. */
@@ -55,9 +57,9 @@ export class Viewer {
     this.extent = html('span', { class: 'extent' });
     this.report = new Report(state);
     this.banner = new Banner(() => openHelp(), (isCut) => { this.report.headline.hidden = !isCut && !trace.userTitle; });
-    const { servers, logs, messages, properties, operations } = this.panels;
+    const { servers, logs, messages, properties, operations, variables } = this.panels;
     const panels = html('div', { class: 'state', role: 'group', tabindex: 0, 'aria-label': 'State after the current step' },
-      servers.section, logs.section, properties.section, messages.section, operations.section);
+      variables.section, servers.section, logs.section, properties.section, messages.section, operations.section);
     this.workspace = html('div', { class: 'workspace' },
       html('div', { class: 'events' }, diagram, html('div', { class: 'diagram-footer' }, this.extent, dropDown(html('summary', {}, 'Symbols'), this.legend)), source),
       new Splitter(panels, 'state', 'right').element, panels);
@@ -76,6 +78,7 @@ export class Viewer {
     this.diagram = new SpaceTimeDiagram(diagram, options);
     this.source = new SourcePane(source, { ...options, onShowLine: (file, line, part) => state.showLine(file, line, part) });
     this.servers = new ServerTable(servers.body);
+    this.variables = new VariableTable(variables.body);
     this.logs = new LogTable(logs.body);
     this.messages = new MessageList(messages.body, options);
     this.operations = new OperationList(operations.body, options);
@@ -153,7 +156,10 @@ export class Viewer {
     if (run !== this.run) {
       this.run = run;
       fill(this.legend, ...legend(run));
-      for (const { section } of [this.panels.servers, this.panels.logs, this.panels.messages]) section.hidden = run.servers.length === 0;
+      const isOtherSystem = run.data.variables !== undefined;
+      for (const { section } of [this.panels.servers, this.panels.logs, this.panels.messages]) section.hidden = run.servers.length === 0 || isOtherSystem;
+      this.panels.properties.section.hidden = isOtherSystem && run.data.violations.length === 0;
+      this.panels.variables.section.hidden = !isOtherSystem;
       this.panels.operations.section.hidden = run.data.operations.length === 0;
     }
     const text = bannerText(state);
@@ -177,6 +183,7 @@ export class Viewer {
     const scopes = { all: '', messages: ': messages', story: localFinding ? ' that explain it' : ': elections and faults', past: ` that ${run.name(state.anchor)} depends on` };
     this.extent.textContent = extent + scopes[state.scope];
     this.servers.show(run, step);
+    this.variables.show(run, step);
     this.logs.show(run, step, localFinding ? localFinding.indices : []);
     this.messages.show(run, step);
     this.operations.show(run, step);

@@ -21,6 +21,8 @@ package enum TLCError: Error, Equatable {
   /// The configuration does not have the property, or has none that fails in the last state if the name is nil.
   case notConfigured(property: String?)
   case holds(property: String, state: Int)
+  /// The printed assertion or error does not arise.
+  case noException(state: Int)
   /// The budget ran out, or the user interrupted the search.
   case stopped
 }

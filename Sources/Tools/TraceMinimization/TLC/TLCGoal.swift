@@ -5,6 +5,7 @@ struct TLCGoal {
   let failure: CheckedBehavior.Failure
   /// The original, up to the first state in which the property fails.
   let run: TLCRun
+  let exception: TLCException?
   private let space: TLCStateSpace
   /// The other properties that fail in the original, which TLC may have been run without.
   private var tolerated: Set<String> = []
@@ -22,10 +23,17 @@ struct TLCGoal {
       evaluations.append(
         try space.evaluate(from: i > 0 ? original.states[i - 1] : nil, to: state, level: i + 1))
     }
-    if let error = evaluations.compactMap(\.error).first { throw .invalidModel(output: error) }
-    failure = try Self.failure(
-      printed, violated: evaluations[original.actions.count].violated, original, space)
-    let name = failure.name
+    let violated = evaluations[original.actions.count].violated
+    let mayBeException = printed?.isException ?? violated.isEmpty
+    exception = mayBeException ? try TLCException(endOf: original, like: printed, in: space) : nil
+    let errors = evaluations.dropLast(exception == nil ? 0 : 1).compactMap(\.error)
+    if let error = errors.first { throw .invalidModel(output: error) }
+    if let exception {
+      failure = exception.failure
+    } else {
+      failure = try Self.failure(printed, violated: violated, original, space)
+    }
+    let name = exception == nil ? failure.name : nil
     let end = evaluations.firstIndex { $0.violated.contains { $0 == name } } ?? original.actions.count
     if let place = evaluations[..<end].firstIndex(where: \.isExcluded) { throw .excluded(state: place + 1) }
     run = TLCRun(states: Array(original.states[...end]), actions: Array(original.actions[..<end]))
@@ -36,8 +44,10 @@ struct TLCGoal {
   /// The outcome of a step into the state of that number.
   func outcome(from previous: Int, to state: Int, level: Int) throws(TLCError) -> Outcome {
     let found = try space.evaluate(from: previous, to: state, level: level)
-    guard found.error == nil, tolerated.isSuperset(of: found.violated) else { return .forbidden }
-    if let name = failure.name, found.violated.contains(name) {
+    let raises = try exception?.raised(at: (previous, state, level)) != nil
+    let isDefined = found.error == nil || raises && failure.action == nil
+    guard isDefined, tolerated.isSuperset(of: found.violated) else { return .forbidden }
+    if raises || exception == nil && found.violated.contains(where: { $0 == failure.name }) {
       return found.isExcluded && !mayEndExcluded ? .forbidden : .reached
     }
     if found.isExcluded { return .forbidden }
@@ -49,6 +59,7 @@ struct TLCGoal {
     _ printed: CheckedBehavior.Failure?, violated: [String], _ original: TLCRun, _ space: TLCStateSpace
   ) throws(TLCError) -> CheckedBehavior.Failure {
     let (last, number) = (original.states[original.actions.count], original.states.count)
+    if printed?.isException == true { throw .noException(state: number) }
     if let printed, let name = printed.name {
       guard space.properties.contains(name) else { throw .notConfigured(property: name) }
       guard violated.contains(name) else { throw .holds(property: name, state: number) }

@@ -12,7 +12,8 @@ final class TLCProcess {
   private let model: TLCModel
   private let folder: String
   private var child: Platform.Child?
-  private let mayContinue: () -> Bool
+  var mayContinue: () -> Bool
+  private var isAwaiting = false
   private var unread: ArraySlice<UInt8> = []
   private var buffer = [UInt8](repeating: 0, count: 1 << 16)
 
@@ -28,7 +29,7 @@ final class TLCProcess {
       home.flatMap { Platform.status(of: $0) == nil ? nil : $0 } ?? "java", "-XX:TieredStopAtLevel=1",
       "-XX:-UsePerfData", "-Xss64m", "-Djava.io.tmpdir=\(folder)",
       "-XX:ErrorFile=\(folder)/crash.log", "-Dtlc2.tool.impl.Tool.cdot=true", "-cp", model.classPath,
-      "\(folder)/Successors.java", model.folder, model.module, folder,
+      "\(folder)/Successors.java", model.folder, model.module, folder, model.libraries,
     ]
     do { child = try Platform.start(words, errors: errors) } catch { throw .noJava(reason: error.reason) }
   }
@@ -43,13 +44,14 @@ final class TLCProcess {
   /// Writes the Java source and the configuration, and returns the file for the JVM's messages.
   private func prepareFolder() throws(TLCError) -> CInt {
     // TLC finds a configuration only by the extension `.cfg`.
-    guard let configuration = try? ByteSource(path: model.configuration).readToEnd(lengthMaximum: 1 << 24)
-    else {
+    guard let configuration = model.configurationText else {
       throw .missingFile(model.configuration, role: "configuration")
     }
-    let source = Array(String(cString: rt_tlc_bridge_source()).utf8)
+    let sources = (0..<rt_tlc_source_count()).map(rt_tlc_source_at).map {
+      (String(cString: $0.name), Array(UnsafeBufferPointer(start: $0.bytes, count: $0.length)))
+    }
     do throws(Platform.Failure) {
-      for (name, bytes) in [("Successors.java", source), ("raft-trace-model.cfg", configuration)] {
+      for (name, bytes) in sources + [("raft-trace-model.cfg", Array(configuration.utf8))] {
         let file = try Platform.create("\(folder)/\(name)", like: nil)
         defer { try? Platform.close(file) }
         try Platform.write(bytes, to: file)
@@ -72,10 +74,15 @@ final class TLCProcess {
   }
 
   func ask(_ request: String) throws(TLCError) -> [Line] {
+    // The answer to a request that was given up comes first.
+    if isAwaiting { _ = try answer() }
     guard let child, (try? Platform.write(Array("\(request)\n".utf8), to: child.input)) != nil else {
       throw .ended(output: lastMessage)
     }
-    return try answer()
+    isAwaiting = true
+    let lines = try answer()
+    isAwaiting = false
+    return lines
   }
 
   private func answer() throws(TLCError) -> [Line] {
@@ -139,8 +146,13 @@ final class TLCProcess {
 }
 
 extension [TLCProcess.Line] {
-  /// The second field of the lines that begin with a word.
-  func text(after word: String) -> [String] {
-    filter { $0.count > 1 && $0[0].elementsEqual(word.utf8) }.map { String(decoding: $0[1], as: UTF8.self) }
+  /// The further fields of the lines that begin with a word.
+  func fields(after word: String) -> [[String]] {
+    filter { $0.count > 1 && $0[0].elementsEqual(word.utf8) }.map { line in
+      line.dropFirst().map { String(decoding: $0, as: UTF8.self) }
+    }
   }
+
+  /// The second field of those lines.
+  func text(after word: String) -> [String] { fields(after: word).map { $0[0] } }
 }

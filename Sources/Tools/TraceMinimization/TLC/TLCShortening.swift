@@ -13,6 +13,11 @@ package struct TLCShortening {
   package private(set) var candidates = 0
   /// The error that ended the search early.
   package private(set) var error: TLCError?
+  /// Why the actions or the failing conjunct could not be found.
+  package private(set) var shortfall: String?
+
+  /// The time for explaining a result after the search was stopped.
+  private static let grace = Duration.seconds(5)
 
   /// Shortens a counterexample until nothing shorter is found, or `progress` returns false.
   ///
@@ -23,11 +28,8 @@ package struct TLCShortening {
     _ states: [SpecState], of behavior: CheckedBehavior, in model: TLCModel, options: ReadingOptions,
     progress: @escaping (MinimizationProgress) -> Bool
   ) throws(TLCError) {
-    if behavior.ending != .finite { throw .unsupported(failure: "a temporal property") }
-    switch behavior.failure?.kind {
-    case .temporalProperty?: throw .unsupported(failure: "a temporal property")
-    case .assertion?, .error?: throw .unsupported(failure: "an assertion or an evaluation error")
-    case .invariant?, .actionProperty?, .deadlock?, nil: break
+    if behavior.ending != .finite || behavior.failure?.kind == .temporalProperty {
+      throw .unsupported(failure: "a temporal property")
     }
     for (i, state) in states.enumerated() where state.number ?? i + 1 > i + 1 {
       throw .gap(beforeState: state.number ?? 0)
@@ -57,7 +59,13 @@ package struct TLCShortening {
       latest = $0
       return progress($0)
     }
-    (text, failure) = (reduction.best.text(failing: goal.failure, in: space), goal.failure)
+    let deadline = ContinuousClock.now + Self.grace
+    space.process.mayContinue = { .now < deadline || progress(latest.waiting) }
+    let explanation = TLCExplanation(reduction.best, failing: goal.failure.name, in: space)
+    failure = (try? goal.exception?.raised(at: reduction.best.end)) ?? goal.failure
+    failure.conjunct = explanation.conjunct
+    shortfall = explanation.shortfall
+    text = reduction.best.text(failing: failure, steps: explanation.labels, in: space)
     (isConfirmed, keepsWrongStep, isOneMinimal) = (true, wanted != nil, reduction.isOneMinimal)
     (candidates, error) = (reduction.calls, reduction.error == .stopped ? nil : reduction.error)
   }
@@ -79,7 +87,9 @@ package struct TLCShortening {
       return nil
     }
     let report = RecordedTrace.read(&input).whole.check(symbols: symbols)
-    guard let story = BehaviorStory(report, symbols: symbols), let step = story.wrongStep else { return nil }
+    guard let story = BehaviorStory(report, symbols: symbols), let step = story.wrongStep,
+      !step.onlyShowsFault, story.explainsFailure
+    else { return nil }
     let action = symbols.run.behaviors[story.group]?.states.first { $0.number == step.state }?.action
     return [step.fault.kind, action?.name ?? ""]
   }

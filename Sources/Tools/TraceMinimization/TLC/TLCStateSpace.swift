@@ -18,13 +18,15 @@ final class TLCStateSpace {
     /// Whether a state constraint or an action constraint excludes the step.
     var isExcluded = false
     var error: String?
+    /// The property in which the error arises.
+    var undefined: String?
   }
 
   let variables: [String]
   /// Each action as TLC prints it: `<Vote(n1) line 12, col 5 to line 14, col 9 of module M>`.
   let labels: [String]
   let properties: [String]
-  private let process: TLCProcess
+  let process: TLCProcess
   private var texts: [[UInt8]] = []
   private var values: [Int: SpecValue] = [:]
   private var states: [[Int]] = []
@@ -59,7 +61,7 @@ final class TLCStateSpace {
     let lines = try process.ask("check\t\(key[0])\t\(state)\t\(level)")
     let evaluation = Evaluation(
       violated: lines.text(after: "violated"), isExcluded: !lines.text(after: "excluded").isEmpty,
-      error: lines.text(after: "error").first)
+      error: lines.text(after: "error").first, undefined: lines.text(after: "undefined").first)
     evaluations[key] = evaluation
     return evaluation
   }

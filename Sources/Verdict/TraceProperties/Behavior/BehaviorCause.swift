@@ -38,30 +38,41 @@ struct BehaviorCause {
 
   /// The finding that best explains the outcome, or else the last step.
   var cause: BehaviorFinding? {
-    let deciding = findings.filter { slice.deciding.contains($0.step) }
+    let deciding = findings.filter {
+      slice.deciding.contains($0.step) && ($0.isSymptom || $0.step <= slice.clash ?? .max)
+    }
     let lastProven = deciding.last { $0.isProven && !$0.isOftenHarmless }?.step
-    let asksAboutTerms = failure?.name?.mentions("term", "wellformed") == true
-    let asksForMajority = failure?.name?.mentions("quorum", "majority") == true
     let last = index.states.count - 1
     let admitted = deciding.filter { finding in
       if finding.isProven { return true }
-      // Only harm, or the author's own invariant, shows that a quorum was too small.
-      if finding.dropsEntries, asksForMajority { return slice.losses.contains(finding.step) }
-      if finding.lacksMajority { return outcome != nil || asksForMajority && finding.step == last }
+      // Only harm, or the model checker's own failure, shows that a quorum was too small.
+      if finding.dropsEntries, slice.losesQuorum, failure != nil {
+        return slice.losses.contains(finding.step)
+      }
+      if finding.lacksMajority { return outcome != nil || failure != nil && finding.step == last }
       return finding.step <= lastProven ?? -1 && !finding.changesMembership
     }
     // If a server was in both quorums and voted wrongly, their size is not the cause.
     let quorumsOverlap =
       outcome != nil && admitted.contains { $0.breaks(.voteLogUpToDate, .voteIsKept, .restartKeepsVote) }
     let earlier = findings.filter { past.contains($0.step) && !$0.isSymptom && !$0.isOftenHarmless }
+    let changes = findings.filter {
+      outcome != nil && $0.changesMembership && slice.reconfigurations.contains($0.step)
+    }
     // From the most direct explanation to the least.
     let choices = [
       admitted.first { !$0.isSymptom && !$0.isOftenHarmless && !(quorumsOverlap && $0.lacksMajority) },
       admitted.first { $0.dropsEntries && slice.losses.contains($0.step) },
-      admitted.first { outcome == nil && $0.step == last && (!$0.pullsLaterEntry || asksAboutTerms) },
+      admitted.first { outcome == nil && $0.step == last && !$0.pullsLaterEntry },
       findings.first { outcome == nil && endsInCrash && $0.step == lastAction && $0.isProven },
+      changes.first { !$0.breaks(.changeNeedsOwnCommit) },
+      // That rule keeps a leader from missing the change of an earlier one.
+      changes.last { change in
+        index.reconfigurations.contains {
+          slice.reconfigurations.contains($0.act.step) && $0.act.server != change.server
+        }
+      },
       earlier.first(where: \.isProven),
-      earlier.first { outcome != nil && $0.changesMembership },
       admitted.first(where: \.isSymptom),
     ]
     return choices.lazy.compactMap(\.self).first
@@ -76,15 +87,18 @@ struct BehaviorCause {
       || outcome != nil && index.causalPast(of: [last]).contains(finding.step)
   }
 
-  /// The step that the backings blame for a violated property; otherwise the finding itself.
+  /// The step that wrote a wrong value, or that the backings blame for a violated property; otherwise the finding itself.
   ///
   /// A finding that is no symptom yields only to an earlier step that is certainly behind the outcome.
   func tracedBack(_ finding: BehaviorFinding, in report: CheckReport) -> BehaviorFinding {
+    if let writer = index.writer(behind: finding) { return writer }
     guard finding.violation != nil else { return finding }
     for symptom in [finding, outcome].compactMap(\.self) + findings.filter(\.isOutcome) {
       guard let cause = symptom.violation.flatMap(report.tracedCause), !cause.restsOnAbsence,
         let step = index.step(at: cause.step.position)
       else { continue }
+      // The backings take a campaign for a vote.
+      if index.asksItself, symptom.violation?.kind == .electionSafety { continue }
       let isBehind = cause.isCertain && step < finding.step && past.contains(step)
       guard symptom.fault == finding.fault || isBehind else { continue }
       let evidence = cause.evidence.compactMap { index.step(at: $0.position) }

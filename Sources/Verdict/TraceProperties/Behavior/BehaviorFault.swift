@@ -20,6 +20,12 @@ package enum BehaviorFault: Hashable, Sendable {
   case committedWithLaterTerm(LogPosition, term: Term, helper: ServerID, helperTerm: Term)
   /// The leader of `term` commits an entry of an earlier term.
   case committedOldTerm(LogPosition, term: Term)
+  /// The leader has a match index for an entry that the follower lacks, which it may have kept from an earlier term.
+  case matchOverstated(follower: ServerID, LogIndex, isKept: Bool)
+  /// The follower reports a match index up to which it does not have the leader's entries.
+  case acknowledgedUnheld(LogIndex, leader: ServerID)
+  case acceptedFromOldLeader(LogPosition, leader: ServerID, ownTerm: Term)
+  case changedMembers(to: ConfigurationID, MembershipFault)
   /// Any other step that breaks a rule; it has a near miss.
   case refuted(Refutation)
   /// A step that violates a property, where no rule is known to be broken.
@@ -35,6 +41,10 @@ package enum BehaviorFault: Hashable, Sendable {
     case .electedWithoutQuorum: ReplayRule(of: .leaderHasVotes)
     case .committedWithoutQuorum, .committedWithLaterTerm: ReplayRule(of: .commitNeedsQuorum)
     case .committedOldTerm: ReplayRule(of: .commitNeedsCurrentTerm)
+    case .matchOverstated: ReplayRule(of: .matchWasAcknowledged)
+    case .acknowledgedUnheld: ReplayRule(of: .acknowledgesOnlyVerified)
+    case .acceptedFromOldLeader: ReplayRule(of: .staleRequestIsRejected)
+    case .changedMembers(_, let fault): ReplayRule(of: fault.rule)
     case .refuted(let refutation): refutation.nearMisses.first?.rule
     case .violated: nil
     }

@@ -34,17 +34,23 @@ struct BehaviorIndex {
   let firstGap: Int?
   private var campaigns: [Term: [Act]] = [:]
   private var steps: [SourcePosition: Int] = [:]
-  private let configurations: [ConfigurationID: Configuration]
-  private let mayHideMembership: Bool
+  let configurations: [ConfigurationID: Configuration]
+  let configurationEntries: [LogPosition: ConfigurationID]
+  /// The changes of configuration that leaders begin.
+  private(set) var reconfigurations: [Reconfiguration] = []
+  /// The first step from which the voters are in doubt.
+  let unreadMembership: Int?
+  let hasFixedMembers: Bool
   private let isExcerpt: Bool
 
   init(_ behavior: CheckedBehavior, configurations: [ConfigurationID: Configuration]) {
     (states, self.configurations) = (behavior.states, configurations)
     group = behavior.states.lazy.compactMap(\.events.first).first?.group ?? TraceSymbols.defaultGroup
     firstGap = behavior.states.firstIndex(where: \.followsGap)
-    let unread = behavior.hasFixedMembers ? [] : behavior.unusedVariables
-    mayHideMembership = Set(unread + behavior.states.compactMap(\.action?.name)).contains {
-      $0.mentions("config", "confchange", "member", "addserver", "addnode", "join", "learner", "witness")
+    configurationEntries = behavior.configurationEntries
+    hasFixedMembers = behavior.hasFixedMembers
+    unreadMembership = behavior.unreadMembership.flatMap { unread in
+      behavior.states.firstIndex { $0.number >= unread.state }
     }
     isExcerpt = behavior.origin == .excerpt
     var sent: [Message: Int] = [:]
@@ -89,6 +95,7 @@ struct BehaviorIndex {
     if let id = after.observation.configuration.value, before.observation.configuration != .known(id) {
       adoptions[id, default: []].append(act)
     }
+    if let begun = reconfiguration(in: change, act) { reconfigurations.append(begun) }
     let initial = change.step == 0 ? after.observation.commitIndex.value : nil
     guard let committed = change.newCommit?.index ?? initial else { return }
     for entry in (after.log ?? []).compactMap(\.position.value)
@@ -159,25 +166,6 @@ struct BehaviorIndex {
   func mayHideVote(for candidate: ServerID, after arrival: Act) -> Bool {
     guard let vote = self[arrival]?.observation.votedFor.value else { return true }
     return vote == candidate || vote == nil && !showsVotes
-  }
-
-  func configuration(of server: BehaviorState.Server) -> Configuration? {
-    server.observation.configuration.value.flatMap { configurations[$0] }
-  }
-
-  /// The voters among whom these servers are no majority; nil if they are a quorum before or after the step, or may be.
-  func votersWithoutMajority(_ servers: [ServerID], for act: Act) -> [ServerID]? {
-    // A vote or a copy may have come and gone in the states that are left out.
-    guard act.step < firstGap ?? .max else { return nil }
-    let isFixed = adoptions.isEmpty && !mayHideMembership
-    var voters: [ServerID]?
-    for state in states[max(0, act.step - 1)...act.step] {
-      let members =
-        isFixed ? Configuration(voters: state.servers.map(\.id)) : state[act.server].flatMap(configuration)
-      voters = members.flatMap { Quorum.votersWithoutMajority(in: $0) { servers.contains($0) } }
-      if voters?.isEmpty ?? true { return nil }
-    }
-    return voters
   }
 }
 

@@ -13,8 +13,12 @@ package struct BehaviorStory: Sendable {
     package var evidence: [Int] = []
     /// Why the step is wrong, if `fault` is only the violation that it leads to.
     package var traced: TracedCause?
+    /// The variables that were not read, and from which the step may have taken a wrong value.
+    package var unreadTallies: [String] = []
+    /// Whether a correct action may take this step, after a wrong one that was not found.
+    package var onlyShowsFault = false
 
-    package var isCertain: Bool { traced?.isCertain ?? fault.isCertain }
+    package var isCertain: Bool { !onlyShowsFault && traced?.isCertain ?? fault.isCertain }
   }
 
   /// The behavior's key in `TraceSymbols.run.behaviors`.
@@ -38,6 +42,7 @@ package struct BehaviorStory: Sendable {
   /// Whether the wrong step breaks a rule and explains the failure, so that the steps need no values beside them.
   package var namesCause: Bool {
     switch wrongStep?.fault {
+    case _ where wrongStep?.onlyShowsFault == true: false
     case _ where wrongStep?.traced != nil: explainsFailure
     case nil, .probableSecondVote?: false
     case .violated(let violation)?: explainsFailure && !PropertyKind.guarantees.contains(violation.kind)
@@ -80,10 +85,21 @@ package struct BehaviorStory: Sendable {
       search.isAboutLastState ? past : past.union(behavior.states.indices.dropFirst()))
   }
 
-  /// The story of the first behavior that has a wrong step, or else of the first; nil if the input is not a model's.
+  /// The behavior that every command takes: the first with a wrong step, with a missing part, with a failure, or at all.
+  package static func chosenGroup(of report: CheckReport, _ symbols: TraceSymbols) -> GroupID? {
+    if let faulty = report.conformance?.refutations.first?.group ?? report.violations.first?.group {
+      return faulty
+    }
+    let all = symbols.run.behaviors.sorted { $0.key < $1.key }
+    let kept = all.filter { !$0.value.states.isEmpty }
+    return
+      (all.first { !$0.value.missingParts.isEmpty } ?? kept.first { $0.value.failure != nil } ?? kept.first
+      ?? all.first)?.key
+  }
+
+  /// The story of that behavior; nil if the input is not a model's.
   package init?(_ report: CheckReport, symbols: TraceSymbols) {
-    let faulty = report.conformance?.refutations.first?.group ?? report.violations.first?.group
-    guard symbols.run.kind == .model, let group = faulty ?? symbols.run.behaviors.keys.min(),
+    guard symbols.run.kind == .model, let group = Self.chosenGroup(of: report, symbols),
       let behavior = symbols.run.behaviors[group]
     else { return nil }
     self.init(behavior, report: report)
@@ -97,9 +113,12 @@ extension BehaviorIndex {
   }
 
   func wrongStep(_ finding: BehaviorFinding) -> BehaviorStory.WrongStep {
-    BehaviorStory.WrongStep(
+    let tallies = unreadTallies(behind: finding)
+    return BehaviorStory.WrongStep(
       state: states[finding.step].number, server: finding.server, fault: finding.fault,
-      evidence: numbers(finding.evidence.filter { $0 > 0 && $0 < finding.step }), traced: finding.traced)
+      evidence: numbers(finding.evidence.filter { $0 > 0 && $0 < finding.step }), traced: finding.traced,
+      unreadTallies: tallies,
+      onlyShowsFault: finding.traced == nil && (finding.isSymptom || !tallies.isEmpty))
   }
 
   /// The steps of the loop, or else those that made the last state's leaders and candidates, and the latest commit.

@@ -14,6 +14,12 @@ struct FailureSlice {
   private(set) var deciding: Set<Int> = []
   /// The steps that delete an entry whose absence matters.
   private(set) var losses: Set<Int> = []
+  /// Whether the losses leave a committed entry without a quorum.
+  private(set) var losesQuorum = false
+  /// The steps that change the configuration between two clashing quorums which share no server.
+  private(set) var reconfigurations: [Int] = []
+  /// The later of those two decisions.
+  private(set) var clash: Int?
   /// The steps that a reader needs to see, the most important first.
   private(set) var landmarks: [Int] = []
 
@@ -107,12 +113,15 @@ struct FailureSlice {
     guard let election = lacking.min(by: { ($0.term, $0.step) < ($1.term, $1.step) }) else {
       let holders = index.states[end].servers.filter { !$0.lacks(entry) }.map(\.id)
       guard index.votersWithoutMajority(holders, for: commit) != nil else { return }
+      losesQuorum = true
       for copy in copies where !holders.contains(copy.server) {
         followLoss(of: entry, at: copy.server, through: end)
       }
       return
     }
     followElection(election)
+    let holders = copies.filter { $0.term <= commit.term }.map(\.server)
+    followMembership(from: commit, by: holders, to: election)
     let votes = index.votes(for: election.server, in: election.term, through: election.step)
     for voter in index.supporters(of: election) {
       let vote = votes.last { $0.server == voter }?.step ?? election.step
@@ -120,6 +129,17 @@ struct FailureSlice {
       followTermLoss(of: voter, in: election.term)
       followLoss(of: entry, at: voter, through: vote)
     }
+  }
+
+  /// Follows the changes of configuration that let an election do without the supporters of an earlier decision.
+  private mutating func followMembership(from decision: Act, by supporters: [ServerID], to election: Act) {
+    let voters = index.supporters(of: election)
+    let others = voters.filter { !supporters.contains($0) }
+    guard others == voters || index.votersWithoutMajority(others, for: election) == nil else { return }
+    let steps = index.reconfigurations(between: decision, and: election).map(\.act.step)
+    reconfigurations += steps
+    landmarks += steps
+    if !steps.isEmpty { clash = min(clash ?? .max, max(decision.step, election.step)) }
   }
 
   private mutating func followLoss(of entry: LogPosition, at server: ServerID, through step: Int) {
@@ -154,6 +174,7 @@ struct FailureSlice {
     guard rivals.count == 2 else { return }
     for election in rivals { followElection(election) }
     let camps = rivals.map(index.supporters)
+    followMembership(from: rivals[rivals.startIndex], by: camps[0], to: rivals[rivals.endIndex - 1])
     for voter in camps[0] where camps[1].contains(voter) {
       followTermLoss(of: voter, in: term)
       let votes = (index.votes[term] ?? []).filter { vote in

@@ -9,16 +9,16 @@ import TraceCore
 ///
 /// - a vote for a less up-to-date log, or an entry after another predecessor than its leader had: always, unless the
 ///   candidates' requests describe their logs in fields that were not read.
-/// - a leader that enters another server's term and still leads: if it has no vote there, or if it leads to a violation.
+/// - a leader that enters another server's term and still leads: if it lacks its own vote there, or if it leads to a violation.
 /// - responses to two candidates, if the votes are not read: probably, if both become leader.
 /// - an election or a commit without a majority, or a commit that needs a server of a later term: if it leads to a violation
-///   of safety, or is the last step and the invariant's name has `Quorum` or `Majority`.
+///   of safety, or is the step after which the model checker stopped.
 /// - an atomic election with a stale log; a lost term, vote or entry; a miscounted vote; a commit of an old term or by a
 ///   follower: if it leads to a violation.
-/// - a membership change that is too large or too early: if it precedes a violation of safety that no other step explains.
+/// - a membership change that is too large or too early: if it lies between two quorums that share no server.
 ///
 /// A majority is one of the server's configuration, before or after the step. The states prove nothing about majorities if
-/// an action or an unused variable suggests a membership that was not read. Where the messages are known, the replay
+/// a value that was not understood could be a configuration. Where the messages are known, the replay
 /// requires majorities, also of a specification with flexible quorums.
 struct StateRules {
   private typealias Act = BehaviorIndex.Act
@@ -47,7 +47,7 @@ struct StateRules {
       checkAddedEntries(change, act)
       checkRemovedEntries(change, act)
       checkCommit(change, act)
-      checkMembership(change, act)
+      checkMembership(act)
     }
   }
 
@@ -67,7 +67,7 @@ struct StateRules {
     }
     add(
       .refuted(step), act, step.shown, [election, index.arrivals[act.term]?.first],
-      isProven: change.after.observation.votedFor == .known(nil))
+      isProven: change.after.observation.votedFor.isKnown && change.after.shownVote != act.server)
   }
 
   private mutating func checkVoteIsKept(_ change: ServerChange, _ act: Act) {
@@ -143,7 +143,8 @@ struct StateRules {
         voteTerm = isGranted ? term : nil
       } else {
         let arrival = index.arrivals[act.term]?.first { $0.server == voter && $0.step <= act.step }
-        guard index.showsVotes, arrival.map({ index.mayHideVote(for: act.server, after: $0) }) != true,
+        guard index.showsVotes || arrival != nil,
+          arrival.map({ index.mayHideVote(for: act.server, after: $0) }) != true,
           index.arrivals[act.term]?.first?.step != 0
         else { continue }
         voteTerm = index.votes.keys.filter { $0 < act.term && vote(in: $0) != nil }.max()
@@ -250,28 +251,11 @@ struct StateRules {
     }
   }
 
-  private mutating func checkMembership(_ change: ServerChange, _ act: Act) {
-    guard change.before.has(.leader), !change.restarts, change.keepsTerm,
-      let oldID = change.before.observation.configuration.value,
-      let newID = change.after.observation.configuration.value,
-      let old = index.configuration(of: change.before), let new = index.configuration(of: change.after),
-      old.voters != new.voters, !old.isJoint, !new.isJoint
+  private mutating func checkMembership(_ act: Act) {
+    guard let change = index.reconfigurations.first(where: { $0.act == act }),
+      let (fault, evidence) = index.fault(of: change)
     else { return }
-    let shown = Statement.configurationIs(newID)
-    if Set(old.voters).symmetricDifference(new.voters).count > 1 {
-      return add(.changeIsOneStep, act, shown, [])
-    }
-    // A configuration that takes effect when it is applied was proposed in an earlier step.
-    guard !change.addedEntries.isEmpty || !change.after.observation.commitIndex.isKnown else { return }
-    let users = (index.adoptions[oldID] ?? []).filter { $0.step < act.step }
-    if !Quorum.isReached(in: old, by: { id in users.contains { $0.server == id } }) {
-      add(.changeWaitsForCommit, act, shown, [users.last { $0.server == act.server }])
-    } else if let commit = change.before.observation.commitIndex.value,
-      commit == .zero || change.before.entry(at: commit)?.term.value ?? act.term < act.term
-    {
-      add(
-        .changeNeedsOwnCommit, act, shown, [index.election(of: act.server, in: act.term, through: act.step)])
-    }
+    add(.changedMembers(to: change.new, fault), act, .configurationIs(change.new), [evidence])
   }
 
   /// The end of the server's log before or after the step, whichever is less up-to-date.

@@ -14,7 +14,9 @@ extension Ruling {
       for id in behavior.states.lazy.flatMap(\.servers).compactMap(\.observation.configuration.value) {
         frame.configurations[id] = symbols[id]
       }
+      for id in behavior.configurationEntries.values { frame.configurations[id] = symbols[id] }
       objectToUnread(in: behavior, of: group)
+      objectToAssumedVoters(in: behavior, of: group)
       if behavior.resemblesRaft { addFindings(of: behavior, isStrict: isStrict) }
     }
   }
@@ -56,6 +58,41 @@ extension Ruling {
     raise(Objection(need: "the servers' votes and messages"), toViolations: lacksProof, toSteps: isVoid)
     frame.conformance?.removeDeviations(where: isVoid)
   }
+
+  /// The events give each server one configuration, but the states may allow several, or hide it (law 1).
+  private mutating func objectToAssumedVoters(in behavior: CheckedBehavior, of group: GroupID) {
+    let index = BehaviorIndex(behavior, configurations: frame.configurations)
+    let hasEntries = !index.configurationEntries.isEmpty
+    guard
+      let first = hasEntries
+        ? 0 : [index.unreadMembership, index.reconfigurations.first?.act.step].compactMap(\.self).min()
+    else { return }
+    let confirmed = Set(
+      StateRules(index).findings.filter(\.lacksMajority).map(\.step).filter { $0 != index.unreadMembership })
+    func isUnproven(_ rule: RuleTable?, at position: SourcePosition?) -> Bool {
+      let step = position.flatMap(index.step) ?? first
+      return Self.rulesAboutVoters.contains(rule) && step >= first && !confirmed.contains(step)
+    }
+    func isVoid(_ step: Refutation) -> Bool {
+      step.group == group && step.nearMisses.contains { isUnproven($0.rule.entry, at: step.position) }
+    }
+    let need = "the configuration that each server uses"
+    raise(
+      Objection(need: need, coversSort: true),
+      toViolations: {
+        $0.group == group
+          && isUnproven(BehaviorFinding.rules[$0.kind], at: $0.witnesses.map(\.position).max())
+      },
+      toSteps: isVoid)
+    frame.conformance?.removeDeviations(where: isVoid)
+    guard index.unreadMembership != nil else { return }
+    for kind in [PropertyKind.leaderHasQuorum, .commitQuorum] { doubtedProperties[kind] = need }
+  }
+
+  private static let rulesAboutVoters: [RuleTable?] = [
+    .leaderHasVotes, .commitNeedsQuorum, .campaignerIsVoter, .changeIsOneStep, .changeWaitsForCommit,
+    .changeNeedsOwnCommit, .configurationIsLatest, .removedLeaderStepsDown,
+  ]
 
   /// Makes the violations that a wrong step leads to cite it as their first unexplained line.
   private mutating func blame(_ cause: BehaviorFinding, _ search: BehaviorCause) {

@@ -48,6 +48,12 @@ struct RunJSON {
     writeStates(to: &json, texts: &texts)
     writeMessages(to: &json, texts: &texts)
     writeOperations(to: &json, texts: &texts)
+    if let behavior = run.behavior?.source, behavior.hasNoServers || !behavior.resemblesRaft {
+      json.objects("variables", behavior.states) { json, state in
+        json.member("number", state.number)
+        json.objects("differences", state.differences) { $1.write(to: &$0) }
+      }
+    }
     json.array("dependencies") { json in
       for (step, earlier) in run.dependencies.enumerated() {
         for other in earlier { json.row([step, other]) }

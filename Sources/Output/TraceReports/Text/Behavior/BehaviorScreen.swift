@@ -13,10 +13,12 @@ struct BehaviorScreen {
 
   var page: TextPage {
     guard !whole.options.isDetailed else { return joined(details) }
-    var (count, isBrief) = (min(account.steps.count, whole.options.heightMaximum), false)
+    // The whole of a shortened run is its explanation.
+    let height = account.behavior.origin == .shortened ? .max : whole.options.heightMaximum
+    var (count, isBrief) = (min(account.steps.count, height), false)
     let least = account.wrongStep == nil ? 1 : account.words.detail == .brief ? Self.stepMinimum : 2
     var page = joined(summary(steps: count, isBrief: isBrief))
-    while page.height > whole.options.heightMaximum, !isBrief || count > least {
+    while page.height > height, !isBrief || count > least {
       if isBrief { count -= 1 } else { isBrief = true }
       page = joined(summary(steps: count, isBrief: isBrief))
     }
@@ -162,10 +164,27 @@ struct BehaviorScreen {
     let command =
       needsMapping
       ? ShellCommand(["raft-trace", "check", "--mapping", "spec.yaml"], files: files)
-      : whole.onInput(account.violation != nil && isLong ? ["minimize", "-o", "small.ndjson"] : ["view"])
-        .first
+      : shortening ?? whole.onInput(
+        account.violation != nil && isLong ? ["minimize", "-o", "small.ndjson"] : ["view"]
+      )
+      .first
         ?? .explain(account.violation?.rule ?? ConformanceDescription.name)
     page.next { command.lines(width: $0, fileMaximum: whole.options.fileMaximum) }
+  }
+
+  /// The command with which TLC shortens and explains its own counterexample.
+  private var shortening: ShellCommand? {
+    guard let module = account.behavior.specificationFile, let input = whole.context.inputs.first,
+      whole.context.inputs.count == 1,
+      input.format.hasPrefix("tl"), !InputPath.isFromStandardInput(input.file),
+      account.behavior.failure != nil || account.behavior.states.contains(where: { $0.action?.module != nil })
+    else { return nil }
+    let beside = (input.file.lastIndex(of: "/").map { String(input.file[...$0]) } ?? "") + module
+    let places = [beside, module] + (Redaction.isActive ? [] : account.behavior.rootModule.asList)
+    let path = places.first { Platform.status(of: $0) != nil } ?? module
+    return ShellCommand(
+      ["raft-trace", "minimize"],
+      options: ["--spec", path, "-o", "small.ndjson"] + whole.context.readingOptions, files: [input.file])
   }
 
   private func write(_ findings: [(label: String, text: String)], to page: inout TextPage) {

@@ -7,6 +7,8 @@ import java.io.InputStreamReader;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.lang.reflect.Field;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import javax.tools.ToolProvider;
 import tla2sany.semantic.ExprNode;
 import tlc2.tool.Action;
 import tlc2.tool.StateVec;
@@ -30,7 +33,7 @@ import util.ToolIO;
 /**
  * Loads a model into TLC once, and answers questions about its states.
  *
- * <p>The arguments are the module's folder, its name, and a temporary folder with the configuration.
+ * <p>The arguments are the module's folder, its name, a temporary folder with the configuration, and libraries.
  * Requests and answers are lines with fields between tabs, and each answer ends with "end".
  * TLCProcess.swift is the other side.
  *
@@ -39,9 +42,12 @@ import util.ToolIO;
  * init                  state ID VALUE... (after "value TEXT" for each new value; IDs count from 0)
  * next ID LEVEL ACTION  the same for the successors by that action
  * check FROM ID LEVEL   violated NAME, excluded (by a constraint); FROM is -1 for an initial state
+ * name FROM ID LEVEL ACTION  the lines of TakenAction
+ * why FROM ID LEVEL NAME     the lines of FailingConjunct
  * </pre>
  *
- * <p>An exception of TLC is answered with "error TEXT".
+ * <p>An exception of TLC is answered with "error TEXT", after "undefined NAME" if it arose in a property.
+ * The last two requests need more of TLC, so their classes are compiled apart, and the answer may be "lacks TEXT".
  * This file uses only what release 1.7.4 and the later builds have in common.
  */
 public final class Successors {
@@ -49,6 +55,8 @@ public final class Successors {
       new PrintWriter(new OutputStreamWriter(new FileOutputStream(FileDescriptor.out), StandardCharsets.UTF_8));
 
   private final FastTool tool;
+  private final String temporary;
+  private ClassLoader explainers;
   private final Action[] actions;
   private final String[] variables;
   private final Field level = TLCState.class.getDeclaredField("level");
@@ -57,11 +65,21 @@ public final class Successors {
   private final Map<List<Integer>, Integer> stateNumbers = new HashMap<>();
   private final Map<String, Integer> valueNumbers = new HashMap<>();
 
-  private Successors(String folder, String module, String temporary) throws NoSuchFieldException {
+  private Successors(String[] arguments) throws NoSuchFieldException {
+    String folder = arguments[0];
+    temporary = arguments[2];
+    List<String> folders = new ArrayList<>(List.of(folder, temporary));
+    String libraries = System.getProperty("TLA-Library", "") + File.pathSeparator + arguments[3];
+    for (String library : libraries.split(File.pathSeparator)) {
+      if (!library.isEmpty()) {
+        folders.add(new File(library).getAbsolutePath());
+        folders.add(new File(folder, library).getPath());
+      }
+    }
     FP64.Init();
     ToolIO.setUserDir(folder);
     // Older jars find a configuration only by its name, in a folder of modules.
-    tool = new FastTool(module, "raft-trace-model", new SimpleFilenameToStream(new String[] {folder, temporary}));
+    tool = new FastTool(arguments[1], "raft-trace-model", new SimpleFilenameToStream(folders.toArray(new String[0])));
     // An assumption may initialize a register of TLCSet.
     for (ExprNode assumption : tool.getAssumptions()) {
       try {
@@ -111,7 +129,7 @@ public final class Successors {
     do {
       try {
         if (model == null) {
-          model = new Successors(arguments[0], arguments[1], arguments[2]);
+          model = new Successors(arguments);
         } else {
           model.answer(requests.take().split("\t"));
         }
@@ -145,8 +163,11 @@ public final class Successors {
     file.delete();
   }
 
-  private static void say(String word, String text) {
-    OUT.println(word + "\t" + text.replace('\n', ' ').replace('\r', ' ').replace('\t', ' '));
+  private static void say(String... fields) {
+    for (int i = 0; i < fields.length; i++) {
+      OUT.print(fields[i].replace('\n', ' ').replace('\r', ' ').replace('\t', ' '));
+      OUT.print(i + 1 < fields.length ? '\t' : '\n');
+    }
   }
 
   private void answer(String[] request) throws IllegalAccessException {
@@ -159,8 +180,57 @@ public final class Successors {
     int third = Integer.parseInt(request[3]);
     if (request[0].equals("next")) {
       list(tool.getNextStates(actions[third], enter(from, second)), from);
+      return;
+    }
+    TLCState previous = from < 0 ? null : enter(from, third - 1);
+    if (request[0].equals("name")) {
+      explain("TakenAction", actions[Integer.parseInt(request[4])], previous, states.get(second));
+    } else if (request[0].equals("why")) {
+      explainProperty(request[4], previous, enter(second, third));
     } else {
-      check(from < 0 ? null : enter(from, third - 1), enter(second, third));
+      check(previous, enter(second, third));
+    }
+  }
+
+  private void explainProperty(String name, TLCState previous, TLCState state) {
+    for (int i = 0; i < tool.getInvariants().length; i++) {
+      if (tool.getInvNames()[i].equals(name) && fails(tool.getInvariants()[i], state, TLCState.Empty)) {
+        explain("FailingConjunct", tool.getInvariants()[i], state, TLCState.Empty);
+        return;
+      }
+    }
+    for (int i = 0; previous != null && i < tool.getImpliedActions().length; i++) {
+      if (tool.getImpliedActNames()[i].equals(name) && fails(tool.getImpliedActions()[i], previous, state)) {
+        explain("FailingConjunct", tool.getImpliedActions()[i], previous, state);
+        return;
+      }
+    }
+  }
+
+  private boolean fails(Action property, TLCState state, TLCState next) {
+    try {
+      return !tool.isValid(property, state, next);
+    } catch (RuntimeException undefined) {
+      return true;
+    }
+  }
+
+  private void explain(String explainer, Action formula, TLCState state, TLCState next) {
+    try {
+      if (explainers == null) {
+        ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "-cp",
+            System.getProperty("java.class.path"), temporary + "/Formula.java", temporary + "/FailingConjunct.java",
+            temporary + "/TakenAction.java");
+        explainers = new URLClassLoader(new URL[] {new File(temporary).toURI().toURL()});
+      }
+      Object lines = explainers.loadClass(explainer)
+          .getMethod("describe", FastTool.class, Action.class, TLCState.class, TLCState.class)
+          .invoke(null, tool, formula, state, next);
+      ((List<?>) lines).forEach(line -> say((String[]) line));
+    } catch (ClassNotFoundException | LinkageError missing) {
+      say("lacks", "this tla2tools.jar lacks an interface for that");
+    } catch (ReflectiveOperationException | IOException error) {
+      say("lacks", String.valueOf(error.getCause() == null ? error : error.getCause()));
     }
   }
 
@@ -177,19 +247,24 @@ public final class Successors {
       say("excluded", "");
     }
     for (int i = 0; i < tool.getInvariants().length; i++) {
-      if (!tool.isValid(tool.getInvariants()[i], state)) {
-        say("violated", tool.getInvNames()[i]);
-      }
+      test(tool.getInvNames()[i], tool.getInvariants()[i], state, TLCState.Empty);
     }
     for (int i = 0; previous == null && state.isInitial() && i < tool.getImpliedInits().length; i++) {
-      if (!tool.isValid(tool.getImpliedInits()[i], state)) {
-        say("violated", tool.getImpliedInitNames()[i]);
-      }
+      test(tool.getImpliedInitNames()[i], tool.getImpliedInits()[i], state, TLCState.Empty);
     }
     for (int i = 0; previous != null && i < tool.getImpliedActions().length; i++) {
-      if (!tool.isValid(tool.getImpliedActions()[i], previous, state)) {
-        say("violated", tool.getImpliedActNames()[i]);
+      test(tool.getImpliedActNames()[i], tool.getImpliedActions()[i], previous, state);
+    }
+  }
+
+  private void test(String name, Action property, TLCState state, TLCState next) {
+    try {
+      if (!tool.isValid(property, state, next)) {
+        say("violated", name);
       }
+    } catch (RuntimeException error) {
+      say("undefined", name);
+      throw error;
     }
   }
 
