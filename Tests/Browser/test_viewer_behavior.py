@@ -29,3 +29,19 @@ def test_each_row_shows_the_state_that_tlc_printed(page: Page, viewer: Callable[
             cells = page.locator(f"table.servers td:nth-of-type({column}) > :first-child").all_inner_texts()
             assert f"{variable} = (s1 :> {cells[0]} @@ s2 :> {cells[1]} @@ s3 :> {cells[2]})" in state
         page.keyboard.press("ArrowDown")
+
+
+def test_another_system_shows_its_variables(
+    page: Page, viewer: Callable[[Path], str], accessibility_faults: Callable[[Page], list[object]]
+) -> None:
+    output = Path(__file__).resolve().parents[2] / "Documentation/Guides/TwoPhase/MC.out"
+    page.goto(viewer(output) + "#step=1&show=all")
+    expect(page.locator("table.servers")).to_be_hidden()
+    for number, state in enumerate(output.read_text().split("\nState ")[1:], 1):
+        expect(page.locator(".toolbar .position")).to_contain_text(f"State {number} of")
+        for name, value in re.findall(r"(?ms)^/\\ (\w+) = (.*?)(?=^/\\|^$)", state):
+            shown = page.locator(f'dl.variables dt:text-is("{name}") + dd > div:not(:has(mark))').all_inner_texts()
+            assert sorted(re.findall(r"\w+", " ".join(shown))) == sorted(re.findall(r"\w+", value))
+        assert (page.locator("dl.variables mark").count() > 0) == (number > 1)
+        page.keyboard.press("ArrowDown")
+    assert accessibility_faults(page) == []

@@ -70,7 +70,7 @@ import Testing
     while try reader.read(into: &events) {}
     #expect(events.map(\.position.line) == [3, 4, 8])
     #expect(reader.tally.linesWithoutServer == 3)
-    #expect(reader.tally == tally(lines: 8, events: 3, without: 5, bad: 0, withoutServer: 3))
+    #expect(reader.tally == tally(lines: 8, events: 3, without: 5, bad: 0, withoutServer: 3, leaderLine: 8))
   }
 
   @Test(
@@ -115,11 +115,13 @@ import Testing
     #expect(try TextLogFixtures.events(line, TextLogFixtures.mapping(Self.json)).isEmpty)
   }
 
-  private func tally(lines: Int, events: Int, without: Int, bad: Int, withoutServer: Int = 0) -> ReadingTally
-  {
+  private func tally(
+    lines: Int, events: Int, without: Int, bad: Int, withoutServer: Int = 0, leaderLine: Int? = nil
+  ) -> ReadingTally {
     var tally = ReadingTally()
     (tally.lines, tally.events, tally.linesWithoutEvents, tally.badLines) = (lines, events, without, bad)
     tally.linesWithoutServer = withoutServer
+    tally.skippedLeaderLine = leaderLine
     return tally
   }
 
@@ -147,7 +149,7 @@ import Testing
         == .numberOutOfRange(
           found: "\"18446744073709551616\"", expected: "a number of at most 64 bits"))
     #expect(events.map(\.position.line) == [5])
-    #expect(reader.tally == tally(lines: 6, events: 1, without: 2, bad: 3))
+    #expect(reader.tally == tally(lines: 6, events: 1, without: 2, bad: 3, leaderLine: 5))
   }
 
   @Test("A server under two names is one server")

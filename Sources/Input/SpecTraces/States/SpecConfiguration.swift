@@ -27,8 +27,10 @@ struct SpecConfiguration {
     // Such an entry may list only the servers that come or go, unless a field of its own does that.
     let mayBeDifference =
       entry.words.contains { $0.contains(anyOf: ["add", "remove"]) } && !namesOneServer(entry)
-    let isBare = reading.servers(entry) != nil
-    return isBare || mayBeDifference || !mayChangeMembers(entry) ? nil : configuration(in: entry)
+    let saysSo = (entry.words + entry.fields).contains {
+      $0.contains(anyOf: ["conf", "cfg", "member", "voter", "joint", "cluster", "old", "new"])
+    }
+    return saysSo && !mayBeDifference ? configuration(in: entry) : nil
   }
 
   /// Whether an entry could change the membership, because it names servers or says so.
@@ -36,12 +38,14 @@ struct SpecConfiguration {
     let saysSo = entry.words.contains {
       $0.contains(anyOf: Self.words + ["addserver", "removeserver", "addnode", "removenode"])
     }
-    return saysSo || listsServers(entry) || namesOneServer(entry)
+    let isByServer = reading.layout.servers.contains { Int($0) == nil && entry.fields.contains(SpecWord($0)) }
+    return saysSo || isByServer || listsServers(entry) || namesOneServer(entry)
   }
 
   /// Parts of the names of variables and entries that describe membership.
   static let words = [
     "config", "confchange", "member", "learner", "quorum", "cluster", "peers", "observer", "join", "witness",
+    "remove",
   ]
 
   /// Whether a value contains a collection of servers; a sequence of numbers is more likely one of indices.
@@ -91,6 +95,11 @@ extension SpecValue {
   fileprivate var words: [SpecWord] {
     if case .text(let text) = self { return [SpecWord(text)] }
     return (pairs ?? []).flatMap(\.value.words)
+  }
+
+  /// The keys within the value.
+  fileprivate var fields: [SpecWord] {
+    fieldNames.map { SpecWord($0) } + (pairs ?? []).flatMap(\.value.fields)
   }
 
   fileprivate func flags(named part: String) -> [Bool] {

@@ -49,13 +49,24 @@ struct SpecMembership {
     }
     for place in reading.layout.unusedColumns + shared where source != .shared(place) {
       let initial = Self.values(at: place, state)
+      if place.mentions(["crash", "alive", "down", "partition", "fail", "isolat", "connect", "online"]) {
+        continue
+      }
+      let statuses = place.path == ["pc"] ? [] : layout.servers.compactMap { place.value(of: $0, in: state) }
+      let tellsServersApart =
+        Set(statuses).count == 2
+        && statuses.allSatisfy {
+          $0.boolean != nil || $0.caseName != nil && !$0.isNumber && values.reading.serverID($0) == nil
+        }
       let isFlag = place.mentions(["quorum"]) && !initial.contains(where: Self.hasSet)
       let hasName = place.mentions(SpecConfiguration.words) && !initial.allSatisfy(Self.isNumeric) && !isFlag
       if source != .allServers, place.mentions(["durable", "persist", "snapshot", "history"]) { continue }
       let mayBePending = source != .allServers && !place.mentions(["learner", "witness", "observer"])
       if hasName, mayBePending, !initial.contains(where: values.listsServers) {
         pending.append(place)
-      } else if hasName || initial.contains(where: values.listsServers) {
+      } else if hasName || tellsServersApart && source == .allServers
+        || initial.contains(where: values.listsServers)
+      {
         constants.append((place, initial))
         let isUniform = Set(initial).count == 1 && Self.treatsAllAlike(initial[0], reading)
         if !isUniform { unread = unread ?? (place.name, true) }

@@ -30,7 +30,11 @@ extension SpecServer {
   /// Whether the step is legal only as a restart.
   func losesWhatOnlyRestartMay(since earlier: SpecServer, asIn first: SpecServer) -> Bool {
     let isReset = [first.commitIndex, .known(.zero), snapshot.map(\.index)].contains(commitIndex)
-    if commitIndex.isBelow(earlier.commitIndex), isReset || !isLogDurable { return true }
+    if commitIndex.isBelow(earlier.commitIndex),
+      isReset || !isLogDurable || role != earlier.role && currentTerm == earlier.currentTerm
+    {
+      return true
+    }
     if lastApplied.isBelow(earlier.lastApplied) { return true }
     return !isLogDurable && (currentTerm != earlier.currentTerm || votedFor != earlier.votedFor)
   }

@@ -209,7 +209,8 @@ public struct StateInterpreter {
     var step = StepInterpreter(
       before: last.servers, after: next.servers, initial: last.initial, networkBefore: last.network,
       networkAfter: next.network, state: state, action: vocabulary.declared(action), hint: action,
-      vocabulary: vocabulary, symbols: symbols, group: group, indexShift: last.reading.indexShift)
+      vocabulary: vocabulary, symbols: symbols, group: group, indexShift: last.reading.indexShift,
+      hasNetwork: last.reading.layout.messages != nil)
     step.touchedServers = Set(
       last.reading.layout.servers.filter { name in
         last.reading.layout.unusedColumns.contains {
@@ -232,8 +233,8 @@ public struct StateInterpreter {
     var commits: [TraceEvent] = []
     emitCommitHistory(&last, next.servers, state, &commits)
     events += (emitsMessages ? known : known.compactMap(\.withoutMessage)) + commits
-    // If only the network changes, reports tell the step as its name suggests.
-    if told.noServerChanges {
+    // The check gets the reading that is legal, and reports tell the step as its name suggests.
+    if told.isAmbiguous {
       told.action = action
       known = calls
       told.emit(to: &known)

@@ -16,6 +16,7 @@ struct StepInterpreter {
   let group: GroupID
   /// What must be added to an index of the specification to get Raft's numbering.
   let indexShift: Int64
+  let hasNetwork: Bool
   /// Whether events are emitted for messages.
   var emitsMessages = true
   /// By server, the volatile state that its last event of the step shows.
@@ -184,13 +185,20 @@ struct StepInterpreter {
   private func restarts(
     _ name: String, from earlier: SpecServer, to server: SpecServer, _ received: [Message], _ sent: [Message]
   ) -> Bool {
-    guard server != earlier else { return false }
+    var unchanged = earlier
+    unchanged.configuration = server.configuration
+    guard server != unchanged else { return false }
     if vocabulary.restarts(action) { return true }
     // Only an empty disk returns a server to its initial state.
     if server == initial[name], server.currentTerm.isBelow(earlier.currentTerm) { return true }
     // A crash may empty the server's channels, but one request that leaves them was handled.
     let handlesRequest = received.count == 1 && received[0].body.type == .appendEntriesRequest
+    // Some specifications restart a server in a term that nobody has had.
+    let entersNewTerm =
+      !server.hasCampaigned && before.allSatisfy { $0.server.currentTerm.isBelow(server.currentTerm) }
+    if entersNewTerm, server.commitIndex.isBelow(earlier.commitIndex) { return true }
     guard let first = initial[name], sent.isEmpty, server.gainsNothing(over: earlier) else { return false }
+    if vocabulary.describesRaftStep(action) { return false }
     if server.losesWhatOnlyRestartMay(since: earlier, asIn: first) {
       let wasAsked =
         handlesRequest && earlier.role == .known(.follower) && earlier.volatile == server.volatile
@@ -222,7 +230,8 @@ struct StepInterpreter {
       server.role.value ?? .follower == .follower
     else { return false }
     return !server.isLogDurable
-      || !before.contains { last.term.isBelow($0.server.currentTerm.or($0.server.observation.lastLogTerm)) }
+      || hasNetwork
+        && !before.contains { last.term.isBelow($0.server.currentTerm.or($0.server.observation.lastLogTerm)) }
   }
 
   /// Whether an AppendEntries request of the server's term is in flight to it, which may explain a step-down.
@@ -280,7 +289,19 @@ struct StepInterpreter {
     }
   }
 
-  var noServerChanges: Bool {
+  /// Whether nothing changes but the network or a commit index, which several kinds of steps can do.
+  var isAmbiguous: Bool {
+    before.count == after.count
+      && zip(before, after).allSatisfy { old, new in
+        var lowered = old.server
+        if new.server.commitIndex.isBelow(lowered.commitIndex) {
+          lowered.commitIndex = new.server.commitIndex
+        }
+        return lowered == new.server
+      }
+  }
+
+  private var noServerChanges: Bool {
     before.count == after.count && zip(before, after).allSatisfy { $0.server == $1.server }
   }
 

@@ -89,7 +89,8 @@ extension BehaviorSentences {
 
   /// Where the last step is defined, and which variables it changes.
   var lastStep: String? {
-    guard let last = finalState, behavior.states.count > 1, !last.changedVariables.isEmpty, !last.followsGap,
+    guard let last = finalState, behavior.failure?.action == nil, behavior.states.count > 1,
+      !last.changedVariables.isEmpty, !last.followsGap,
       last.differences.isEmpty || definedAction(of: last.number) != nil
     else { return nil }
     let changed = last.changedVariables.map { VisibleText.escaped($0) }

@@ -234,7 +234,14 @@ struct StepEffect {
     let isSaid =
       old.log != new.log && logged == now.configuration.value
       && logged != (old.log ?? []).compactMap(configuration).last
-    if was.configuration != now.configuration, !isSaid, let members = now.configuration.value {
+    // One variable for all servers is changed by the leader, if there is one.
+    let isShared = after.differences.contains {
+      $0.part == SpecConcept.configuration.rawValue && $0.owner == nil
+    }
+    let isBystander =
+      isShared && now.role != .known(.leader)
+      && after.servers.contains { $0.observation.role == .known(.leader) }
+    if was.configuration != now.configuration, !isSaid, !isBystander, let members = now.configuration.value {
       let origin = was.configuration.value.map { " from \(sentences.set($0))" } ?? ""
       deeds.append(Deed("change", "the members\(origin) to \(sentences.set(members))"))
     }

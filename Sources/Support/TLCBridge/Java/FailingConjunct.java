@@ -77,6 +77,9 @@ public final class FailingConjunct {
       isQuantified = true;
       return formula.instanceWith(value);
     }
+    if (formula.is("$Case") && formula.branch() != null && formula.branch().is(TRUE, FALSE)) {
+      return null;
+    }
     if (formula.is("$IfThenElse", "$Case")) {
       Formula condition = formula.arguments().get(0);
       boolean isDecisive = formula.is("$IfThenElse") && (condition.has(null) || formula.branch().is(TRUE, FALSE));
@@ -121,7 +124,7 @@ public final class FailingConjunct {
     String value = isName || wantsOperands ? part.value() : null;
     boolean isCondition = (TRUE.equals(value) || FALSE.equals(value)) && part.definition() == null
         && !part.is("$FcnApply", "$RcdSelect", "'") && !part.arguments().isEmpty();
-    boolean isOperand = part != formula && value != null && !isCondition;
+    boolean isOperand = part != formula && value != null && !isCondition && !part.is("$Pair");
     if (isOperand && part.source() != null && !value.replace("\"", "").equals(part.source().replace("\"", ""))) {
       if (isName) {
         bindings.put(part.source(), value);

@@ -1,4 +1,5 @@
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,13 +20,18 @@ public final class TakenAction {
     List<String[]> lines = new ArrayList<>();
     // An operator beside other conjuncts that assign is only a part of the action, unless it chooses among actions.
     boolean isWhole = true;
+    boolean isNameless = isRelation(relation.getLocation());
     Formula formula = new Formula(tool, relation, state, next);
     while (formula != null) {
       if (formula.definition() != null) {
         if (isWhole) {
           lines = List.<String[]>of(new String[] {"label", label(formula)});
+          isNameless = isRelation(label(formula));
         }
         formula = formula.expansion();
+      } else if (formula.isConjunction() && isNameless) {
+        formula = formula.arguments().stream().filter(part -> !part.is("UNCHANGED", "=") && assignedCount(part) > 0)
+            .max(Comparator.comparingInt(TakenAction::assignedCount)).orElse(null);
       } else if (formula.isConjunction()) {
         int all = assignedCount(formula);
         formula = formula.arguments().stream().filter(part -> 2 * assignedCount(part) > all).findFirst().orElse(null);
@@ -34,7 +40,6 @@ public final class TakenAction {
         isWhole = true;
         formula = formula.argumentWith("TRUE");
       } else if (formula.is("$BoundedExists")) {
-        isWhole = true;
         formula = formula.instanceWith("TRUE");
       } else {
         isWhole = isWhole || formula.is("$Case");
@@ -42,6 +47,11 @@ public final class TakenAction {
       }
     }
     return lines;
+  }
+
+  /** Whether a label names a whole next-state relation, so that any action within it says more. */
+  private static boolean isRelation(String label) {
+    return label.matches("(?s)<(Action|\\w*Next|Next(?!Index|Term)\\w*) .*");
   }
 
   private static String label(Formula call) {

@@ -15,7 +15,9 @@ struct TLCExplanation {
         labels[i] = lines.text(after: "label").first ?? labels[i]
       }
       guard let property else { return }
-      conjunct = Self.conjunct(in: try ask("why", about: run.actions.count, property, run, space))
+      conjunct = Self.conjunct(
+        in: try ask("why", about: run.actions.count, property, run, space),
+        hiding: Self.secrets(in: run, space))
     } catch {
       shortfall = "TLC was stopped"
     }
@@ -32,14 +34,31 @@ struct TLCExplanation {
     return lines
   }
 
-  private static func conjunct(in lines: [TLCProcess.Line]) -> FailingConjunct? {
+  /// The words that the states mask by their place, which a bound name no longer shows.
+  private static func secrets(in run: TLCRun, _ space: TLCStateSpace) -> Set<Substring> {
+    var secrets: Set<Substring> = []
+    for state in run.states.suffix(2) {
+      for (name, value) in zip(space.variables, space[state].map(space.value)) {
+        secrets.formUnion(
+          words(of: value.shownText).subtracting(words(of: StateComparison.text(value, at: [name]))))
+      }
+    }
+    return secrets
+  }
+
+  private static func words(of text: String) -> Set<Substring> {
+    Set(text.split { !$0.isLetter && !$0.isNumber })
+  }
+
+  private static func conjunct(in lines: [TLCProcess.Line], hiding secrets: Set<Substring>)
+    -> FailingConjunct?
+  {
     guard let fields = lines.fields(after: "conjunct").first, fields.count == 5 else { return nil }
     func values(_ word: String) -> [FailingConjunct.Value] {
       lines.fields(after: word).filter { $0.count == 2 }.map { fields in
         let printed = Array(fields[1].utf8)
-        return .init(
-          SecretMask.masked(fields[0]),
-          StateComparison.text(SpecValue(printed: printed.span), at: [fields[0]]))
+        let text = StateComparison.text(SpecValue(printed: printed.span), at: [fields[0]])
+        return .init(SecretMask.masked(fields[0]), secrets.isDisjoint(with: words(of: text)) ? text : "***")
       }
     }
     var conjunct = FailingConjunct()

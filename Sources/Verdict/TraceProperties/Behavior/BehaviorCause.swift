@@ -25,10 +25,8 @@ struct BehaviorCause {
     self.lastAction = lastAction
     endsInCrash = behavior.checker == "FizzBee" && lastAction < last
     let outcomes = findings.filter(\.isOutcome)
-    let name = behavior.failure?.name ?? ""
-    let named = outcomes.last { name.mentions($0.fault.kind.lowercased()) }
     let isOwnFailure = findings.contains { $0.step == last && $0.isProven && !$0.isOftenHarmless }
-    outcome = named ?? outcomes.first { $0.step >= lastAction } ?? (isOwnFailure ? nil : outcomes.last)
+    outcome = outcomes.first { $0.step >= lastAction } ?? (isOwnFailure ? nil : outcomes.last)
     slice = FailureSlice(index, outcome: outcome)
     past = index.causalPast(of: slice.deciding)
   }
@@ -49,7 +47,9 @@ struct BehaviorCause {
       if finding.dropsEntries, slice.losesQuorum, failure != nil {
         return slice.losses.contains(finding.step)
       }
-      if finding.lacksMajority { return outcome != nil || failure != nil && finding.step == last }
+      if finding.lacksMajority {
+        return outcome != nil || failure != nil && finding.step == last && !index.mayHaveOwnQuorum(finding)
+      }
       return finding.step <= lastProven ?? -1 && !finding.changesMembership
     }
     // If a server was in both quorums and voted wrongly, their size is not the cause.

@@ -106,4 +106,23 @@ extension BehaviorIndex {
     let neighbors = servers.map { Array(Set(first.voters).symmetricDifference([$0])) }.filter { !$0.isEmpty }
     return (neighbors + [first.voters, servers]).map { Configuration(voters: $0) }
   }
+
+  /// Whether the specification may have defined a quorum in a way that the states do not show, so that only damage refutes it.
+  func mayHaveOwnQuorum(_ finding: BehaviorFinding) -> Bool {
+    guard writer(behind: finding) == nil else { return false }
+    let hasPairs = adoptions.keys.contains { configurations[$0]?.isJoint == true }
+    if !configurationEntries.isEmpty || hasPairs { return true }
+    // The voters may be a constant that leaves out the idle servers.
+    let active = Set(changes.dropFirst().joined().map(\.id)).count
+    switch finding.fault {
+    case .electedWithoutQuorum(_, let supporters, _):
+      return supporters.count > 1 && supporters.count >= Quorum.majority(of: active)
+    case .committedWithoutQuorum(let entry, let holders, let voters):
+      // Flexible quorums need only overlap those of elections.
+      let electors = election(of: finding.server, in: entry.term, through: finding.step).map(supporters) ?? []
+      let overlaps = 2 * holders.count == voters && holders.count + electors.count > voters
+      return holders.count > 1 && (overlaps || holders.count >= Quorum.majority(of: active))
+    default: return false
+    }
+  }
 }

@@ -48,11 +48,15 @@ extension BehaviorIndex {
     let lastCopy = lastChange(of: follower, through: write.step) { !$0.addedEntries.isEmpty }?.step
     return BehaviorFinding(
       step: write.step, server: commit.server, fault: fault,
-      evidence: senders[write.step] + [lastCopy].compactMap(\.self))
+      evidence: senders[write.step]
+        + [lastCopy, unreadReplies(of: follower, before: write.step).last?.step].compactMap(\.self))
   }
 
   /// The server's variables that were not read, and in which an earlier step may have miscounted for this decision.
   func unreadTallies(behind finding: BehaviorFinding) -> [String] {
+    if case .matchOverstated(let follower, _, false) = finding.fault {
+      return unreadReplies(of: follower, before: finding.step).map(\.variable).uniqued
+    }
     guard finding.lacksMajority, finding.step > 0, let server = states[finding.step - 1][finding.server]
     else { return [] }
     let isElection = finding.breaks(.leaderHasVotes)
@@ -67,5 +71,22 @@ extension BehaviorIndex {
     }
     .flatMap(\.differences).filter { $0.owner == owner && $0.part ?? part == part && $0.variable != "pc" }
     .map(\.variable).uniqued
+  }
+
+  /// The earlier steps that may have sent the index which a step records, if no reply with an index was read.
+  private func unreadReplies(of follower: ServerID, before step: Int) -> [(step: Int, variable: String)] {
+    let isRead = changes[step].flatMap(\.received).contains { message in
+      guard case .appendEntriesResponse(let reply) = message.body else { return false }
+      return reply.matchIndex.isKnown || reply.success == .known(false)
+    }
+    guard !isRead else { return [] }
+    let taken = states[step].differences.compactMap(\.removed)
+    return (1..<step).flatMap { earlier in
+      let isOfFollower = taken.isEmpty && changes[earlier].contains { $0.id == follower }
+      return states[earlier].differences.filter { difference in
+        guard let added = difference.added, difference.part ?? "messages" == "messages" else { return false }
+        return taken.contains(added) || isOfFollower
+      }.map { (earlier, $0.variable) }
+    }
   }
 }

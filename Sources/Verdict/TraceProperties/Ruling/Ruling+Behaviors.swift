@@ -62,13 +62,12 @@ extension Ruling {
   /// The events give each server one configuration, but the states may allow several, or hide it (law 1).
   private mutating func objectToAssumedVoters(in behavior: CheckedBehavior, of group: GroupID) {
     let index = BehaviorIndex(behavior, configurations: frame.configurations)
-    let hasEntries = !index.configurationEntries.isEmpty
-    guard
-      let first = hasEntries
-        ? 0 : [index.unreadMembership, index.reconfigurations.first?.act.step].compactMap(\.self).min()
-    else { return }
-    let confirmed = Set(
-      StateRules(index).findings.filter(\.lacksMajority).map(\.step).filter { $0 != index.unreadMembership })
+    let small = StateRules(index).findings.filter(\.lacksMajority)
+    let excused = Set(small.filter(index.mayHaveOwnQuorum).map(\.step))
+    let confirmed = Set(small.map(\.step)).subtracting(excused).filter { $0 != index.unreadMembership }
+    let doubts =
+      [index.unreadMembership, index.reconfigurations.first?.act.step].compactMap(\.self) + excused
+    guard let first = index.configurationEntries.isEmpty ? doubts.min() : 0 else { return }
     func isUnproven(_ rule: RuleTable?, at position: SourcePosition?) -> Bool {
       let step = position.flatMap(index.step) ?? first
       return Self.rulesAboutVoters.contains(rule) && step >= first && !confirmed.contains(step)
