@@ -18,6 +18,7 @@ struct ExitPolicy {
     if failsByWarning { return .violates }
     guard let failingState, status == .conforms || status == .undecided else { return status }
     guard let state = Headline(result).state else { return .undecided }
+    if state.mayHide(failingState) { return .undecided }
     // The script asks for the state, which an inconclusive check of safety leaves as it is.
     return state <= failingState ? .violates : isStrict ? status : .conforms
   }

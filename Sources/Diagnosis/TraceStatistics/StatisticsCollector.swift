@@ -143,6 +143,7 @@ public struct StatisticsCollector {
       var record = record(
         of: places.map { tracks[$0] }, group, processes: processes, period, &hosts, &alignment)
       record.presumed = identities.presumed
+      record.addressChanges = identities.addressChanges
       record.progress = progress[group]?.failures(test)
       record.standstills = progress[group]?.standstills ?? []
       // A host's lines in one lifetime say nothing about its state in another.

@@ -966,6 +966,12 @@
   confirm: Ask {subject} for the status of its seal.
   repair: Unseal {subject} with the cluster's keys.
 
+- name: SilentFormerLeader
+  effect: excludes
+  summary: silent since it led
+  says: "{subject} [has|had] not noticed that it was replaced as leader. A frozen or dead server looks like that, and so does a log that was copied too early."
+  confirm: Ask {subject} for its status, and check that its process is running.
+
 - name: NotListening
   effect: refused
   summary: not listening at its peer address
@@ -1588,7 +1594,7 @@
 - name: Evicting
   effect: evicts
   words:
-    consul nomad vault: [attempting removal of failed server]
+    consul nomad vault: [attempting removal of failed server, "autopilot: removed server"]
 
 - name: Defragmented
   effect: defragmented

@@ -146,7 +146,7 @@ public struct TraceInput {
           files[files.count - 1].isEmptyJournal = true
         } else if let mapping = logs[RotatedName(lines.name).log] {
           open(lines, .mapped(mapping))
-        } else if let mapping, mapping.hasLines(in: prefix) {
+        } else if let mapping, refusal.kind == .emptyInput || mapping.hasLines(in: prefix) {
           open(lines, .mapped(mapping))
         } else {
           refusals.append(refusal)

@@ -16,7 +16,7 @@ struct FailureOptions: ParsableArguments {
       Also fail on 'step', 'warning' or 'degraded'. The exit status is 1 on a \
       violation only (violation, the default), on any wrong or missing step too (step, for tests in CI), on any warning or \
       deviation too (warning), or on the warnings and causes with \
-      these names. With a state (degraded or outage), it is 1 if the logs end in that state or a worse one, 2 if they show no state, and otherwise 0. \
+      these names. With a state (degraded or outage), it is 1 if the logs end in that state or a worse one, 2 if they do not show whether they do, and otherwise 0. \
       May be repeated, or separated by commas.
       """, valueName: "level|name"),
     completion: .names(levels + states.map(\.name) + names + causes, inLists: true))

@@ -5,6 +5,7 @@ package struct ServerNote: Fact {
   package enum Kind: Sendable {
     case rejectedOtherCluster, outlivedCluster, ledEarlierCluster
     case startedSealed, startedInSecondLog, stoppedAtEachStart, stoppedRaft
+    case unsealedLater, lastLineAsLeader
   }
 
   package let party: Party

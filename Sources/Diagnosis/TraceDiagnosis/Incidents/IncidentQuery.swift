@@ -13,7 +13,7 @@ struct IncidentQuery {
 
   private static let impacts: [Proposition.Kind: Incident.Impact] = [
     .noLeader: .noLeader, .noQuorum: .noLeader, .lacksLeader: .noLeader, .refusesWrites: .refusesWrites,
-    .down: .down,
+    .down: .down, .absent: .cutOff,
     .unreachable: .cutOff, .cutOff: .cutOff, .failing: .failing, .cannotJoin: .cannotJoin,
     .lostState: .lostState,
     .removed: .removed, .leadershipEnded: .leaderChange, .keepsLosingLeader: .leaderChange,
@@ -30,7 +30,7 @@ struct IncidentQuery {
     let series = history.finalState.hasShutDown ? [] : ledger.current(.keepsLosingLeader, .keepsFailing)
     let repeated = Set(series.flatMap(occurrences).map(\.id))
     let effects = ledger.all(
-      .refusesWrites, .down, .unreachable, .cutOff, .failing, .cannotJoin, .lostState, .removed,
+      .refusesWrites, .down, .absent, .unreachable, .cutOff, .failing, .cannotJoin, .lostState, .removed,
       .leadershipEnded
     ).filter { isOwnEffect($0) && !repeated.contains($0.id) }
     let alone = ledger.timesAlone.filter { isSeenByNoPeer($0) && !repeated.contains($0.id) }
@@ -63,6 +63,8 @@ struct IncidentQuery {
     guard let party = claim.subject else { return true }
     switch claim.kind {
     case .cutOff: return claim.says.count == nil
+    case .absent: return !claim.isCurrent || !ledger.holds(.unreachable, about: party)
+    case .down where hasLeft(party, before: claim): return false
     case .down:
       return ledger.cause(of: claim)?.says.cause != Cause.memberRemoved
         || !ledger.has(.removed, about: party, during: claim.during)
@@ -71,9 +73,16 @@ struct IncidentQuery {
         claim.during.begin - Thresholds.staleReport, claim.during.end + Thresholds.staleReport)
       guard let end = claim.fact as? ClusterHistory.LeadershipEnd, end.reason == .silent, end.successor != nil
       else { return false }
-      return !ledger.has(.down, .unreachable, .cutOff, about: party, during: period)
+      return !ledger.has(.down, .absent, .unreachable, .cutOff, about: party, during: period)
     default: return true
     }
+  }
+
+  /// Whether a server was no longer a member when it was stopped, so that the cluster did not miss it.
+  private func hasLeft(_ party: Party, before down: Claim) -> Bool {
+    let cause = ledger.cause(of: down)?.says.cause
+    guard cause == nil || cause == Cause.killed || cause?.isRequestedStop == true else { return false }
+    return ledger.current(.removed, about: party).contains { $0.during.begin <= down.during.begin }
   }
 
   /// The claim that the cluster has no leader or quorum, or else those about servers that have long had no leader.
@@ -136,12 +145,13 @@ struct IncidentQuery {
   }
 
   private func missingVoters(in explanation: Claim) -> [Incident.MissingVoter] {
-    ledger.premises(of: explanation).filter { [.down, .unreachable, .cutOff].contains($0.kind) }.flatMap {
-      fault in
-      (fault.kind == .cutOff ? fault.says.others : fault.says.subjects).map {
-        ($0, fault, ledger.explanation(of: fault))
+    ledger.premises(of: explanation).filter { [.down, .absent, .unreachable, .cutOff].contains($0.kind) }
+      .flatMap {
+        fault in
+        (fault.kind == .cutOff ? fault.says.others : fault.says.subjects).map {
+          ($0, fault, ledger.explanation(of: fault))
+        }
       }
-    }
   }
 
   // MARK: - Several claims in one incident

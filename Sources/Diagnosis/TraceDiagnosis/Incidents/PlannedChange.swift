@@ -9,6 +9,7 @@ package struct PlannedChange: Fact {
     case upgrade(from: String, to: String)
     case downgrade(from: String, to: String)
     case defragmentation
+    case newAddress(ServerID)
   }
 
   package let kind: Kind
@@ -16,6 +17,10 @@ package struct PlannedChange: Fact {
   /// On the group's common clock.
   package fileprivate(set) var during: Interval
   package var lines: [SourcePosition]
+
+  init(_ move: AddressChange, at time: WallTime) {
+    self.init(.newAddress(move.address), .server(move.server), at: time, move.start)
+  }
 
   fileprivate init(_ kind: Kind, _ server: Party, at time: WallTime, _ line: SourcePosition?) {
     (self.kind, servers, during, lines) = (kind, [server], Interval(at: time), line.asList)
@@ -29,7 +34,7 @@ extension Observations {
       PlannedChange(.defragmentation, $0.party, at: $0.end.time, $0.end.line)
     }
     var all: [PlannedChange] = changesOfMembers + changesOfVersion(files)
-    all += defragmentations
+    all += defragmentations + group.addressChanges.map { PlannedChange($0, at: time($0.start)) }
     all.sort { $0.during.begin < $1.during.begin }
     return all.suffix(Thresholds.detail).reduce(into: []) { joined, next in
       guard let i = joined.lastIndex(where: { $0.kind == next.kind }),

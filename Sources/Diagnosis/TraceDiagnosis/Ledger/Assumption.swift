@@ -8,7 +8,7 @@ package enum Assumption: Sendable {
   case membershipUnchanged
   case noLaterElection
   case oneFault, delayedHeartbeats
-  case notUnsealed
+  case notUnsealed, collectedTogether
   case noOtherVoters, onlyVisibleFault
   case logIsWhole
   case oneServer, firstStillRuns

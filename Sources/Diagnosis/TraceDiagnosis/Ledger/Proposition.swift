@@ -24,6 +24,10 @@ package struct Proposition: Hashable, Sendable {
     case leads
     /// No process of the subject runs at its peer address.
     case down
+    /// The subject's own log shows that it takes no part in Raft, whether or not a peer complains.
+    case absent
+    /// The subjects all stopped at an unknown time within the claim's period.
+    case allStopped
     case removed
     /// The subject restarted with less state than it had.
     case lostState

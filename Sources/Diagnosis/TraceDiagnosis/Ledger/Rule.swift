@@ -8,9 +8,9 @@ package struct Rule: Sendable {
   package static let all: [Rule] = [
     .sharedEvents, .latestConfiguration, .polledVoters, .risingTerms, .stillReported,
     .processEnded, .refusedAfterLastLine, .noShutdownMessage, .refusedWhileRunning, .smallerStateAtRestart,
-    .oneIDTwoLogs, .stoppedAtEachStart, .leftSealed,
+    .oneIDTwoLogs, .stoppedAtEachStart, .leftSealed, .newAddress,
     .endOfLeadership, .outageBounds, .leaderStalled, .failedLinks, .addedWithoutAnswer, .runningButSilent,
-    .refusedForLeader, .noLeaderKnown, .aloneWithoutLeader, .oldLastEntry,
+    .rollCall, .stoppedTogether, .refusedForLeader, .noLeaderKnown, .aloneWithoutLeader, .oldLastEntry,
     .leaderInOffice, .ownErrors, .unansweredCandidate, .signOfLife, .votersLeft, .noLeaderInAnyLog,
     .lastError, .faultOfTheServer, .missingVoters, .recurringFault, .leftOut, .requiredStep,
   ]

@@ -57,6 +57,13 @@ extension Ledger {
   /// Whether an error about a peer lies within a time in which that peer was down.
   fileprivate func isWhileDown(_ report: Report, _ seen: Observations) -> Bool {
     guard let peer = report.problem.culprit, peer != report.problem.reporter else { return false }
+    // The peers of a server that has since been unsealed only noticed that it was sealed.
+    let seals = all(.suffers, about: peer, during: report.during).filter {
+      $0.says.cause == Cause.sealed && $0.extent == .ended
+    }
+    if seals.contains(where: { $0.during.contains(report.during, slack: Thresholds.staleReport) }) {
+      return true
+    }
     let downs = all(.down, about: peer, during: report.during, slack: Thresholds.staleReport)
     // Only a restart may show that a process ended, and then it may have ended at any time since its last line.
     func begin(of down: Claim) -> WallTime {

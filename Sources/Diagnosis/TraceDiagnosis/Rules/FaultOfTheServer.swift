@@ -38,7 +38,8 @@ extension Problem {
 extension Cause {
   /// Whether it keeps a server from answering its peers.
   fileprivate var silencesServer: Bool {
-    [Cause.partition, .notListening, .paused, .sealed, .neverStarted].contains(self) || measure == .disk
+    [Cause.partition, .notListening, .paused, .sealed, .addressChanged, .neverStarted].contains(self)
+      || measure == .disk
       || effect == .stops
   }
 
@@ -55,8 +56,9 @@ extension Claim {
   /// Whether a `suffers` claim may be the reason for what happened to a party.
   fileprivate func mayExplain(_ effect: Claim, of party: Party) -> Bool {
     guard let row = says.cause, !row.isEndOfProcess else { return false }
-    // A server stays unreachable if it is restarted sealed, however long after it stopped.
-    guard row == Cause.sealed ? effect.isCurrent : comesFirst(for: effect) else { return false }
+    // A server stays unreachable if it is restarted sealed or elsewhere, however long after it stopped.
+    let staysAway = [Cause.sealed, .addressChanged].contains(row) && extent != .ended
+    guard staysAway ? effect.isCurrent : comesFirst(for: effect) else { return false }
     if effect.kind == .cannotJoin {
       // Any failed connection keeps a server from joining.
       if row.effect.isAboutLink { return says.others.contains(party) }

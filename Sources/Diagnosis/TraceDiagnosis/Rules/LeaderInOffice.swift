@@ -61,7 +61,7 @@ private struct Office {
   /// Whether it is gone, has another role, or has been given up.
   var isVacated: Bool {
     let hasOtherRole = own?.role != nil && !isClaimed
-    return hasOtherRole || isAbandoned || ledger.holds(.down, .unreachable, .removed, about: leader)
+    return hasOtherRole || isAbandoned || ledger.holds(.down, .absent, .unreachable, .removed, about: leader)
   }
 
   /// Whether the other servers have given it up.
@@ -103,7 +103,7 @@ private struct Office {
     return !isChallenged && keptQuorum
   }
 
-  private var hasQuorum: Bool { hasMajority(without: ledger.current(.lacksLeader, .down)) }
+  private var hasQuorum: Bool { hasMajority(without: ledger.current(.lacksLeader) + ledger.gone) }
 
   private func hasMajority(without absent: [Claim]) -> Bool {
     Set(voters).subtracting(absent.compactMap(\.subject)).count >= Quorum.majority(of: voters.count)

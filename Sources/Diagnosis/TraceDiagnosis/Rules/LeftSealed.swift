@@ -6,6 +6,7 @@ extension Rule {
     guard !seen.isReplaced else { return }
     let reports = ledger.reports
     for party in seen.coverage.writers where seen.coverage.logs[party]?.startsSealed == true {
+      ledger.addPastSeals(of: party, seen)
       guard let start = seen.errors.lastStart(of: party) else { continue }
       let last = seen.record(of: party)?.last.flatMap { seen.evidence.clock.time(of: $0.position) }
       let hasOwnError = (seen.errors.problems + seen.errors.otherErrors).contains {
@@ -26,6 +27,27 @@ extension Rule {
         fact: ServerNote(
           party: party, kind: .startedSealed,
           lines: [start.line]))
+    }
+  }
+}
+
+extension Ledger {
+  /// Adds the times between the start of a restarted process and its start of Raft, unless it was unsealed at once.
+  fileprivate mutating func addPastSeals(of party: Party, _ seen: Observations) {
+    let unsealings = seen.processes(of: party).dropFirst().suffix(Thresholds.detail).compactMap(\.start)
+    for unsealing in unsealings {
+      let end = seen.time(unsealing)
+      guard let start = seen.errors.lastStart(of: party, before: end),
+        end - start.time >= Thresholds.settling,
+        !seen.startTimes(of: party).contains(where: { $0 >= start.time && $0 < end }),
+        seen.record(of: party)?.milestones.contains(where: { $0.isEmptyStart && $0.stamp == unsealing.stamp })
+          == false
+      else { continue }
+      let lines = [start.line, unsealing.stamp.position]
+      conclude(
+        Proposition(.suffers, [party], others: [party], cause: .sealed), during: Interval(start.time, end),
+        from: [], lines: lines,
+        fact: ServerNote(party: party, kind: .unsealedLater, lines: lines))
     }
   }
 }

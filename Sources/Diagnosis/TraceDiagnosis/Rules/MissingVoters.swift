@@ -44,7 +44,8 @@ private struct MissingVoters {
   private var faults: [Fault] {
     var since = ledger.outageBegin
     if effect.kind == .lacksLeader { since = min(since, effect.during.begin) }
-    return ledger.all(.down, .unreachable, .cutOff).compactMap { claim -> Fault? in
+    return ledger.all(.down, .absent, .unreachable, .cutOff).compactMap { claim -> Fault? in
+      if claim.kind == .absent, ledger.holds(.unreachable, about: claim.subject) { return nil }
       guard claim.extent != .ended, claim.says.count == nil, let subject = claim.subject else { return nil }
       if claim.kind == .cutOff { return leaderless.contains(subject) ? (claim, claim.says.others) : nil }
       if effect.kind == .lacksLeader, leaderless.contains(subject) { return nil }

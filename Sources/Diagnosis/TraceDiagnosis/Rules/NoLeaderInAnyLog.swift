@@ -13,7 +13,7 @@ extension Rule {
       stated != nil || seen.group.withoutLog.isEmpty
     else { return }
     let census = Census(members: members, seen: seen, ledger: ledger)
-    if stated == nil, let out = census.blocking(ledger.current(.down)) {
+    if stated == nil, let out = census.blocking(ledger.gone) {
       ledger.conclude(
         Proposition(.noQuorum, out.claims.compactMap(\.subject), count: members.count),
         during: Interval(out.since, seen.end), .current, from: out.claims, assuming: .noOtherVoters)
@@ -53,7 +53,7 @@ private struct Census {
       else { return false }
       return log.last.time <= report.during.begin + Thresholds.jitter
     }
-    return blocking(leaderless + ledger.current(.down) + missed.reversed().map(\.observed))
+    return blocking(leaderless + ledger.gone + missed.reversed().map(\.observed))
   }
 
   /// The end of the last leader's process, if all other logs go on for longer than an election and show no winner.

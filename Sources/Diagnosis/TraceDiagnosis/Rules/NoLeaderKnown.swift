@@ -14,7 +14,7 @@ extension Rule {
           says, during: period, from: [], assuming: .noLaterElection, lines: past.lines, fact: past)
       }
       let (last, own) = (record?.segments.last, reports.filter { $0.problem.reporter == party })
-      guard last?.leader == nil, !ledger.holds(.down, about: party) else { continue }
+      guard last?.leader == nil, !ledger.holds(.down, .absent, about: party) else { continue }
       if let server = party.server, let last, last.isCampaigning {
         ledger.addCandidate(server, in: last, lasting.first { $0.server == server }, own, seen)
       } else if !own.isEmpty, !seen.belongToEndedElection(own, of: party),

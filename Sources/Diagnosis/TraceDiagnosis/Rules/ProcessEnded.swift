@@ -48,7 +48,11 @@ private struct ProcessEnded {
     let restart = next?.firstSighting
     // A peer's line dates the end only if the two clocks can be compared.
     let clocks = [party, .server(ended.server)]
-    let isDated = ended.stamp != restart?.stamp && seen.areClocksRelated(clocks)
+    // Peers are also refused by a new process that has yet to start Raft.
+    let begin = process.start?.time ?? seen.record(of: party)?.first.map { seen.time($0, of: server) }
+    let newProcess = begin.flatMap { seen.errors.start(of: party, after: $0) }?.time
+    let isSeenLate = process.endedSilently && restart != nil && newProcess.isBefore(seen.time(ended))
+    let isDated = ended.stamp != restart?.stamp && seen.areClocksRelated(clocks) && !isSeenLate
     let shown = isDated ? ended : process.serving ?? ended
     var stop = ProcessStop(
       server: server, manner: manner, isLastLine: !isDated, isCrash: process.isCrashLogged,
@@ -94,7 +98,9 @@ private struct ProcessEnded {
       Proposition(.started, [party]), during: Interval(at: seen.time(restart)),
       lines: [restart.stamp.position])
     let begun = min(
-      seen.time(restart), seen.errors.start(of: party, after: seen.time(shown))?.time ?? .distantFuture)
+      seen.time(restart),
+      (isSeenLate ? newProcess : seen.errors.start(of: party, after: seen.time(shown))?.time)
+        ?? .distantFuture)
     let isEndTimed = isDated || process.endsAtItsLastLine
     let period = Interval(isEndTimed ? seen.time(shown) : begun, begun)
     var says = Proposition(.down, [party])

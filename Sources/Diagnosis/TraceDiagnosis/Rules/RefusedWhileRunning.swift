@@ -7,7 +7,7 @@ extension Rule {
     for (server, process, next) in seen.detailedProcesses {
       let party = Party.server(server)
       guard let log = seen.coverage.logs[party], case let refusals = reports.refusals(of: party),
-        !refusals.isEmpty
+        !refusals.isEmpty, !seen.isStranded(party)
       else { continue }
       let isOpen = next == nil && process.mayStillRun
       // A process that has yet to start Raft is not expected to listen.

@@ -5,7 +5,7 @@ extension Rule {
   static let runningButSilent = Rule(name: "RunningButSilent") { seen, ledger in
     let reports = ledger.reports.filter { $0.problem.effect == .silent && $0.problem.isWithinCluster }
     for effect in ledger.all(.unreachable, .cutOff) {
-      guard let party = effect.subject, ledger.isLastingSilence(effect),
+      guard let party = effect.subject, ledger.isLastingSilence(effect), !seen.isStranded(party),
         !ledger.all(.suffers, about: party, during: effect.during).contains(where: {
           $0.says.cause == Cause.paused
         }),

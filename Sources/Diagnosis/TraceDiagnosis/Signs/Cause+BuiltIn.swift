@@ -23,4 +23,7 @@ extension Cause {
   package static var duplicateIdentity: Cause? { CauseTable.builtIn["DuplicateIdentity"] }
   static var peerSeen: Cause? { CauseTable.builtIn["PeerSeen"] }
   package static var memberRemoved: Cause? { CauseTable.builtIn["MemberRemoved"] }
+
+  static var addressChanged: Cause? { CauseTable.builtIn["AddressChanged"] }
+  static var silentFormerLeader: Cause? { CauseTable.builtIn["SilentFormerLeader"] }
 }

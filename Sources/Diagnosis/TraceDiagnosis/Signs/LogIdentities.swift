@@ -42,6 +42,7 @@ package struct LogIdentities {
   private var peers: [Peer] = []
   /// The servers whose logs were found by a guess.
   package private(set) var presumed: Set<ServerID> = []
+  package private(set) var addressChanges: [AddressChange] = []
   /// A track for each identified log that has no events.
   package private(set) var addedTracks: [ServerTrack] = []
 
@@ -56,6 +57,8 @@ package struct LogIdentities {
     where (files.count > 1 || errors.host != nil) && !symbols.filesOfSeveralSources.contains(file) {
       joinAcrossRestart(byPath[symbols[file], default: []], errors)
     }
+    let machines = files.keys.sorted().filter { !symbols.filesOfSeveralSources.contains($0) }
+    addressChanges = AddressChanges(machines.compactMap { byPath[symbols[$0]] }, symbols).all
     matchFailedPeers(tracks, byPath, files)
     joinLeaders(tracks, byPath, files)
     presumed = Set(presumed.map(symbols.canonical))

@@ -114,7 +114,9 @@ struct ProblemBuilder {
   }
 
   /// The last line that shows a party's process starting before it starts Raft.
-  func lastStart(of party: Party) -> Coverage.Mark? { starts[party]?.max { $0.time < $1.time } }
+  func lastStart(of party: Party, before time: WallTime = .distantFuture) -> Coverage.Mark? {
+    starts[party]?.filter { $0.time < time }.max { $0.time < $1.time }
+  }
 
   /// One problem for several, with the words of the earliest.
   static func merged(_ problems: [Problem]) -> Problem? {

@@ -29,12 +29,14 @@ struct ServerTimelineBuilder {
       periods.cover(with: silence)
     }
     if health.condition == .failing { periods.cover(with: health, sparing: [.leader]) }
-    for fault in pauses + addDowntimes() + removals { periods.cover(with: fault) }
+    for fault in commonStops + pauses + addDowntimes() + absences + removals { periods.cover(with: fault) }
     for link in failedLinks { periods.cover(with: link, sparing: [.leader, .down, .paused, .removed]) }
     for partition in partitions { periods.cover(with: partition, sparing: [.down, .removed]) }
 
     // These three say more about a server that has neither a known fault nor the leadership.
-    let isRefined = [.silent, .cutOff, .possiblyDown].contains(periods.last?.condition)
+    let isRefined =
+      [.silent, .cutOff, .possiblyDown].contains(periods.last?.condition)
+      || ledger.holds(.absent, about: party)
     if health.condition.isFault {
       end(with: health)
     } else if role.condition == .leader || !isRefined {
@@ -204,6 +206,21 @@ struct ServerTimelineBuilder {
       partition in
       guard let begin = time(partition.begin.time, by: partition.begin) else { return nil }
       return period(.cutOff, begin, time(partition.end?.time, by: partition.end) ?? seen.end, line: nil)
+    }
+  }
+
+  /// From the last line before all servers stopped to the first sign of this one's end.
+  private var commonStops: [Period] {
+    ledger.all(.allStopped).compactMap { stop in
+      ledger.premises(of: stop).first { $0.subject == party }.map {
+        period(.possiblyDown, stop.during.begin, $0.during.begin, line: $0.lines.last)
+      }
+    }
+  }
+
+  private var absences: [Period] {
+    claims(.absent).map {
+      Period(ledger.cause(of: $0)?.says.cause == Cause.sealed ? .unreachable : .silent, by: $0)
     }
   }
 

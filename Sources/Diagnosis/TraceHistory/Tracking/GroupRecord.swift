@@ -41,6 +41,7 @@ package struct GroupRecord {
   package var standstills: [ProgressFailure] = []
   /// The servers whose logs do not name them, and were found by a guess.
   package var presumed: Set<ServerID> = []
+  package var addressChanges: [AddressChange] = []
   private let serverPlaces: [ServerID: Int]
   private let campaignsByServer: [ServerID: [Int]]
   /// The campaigns that are not pre-votes, by term.

@@ -145,6 +145,8 @@ extension Phase {
   /// A restart or an election that is over before the period ends leaves its state as it is.
   fileprivate mutating func worsen(by phases: [Phase]) {
     let within = phases.filter { $0.during.begin < during.end && $0.during.end > during.begin }
+    if within.contains(where: { $0.blindness == .allStopped }) { blindness = .allStopped }
+    if blindness == nil, within.last?.doubts.isEmpty == false { blindness = .serverInDoubt }
     let outages = within.filter(\.hasStoppingFault)
     guard let worst = outages.last ?? within.last, let other = worst.state, other < state ?? .noFault else {
       return

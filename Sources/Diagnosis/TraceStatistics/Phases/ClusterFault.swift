@@ -70,7 +70,7 @@ extension ClusterFault {
   func parts(_ ledger: Ledger) -> [ClusterFault] {
     guard incident != nil, effect == .takesOut, servers.count > 1 else { return [self] }
     let claims = servers.compactMap { server in
-      ledger.current(.down, .unreachable, .cutOff, .cannotJoin, about: server).first {
+      ledger.current(.down, .absent, .unreachable, .cutOff, .cannotJoin, about: server).first {
         $0.says.subjects == [server]
       }
     }

@@ -17,6 +17,8 @@ package struct OpenFindings: Sendable {
   package private(set) var minorWarnings: [ClusterWarning] = []
   /// The errors at the end of the logs that belong to no incident.
   package private(set) var errors: [Problem] = []
+  /// The servers that the cluster removed because they had failed, and that nobody has replaced.
+  package private(set) var evicted: [Party] = []
 
   /// The time of the last line on the common clock; nil without timestamps.
   package let end: WallTime?
@@ -29,8 +31,14 @@ package struct OpenFindings: Sendable {
     isPaste = clusters.allSatisfy { $0.situation?.paste != nil }
     var open: [Incident] = []
     for group in clusters {
+      let formerMembers = FormerMembers(group)
+      if !group.isOver { evicted += formerMembers.evicted }
       for incident in group.incidents {
-        if isOpen(incident, in: group) { open.append(incident) } else { pastIncidents.append(incident) }
+        if isOpen(incident, in: group, formerMembers) {
+          open.append(incident)
+        } else {
+          pastIncidents.append(incident)
+        }
       }
     }
     open = Self.withoutEchoes(open.sorted { $0.rankWithStraysFirst < $1.rankWithStraysFirst })
@@ -57,15 +65,14 @@ package struct OpenFindings: Sendable {
     isPaste || isRecent(time, within: span)
   }
 
-  private func isOpen(_ incident: Incident, in group: StatisticsReport.Group) -> Bool {
+  private func isOpen(_ incident: Incident, in group: StatisticsReport.Group, _ formerMembers: FormerMembers)
+    -> Bool
+  {
     guard !group.history.isReplaced else { return false }
     // The last servers of a cluster that is shut down lose their quorum, and time out.
     if group.history.finalState.hasShutDown { return incident.isOngoing && !incident.isSign }
-    if let eviction = eviction(of: incident.victims, in: group), eviction.contains(incident) { return true }
-    if incident.impact == .removed { return incident.isOngoing && stillTakesPart(after: incident, in: group) }
+    if let isOpen = formerMembers.isOpen(incident) { return isOpen }
     guard !incident.isOngoing else { return true }
-    let removed = group.ledger?.current(.removed).compactMap(\.subject) ?? []
-    if !incident.victims.isEmpty, incident.victims.allSatisfy(removed.contains) { return false }
     guard mayPersist(lastSeen: incident.period?.end) else { return false }
     guard let leader = group.leader else { return staysOpenWithoutLeader(incident, in: group) }
     return staysOpen(incident, beside: leader)
@@ -84,42 +91,6 @@ package struct OpenFindings: Sendable {
     guard !incident.isSettledByLeader else { return false }
     if incident.cause?.isPermanent == true { return true }
     return isPaste && incident.interval.end >= leader.during.begin
-  }
-
-  /// A removal is a fault only for a server that still tries to take part, or whose log is all there is.
-  private func stillTakesPart(after removal: Incident, in group: StatisticsReport.Group) -> Bool {
-    if keepsTrying(after: removal) { return true }
-    // A server that is started after its removal was meant to run.
-    if wasStarted(after: removal, in: group) { return true }
-    return group.logs.compactMap(\.subject).allSatisfy(removal.victims.contains)
-  }
-
-  /// Whether the errors of a removal continue to the end of the logs, for longer than a shutdown takes.
-  private func keepsTrying(after removal: Incident) -> Bool {
-    removal.evidence.all(Problem.self).filter { $0.cause == removal.cause }.map(\.lines.latest).contains {
-      $0.isAfter(removal.interval.begin + Thresholds.shutdown) && isRecent($0, within: Thresholds.retry)
-    }
-  }
-
-  private func wasStarted(after removal: Incident, in group: StatisticsReport.Group) -> Bool {
-    guard let ledger = group.ledger else { return false }
-    let starts = ledger.all(.started).filter { $0.says.subjects == removal.victims }.map(\.during.begin)
-    return starts.contains { $0 > removal.interval.begin && isRecent($0) }
-  }
-
-  /// A recent fault and the removal with which the program itself answered it, unless a server has been added since.
-  ///
-  /// An operator's removal ends the fault of its server, but nobody has attended to this one.
-  private func eviction(of servers: [Party], in group: StatisticsReport.Group) -> [Incident]? {
-    guard let situation = group.situation, !situation.evictions.isEmpty, !servers.isEmpty,
-      case let own = group.incidents.filter({ $0.victims == servers }),
-      let removal = own.first(where: { $0.impact == .removed && $0.isOngoing }),
-      case let removed = removal.interval.begin, isRecent(removed, within: Thresholds.recurrence),
-      situation.evictions.contains(where: { Interval($0, removed).length <= Thresholds.reaction }),
-      !situation.plannedChanges.contains(where: { $0.kind == .replacement(of: servers[0]) })
-    else { return nil }
-    let faults = own.filter { $0.isUnplannedAbsence && $0.leadsUp(to: removed) }
-    return faults.isEmpty ? nil : faults + [removal]
   }
 
   /// Leaves out the signs of another incident, and the same mismatch as the other side reports it.
@@ -144,7 +115,8 @@ package struct OpenFindings: Sendable {
       return kind == .stateLost ? warnings.append(warning) : interventions.append(warning)
     default: break
     }
-    let isOver = group?.isOver == true
+    let isOver =
+      group?.isOver == true || kind == .slowServer && group?.hasRejoined(warning.servers, after: last) == true
     let lasts = group?.leader.map { outlasts(warning, electionAt: $0.during.begin) } ?? isLate
     if !isOver, lasts || !warning.claims.isEmpty {
       warnings.append(warning)
@@ -195,19 +167,11 @@ extension Incident {
   /// Whether it has no known effect, and yet is more than a sign of another fault; a slow disk is only a sign.
   fileprivate var isCauseWithoutEffect: Bool { impact == .none && !isSign }
 
-  /// Whether a server was down or cut off, and no operator asked for it.
-  fileprivate var isUnplannedAbsence: Bool { !isPlanned && [.down, .cutOff].contains(impact) }
-
   /// Whether a leader that it cost has a successor.
   fileprivate var endedInFailover: Bool { evidence.all(Failover.self).contains { $0.end.successor != nil } }
 
   /// Whether it is history once the cluster has a leader, whatever its cause.
   fileprivate var isSettledByLeader: Bool { isEndShown || isRoutine || impact == .leaderChange }
-
-  /// Whether it began before a time, and lasted until then or shortly before.
-  fileprivate func leadsUp(to time: WallTime) -> Bool {
-    interval.begin < time && interval.end >= time - Thresholds.reaction
-  }
 
   /// Whether its impact is what a kind of warning says.
   fileprivate func restates(_ kind: WarningKind) -> Bool {
@@ -256,6 +220,16 @@ extension StatisticsReport.Group {
 
   /// Whether the cluster was shut down, or a later lifetime has replaced it.
   fileprivate var isOver: Bool { history.isReplaced || history.finalState.hasShutDown }
+
+  /// Whether servers that reported a stall, which they do when it is over, then began to follow the leader.
+  fileprivate func hasRejoined(_ servers: [ServerID], after report: WallTime?) -> Bool {
+    guard let report, leader != nil, !servers.isEmpty else { return false }
+    return servers.allSatisfy { server in
+      let periods = ledger?.timelines[.server(server)]?.periods ?? []
+      return (periods.reversed().prefix { $0.condition == .follower }.last?.during.begin).isAtOrAfter(
+        report - Thresholds.reaction)
+    }
+  }
 
   /// Whether the most serious incident is a definite fault that lasts until the logs end.
   fileprivate var hasOngoingDefiniteFault: Bool {

@@ -12,6 +12,9 @@ package struct Phase: Sendable {
     case fault
     /// No fault is open, and one would have shown.
     case noFault
+
+    /// Whether the cluster may be in a more serious state, which the logs do not show.
+    package func mayHide(_ other: State) -> Bool { self == .fault && other == .outage }
   }
 
   package enum Leader: Hashable, Sendable {
@@ -41,6 +44,10 @@ package struct Phase: Sendable {
     case noLines
     /// The logs show leaders, and none at this time.
     case noLeader
+    /// All servers probably stopped at some time in the period, and none was left to log it.
+    case allStopped
+    /// A server may have been out.
+    case serverInDoubt
     /// Servers log symptoms or errors for which the logs show no fault.
     case unexplained
   }

@@ -15,6 +15,8 @@ struct PhaseSweep {
   /// By their beginnings.
   let faults: [ClusterFault]
   private let doubts: [Doubt]
+  /// The periods within which all servers stopped.
+  private let commonStops: [Interval]
   /// The times at which the leader changed, in order.
   private var leaders: [(time: WallTime, leader: Phase.Leader)] = []
 
@@ -24,7 +26,9 @@ struct PhaseSweep {
   init(_ group: StatisticsReport.Group, _ ledger: Ledger, open: [ClusterFault], blindness: Phase.Blindness?) {
     (self.group, self.blindness) = (group, blindness)
     let ended = Self.endedFaults(in: group, ledger).map { Self.covering($0, ledger) }
-    faults = (ended + open.flatMap { $0.parts(ledger) }).sorted(byTime: \.began)
+    faults = (ended + open.flatMap { $0.parts(ledger) }).map { Self.backdated($0, ledger) }.sorted(
+      byTime: \.began)
+    commonStops = ledger.all(.allStopped).map(\.during)
     doubts = Self.doubts(in: ledger, between: faults)
     let ends = ledger.all(.leadershipEnded).filter { $0.fact is ClusterHistory.LeadershipEnd }
     let endings = Dictionary(ends.map { ($0.says.count, $0.during.begin) }) { first, _ in first }
@@ -54,7 +58,8 @@ struct PhaseSweep {
   private static func endedFaults(in group: StatisticsReport.Group, _ ledger: Ledger) -> [ClusterFault] {
     let stated = Set(ledger.derivation(of: group.incidents.flatMap(\.effects)).map(\.id))
     let own =
-      ledger.all(.down, .unreachable, .cutOff, .failing, .cannotJoin, .refusesWrites) + ledger.timesAlone
+      ledger.all(.down, .absent, .unreachable, .cutOff, .failing, .cannotJoin, .refusesWrites)
+      + ledger.timesAlone
     let shortages = ledger.all(.noQuorum).filter { $0.extent == .ended }
     return (own.filter { stated.contains($0.id) || $0.kind == .down } + shortages).compactMap { claim in
       // The removal of a server ends its faults.
@@ -107,6 +112,26 @@ struct PhaseSweep {
     return fault
   }
 
+  /// Peers report a failed link late, so it begins no later than the election that it caused.
+  private static func backdated(_ fault: ClusterFault, _ ledger: Ledger) -> ClusterFault {
+    guard fault.effect == .takesOut, fault.servers.count == 1, let began = fault.began,
+      fault.cause?.effect ?? .silent == .silent
+    else { return fault }
+    let before = Interval(began - Thresholds.retry, began)
+    let server = fault.servers[0]
+    guard let loss = ledger.all(.leadershipEnded, about: server, during: before).last,
+      [.silent, .quorumLost].contains((loss.fact as? ClusterHistory.LeadershipEnd)?.reason),
+      loss.during.begin < began,
+      !ledger.has(
+        .elected, .down, .started, about: server, during: Interval(loss.during.begin, began), slack: .zero)
+    else { return fault }
+    let successor = ledger.all(.elected).last { before.contains($0.during.begin) }
+    var earlier = fault
+    earlier.began = min(
+      loss.during.begin, successor?.subject == server ? began : successor?.during.begin ?? began)
+    return earlier
+  }
+
   /// The latest time at which a fault began or ended, a server restarted, or the membership changed.
   var lastChange: WallTime? {
     let restarts = doubts.filter { $0.reason == .possiblyDown && group.timelines.end.isAfter($0.during.end) }
@@ -123,7 +148,7 @@ struct PhaseSweep {
     let changes = group.history.membershipChanges.suffix(Thresholds.detail).compactMap(\.lines.latest)
     let all =
       faults.compactMap(\.began) + faults.compactMap(\.ended) + leaders.map(\.time) + changes
-      + doubts.flatMap { [$0.during.begin, $0.during.end] }
+      + (doubts.map(\.during) + commonStops).flatMap { [$0.begin, $0.end] }
     let times = Set(all + [group.firstTime]).filter { $0 >= group.firstTime && $0 < end }.sorted()
     var (active, waiting): ([ClusterFault], ArraySlice<ClusterFault>) = ([], faults[...])
     var members = group.members(at: group.firstTime)
@@ -141,6 +166,10 @@ struct PhaseSweep {
       }
       phase.discountLeader()
       phase.blindness = blindness(under: phase.leader)
+      if commonStops.contains(where: { $0.contains(phase.during) }) {
+        phase.leader = .unknown
+        phase.blindness = .allStopped
+      }
       return phase
     }
   }

@@ -60,6 +60,9 @@ struct SpecMembership {
         }
       let isFlag = place.mentions(["quorum"]) && !initial.contains(where: Self.hasSet)
       let hasName = place.mentions(SpecConfiguration.words) && !initial.allSatisfy(Self.isNumeric) && !isFlag
+      if place.mentions(["clustersize", "quorumsize", "configsize"]) {
+        unread = unread ?? (place.name, true)
+      }
       if source != .allServers, place.mentions(["durable", "persist", "snapshot", "history"]) { continue }
       let mayBePending = source != .allServers && !place.mentions(["learner", "witness", "observer"])
       if hasName, mayBePending, !initial.contains(where: values.listsServers) {

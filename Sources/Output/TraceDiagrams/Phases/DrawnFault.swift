@@ -21,6 +21,16 @@ struct DrawnFault {
   var isUndated: Bool { cause == Cause.killed && !isOpen && during.length <= .nanoseconds(1) }
   var isPlanned: Bool { tone == .absent }
 
+  /// Whether a later fault of the machine is the same one; each peer, and the server itself, notices a failed link in its own way.
+  fileprivate func continues(with later: DrawnFault, gap: Duration) -> Bool {
+    guard tone == later.tone else { return false }
+    let areLinks = [self, later].allSatisfy { $0.word != Self.down && $0.cause?.effect ?? .silent == .silent }
+    if areLinks, tone == .out {
+      return during.overlaps(later.during, slack: max(gap, Thresholds.staleReport))
+    }
+    return cause == later.cause && during.overlaps(later.during, slack: gap)
+  }
+
   func bar(_ words: StatisticsSentences) -> Lane.Bar {
     let reason = cause.map { IncidentSentences.reason($0, isGuess: false, words) }
     let labels =
@@ -107,9 +117,12 @@ struct DrawnFaults {
   private static func joined(_ faults: [DrawnFault], gap: Duration) -> [DrawnFault] {
     var (joined, latest): ([DrawnFault], [String?: Int]) = ([], [:])
     for fault in faults.sorted(by: { $0.during.begin < $1.during.begin }) {
-      if let i = latest[fault.server], joined[i].cause == fault.cause, joined[i].tone == fault.tone,
-        joined[i].during.overlaps(fault.during, slack: gap)
-      {
+      if let i = latest[fault.server], joined[i].continues(with: fault, gap: gap) {
+        if joined[i].cause != fault.cause, fault.isOpen || fault.cause?.name == "NetworkPartition" {
+          joined[i].cause = fault.cause
+          joined[i].isCauseGuess = fault.isCauseGuess
+          joined[i].word = fault.word
+        }
         joined[i].during = joined[i].during.union(fault.during)
         joined[i].line = joined[i].line ?? fault.line
         if fault.isOpen { (joined[i].isOpen, joined[i].incident) = (true, fault.incident) }
@@ -295,6 +308,7 @@ extension Claim {
     case .cutOff:
       says.count == nil && !says.others.isEmpty ? "cut off from \(words.names(says.others))" : "cut off"
     case .cannotJoin: "unable to join"
+    case .absent: "absent"
     case .lacksLeader: "without a leader"
     case .refusesWrites: "refusing writes"
     case .failing: "failing"

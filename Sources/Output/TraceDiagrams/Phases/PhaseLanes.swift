@@ -86,6 +86,11 @@ struct PhaseLanes {
         cover(name, with: office)
       }
     }
+    for election in lifetimes.flatMap({ $0.ledger?.all(.elected) ?? [] }) {
+      guard let name = election.subject.map(words.name) else { continue }
+      lanes[name]?.show(
+        leadershipOf: election.says.term, at: min(election.during.begin, end - .nanoseconds(1)))
+    }
     servers = lanes.values.sorted { NaturalOrder.isBefore($0.name, $1.name) }
   }
 
@@ -227,6 +232,8 @@ extension Phase {
     let count = total == 0 ? nil : "\(left) of \(total)"
     let work = count.map { "\($0) \(left == 1 ? "works" : "work")" }
     switch state {
+    case nil where blindness == .allStopped:
+      return ["probably an outage from an unknown time", "probable outage", "not shown"]
     case nil:
       return leader == .unknown || !doubts.isEmpty ? ["state not shown", "not shown"] : ["has a leader"]
     case .noFault?: return work.asList + count.asList + ["no fault"]

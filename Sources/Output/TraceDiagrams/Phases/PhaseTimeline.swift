@@ -66,6 +66,10 @@ struct PhaseTimeline {
         (past.incident.map { $0.interval }
         ?? past.line?.time.map { Interval(at: $0) }).asList
     }
+    // A restore is drawn with the time that it undid.
+    for time in lanes.course.open.interventions.compactMap(\.evidence.latest) {
+      periods.append(Interval(max(time - Thresholds.pause, lanes.whole.begin), time))
+    }
     // The time before the first leader is no outage.
     let start = lanes.cluster.bars.first.flatMap {
       $0.tone == .idle && lanes.cluster.bars.count > 1 && $0.during.length < Thresholds.longestTimeout

@@ -44,6 +44,19 @@ package struct Lane {
       places, with: [head, middle, tail].compactMap { $0 }.filter { $0.during.begin < $0.during.end })
   }
 
+  /// Gives a leadership that has no bar, because it has no duration, the least one.
+  mutating func show(leadershipOf term: Term?, at time: WallTime) {
+    guard let term else { return }
+    let label = "leader, term \(term)"
+    let next = bars[bars.partitioningIndex { $0.during.end >= time }...].first {
+      $0.tone == .leader && $0.during.end > time
+    }
+    guard next?.labels.first != label else { return }
+    cover(
+      with: Bar(
+        during: Interval(time, time + .nanoseconds(1)), tone: .leader, labels: [label, "term \(term)"]))
+  }
+
   /// The lane with only its leaderships and absences, on a plain ground.
   func plain(in window: Interval) -> Lane {
     var lane = Lane(name: name)
@@ -66,7 +79,7 @@ extension Lane {
     for bar in row.bars {
       guard let tone = Tone(bar.style, isTest: isTest) else { continue }
       let word =
-        bar.style.state.map { $0 == .up ? "running" : $0 == .silent ? "unheard leader" : $0.word }
+        bar.style.state.map { $0 == .up ? "running" : $0 == .silent && isTest ? "unheard leader" : $0.word }
         ?? "no leader"
       let terms = bar.term.map { ["\(word), term \($0)", "term \($0)"] } ?? []
       let labels =
@@ -87,7 +100,8 @@ extension Lane.Tone {
     case nil where style == .outage(isGuess: false): self = .outage
     // A leader that its followers no longer hear has yet to learn that.
     case .silent where isTest: self = .leader
-    case nil, .unknown, .possiblyDown, .silent: return nil
+    case .silent: self = .absent
+    case nil, .unknown, .possiblyDown: return nil
     case .up, .follower, .learner, .leaderless: self = .idle
     case .candidate: self = .campaigning
     case .leader: self = .leader

@@ -63,12 +63,27 @@ struct LaneChart {
     }
   }
 
+  /// Names the first leaderships that have no duration, and so no room for a label.
+  var briefLeaderships: String? {
+    let names = lanes.flatMap { lane in
+      lane.bars(in: axis.window).filter {
+        $0.tone == .leader && $0.during.length == .nanoseconds(1) && !isWide($0)
+      }
+      .map { "\(lane.name) (\($0.labels[0]))" }
+    }
+    return names.isEmpty
+      ? nil
+      : "Too brief for a label: \(names.prefix(3).joined(separator: ", "))\(names.count > 3 ? " and more" : "")."
+  }
+
   private func isWide(_ bar: Lane.Bar) -> Bool { axis.x(bar.during.end) - axis.x(bar.during.begin) >= 4 }
 
-  /// Of the bars within a pixel, only the first of each tone is kept, so that a long run does not make a large file.
+  /// With more bars than pixels, of those within a pixel only the first of each tone is kept, so that a long run does not make a large file.
   private func visibleBars(of lane: Lane) -> [Lane.Bar] {
     var pixels: [Lane.Tone: Int] = [:]
-    return lane.bars(in: axis.window).filter { bar in
+    let bars = lane.bars(in: axis.window)
+    guard Double(bars.count) > axis.right - axis.left else { return bars }
+    return bars.filter { bar in
       let pixel = Int(axis.x(bar.during.begin))
       return pixels.updateValue(pixel, forKey: bar.tone) != pixel || isWide(bar)
     }
@@ -88,7 +103,8 @@ struct LaneChart {
 
   private func draw(_ bar: Lane.Bar, of lane: Lane, y: Double, into canvas: inout Canvas) {
     let left = axis.x(bar.during.begin)
-    let width = max(axis.x(bar.during.end) - left, bar.isFault || bar.tone == .outage ? 2 : 0.5)
+    let width = max(
+      axis.x(bar.during.end) - left, bar.isFault || bar.tone == .outage || bar.tone == .leader ? 2 : 0.5)
     let words = bar.title ?? bar.labels.first?.replacing("\n", with: ", ")
     let title = words.map { "\(lane.name): \(bar.isGuess ? "probably " : "")\($0)" }
     canvas.rectangle(x: left, y: y, width: width, height: laneHeight, fill: bar.tone.fill, title: title)
@@ -173,10 +189,11 @@ extension Page {
     for anchor in anchors {
       canvas.line(x1: anchor.x, y1: y - 6, x2: anchor.x, y2: bottom, stroke: Palette.paleGrey)
     }
-    marks.draw(top: marksTop, lanesTop: y - 4, bottom: bottom, into: &canvas)
     canvas.add(times)
     chart.drawNames(top: y, into: &canvas)
-    chart.drawBars(top: y, into: &canvas)
+    let crossings = Dictionary(chart.lanes.map { ($0.name, marks.edges) }) { first, _ in first }
+    chart.drawBars(top: y, avoiding: crossings, into: &canvas)
+    marks.draw(top: marksTop, lanesTop: y - 4, bottom: bottom, into: &canvas)
     y += chart.height + 10
   }
 }

@@ -53,7 +53,9 @@ struct RoleTimeline {
       let title =
         symbols.run.lifetimes.number(of: group.group) != nil
         ? words.heading(of: group) : isUnnamed ? nil : "Group \(words.sentences.name(group.group))"
-      add(scene, title: title, servers: filter.servers, marks: own, userMarks: userMarks, isTest: isTest)
+      add(
+        scene, leaderships: group.history.leaderships.suffix(Thresholds.detail), title: title,
+        servers: filter.servers, marks: own, userMarks: userMarks, isTest: isTest)
     }
   }
 
@@ -85,7 +87,8 @@ struct RoleTimeline {
   }
 
   private mutating func add(
-    _ scene: TimelineScene, title: String?, servers: [ServerID], marks: [StoryMark], userMarks: [UserMark],
+    _ scene: TimelineScene, leaderships: ArraySlice<ClusterHistory.Leadership> = [], title: String?,
+    servers: [ServerID], marks: [StoryMark], userMarks: [UserMark],
     isTest: Bool
   ) {
     let symbols = words.sentences.symbols
@@ -94,8 +97,19 @@ struct RoleTimeline {
     }
     guard !rows.isEmpty else { return }
     let outages = Lane(scene.outages, isTest: isTest)
-    let lanes = (outages.bars.isEmpty || isTest ? [] : [outages]) + rows.map { Lane($0, isTest: isTest) }
-    let window = Interval(positions: scene.range.lowerBound, scene.range.upperBound)
+    var window = Interval(positions: scene.range.lowerBound, scene.range.upperBound)
+    var lanes = outages.bars.isEmpty || isTest ? [] : [outages]
+    for row in rows {
+      var lane = Lane(row, isTest: isTest)
+      for office in leaderships where office.leader == row.server {
+        guard let at = scene.clock.at(office.start, of: office.leader).map(WallTime.init(position:)),
+          window.contains(at)
+        else { continue }
+        lane.show(leadershipOf: office.term, at: at)
+        window.end = max(window.end, at + .nanoseconds(1))
+      }
+      lanes.append(lane)
+    }
     let pins = marks.compactMap { mark -> LaneChart.Pin? in
       guard let server = mark.server.map(symbols.canonical),
         let at = scene.clock.at(mark.position, of: server).map(WallTime.init(position:)), window.contains(at)
@@ -161,6 +175,7 @@ struct RoleTimeline {
       words.sentences.symbols.hasGuesses
         ? "The roles are guessed."
         : sections.contains(where: \.chart.hasGuess) ? "A dashed outline marks a guess." : nil,
+      sections.first?.chart.briefLeaderships,
       strays.isEmpty ? nil : "Timestamps that contradict their neighbors are ignored: \(named).",
       omittedGroups > 0 ? "\(Numerals.count(omittedGroups, "other group")) not drawn." : nil,
       words.sentences.shortenedNames,

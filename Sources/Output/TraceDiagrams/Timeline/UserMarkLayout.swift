@@ -36,6 +36,9 @@ struct UserMarkLayout {
 
   var height: Double { Double((flags.compactMap(\.level).max() ?? -1) + 1) * Self.levelHeight }
 
+  /// Where the marks cross the lanes.
+  var edges: [Double] { flags.flatMap { [$0.span.lowerBound, $0.span.upperBound] }.uniqued }
+
   var unlabelledCount: Int { flags.count { $0.level == nil } }
 
   /// Shades the periods between two heights.
@@ -55,6 +58,9 @@ struct UserMarkLayout {
       for (from, to) in [(y(flag) + 2, top + height), (lanesTop, bottom)] {
         canvas.line(x1: x, y1: from, x2: x, y2: to, stroke: Palette.blue, width: 1.2)
       }
+      guard case let end = flag.span.upperBound, end > x else { continue }
+      canvas.line(x1: x, y1: lanesTop, x2: end, y2: lanesTop, stroke: Palette.blue, width: 3)
+      canvas.line(x1: end, y1: lanesTop, x2: end, y2: bottom, stroke: Palette.blue, width: 1.2)
     }
     for flag in flags where flag.level != nil {
       let isLeft = flag.label.lowerBound < flag.span.lowerBound

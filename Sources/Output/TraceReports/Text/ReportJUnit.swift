@@ -145,6 +145,10 @@ public struct ReportJUnit {
       context.fails(on: headline.state)
     {
       testCase.outcome = ("failure", headline.title, testCase.output)
+    } else if let asked = context.failingState, case let headline = Headline(report, context: context),
+      headline.state?.mayHide(asked) == true
+    {
+      testCase.outcome = ("error", headline.title, testCase.output)
     }
     return testCase
   }

@@ -58,6 +58,8 @@ extension Claim {
     case .runs: return "\(who) \(be)running"
     case .leads: return "\(who) \(verb("leads", "lead", "led"))\(term)"
     case .down: return "\(who) \(be)down"
+    case .absent: return "\(who) \(verb("takes", "take", "took")) no part in Raft"
+    case .allStopped: return "all servers \(probably)stopped together without a shutdown, as in a power cut"
     case .removed: return "\(who) \(isPlural ? "were" : "was") \(probably)removed from the cluster"
     case .lostState: return "\(who) \(probably)restarted without \(isPlural ? "their" : "its") stored state"
     case .failing where fact is ServerNote:

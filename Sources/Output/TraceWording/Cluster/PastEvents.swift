@@ -38,6 +38,7 @@ struct PastEvents {
     events = restarts(all.filter(\.isPlannedStop)) + incidents(all.filter { !$0.isPlannedStop })
     events +=
       outages(besides: loops.flatMap(\.culprits), all) + longElections(besides: shown) + planned(changes)
+    events += commonStops
     let recent = events.filter { !$0.isPlanned && $0.impact != .none && course.open.isRecent($0.time) }
     let worst = recent.min { ($0.impact, $1.order) < ($1.impact, $0.order) }
     justBefore = worst?.sentences.first
@@ -207,6 +208,16 @@ struct PastEvents {
       time: course.ledger.dated(claim.during.end), sentences: [sentence], line: claim.fact?.mainLine,
       impact: .noLeader)
     return [folded(latest, count: all.count, since: all[0].0.during.begin)]
+  }
+
+  private var commonStops: [Event] {
+    let all = course.ledger.all(.allStopped).filter { course.bounds.overlaps($0.lines) }
+    guard let last = all.last else { return [] }
+    let sentences = [last.clause(words).asSentenceStart + ".", "The first started again at this line."]
+    let latest = Event(
+      time: last.during.end, sentences: all.count > 1 ? [sentences[0]] : sentences, line: last.lines.first,
+      impact: .split)
+    return [folded(latest, count: all.count, since: all[0].during.end)]
   }
 
   private func planned(_ changes: [PlannedChange]) -> [Event] {

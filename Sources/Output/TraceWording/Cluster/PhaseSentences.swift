@@ -97,6 +97,9 @@ extension Phase.Blindness {
     switch self {
     case .paste: "These few lines cannot show whether the cluster has a fault."
     case .format: "No line of this format is known to show a lost server, so a fault would go unnoticed."
+    case .allStopped:
+      "All servers probably stopped at about that time, as in a power cut, and no line shows when."
+    case .serverInDoubt: "They do not show that every server took part at that time."
     case .noLines: "No line was logged at that time."
     case .noLeader: "No line shows a leader at that time."
     case .unexplained: "The logs do not show whether the errors that they end with affect Raft."

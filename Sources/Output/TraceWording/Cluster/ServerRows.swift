@@ -55,7 +55,8 @@ struct ServerRows {
     let links = ledger.current(.cutOff).filter { link in
       link.says.count == nil && !absences.contains { $0.subject == link.subject }
     }
-    return (absences + ledger.current(.cannotJoin, .failing, .keepsFailing) + links).flatMap { claim in
+    return (absences + ledger.current(.absent, .cannotJoin, .failing, .keepsFailing) + links).flatMap {
+      claim in
       let isAboutPeers =
         claim.kind == .cutOff && ledger.cause(of: claim)?.says.subjects != claim.says.subjects
       return (isAboutPeers ? claim.says.others : claim.says.subjects).filter { !removed.contains($0) }.map {
@@ -68,6 +69,7 @@ struct ServerRows {
     let condition =
       switch claim.kind {
       case .down: "down"
+      case .absent: "absent"
       case .unreachable: "unreachable"
       case .cannotJoin: "unable to join"
       case .keepsFailing where claim.says.cause != nil: "left out \(Numerals.times(claim.says.count ?? 0))"
@@ -77,7 +79,7 @@ struct ServerRows {
       }
     let cause = ledger.cause(of: claim)
     let incident = course.open.incidents.first { $0.cause == cause?.says.cause && $0.culprits == [party] }
-    let isGuess = claim.isGuess && [.down, .unreachable].contains(claim.kind)
+    let isGuess = claim.isGuess && [.down, .absent, .unreachable].contains(claim.kind)
     let reason = cause?.says.cause.map {
       IncidentSentences.reason($0, isGuess: !isGuess && incident?.isGuess ?? (cause?.isGuess == true), words)
     }

@@ -90,6 +90,7 @@ struct StateParagraph {
     addOtherClusters()
     if !hasOnlyGroups { addGroups() }
     if !phase.faults.isEmpty { addMargin() }
+    addEvictions()
     addLearners()
     if open.isPaste, hasIDsAndAddresses {
       say("The lines do not show whether an ID and an address stand for the same server.")
@@ -144,6 +145,14 @@ struct StateParagraph {
   private var hasIDsAndAddresses: Bool {
     let peers = open.incidents.filter { $0.cause?.effect.isAboutLink == true }.flatMap(\.culprits)
     return Set(peers.map { words.name($0).isLongID }).count == 2
+  }
+
+  private mutating func addEvictions() {
+    guard !open.evicted.isEmpty else { return }
+    say(
+      "The cluster removed \(words.names(open.evicted)) by itself after a failure, and has not regained its former size."
+    )
+    if phase.voters?.count == 2, phase.state == .degraded { say("A leader needs both remaining voters.") }
   }
 
   private mutating func addLearners() {

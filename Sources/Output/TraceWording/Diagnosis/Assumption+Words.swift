@@ -41,6 +41,11 @@ extension Assumption {
         "the delay held up the leader's heartbeats",
         "Check whether earlier changes of leader also followed such delays."
       )
+    case .collectedTogether:
+      (
+        "its log was collected as late as the others",
+        "Collect its log again, or ask the server for its status."
+      )
     case .notUnsealed:
       ("it was not unsealed after its log ends", "Ask the server for the status of its seal.")
     case .noOtherVoters:

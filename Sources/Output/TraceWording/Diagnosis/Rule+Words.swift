@@ -95,6 +95,28 @@ extension Rule {
       it is the probable cause. Without one, the leader cannot reach it or does not count it as a member.
       """
     ),
+    "RollCall": (
+      "a server is absent while its own log shows that it takes no part",
+      """
+      Nobody complains if all servers are sealed, or if the leader is frozen. So a server counts as absent from the start of \
+      its process until it starts Raft. A leader whose log shows no reaction to the election of its successor is probably \
+      absent too. Absent voters do not count towards a quorum.
+      """
+    ),
+    "StoppedTogether": (
+      "servers that all end without a shutdown, and miss nobody, probably stopped together",
+      """
+      After a power cut, each log goes on with a start, and no server has logged the loss of another. The cluster stopped at \
+      some time between the last line of any server and the first start, so its state in that period is unknown.
+      """
+    ),
+    "NewAddress": (
+      "a server that restarts at another address and finds no leader is known by its old one",
+      """
+      A log goes on under a new address after a start with stored state, or peers get vote requests from an unknown address \
+      just when a restarted server campaigns. Both names are then one server.
+      """
+    ),
     "LeftSealed": (
       "a server that starts sealed stays so until it logs the start of Raft",
       """

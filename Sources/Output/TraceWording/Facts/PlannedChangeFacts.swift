@@ -1,4 +1,5 @@
 import RaftTraceChecker
+import TraceFormat
 
 extension PlannedChange: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
@@ -13,6 +14,8 @@ extension PlannedChange: WordedFact {
     case .replacement(let old): return "\(words.name(old)) was removed, and \(who) \(was) added in its place."
     case .upgrade(let old, let new): return "\(who) \(was) upgraded from \(old) to \(new)."
     case .downgrade(let old, let new): return "\(who) \(was) started with version \(new) in place of \(old)."
+    case .newAddress(let address):
+      return "\(who) started at the new address \(words.escaped(words.sentences.symbols[address]))."
     case .defragmentation: return "The \(isOne ? "database" : "databases") of \(who) \(was) defragmented."
     }
   }

@@ -42,6 +42,8 @@ extension ServerNote: WordedFact {
       "\(name) was probably still running in the earlier cluster after the new one had elected a leader."
     case .ledEarlierCluster: "\(name) became the last leader of the earlier cluster."
     case .startedSealed: "\(name) started, and no later line shows that it was unsealed."
+    case .unsealedLater: "\(name) started sealed."
+    case .lastLineAsLeader: "\(name) led at this line, and logged no reaction when its successor was elected."
     case .startedInSecondLog:
       "\(name) started in a second log, although its first log does not show it stopping."
     case .stoppedAtEachStart:

@@ -54,6 +54,11 @@ package struct InputAccount {
     let causes = diagnosis.incidents.filter { context.fails(on: $0) }.compactMap(\.cause?.name)
     let states = context.fails(on: course?.phase.state) ? ["the state \((course?.phase.state).word)"] : []
     let names = (states + warnings + causes).uniqued
+    if names.isEmpty, report.verdict != .violates, let asked = context.failingState,
+      course?.phase.state?.mayHide(asked) == true
+    {
+      return "--fail-on outage exits with 2, because the logs do not show whether there is a quorum."
+    }
     guard !names.isEmpty, report.verdict != .violates else { return strictFailure }
     return "The check fails because --fail-on matches \(Numerals.list(names, "and"))."
   }

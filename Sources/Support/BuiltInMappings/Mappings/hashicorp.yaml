@@ -138,6 +138,7 @@ rules:
       - event: start
       - event: configurationInUse
     keep: {isBegun: 1}
+    beginsProcess: true
     ownerFollows: true
   - line: "initial configuration"
     event: start

@@ -57,7 +57,8 @@ package struct BehaviorStory: Sendable {
   package init(_ behavior: CheckedBehavior, report: CheckReport) {
     guard let search = BehaviorCause(behavior, report) else { return }
     let (index, last) = (search.index, behavior.states.count - 1)
-    (group, followsRules) = (index.group, search.findings.isEmpty)
+    group = index.group
+    followsRules = search.findings.isEmpty && !index.changes.joined().contains(where: \.lowersCommitIndex)
     var told = [last]
     let cause = search.cause
     if report.verdict == .violates, let found = cause ?? search.firstFault {

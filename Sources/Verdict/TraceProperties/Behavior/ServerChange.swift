@@ -12,6 +12,13 @@ struct ServerChange {
   var restarts: Bool { events.contains { $0.kind == .start } }
   var keepsTerm: Bool { before.shownTerm == after.shownTerm }
 
+  var lowersCommitIndex: Bool {
+    guard let old = before.observation.commitIndex.value, let new = after.observation.commitIndex.value else {
+      return false
+    }
+    return new < old && !restarts
+  }
+
   var received: [Message] {
     events.compactMap { if case .messageReceived(let message) = $0.kind { message } else { nil } }
   }

@@ -1,0 +1,69 @@
+import TraceCore
+
+extension Rule {
+  /// A server is absent while its own log shows that it takes no part, also if no peer complains.
+  static let rollCall = Rule(name: "RollCall") { seen, ledger in
+    for seal in ledger.all(.suffers) where seal.rule?.name == Rule.leftSealed.name {
+      ledger.addAbsence(for: seal)
+    }
+    for end in ledger.all(.leadershipEnded) where seen.seesErrors && seen.hasTimestamps {
+      guard let party = end.subject, let silence = seen.timeUnaware(after: end),
+        !ledger.has(
+          .down, .unreachable, .cutOff, .removed, .absent, .failing, about: party, during: silence.during)
+      else { continue }
+      let stall = ledger.all(.suffers, about: party, during: silence.during).first {
+        $0.says.cause == Cause.paused
+      }
+      guard stall == nil else { continue }
+      let cause = ledger.conclude(
+        Proposition(.suffers, [party], others: [party], cause: .silentFormerLeader), during: silence.during,
+        silence.isOver ? .ended : .open, from: [end] + ledger.log(of: party), assuming: .collectedTogether,
+        lines: [silence.line], fact: ServerNote(party: party, kind: .lastLineAsLeader, lines: [silence.line]))
+      ledger.addAbsence(for: cause)
+    }
+  }
+}
+
+extension Ledger {
+  /// The claims that servers take no part when the logs end, by their own lines.
+  var gone: [Claim] { current(.down, .absent) }
+
+  fileprivate mutating func addAbsence(for cause: Claim) {
+    let isOver = cause.extent == .ended
+    guard isOver || !holds(.down, .removed, about: cause.subject) else { return }
+    let says = Proposition(.absent, cause.says.subjects, duration: isOver ? cause.during.length : nil)
+    let absence = conclude(
+      says, during: cause.during, isOver ? .ended : .current, from: [cause], lines: cause.fact?.lines ?? [])
+    explain(absence, by: cause)
+  }
+}
+
+extension Observations {
+  /// The time from a successor's election in which the old leader's log shows no reaction, with its last line as leader.
+  fileprivate func timeUnaware(after claim: Claim) -> (during: Interval, isOver: Bool, line: SourcePosition)?
+  {
+    guard let ending = claim.fact as? ClusterHistory.LeadershipEnd, ending.reason == .silent,
+      let successor = history.leaderships[detailedLeaderships].first(where: {
+        $0.reference == ending.successor && time($0.start) >= claim.during.begin - Thresholds.reaction
+      }),
+      successor.leader != ending.server, case let party = Party.server(ending.server),
+      let record = record(of: party), !record.isComplete, let log = coverage.logs[party], log.hasRoutineLines,
+      !log.hasUnreadLines
+    else { return nil }
+    let elected = time(successor.start)
+    guard
+      let office = record.segments.suffix(Thresholds.detail).last(where: {
+        time($0.begin, of: record.server) <= elected
+      }), office.leads
+    else { return nil }
+    let silence = Interval(elected, end)
+    // Any later line shows that it runs again.
+    let lastLine = log.last.time > elected + Thresholds.reaction ? log.last.time : nil
+    let contact = errors.contacts(with: party).first { $0.time > elected }?.time
+    let signs = [office.end.map { time($0, of: record.server) }, contact, lastLine].compactMap(\.self)
+    guard let back = signs.min() else { return (silence, false, log.last.line) }
+    let isDated = office.end != nil || coverage.isNearEnd(time(office.lastAlive, of: record.server))
+    guard isDated, lastLine != nil, back - elected >= Thresholds.settling else { return nil }
+    return (Interval(elected, back), true, office.begin.position)
+  }
+}

@@ -1,0 +1,53 @@
+import TraceCore
+
+extension Rule {
+  /// If every server ends without a shutdown, and none notices the loss of another, they probably stopped together.
+  static let stoppedTogether = Rule(name: "StoppedTogether") { seen, ledger in
+    guard seen.seesErrors, seen.hasTimestamps, !seen.group.servers.contains(where: \.isComplete) else {
+      return
+    }
+    let gaps = ledger.all(.down, .absent).compactMap { seen.silence(before: $0, ledger) }.sorted {
+      $0.during.end < $1.during.end
+    }
+    var covered = WallTime.distantPast
+    for first in gaps where first.isShownByStart && first.during.begin > covered {
+      let restart = first.during.end
+      let servers = (seen.voters(at: restart) ?? seen.group.participants).map(Party.server)
+      let own = servers.compactMap { server in
+        gaps.first { $0.claim.subject == server && $0.during.contains(restart) }
+      }
+      guard own.count == servers.count, own.count > 1, let lastLine = own.map(\.during.begin).max() else {
+        continue
+      }
+      covered = restart
+      ledger.conclude(
+        Proposition(.allStopped, servers), during: Interval(lastLine, restart), from: own.map(\.claim),
+        assuming: .logIsWhole, lines: first.claim.lines.suffix(1))
+    }
+  }
+}
+
+extension Observations {
+  /// The time from a server's last line to the first sign that its process had ended without a shutdown.
+  fileprivate func silence(before claim: Claim, _ ledger: Ledger) -> (
+    claim: Claim, during: Interval, isShownByStart: Bool
+  )? {
+    guard let party = claim.subject, let record = record(of: party) else { return nil }
+    let stop = claim.fact as? ProcessStop
+    let isSealed = claim.kind == .absent && ledger.cause(of: claim)?.says.cause == Cause.sealed
+    let isUnannounced =
+      isSealed
+      ? !ledger.has(.down, about: party, during: Interval(at: claim.during.begin))
+      : stop?.manner ?? .killed == .killed
+    guard isUnannounced, claim.kind == .down || isSealed else { return nil }
+    // A line just before a start may be of the new process.
+    let limit = claim.during.begin - Thresholds.step
+    let place = record.segments.partitioningIndex { time($0.begin, of: record.server) > limit } - 1
+    guard place >= 0, case let segment = record.segments[place] else { return nil }
+    let times = [segment.begin, segment.last, segment.lastAlive].map { time($0, of: record.server) }
+    let lastLine = times.filter { $0 <= limit }.max() ?? limit
+    return (
+      claim, Interval(lastLine, claim.during.begin), isSealed || stop?.isLastLine == true && !claim.isCurrent
+    )
+  }
+}
