@@ -182,6 +182,7 @@ public struct StatisticsCollector {
     } else if report.clusters.isEmpty {
       report.groupWithoutEvents = answered.first { $0.situation != nil }
     }
+    report.endAbandonedSides(tracks)
     symbols.run.lifetimes.strays = report.relateSides()
     return report
   }

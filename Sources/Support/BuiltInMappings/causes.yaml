@@ -1594,7 +1594,9 @@
 - name: Evicting
   effect: evicts
   words:
-    consul nomad vault: [attempting removal of failed server, "autopilot: removed server"]
+    consul nomad vault: [attempting removal of failed server, attempting removal of stale server]
+    # The others also log this for a removal on request.
+    nomad: ["autopilot: removed server"]
 
 - name: Defragmented
   effect: defragmented

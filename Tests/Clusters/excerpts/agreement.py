@@ -108,7 +108,7 @@ def compare_warnings(warnings: list[JSON], claims: list[JSON], history: JSON) ->
     grounds = {
         "Leaderless": [each for each in claims if each["kind"] in ("lacksLeader", "noLeader")],
         "WritesRefused": [each for each in claims if each["kind"] == "refusesWrites"],
-        "ServerUnavailable": current(claims, "down", "unreachable", "cutOff"),
+        "ServerUnavailable": current(claims, "down", "absent", "unreachable", "cutOff"),
     }
     for name in sorted(grounds.keys() & named.keys()):
         if not grounds[name]:

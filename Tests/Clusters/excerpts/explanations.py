@@ -14,7 +14,7 @@ from scoring.leaderships import Leadership
 from timeline import clock
 
 # Effects that only a fault of the named servers produces.
-OWN_EFFECTS = {"started", "down", "removed", "lostState", "failing", "unreachable", "noQuorum", "bareMajority"}
+OWN_EFFECTS = {"started", "down", "absent", "removed", "lostState", "failing", "unreachable", "noQuorum", "bareMajority"}
 
 
 def explains(claim: Claim, case: Case) -> Verdict:

@@ -17,6 +17,8 @@ ABOUT_SERVERS: dict[str, Callable[[Claim, Case], Verdict]] = {
     "started": server_claims.started,
     "runs": server_claims.runs,
     "down": server_claims.down,
+    "absent": server_claims.unreachable,
+    "allStopped": server_claims.all_stopped,
     "removed": server_claims.removed,
     "lostState": server_claims.lost_state,
     "failing": server_claims.failing,

@@ -51,6 +51,13 @@ def down(claim: Claim, case: Case) -> Verdict:
     )
 
 
+def all_stopped(claim: Claim, case: Case) -> Verdict:
+    def state(time: float) -> Maybe:
+        return not any(case.servers.conditions.is_running(name, time) for name in case.everyone)
+
+    return case.periods.at_some_time(claim, state, "a server was running")
+
+
 def removed(claim: Claim, case: Case) -> Verdict:
     return case.for_each_server(claim, partial(was_removed, claim, case))
 

@@ -63,6 +63,7 @@ RESTARTING = {
 ALSO_TRUE = {
     # The server reaches a voter, and the leader does not reach it.
     "LeftOut": {"broken-link", "one-way-link", "flapping-link", "wrong-address"},
+    "SilentFormerLeader": {"pause", "kill", "partition", *REPLACING},
     "ShutDown": RESTARTING,
     "Killed": {"full-disk", "damaged-wal", "botched-replacement"},
     "FatalError": {"full-disk", "empty-data-directory", "remove-member", "duplicate-id", *UNREADABLE},

@@ -160,9 +160,16 @@ struct AgreementTests {
     let svg = try outputs.diagram("--all --view timeline --as svg", of: history)
     let bars = svg.matches(of: /<title>([^<]+): (?:probably )?leader(?:, term (\d+))?</)
     let drawn = bars.compactMap { ReportedHistory.leader(named: $0.1, term: $0.2) }
-    // Leaderships within one pixel share a bar.
-    expect(drawn, agreeWith: history, elected: [], in: "timeline")
-    #expect(drawn.isEmpty == history.leaders.isEmpty, "timeline, group \(history.group)")
+    expect(drawn, agreeWith: history, elected: history.leaders, in: "timeline")
+    // An outage has several bars if the number of voters that work changes during it.
+    let states = svg.matches(of: /<title>(?:Cluster|[^<:]*[Ll]eader[^<:]*): ([^<]*)/).map {
+      $0.1.contains(/no leader|no quorum/)
+    }
+    let outages = zip(states, [false] + states).count { $0 && !$1 }
+    let guessed = history.outages.count { $0["guessed"] != nil }
+    #expect(
+      (history.certainOutages.count - guessed...history.outages.count).contains(outages),
+      "timeline, group \(history.group)")
     expectFindings(of: outputs, in: Self.prose(svg), "timeline")
   }
 

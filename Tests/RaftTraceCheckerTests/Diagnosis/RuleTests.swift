@@ -55,6 +55,23 @@ import TraceFormat
     }
   }
 
+  private static func restarted(atHost host: Int) -> WrittenVault {
+    WrittenVault().then {
+      let servers =
+        "[{Suffrage:Voter ID:n1 Address:10.0.0.1:8201} {Suffrage:Voter ID:n2 Address:10.0.0.2:8201}]"
+      let node = "Node at 10.0.0.\(host):8201"
+      $0.log(2, at: 10, #"storage.raft: initial configuration: index=1 servers="\#(servers)""#)
+      $0.log(
+        2, at: 10,
+        #"storage.raft: entering follower state: follower="\#(node) [Follower]" leader-address= leader-id="#)
+      for second in 12...30 {
+        $0.log(
+          2, at: second,
+          #"storage.raft: entering candidate state: node="\#(node) [Candidate]" term=\#(second - 9)"#)
+      }
+    }
+  }
+
   private static let leftSealed = WrittenVault().then {
     $0.start(2, at: 11)
     $0.refuse(2, during: 10...30)
@@ -145,6 +162,14 @@ import TraceFormat
     Example(
       claim: "LeftSealed inferred suffers Sealed", fires: leftSealed,
       nearly: leftSealed.then { $0.join(2, as: 2, at: 12) }),
+    Example(
+      claim: "RollCall inferred current absent", fires: leftSealed,
+      nearly: leftSealed.then { $0.join(2, as: 2, at: 12) }),
+    Example(
+      claim: "StoppedTogether guessed allStopped",
+      fires: healthy.then { for server in 1...3 { $0.start(server, at: 30, term: 2) } },
+      nearly: healthy.then { for server in 2...3 { $0.start(server, at: 30, term: 2) } }),
+    Example(claim: "NewAddress guessed suffers", fires: restarted(atHost: 9), nearly: restarted(atHost: 2)),
     Example(
       claim: "AddedWithoutAnswer inferred suffers NeverStarted", fires: grown,
       nearly: grown.then { $0.log(1, at: 9.5, "I | rafthttp: peer d4d4d4d4d4d4d4d4 became active") }),

@@ -41,6 +41,25 @@ struct TimelineTests {
     #expect(group.timeline.shifts == [0, 0, -28_000_000_000])
   }
 
+  @Test("A leader that has not heard of its successor is silent, and no second leader", arguments: [15, 25])
+  func overlap(election: Int) throws {
+    let svg = try page([
+      ("g", "n1", "leader", 1, 10), ("g", "n1", "follower", 2, 20),
+      ("g", "n2", "leader", 2, election), ("g", "n2", "follower", 3, 30),
+    ]).drawing.svg
+    #expect(svg.contains("n1: probably silent") == (election < 20))
+    #expect(!svg.contains("clocks differ"))
+  }
+
+  @Test("A leadership without a duration still shows its term")
+  func briefLeader() throws {
+    let svg = try page([
+      ("g", "n1", "follower", 1, 10), ("g", "n1", "leader", 2, 20), ("g", "n1", "follower", 3, 20),
+      ("g", "n1", "candidate", 4, 30),
+    ]).drawing.svg
+    #expect(svg.contains(">term 2</text>"))
+  }
+
   @Test("The axis and a lasting downtime reach the last line, although that is no event")
   func lastLine() throws {
     let logs = [

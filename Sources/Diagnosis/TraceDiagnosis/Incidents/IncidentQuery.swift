@@ -186,8 +186,9 @@ struct IncidentQuery {
       second.culprits.contains(where: first.culprits.contains) && first.cause?.isEndOfProcess != true
     if isAboutSameServer { return first.interval.overlaps(second.interval, slack: Thresholds.retry) }
     guard first.interval.overlaps(second.interval), first.isOngoing == second.isOngoing else { return false }
-    // Servers that fail one after another have incidents of their own, and the outage begins only with the last.
-    guard !first.isOngoing, first.cause == Cause.killed else { return true }
+    // Servers that fail or leave one after another have incidents of their own, and the outage begins only with the last.
+    let areRemovals = first.impact == .removed && second.impact == .removed
+    guard areRemovals || !first.isOngoing && first.cause == Cause.killed else { return true }
     return second.interval.begin - first.interval.begin <= Thresholds.staleReport
   }
 
@@ -265,8 +266,9 @@ struct IncidentQuery {
       (incident.culprits, incident.reporters) = (
         own.flatMap(\.says.subjects).uniqued, own.flatMap(\.says.others).uniqued
       )
-      incident.isOngoing =
-        ledger.derivation(of: own).contains { ($0.fact as? Problem)?.status == .ongoing } && !seen.isReplaced
+      let isStillLogged = ledger.derivation(of: own).contains { ($0.fact as? Problem)?.status == .ongoing }
+      let isStranded = own.contains { $0.rule?.name == Rule.newAddress.name }
+      incident.isOngoing = (isStillLogged || isStranded) && !seen.isReplaced
       (incident.explanations, incident.assumption) = (own, own.lazy.compactMap(\.assumption).first)
       return Draft(incident: incident, effects: [], causes: own)
     }

@@ -31,6 +31,7 @@ extension Situation {
     otherErrors = seen.errors.otherErrors.filter { period.overlaps($0.lines) }
     plannedChanges = seen.plannedChanges(files).filter { window.overlaps($0.during) }
     evictions = seen.errors.evictions
+    lastLed = seen.errors.lastLed
     if planner.isPaste { paste = Paste(self, seen, planner) }
     droppedCount = files.reduce(0) { $0 + $1.droppedCount }
     readRates(files, seen.group)

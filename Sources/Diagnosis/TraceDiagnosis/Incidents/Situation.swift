@@ -19,6 +19,8 @@ package struct Situation: Sendable {
   package var plannedChanges: [PlannedChange] = []
   /// The times at which the program removed a failed server by itself, on the common clock.
   package var evictions: [WallTime] = []
+  /// The time of the last line that shows a server with a leader, on the common clock.
+  package var lastLed: WallTime?
   /// The facts about elections in a short log excerpt; empty for other input.
   package var excerptFacts: [any Fact] = []
   /// Nil for other input.

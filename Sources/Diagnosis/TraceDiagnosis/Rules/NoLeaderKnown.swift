@@ -92,7 +92,10 @@ extension Observations {
     else { return false }
     let showsEveryLeader = evidence.hasAllLogs && history.unplacedLeaders.isEmpty
     let isLongVacant = history.finalOutage != nil && !coverage.isNearEnd(claim.during.begin)
-    return showsEveryLeader && isLongVacant
+    // A transfer has a receiver, which is probably the server whose log was copied earlier.
+    let mayHideReceiver =
+      end.reason == .transfer && coverage.logs.values.contains { $0.last.time < claim.during.begin }
+    return showsEveryLeader && isLongVacant && !mayHideReceiver
   }
 
   /// Whether reports of no leader belong to the election of the current leader, or to the reporter's start.

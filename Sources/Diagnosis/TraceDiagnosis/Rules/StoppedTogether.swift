@@ -12,6 +12,10 @@ extension Rule {
     var covered = WallTime.distantPast
     for first in gaps where first.isShownByStart && first.during.begin > covered {
       let restart = first.during.end
+      let launch = first.claim.subject.flatMap {
+        seen.errors.lastStart(of: $0, before: restart + Thresholds.step)
+      }
+      let line = launch.flatMap { $0.time > first.during.begin ? $0.line : nil } ?? first.claim.lines.last
       let servers = (seen.voters(at: restart) ?? seen.group.participants).map(Party.server)
       let own = servers.compactMap { server in
         gaps.first { $0.claim.subject == server && $0.during.contains(restart) }
@@ -22,7 +26,7 @@ extension Rule {
       covered = restart
       ledger.conclude(
         Proposition(.allStopped, servers), during: Interval(lastLine, restart), from: own.map(\.claim),
-        assuming: .logIsWhole, lines: first.claim.lines.suffix(1))
+        assuming: .logIsWhole, lines: line.asList)
     }
   }
 }

@@ -25,5 +25,5 @@ extension Cause {
   package static var memberRemoved: Cause? { CauseTable.builtIn["MemberRemoved"] }
 
   static var addressChanged: Cause? { CauseTable.builtIn["AddressChanged"] }
-  static var silentFormerLeader: Cause? { CauseTable.builtIn["SilentFormerLeader"] }
+  package static var silentFormerLeader: Cause? { CauseTable.builtIn["SilentFormerLeader"] }
 }

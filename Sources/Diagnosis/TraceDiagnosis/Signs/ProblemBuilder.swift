@@ -22,6 +22,10 @@ struct ProblemBuilder {
   let isEmpty: Bool
   /// The lines that show a connection working, by the peer.
   private var connections: [Party: [Mark]] = [:]
+  /// The server that logged each line about an answer from a peer.
+  private var witnesses: [SourcePosition: Party] = [:]
+  /// The failed connections to peers, by their reporter.
+  private var failedLinks: [Party: [(peer: Party?, during: Interval)]] = [:]
   /// The lines at which a connection was lost, which show that the peer had accepted it.
   private var closings: [Party: [Mark]] = [:]
   /// The lines that show a server with a leader.
@@ -70,6 +74,9 @@ struct ProblemBuilder {
       )
       if bursts[key] == nil { keys.append(key) }
       bursts[key, default: []] += parts
+      if first.isFailedLink {
+        failedLinks[first.reporter, default: []] += parts.map { ($0.culprit, $0.interval) }
+      }
     }
     for error in errors where error.wholeText != nil {
       if error.match?.cause.effect == .harmless, error.level > .routine {
@@ -112,6 +119,9 @@ struct ProblemBuilder {
   func hadLeader(_ party: Party, in period: some RangeExpression<WallTime>) -> Bool {
     leaderMarks[party]?.contains { period.contains($0.time) } == true
   }
+
+  /// The time of the last line that shows any server with a leader.
+  var lastLed: WallTime? { leaderMarks.values.joined().map(\.time).max() }
 
   /// The last line that shows a party's process starting before it starts Raft.
   func lastStart(of party: Party, before time: WallTime = .distantFuture) -> Coverage.Mark? {
@@ -181,6 +191,7 @@ struct ProblemBuilder {
       }
       for (peer, contact) in record.contacts.answered {
         connections[.server(peer), default: []].append(mark(contact.last))
+        witnesses[contact.last.position] = .server(record.server)
       }
       // A leader learns of a higher term from a reply.
       for sign in record.troubles where sign.trouble == .laterTerm {
@@ -246,6 +257,16 @@ struct ProblemBuilder {
     return problem
   }
 
+  /// Whether a contact is between two servers that a third does not reach, and so says nothing about its links.
+  private func isOnOtherSide(_ contact: Mark, from reporter: Party) -> Bool {
+    guard let witness = witnesses[contact.line], !hadLeader(witness, in: contact.time...) else {
+      return false
+    }
+    return failedLinks[reporter, default: []].contains {
+      $0.peer == witness && $0.during.contains(contact.time, slack: Thresholds.retry)
+    }
+  }
+
   /// The lines that would end a problem, in order.
   private func marks(for problem: Problem) -> [Mark] {
     guard let cause = problem.cause else { return [] }
@@ -254,7 +275,10 @@ struct ProblemBuilder {
     switch cause.effect {
     case .cuts, .refused, .silent, .closed:
       guard let culprit = problem.culprit else { return leaderMarks[problem.reporter, default: []] }
-      marks = connections[Self.withoutPort(culprit), default: []] + leaderMarks[culprit, default: []]
+      marks = connections[Self.withoutPort(culprit), default: []].filter {
+        !isOnOtherSide($0, from: problem.reporter)
+      }
+      marks += leaderMarks[culprit, default: []]
     case .stops, .excludes, .empty, .symptom:
       if let culprit = problem.culprit { marks = leaderMarks[culprit, default: []] }
     case .noLeader:

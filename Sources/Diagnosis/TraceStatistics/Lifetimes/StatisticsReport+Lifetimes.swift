@@ -31,7 +31,8 @@ extension StatisticsReport.Group {
     warnings.sort { $0.kind < $1.kind }
   }
 
-  private mutating func end() {
+  /// Removes what would describe the group as current.
+  mutating func end() {
     history.markReplaced()
     warnings.removeAll { $0.kind == .leaderless || $0.facts.all(Incident.self).contains(where: \.isOngoing) }
     guard var ended = situation else { return }

@@ -1,6 +1,23 @@
 import TraceCore
 
 extension StatisticsReport {
+  /// Ends each rejected cluster whose logs all go on as those of other members of another cluster.
+  mutating func endAbandonedSides(_ tracks: [ServerTrack]) {
+    func isSucceeded(_ track: ServerTrack) -> Bool {
+      guard let last = track.last?.time.value else { return false }
+      return tracks.contains {
+        $0.file == track.file && $0.group != track.group && $0.server != track.server
+          && ($0.first?.time.value).isAfter(last)
+      }
+    }
+    // A single file may hold the logs of several machines, one after another.
+    guard tracks.contains(where: { $0.file != tracks[0].file }) else { return }
+    for i in groups.indices where groups[i].hasClusterIDMismatch {
+      let own = tracks.filter { $0.group == groups[i].group && $0.last != nil }
+      if !own.isEmpty, own.allSatisfy(isSucceeded) { groups[i].end() }
+    }
+  }
+
   /// Tells the clusters that reject each other's cluster ID about each other.
   ///
   /// Each knows the other's hosts by IDs of its own, so the logs that it seems to lack are probably those of the other.
@@ -9,9 +26,7 @@ extension StatisticsReport {
   mutating func relateSides() -> [ServerID: ServerID] {
     var strays: [ServerID: ServerID] = [:]
     let current = groups.indices.filter { groups[$0].situation != nil && !groups[$0].history.isReplaced }
-    let rejecting = current.filter {
-      groups[$0].situation?.problems.contains { $0.cause?.name == "ClusterIDMismatch" } == true
-    }
+    let rejecting = current.filter { groups[$0].hasClusterIDMismatch }
     let sides = current.count == 2 && !rejecting.isEmpty ? current : rejecting
     for i in sides where sides.count > 1 {
       let others = sides.filter { $0 != i }.map {
@@ -46,5 +61,9 @@ extension StatisticsReport.Group {
       \.subject)
     guard rejected.count == 1, let neverJoined, neverJoined.contains(rejected[0]) else { return nil }
     return rejected[0].server
+  }
+
+  fileprivate var hasClusterIDMismatch: Bool {
+    situation?.problems.contains { $0.cause?.name == "ClusterIDMismatch" } == true
   }
 }

@@ -105,10 +105,15 @@ package struct ClusterCourse: Sendable {
       if isLast, let change = sweep.lastChange {
         phases[0].during.begin = min(max(last.during.begin, change), last.during.end)
       }
-      phases = sweep.phases(until: phases[0].during.begin) + phases
+      let beginning = symbols.run.lifetimes.beginning(of: group.group)
+      lifetime = all.first { $0.group == beginning?.predecessor }
+      // The files of a later lifetime begin with the lines of the earlier one.
+      let founded =
+        lifetime == nil ? nil : beginning.flatMap { LifetimeBeginning($0).lines.compactMap(\.time).min() }
+      phases =
+        sweep.phases(from: max(founded ?? .distantPast, group.firstTime), until: phases[0].during.begin)
+        + phases
       faults = sweep.faults + faults
-      let predecessor = symbols.run.lifetimes.beginning(of: group.group)?.predecessor
-      lifetime = all.first { $0.group == predecessor }
     }
     return (phases, faults)
   }

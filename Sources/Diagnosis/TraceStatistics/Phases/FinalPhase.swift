@@ -63,8 +63,17 @@ struct FinalPhase {
   /// A guess from a single log does not show the state of the cluster.
   private var ownLeader: Claim? {
     guard let leader = group.leader else { return nil }
-    if leader.isGuess, clusters.flatMap(\.logs).count <= 1 { return nil }
+    if leader.isGuess, clusters.flatMap(\.logs).count <= 1 || isOnlyLeaderlessHeard { return nil }
     return leader
+  }
+
+  /// Whether servers have no leader, and no other has logged anything since.
+  private var isOnlyLeaderlessHeard: Bool {
+    let lacking = ledger.current(.lacksLeader)
+    guard let since = lacking.map(\.during.begin).min(), !ledger.holds(.hasLeader) else { return false }
+    return group.logs.allSatisfy { log in
+      log.during.end < since || lacking.contains { $0.subject == log.subject }
+    }
   }
 
   private var leaderOfOtherSide: Claim? {
@@ -106,15 +115,39 @@ struct FinalPhase {
         .withoutLeader(lacking), in: group.group, of: lacking.compactMap(\.subject).uniqued, since: since)
     }
     guard group.leader == nil else { return nil }
-    if let end = group.history.leaderships.last?.end, !end.reason.isPlanned {
+    if let end = group.history.leaderships.last?.end, !hasUnnamedSuccessor,
+      !end.reason.isPlanned || isLeftWithoutLeader(after: end)
+    {
       return ClusterFault(
         .noSuccessor(end), in: group.group, of: [.server(end.server)], since: end.datingLines.latest)
     }
+    guard !open.errors.allSatisfy(isBeforeLastStart) else { return nil }
     return open.errors.first.map {
       ClusterFault(
         .errors(open.errors), in: group.group, of: open.errors.map(\.reporter).uniqued,
         since: $0.interval.begin)
     }
+  }
+
+  /// Whether a server had a leader after the last known leadership ended.
+  private var hasUnnamedSuccessor: Bool {
+    guard group.logs.count > 1, let time = ledger.all(.leadershipEnded).last?.during.end else { return false }
+    return (group.situation?.lastLed).isAfter(time + Thresholds.step)
+  }
+
+  /// Whether an error's reporter has started Raft since, and another log would show a lasting fault.
+  private func isBeforeLastStart(_ error: Problem) -> Bool {
+    guard group.logs.count > 1, error.level < .fatal else { return false }
+    let starts = ledger.all(.started).filter { $0.subject == error.reporter }.map(\.during.begin)
+    let firstRole = ledger.timelines[error.reporter]?.periods.first {
+      [.follower, .learner].contains($0.condition)
+    }
+    return (starts.last ?? firstRole?.during.begin).isAfter(error.interval.end)
+  }
+
+  /// Whether the leader has left the cluster, and the logs of the others would show a successor.
+  private func isLeftWithoutLeader(after end: ClusterHistory.LeadershipEnd) -> Bool {
+    ledger.holds(.removed, about: .server(end.server)) && group.logs.count > 1 && !ledger.holds(.hasLeader)
   }
 
   private var otherClusters: [ClusterFault] {

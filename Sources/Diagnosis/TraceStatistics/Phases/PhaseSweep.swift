@@ -143,15 +143,15 @@ struct PhaseSweep {
       .max()
   }
 
-  /// The phases from the group's first line up to a time.
-  func phases(until end: WallTime) -> [Phase] {
+  /// The phases of a period.
+  func phases(from first: WallTime, until end: WallTime) -> [Phase] {
     let changes = group.history.membershipChanges.suffix(Thresholds.detail).compactMap(\.lines.latest)
     let all =
       faults.compactMap(\.began) + faults.compactMap(\.ended) + leaders.map(\.time) + changes
       + (doubts.map(\.during) + commonStops).flatMap { [$0.begin, $0.end] }
-    let times = Set(all + [group.firstTime]).filter { $0 >= group.firstTime && $0 < end }.sorted()
+    let times = Set(all + [first]).filter { $0 >= first && $0 < end }.sorted()
     var (active, waiting): ([ClusterFault], ArraySlice<ClusterFault>) = ([], faults[...])
-    var members = group.members(at: group.firstTime)
+    var members = group.members(at: first)
     let changeTimes = Set(changes)
     return zip(times, times.dropFirst() + [end]).map { begin, next in
       while let fault = waiting.first, fault.during.begin <= begin { active.append(waiting.removeFirst()) }

@@ -139,11 +139,16 @@ extension Cause {
 extension String {
   /// The text with a capital letter if it begins with a generic word; a server's name keeps its case.
   package var asSentenceStart: String {
-    ["a peer", "each of ", "its peers", "the ", "one more", "writes ", "probably ", "server "].contains(
+    [
+      "a peer", "all servers ", "each of ", "its peers", "the ", "one more", "writes ", "probably ",
+      "server ",
+    ].contains(
       where: hasPrefix)
       ? prefix(1).uppercased() + dropFirst() : self
   }
 
   /// A sentence as a part of another one: without the capital letter of its article.
-  var asClause: String { hasPrefix("The ") ? "t" + dropFirst() : self }
+  var asClause: String {
+    ["The ", "All servers "].contains(where: hasPrefix) ? prefix(1).lowercased() + dropFirst() : self
+  }
 }

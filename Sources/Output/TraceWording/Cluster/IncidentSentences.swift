@@ -192,7 +192,7 @@ package struct IncidentSentences {
     }
     // A symptom or a failed connection shows the effect, and does not explain it.
     let isSign =
-      incident.isVague
+      incident.isVague || statement.cause == Cause.silentFormerLeader
       || statement.cause.effect.isNetworkFailure && [.down, .cutOff].contains(incident.impact)
     if isSign {
       statement.isGuess = isGuess && !incident.isCauseLogged

@@ -31,14 +31,16 @@ struct PastEvents {
     (self.course, self.words, self.times) = (course, words, times)
     let loops = shown.filter { $0.failedStarts > 1 }
     let changes = course.clusters.flatMap { $0.situation?.plannedChanges ?? [] }
+    let stops = course.ledger.all(.allStopped).filter { course.bounds.overlaps($0.lines) }
     let all = course.open.pastIncidents.filter { incident in
       !shown.contains(incident) && !incident.isIrrelevantOnceOver && !changes.contains { $0.covers(incident) }
         && !loops.contains { $0.cause == incident.cause && $0.culprits == incident.culprits }
+        && !stops.contains(where: incident.isPart(ofCommonStop:))
     }.sorted { $0.lastTime < $1.lastTime }
     events = restarts(all.filter(\.isPlannedStop)) + incidents(all.filter { !$0.isPlannedStop })
     events +=
       outages(besides: loops.flatMap(\.culprits), all) + longElections(besides: shown) + planned(changes)
-    events += commonStops
+    events += commonStops(stops)
     let recent = events.filter { !$0.isPlanned && $0.impact != .none && course.open.isRecent($0.time) }
     let worst = recent.min { ($0.impact, $1.order) < ($1.impact, $0.order) }
     justBefore = worst?.sentences.first
@@ -210,13 +212,10 @@ struct PastEvents {
     return [folded(latest, count: all.count, since: all[0].0.during.begin)]
   }
 
-  private var commonStops: [Event] {
-    let all = course.ledger.all(.allStopped).filter { course.bounds.overlaps($0.lines) }
+  private func commonStops(_ all: [Claim]) -> [Event] {
     guard let last = all.last else { return [] }
-    let sentences = [last.clause(words).asSentenceStart + ".", "The first started again at this line."]
-    let latest = Event(
-      time: last.during.end, sentences: all.count > 1 ? [sentences[0]] : sentences, line: last.lines.first,
-      impact: .split)
+    let sentence = last.clause(words).asSentenceStart + ", and then began to restart."
+    let latest = Event(time: last.during.end, sentences: [sentence], line: last.lines.first, impact: .split)
     return [folded(latest, count: all.count, since: all[0].during.end)]
   }
 
@@ -305,6 +304,13 @@ struct PastEvents {
 extension Incident {
   /// A removal lasts, but is dated by its beginning.
   fileprivate var lastTime: WallTime { impact == .removed ? interval.begin : interval.end }
+
+  /// Whether it only says that a server crashed, and the server was back with the first.
+  fileprivate func isPart(ofCommonStop stop: Claim) -> Bool {
+    cause == Cause.killed && impact == .down && interval.end > stop.during.begin
+      && interval.begin <= stop.during.end + Thresholds.reaction
+      && !atLeast.isAtLeast(Thresholds.settling)
+  }
 
   fileprivate var isPlannedStop: Bool { isPlanned && isRoutine && isEndShown && cause?.name == "ShutDown" }
 }
