@@ -54,6 +54,26 @@ struct DamagedLogTests {
     #expect(try proof(lines) == (needed == 2 ? [[1, 2], [2]] : nil))
   }
 
+  @Test("A term that a terminal has split or cut proves nothing", arguments: [true, false])
+  func terminal(wraps: Bool) throws {
+    let lines =
+      hashicorp(start)
+      + (1202...1205).flatMap { term in
+        hashicorp(
+          at: term - 1190, #"entering candidate state: node="Node at a:1 [Candidate]" term=\#(term)"#,
+          "election won: term=\(term) tally=2", leads("a"),
+          #"entering follower state: follower="Node at a:1 [Follower]" leader-address= leader-id="#)
+      }
+    for width in 80...132 {
+      let shown = lines.flatMap { line in
+        stride(from: 0, to: wraps ? line.count : 1, by: width).map {
+          String(line.dropFirst($0).prefix(width))
+        }
+      }
+      #expect(try check(shown).violations.isEmpty, "\(width) columns")
+    }
+  }
+
   private func ovsdb(at second: Int, _ number: Int, _ message: String) -> String {
     "2031-03-07T10:00:\(second).100Z|\(number)|raft|INFO|\(message)"
   }

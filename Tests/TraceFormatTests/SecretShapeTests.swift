@@ -201,6 +201,7 @@ struct SecretShapeTests {
     ZEEBE_CLIENT_SECRET=«‹a32›»
     // Any program
     mysql -h db -P3306 -uroot -p«‹a8›!x» app
+    docker login -u ci -p «‹a12›» registry.example.test
     mysqldump -p'«two words»' app
     ["/usr/bin/mariadb","-p«‹a12›»","app"]
     redis-cli -h cache -p 6379 -a «‹a12›» ping
@@ -281,6 +282,7 @@ struct SecretShapeTests {
     <<0,0,0,1>> <<10,0,0,1>> <0.61.0>
     "columns":["password","name","role"]
     mysql -p orders
+    docker compose -p shop2 up
     jdbc:oracle:thin:@//db:1521/orders
     response="not found"
     mkdir -p /var/lib/mongo

@@ -144,7 +144,7 @@ nomad:
   advice: [nomad]
 
 kafka:
-  collect: cp KAFKA_LOG_DIR/server.log $(hostname).log
+  collect: mkdir $(hostname) && cp KAFKA_LOG_DIR/server.log* $(hostname)
   formats: [kraft]
   peerPorts: [9093]
   signs:

@@ -101,12 +101,13 @@ struct BehaviorStoryTests {
     #expect(!story.dependencies.contains(11))
   }
 
-  @Test("A small quorum is wrong only if it does harm, or if the invariant asks for a majority")
+  @Test("A small quorum is wrong only if it does harm, or if it need not overlap that of the election")
   func flexibleQuorums() throws {
     let text = "Elect a L1 b F1 c F1\nWrite a =1\nBug a !1"
     let result = try BehaviorSketch(text).check()
     #expect(result.verdict == .conforms && result.diagnosis.behaviorStory?.wrongStep == nil)
-    try expectBug("commitNeedsQuorum", in: text, invariant: "CommittedOnMajority")
+    #expect(try BehaviorSketch(text).check(.tlc, invariant: "CommittedOnMajority").verdict == .conforms)
+    try expectBug("commitNeedsQuorum", in: text.replacing(" c F1", with: ""))
   }
 
   @Test("A vote that is left over from an earlier term is no vote for a stale log")

@@ -123,7 +123,11 @@ struct SpecMappingTests {
     var state = StateFixtures.state(terms: [1, 1])
     #expect(try StateFixtures.interpret([state]).events[0].observation.configuration.isKnown)
     state.variables["history"] = .record(["hadNumMembershipChanges": .integer(0)])
-    #expect(try !StateFixtures.interpret([state]).events[0].observation.configuration.isKnown)
+    var changed = StateFixtures.state(terms: [2, 1])
+    changed.variables["history"] = .record(["hadNumMembershipChanges": .integer(1)])
+    let behavior = try StateFixtures.interpret([state, changed]).symbols.run.behaviors.values.first
+    #expect(behavior?.states.map { $0.servers[0].observation.configuration.isKnown } == [true, false])
+    #expect(behavior?.unreadMembership != nil)
   }
 
   @Test("A value of one of Apalache's types is named by the text before the type")

@@ -87,6 +87,13 @@ enum StateFixtures {
     try interpret(states, mapping: mapping).lines.filter { !$0.contains(":1 ") }
   }
 
+  /// The events of the last step as a report tells it, which may follow the name of its action.
+  static func toldStep(_ states: [SpecState]) throws -> [String] {
+    var reading = try interpret(states)
+    reading.events = reading.symbols.run.behaviors.values.first?.states.last?.events ?? []
+    return reading.lines
+  }
+
   static func text(_ kind: EventKind, _ symbols: TraceSymbols) -> String {
     switch kind {
     case .roleChanged(let role): "roleChanged \(role)"

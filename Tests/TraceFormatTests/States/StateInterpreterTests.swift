@@ -99,7 +99,7 @@ struct StateInterpreterTests {
   @Test("A message that leaves the network without an effect is lost or handled")
   func loss() throws {
     func steps(_ message: SpecValue, _ action: String?, role: String = "Follower") throws -> [String] {
-      try F.steps([
+      try F.toldStep([
         F.state(terms: [1, 1], roles: [role], messages: .bag([message])),
         F.state(terms: [1, 1], roles: [role], messages: Self.empty, action: action),
       ])
@@ -152,7 +152,8 @@ struct StateInterpreterTests {
     #expect(try F.steps([one, two]) == ["n1:2 duplicated RequestVoteResponse"])
     var named = two
     named.action = "Resend"
-    #expect(try F.steps([one, named]) == ["n2:2 sent RequestVoteResponse"])
+    #expect(try F.toldStep([one, named]) == ["n2:2 sent RequestVoteResponse"])
+    #expect(try F.steps([one, named]) == F.steps([one, two]))
   }
 
   @Test("Messages in a set are emitted only if they are numbered")
@@ -308,7 +309,9 @@ struct StateInterpreterTests {
     #expect(plain.events[0].observation.configuration.isKnown)
     var state = F.state(terms: [1, 1])
     state.variables["reconfigCount"] = .integer(0)
-    #expect(try F.interpret([state]).events[0].observation.configuration == .unknown)
+    var changed = F.state(terms: [2, 1])
+    changed.variables["reconfigCount"] = .integer(1)
+    #expect(try F.interpret([state, changed]).events.last?.observation.configuration == .unknown)
     state.variables["config"] = .byServer([.set([.text("n1")]), .set([.text("n1"), .text("n2")])])
     let interpreted = try F.interpret([state])
     #expect(

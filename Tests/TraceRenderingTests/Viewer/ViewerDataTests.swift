@@ -60,7 +60,11 @@ struct ViewerDataTests {
     let run = ViewerTrace(try ViewedTrace(paths: Self.twoLeaders).recording(), title: "").runs[0]
     let states = RunStates(run, finalStates: [])
     let words = states.resumptions.compactMap { states.states.values[$0.state].condition?.word }
-    #expect(words.filter { $0.hasSuffix("down") }.sorted() == ["down", "possibly down", "possibly down"])
+    // All three stop together, and n1 is still away when the others return.
+    #expect(
+      words.filter { $0.hasSuffix("down") }.sorted() == [
+        "down", "possibly down", "possibly down", "possibly down",
+      ])
   }
 
   @Test(

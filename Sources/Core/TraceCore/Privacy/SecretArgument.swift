@@ -15,6 +15,9 @@ struct SecretArgument {
     (self.word, self.skipped, self.field, self.isAttached) = (word, skipped, field, isAttached)
   }
 
+  /// Only their subcommand `login` takes a password.
+  private static let containerTools: [StaticString] = ["docker", "podman", "nerdctl"]
+
   private static let programs: [(names: [StaticString], arguments: [SecretArgument])] = [
     (
       ["rabbitmqctl"],
@@ -37,6 +40,7 @@ struct SecretArgument {
       ], [.init("-p", isAttached: true)]
     ),
     (["redis-cli", "redis-benchmark", "valkey-cli", "keydb-cli"], [.init("-a")]),
+    (containerTools, [.init("-p")]),
     (["etcdctl"], [.init("add", .login)]),
     (["k3s", "rke2"], [.init("-t", .token)]),
     (["vault", "bao"], [.init("login", .random), .init("unwrap", .random), .init("revoke", .random)]),
@@ -51,6 +55,9 @@ struct SecretArgument {
   /// The secret arguments of the program that a word names; nil if it names none.
   static func all(ofProgram word: Range<Int>, in text: ScannedText) -> [SecretArgument]? {
     guard starts.mayContain(text[word.lowerBound], text[word.lowerBound + 1]) else { return nil }
+    if containerTools.contains(where: { text.isWord($0, word) }), !text.has(" login", at: word.upperBound) {
+      return nil
+    }
     return programs.first { $0.names.contains { text.isWord($0, word) } }?.arguments
   }
 

@@ -15,6 +15,8 @@ struct LineInterpreter {
   var evidence = WriterEvidence()
   /// Nil unless a mapping is tested or drafted.
   var record: LineRecord?
+  /// The length of the lines that were wrapped or cut; nil if none seem to be.
+  var terminalWidth: Int?
   private var ends = LineEnds()
   /// A line whose last number may be truncated, held until the next line decides.
   private var doubtful: (bytes: [UInt8], line: LineReader.Line, origin: LineOrigin, endsInCount: Bool)?
@@ -182,7 +184,8 @@ struct LineInterpreter {
     _ bytes: Span<UInt8>, of whole: Span<UInt8>, _ line: LineReader.Line, _ origin: LineOrigin,
     _ outcome: LineMatcher.Outcome, isCertain: Bool, isWhole: Bool, into events: inout [TraceEvent]
   ) throws(ReadingError) {
-    guard line.isTerminated || isWhole || matcher.isWhole(outcome, bytes) else {
+    let fillsTerminal = whole.count == terminalWidth && outcome.isRule && !origin.isDelimited && record == nil
+    guard line.isTerminated && !fillsTerminal || isWhole || matcher.isWhole(outcome, bytes) else {
       return leaveCut(bytes, line, outcome)
     }
     if !isCertain, !origin.isDelimited, record == nil, case .rule(_, let pattern) = outcome {

@@ -19,6 +19,8 @@ struct SpecMembership {
   private var emptySets: [SpecPlace] = []
   /// The further variables of membership, which matter once they list servers that no entry explains.
   private var pending: [SpecPlace] = []
+  /// The counts of membership changes, which matter once they rise although no configuration is shown.
+  private var counters: [(place: SpecPlace, values: [SpecValue])] = []
 
   private static let names = [
     "configuration", "config", "membership", "members", "voters", "cluster", "currentConfig", "configs",
@@ -46,6 +48,13 @@ struct SpecMembership {
       called: Self.names, where: { $0.value(in: state).flatMap(values.configuration(in:)) != nil })
     {
       source = .shared(place)
+    }
+    let fields = shared.flatMap { place in
+      (place.value(in: state)?.pairs ?? []).compactMap(\.key.name).map { SpecPlace(path: place.path + [$0]) }
+    }
+    for place in reading.layout.unusedColumns + shared + fields where place.mentions(["config", "member"]) {
+      let initial = Self.values(at: place, state)
+      if initial.allSatisfy(Self.isNumeric) { counters.append((place, initial)) }
     }
     for place in reading.layout.unusedColumns + shared where source != .shared(place) {
       let initial = Self.values(at: place, state)
@@ -93,7 +102,7 @@ struct SpecMembership {
       if !isRead, source == .entries { unread = unread ?? (log?.name ?? "", true) }
     }
     guard unread == nil else { return }
-    let changed = constants.first {
+    let changed = (constants + (source == .allServers ? counters : [])).first {
       !Self.values(at: $0.place, state).elementsEqual($0.values) { $0.isEquivalent(to: $1) }
     }
     let grown = emptySets.first { place in

@@ -29,6 +29,7 @@ extension SpecServer {
 
   /// Whether the step is legal only as a restart.
   func losesWhatOnlyRestartMay(since earlier: SpecServer, asIn first: SpecServer) -> Bool {
+    guard role != .known(.leader) else { return false }
     let isReset = [first.commitIndex, .known(.zero), snapshot.map(\.index)].contains(commitIndex)
     if commitIndex.isBelow(earlier.commitIndex),
       isReset || !isLogDurable || role != earlier.role && currentTerm == earlier.currentTerm

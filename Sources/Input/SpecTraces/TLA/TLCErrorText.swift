@@ -12,6 +12,7 @@ package struct TLCErrorText {
   ]
   private static let endings = [
     "The behavior up to this point", "The following behavior", "The error occurred when", "@!@!@", "Progress",
+    "State 1:",
   ]
 
   private var text: String?

@@ -14,7 +14,8 @@ extension InputAccount {
       !report.findsViolation || !$0.limitsConformity
     }
     let parts: [[String]] = [
-      unreadFiles, emptyJournals.asList, emptyFiles.asList, context.hasOnlyErrors(report) ? [] : skippedLines,
+      convertedLogs.asList, unreadFiles, emptyJournals.asList, emptyFiles.asList,
+      context.hasOnlyErrors(report) ? [] : skippedLines,
       remarks.map(\.summary),
       shortenedHistory.asList, untestedFormats, partialRecording.asList,
     ]
@@ -40,6 +41,16 @@ extension InputAccount {
     }
     return
       "No line shows a server's role. Print the server and its term at each change, as in “S1 T3 became leader”."
+  }
+
+  private var convertedLogs: String? {
+    guard context.inputs.allSatisfy({ $0.format == InputFormat.native.name }),
+      context.symbols.run.kind == .cluster,
+      !report.findsViolation, let cited = groups.first?.history.servers.flatMap(\.files).first,
+      !context.inputs.contains(where: { $0.file == context.symbols.path(of: cited) })
+    else { return nil }
+    return
+      "A converted trace lacks most error lines, so the state and its cause may be wrong. Check the original logs before you act."
   }
 
   private var separateRuns: String? {

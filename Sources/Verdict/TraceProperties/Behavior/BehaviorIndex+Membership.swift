@@ -120,8 +120,8 @@ extension BehaviorIndex {
     case .committedWithoutQuorum(let entry, let holders, let voters):
       // Flexible quorums need only overlap those of elections.
       let electors = election(of: finding.server, in: entry.term, through: finding.step).map(supporters) ?? []
-      let overlaps = 2 * holders.count == voters && holders.count + electors.count > voters
-      return holders.count > 1 && (overlaps || holders.count >= Quorum.majority(of: active))
+      let overlaps = holders.count + electors.count > voters
+      return overlaps || holders.count > 1 && holders.count >= Quorum.majority(of: active)
     default: return false
     }
   }

@@ -1,0 +1,36 @@
+/// Finds the width at which a terminal or a pager has wrapped or cut the lines of a log.
+///
+/// A line of that width may lack the end of its last value, as one without a newline may.
+enum TerminalWidth {
+  /// The short lines of a program often have equal lengths by themselves.
+  private static let plausible = 72...400
+
+  /// The length of the longest lines, if they end in different ways or a number goes on in the next line.
+  static func of(_ prefix: [UInt8]) -> Int? {
+    let lines = prefix.nonEmptyLines.map { $0.last == UInt8(ascii: "\r") ? $0.dropLast() : $0 }
+    let width = lines.reduce(0) { longest, line in
+      // A character outside ASCII has more bytes than columns.
+      line.count > longest && line.allSatisfy { $0 < 0x80 } ? line.count : longest
+    }
+    guard plausible.contains(width) else { return nil }
+    let full = lines.indices.filter { lines[$0].count == width }
+    let haveSeveralForms = full.count > 2 && full.contains { !haveOneForm(lines[$0], lines[full[0]]) }
+    // The prefix may end within its last line.
+    let wholeCount = lines.count - (prefix.last == UInt8(ascii: "\n") ? 0 : 1)
+    let splitsNumber = full.contains {
+      $0 + 1 < wholeCount && continuesNumber(of: lines[$0], in: lines[$0 + 1])
+    }
+    return haveSeveralForms || splitsNumber ? width : nil
+  }
+
+  /// Whether two lines have their blanks in the same columns, as two of one message do.
+  private static func haveOneForm(_ a: ArraySlice<UInt8>, _ b: ArraySlice<UInt8>) -> Bool {
+    a.elementsEqual(b) { $0.is(" ") == $1.is(" ") }
+  }
+
+  private static func continuesNumber(of line: ArraySlice<UInt8>, in next: ArraySlice<UInt8>) -> Bool {
+    guard line.last?.isDigit == true, next.first?.isDigit == true else { return false }
+    // The digits of a timestamp are followed by the same mark in each line.
+    return line.first?.isDigit != true || line.first { !$0.isDigit } != next.first { !$0.isDigit }
+  }
+}
