@@ -5,6 +5,7 @@ import shutil
 from pathlib import Path
 
 import pytest
+
 from test_minimize import actions, minimize, run, tlc
 
 FIT = "NEXT Next\nINVARIANT Fit"

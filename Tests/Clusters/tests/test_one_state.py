@@ -20,7 +20,7 @@ BINARY = os.environ.get("RAFT_TRACE") or str(CLUSTERS.parents[1] / ".build/relea
 RECORDINGS = find_recordings([CLUSTERS / "Recordings"])
 
 # For `--fail-on degraded` and `--fail-on outage`.
-EXIT_STATUSES = {"OUTAGE": (1, 1), "DEGRADED": (1, 0), "FAULT": (1, 0), "NO FAULT": (0, 0), UNKNOWN: (2, 2)}
+EXIT_STATUSES = {"OUTAGE": (1, 1), "DEGRADED": (1, 0), "FAULT": (1, 2), "NO FAULT": (0, 0), UNKNOWN: (2, 2)}
 
 
 class Logs:

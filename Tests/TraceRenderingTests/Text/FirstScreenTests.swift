@@ -105,7 +105,7 @@ struct FirstScreenTests {
   func cutLine() {
     var fixture = ReportFixture.violating
     fixture.inputs[1].tally.cutLines = 1
-    #expect(fixture.text().contains("\nSkipped 1 line without a newline: a value may be truncated.\n"))
+    #expect(fixture.text().contains("\nSkipped 1 line that may be incomplete: a value may be truncated.\n"))
   }
 
   @Test("without the facts, the summary covers only the replay, and the requirement is named")

@@ -151,7 +151,7 @@ extension InputAccount {
         isExplained ? 0 : tally.linesWithoutServer, "about Raft",
         "no server is named, and the file may hold several servers' logs"
       ),
-      (tally.cutLines, "without a newline", "a value may be truncated"),
+      (tally.cutLines, "that may be incomplete", "a value may be truncated"),
       (tally.linesOfOtherProcesses, "of killed instances", "the server's last start names another process"),
     ].filter { $0.0 > 0 }.map { "Skipped \(Numerals.count($0, "line")) \($1): \($2)." }
   }

@@ -232,7 +232,7 @@ package struct InconclusiveReason {
         + "Pass one file per server, or keep the pod or host name on each line."
     case .noTerm: "shows a new leader, but no line shows its term. Print it, as in “S1 T3 became leader”."
     case .truncated:
-      "may be truncated. If it is the last one, pass the whole log, including its final newline."
+      "may be truncated. Pass the whole log, with its final newline and without wrapped lines."
     case .unparsed: "is malformed. Repair the line, or copy the log again."
     case .onlyInCopy:
       "is missing from another copy of the log, which was read for that period. Check each copy by itself."

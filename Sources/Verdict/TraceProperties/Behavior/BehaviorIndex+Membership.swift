@@ -119,10 +119,17 @@ extension BehaviorIndex {
       return supporters.count > 1 && supporters.count >= Quorum.majority(of: active)
     case .committedWithoutQuorum(let entry, let holders, let voters):
       // Flexible quorums need only overlap those of elections.
-      let electors = election(of: finding.server, in: entry.term, through: finding.step).map(supporters) ?? []
-      let overlaps = holders.count + electors.count > voters
+      let act = election(of: finding.server, in: entry.term, through: finding.step)
+      let electors = act.map { holders.count > 1 ? supporters(of: $0).count : awaitedVotes(in: $0) } ?? 0
+      let overlaps = holders.count + electors > voters
       return overlaps || holders.count > 1 && holders.count >= Quorum.majority(of: active)
     default: return false
     }
+  }
+
+  /// The votes that a new leader is shown to have had: those it counted, or those of an atomic election.
+  private func awaitedVotes(in election: Act) -> Int {
+    let counted = self[election]?.countedVotes ?? []
+    return Set(changes[election.step].map(\.id)).union(counted).count
   }
 }
