@@ -76,7 +76,8 @@ struct BadInputTests {
       ": > empty.log; echo hello > x.txt; raft-trace check empty.log \(logs) x.txt")
     #expect(outcome.status == 1)
     #expect(outcome.output.hasPrefix("VIOLATES ElectionSafety"))
-    #expect(outcome.errors.contains("empty.log: found nothing"))
+    #expect(
+      try sandbox.run("raft-trace check empty.log \(logs)").output.contains("empty.log has no Raft events"))
     #expect(outcome.errors.contains("x.txt: found text without any line about Raft"))
     let good = try sandbox.run("raft-trace check samples/etcd-leader-killed/n1.log x.txt")
     #expect(good.status == 65)

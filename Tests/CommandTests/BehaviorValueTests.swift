@@ -44,11 +44,13 @@ struct BehaviorValueTests {
     let direct = try sandbox.run("raft-trace check \(Self.sample)")
     let converted = try sandbox.run(
       "raft-trace convert -o t.ndjson \(Self.sample) && raft-trace check t.ndjson")
+    // A suggestion of two lines would take the place of a step.
+    let copied = try sandbox.run("cp \(Self.sample) MC.out && raft-trace check MC.out")
     #expect(
       direct.status == 2 && direct.output.split(separator: "\n", omittingEmptySubsequences: false).count <= 25
     )
     #expect(
-      converted.output.split(separator: "\n").dropLast() == direct.output.split(separator: "\n").dropLast())
+      converted.output.split(separator: "\n").dropLast() == copied.output.split(separator: "\n").dropLast())
     let schema = try JSONSchema(PackageFile.text("Documentation/trace-format.schema.json"))
     for line in try sandbox.run("cat t.ndjson").output.split(separator: "\n") {
       #expect(try schema.accepts(JSONValue(String(line))))

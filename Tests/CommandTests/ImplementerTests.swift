@@ -36,8 +36,8 @@ struct ImplementerTests {
     Case(
       arguments: "TestA.ndjson TestB.ndjson", status: 2, says: "check them with --each", never: "also led"),
     Case(
-      arguments: "--mapping no-leader-rule.yaml no-leader-rule.log", status: 0, says: "CONFORMS",
-      never: "no leader"),
+      arguments: "--mapping no-leader-rule.yaml no-leader-rule.log", status: 2,
+      says: "the mapping read no leader", never: "has no leader"),
     Case(arguments: "former-leader-compacts.ndjson", status: 0, says: "CONFORMS"),
     Case(arguments: "rpc-per-peer.ndjson", status: 0, says: "CONFORMS"),
     Case(arguments: "killed-instance-replies.ndjson", status: 2, says: "a killed instance of n3"),
@@ -53,7 +53,7 @@ struct ImplementerTests {
     Case(arguments: "maelstrom.log", status: 0, says: "CONFORMS"),
     Case(arguments: "python-times.ndjson", status: 2, says: "3 events", never: "could not be parsed"),
     Case(arguments: "node0.log node1.log node2.log", status: 2, says: "node1 leads term 1"),
-    Case(arguments: "term-of-message.log", status: 2, says: "2 server 2", never: "lead term 2"),
+    Case(arguments: "term-of-message.log", status: 2, says: "server 2 leads term 2", never: "lead term 2"),
     Case(
       arguments: "--mapping killed-instance-commits.yaml killed-instance-commits.log", status: 2,
       says: "a killed instance of S0"),

@@ -100,7 +100,7 @@ struct RunKindTests {
     let outcome = try Sandbox().run("gzip -dc \(Self.behavior).out.gz | \(cut) | raft-trace check --json")
     let behavior = try #require(try JSONValue(outcome.output)["behavior"])
     #expect((outcome.status == 65) == isMalformed)
-    #expect(behavior["failure"] == nil)
+    #expect(behavior["isCutOff"] != nil)
   }
 
   @Test("The arguments of actions are redacted", arguments: ["convert", "check", "check --json"])

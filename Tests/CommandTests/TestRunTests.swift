@@ -13,13 +13,14 @@ struct TestRunTests {
   func plainPrints() throws {
     let output = try run(
       """
-      mkdir logs && cp node?.log logs && grep -vi vote node0.log > logs/node3.log \
+      mkdir logs && cp node?.log logs && grep -Evi "vote|listening" node0.log > logs/node3.log \
       && printf 'Buy milk\\nVoted for 1\\n' > logs/notes.txt && raft-trace check --details logs 2>&1 \
       ; raft-trace render logs --output-format mmd -o -
       """)
     #expect(output.contains("skipped files in no known format: notes.txt\n"), "\(output)")
     #expect(output.contains("logs/node3.log"), "\(output)")
-    #expect(output.ranges(of: "votes for node1 in term 1").count == 2, "\(output)")
+    #expect(output.contains("node0-->>node1: vote granted"), "\(output)")
+    #expect(output.contains("node2: votes for node1 in term 1"), "\(output)")
   }
 
   @Test(

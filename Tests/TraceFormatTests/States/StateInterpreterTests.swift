@@ -311,7 +311,8 @@ struct StateInterpreterTests {
     state.variables["reconfigCount"] = .integer(0)
     var changed = F.state(terms: [2, 1])
     changed.variables["reconfigCount"] = .integer(1)
-    #expect(try F.interpret([state, changed]).events.last?.observation.configuration == .unknown)
+    let behavior = try F.interpret([state, changed]).symbols.run.behaviors.values.first
+    #expect(behavior?.states.last?.servers[0].observation.configuration == .unknown)
     state.variables["config"] = .byServer([.set([.text("n1")]), .set([.text("n1"), .text("n2")])])
     let interpreted = try F.interpret([state])
     #expect(

@@ -22,10 +22,12 @@ struct PhaseTimelineTests {
       ("Fixtures/Phases/etcd-flapping-link", ["|All logs|", "The last 3 of 5 episodes"], "no fault"),
       ("Fixtures/Phases/consul-indented-json", ["|1 of 4 left: no quorum|", "|11:24:30|"], "no answer"),
       (
-        "Fixtures/Phases/vault-all-killed", ["|state not shown|", "|stops at an unknown time|"], "2 of 2 work"
+        "Fixtures/Phases/vault-all-killed",
+        ["|probably an outage from an unknown time|", "|stops at an unknown time|"], "2 of 2 work"
       ),
       (
-        "Fixtures/Phases/vault-leader-paused", ["|not heard by its followers|", "so far|"], "No fault is open"
+        "Fixtures/Phases/vault-leader-paused", ["|leader, term 4|unreachable: no answer|", "so far|"],
+        "No fault is open"
       ),
       ("Fixtures/Phases/etcd-leader-stalled", ["|2 of 3 work|7 s|"], "|stalled|"),
       (

@@ -57,7 +57,8 @@ struct TimelineTests {
       ("g", "n1", "follower", 1, 10), ("g", "n1", "leader", 2, 20), ("g", "n1", "follower", 3, 20),
       ("g", "n1", "candidate", 4, 30),
     ]).drawing.svg
-    #expect(svg.contains(">term 2</text>"))
+    #expect(svg.contains("<title>n1: leader, term 2</title>"))
+    #expect(svg.contains(/term 2[^<]*<\/text>/))
   }
 
   @Test("The axis and a lasting downtime reach the last line, although that is no event")

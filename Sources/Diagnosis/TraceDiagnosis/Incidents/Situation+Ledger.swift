@@ -75,7 +75,8 @@ extension Situation {
     }
     // A trace that shows every step comes from a test, whose cluster needs no recovery.
     let isFromTest = group.servers.contains(where: \.isComplete)
-    let needsRecovery = isLost && worst?.impact == .noLeader && !isFromTest
+    // A sealed or silent server has its data, and only needs to take part again.
+    let needsRecovery = isLost && worst?.impact == .noLeader && !isFromTest && !ledger.holds(.absent)
     if needsRecovery || survivors.hasOnlyDataDirectories {
       survivor = survivors.survivor
     }

@@ -4,6 +4,8 @@
 enum TerminalWidth {
   /// The short lines of a program often have equal lengths by themselves.
   private static let plausible = 72...400
+  /// Two messages, which differ in the columns of their blanks, may be equally long by chance.
+  private static let formMinimum = 3
 
   /// The length of the longest lines, if they end in different ways or a number goes on in the next line.
   static func of(_ prefix: [UInt8]) -> Int? {
@@ -14,18 +16,13 @@ enum TerminalWidth {
     }
     guard plausible.contains(width) else { return nil }
     let full = lines.indices.filter { lines[$0].count == width }
-    let haveSeveralForms = full.count > 2 && full.contains { !haveOneForm(lines[$0], lines[full[0]]) }
+    let forms = Set(full.map { lines[$0].map { $0.is(" ") } })
     // The prefix may end within its last line.
     let wholeCount = lines.count - (prefix.last == UInt8(ascii: "\n") ? 0 : 1)
     let splitsNumber = full.contains {
       $0 + 1 < wholeCount && continuesNumber(of: lines[$0], in: lines[$0 + 1])
     }
-    return haveSeveralForms || splitsNumber ? width : nil
-  }
-
-  /// Whether two lines have their blanks in the same columns, as two of one message do.
-  private static func haveOneForm(_ a: ArraySlice<UInt8>, _ b: ArraySlice<UInt8>) -> Bool {
-    a.elementsEqual(b) { $0.is(" ") == $1.is(" ") }
+    return forms.count >= formMinimum || splitsNumber ? width : nil
   }
 
   private static func continuesNumber(of line: ArraySlice<UInt8>, in next: ArraySlice<UInt8>) -> Bool {

@@ -208,7 +208,8 @@ public struct StateInterpreter {
     note(next.network, in: last.reading)
     var step = StepInterpreter(
       before: last.servers, after: next.servers, initial: last.initial, networkBefore: last.network,
-      networkAfter: next.network, state: state, action: vocabulary.declared(action), hint: action,
+      networkAfter: next.network, state: state,
+      action: state.isExported ? action : vocabulary.declared(action), hint: action,
       vocabulary: vocabulary, symbols: symbols, group: group, indexShift: last.reading.indexShift,
       hasNetwork: last.reading.layout.messages != nil)
     step.touchedServers = Set(
