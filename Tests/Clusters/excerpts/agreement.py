@@ -41,7 +41,8 @@ def kinds_in_headline(paragraph: str) -> set[str]:
 def compare_word(word: str | None, report: JSON) -> Iterator[str]:
     claims = report.get("claims", [])
     outages = current(claims, "noLeader", "noQuorum", "refusesWrites")
-    absent = servers(current(claims, "down", "unreachable", "failing", "cannotJoin")) - servers(current(claims, "removed"))
+    absent = servers(current(claims, "down", "absent", "unreachable", "failing", "cannotJoin"))
+    absent -= servers(current(claims, "removed"))
     if word and word != report.get("state", UNKNOWN):
         yield f"the screen says {word}, and JSON {report.get('state')}"
     if report.get("state") == "NO FAULT" and (outages or absent or current(claims, "keepsFailing", "keepsLosingLeader")):
@@ -89,9 +90,12 @@ def compare_history(history: JSON, claims: list[JSON]) -> Iterator[str]:
         yield f"hasLeader is {final.get('hasLeader')}, unlike the claims"
     if (final.get("acceptsWrites") is False) != bool(current(claims, "noLeader", "noQuorum", "refusesWrites")):
         yield f"acceptsWrites is {final.get('acceptsWrites')}, unlike the claims"
+    sealed = servers(current(claims, "absent")) & servers([each for each in claims if each.get("cause") == "Sealed"])
     for server in history["servers"]:
         name, state = server["name"], server.get("state")
         claimed = [each for each, kinds in STATES.items() if name in servers(current(claims, *kinds)) - leaders]
+        if name in sealed:
+            claimed.append("unreachable")
         if claimed[:1] != ([state] if state in STATES else []):
             yield f"{name} is {state} in the history, and {claimed} in the claims"
 

@@ -97,6 +97,11 @@ struct ServerTimelineBuilder {
   private var health: Period {
     let leads = ledger.holds(.leads, about: party)
     let claims = ledger.current(.removed, .down, .unreachable, .failing, .cannotJoin, .runs, about: party)
+    if claims.isEmpty, ledger.holds(.absent, about: party), let seal = absences.last,
+      seal.condition == .unreachable
+    {
+      return seal
+    }
     guard let claim = claims.first(where: { !leads || $0.kind == .runs }) else {
       return period(.unknown, seen.end, seen.end, line: nil)
     }
