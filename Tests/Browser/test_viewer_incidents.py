@@ -162,7 +162,7 @@ def test_the_lane_and_the_table_show_a_server_as_down_when_the_timeline_does(pag
     expect(page.locator(".legend")).not_to_contain_text("probably")
     # The peers first miss n1 just after the second election, on which the page opens.
     role = page.locator("table.servers tbody tr").first.locator("td").first
-    expect(role).to_have_text("?")
+    expect(role).to_have_text("possibly down")
     page.get_by_role("button", name="All events").click()
     roles = []
     for _ in range(15):
