@@ -43,7 +43,8 @@ def test_the_next_command_gives_the_conjunct_and_the_actions(tmp_path):
     ],
 )
 def test_an_exception_is_quoted_and_shortened(tmp_path, lines, says):
-    relay(tmp_path, lines)
+    # The TLC of January 2020 prints the states before a failed assertion only in a simulation.
+    relay(tmp_path, lines, *(["-simulate", "-seed", "1", "-deadlock"] if "Watched" in lines else []))
     result = minimize(tmp_path, "Relay")
     assert says in " ".join(result.stdout.split()), result.stderr
     assert actions(tmp_path) == SHORT
