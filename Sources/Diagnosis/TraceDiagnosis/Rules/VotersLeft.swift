@@ -81,7 +81,8 @@ private struct VotersLeft {
         from: used + [voters])
       return true
     }
-    let (down, leaderless) = (ledger.gone, ledger.current(.lacksLeader))
+    let down = ledger.gone
+    let leaderless = ledger.current(.lacksLeader)
     // The suspects' own side may be the majority, unless a leader misses them, or they are few and all the rest miss them.
     let suspects = each(ledger.current(.unreachable))
     let rest = members.filter { member in !(down + suspects).contains { $0.subject == member } }

@@ -15,7 +15,8 @@ struct BehaviorScreen {
     guard !whole.options.isDetailed else { return joined(details) }
     // The whole of a shortened run is its explanation.
     let height = account.behavior.origin == .shortened ? .max : whole.options.heightMaximum
-    var (count, isBrief) = (min(account.steps.count, height), false)
+    var count = min(account.steps.count, height)
+    var isBrief = false
     let least = account.wrongStep == nil ? 1 : account.words.detail == .brief ? Self.stepMinimum : 2
     var page = joined(summary(steps: count, isBrief: isBrief))
     while page.height > height, !isBrief || count > least {
