@@ -170,13 +170,14 @@ struct PastedPictureTests {
   func incident() throws {
     let result = try Self.check("etcd-105-partition+quota")
     let group = try #require(result.diagnosis.cluster)
-    let scene = TimelineScene(group, words: StatisticsSentences(forDiagrams: result.symbols))
-    #expect(scene.rows.map(\.name) == ["cluster", "n1", "n2", "n3"])
-    let rows = scene.rows.flatMap { row in
-      row.bars.filter { $0.title.contains("cut off from the") }.map { _ in row.name }
+    let scene = GroupLanes(group, words: StatisticsSentences(forDiagrams: result.symbols))
+    #expect(scene.all.map(\.name) == ["cluster", "n1", "n2", "n3"])
+    let rows = scene.all.flatMap { row in
+      (row.bars + row.incidents).filter { $0.title?.contains("cut off from the") == true }.map { _ in row.name
+      }
     }
     #expect(rows == ["n1"])
-    #expect(scene.outages.bars.count { $0.title.contains("quota") } == 1)
+    #expect((scene.outages.bars + scene.outages.incidents).count { $0.title?.contains("quota") == true } == 1)
   }
 
   @Test("Labels of marks at one moment go on different levels, and those without room are counted")

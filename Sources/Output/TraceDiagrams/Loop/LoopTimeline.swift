@@ -17,10 +17,10 @@ struct LoopTimeline {
   init?(_ loop: LoopRecorder, _ report: StatisticsReport, _ words: StatisticsSentences) {
     guard let group = report.groups.first(where: { $0.group == loop.group }) else { return nil }
     let steps = loop.failure == nil ? loop.story.steps(atMost: Beat.maximum) : []
-    let scene = TimelineScene(group, words: words, marked: loop.cited + steps.compactMap(\.line))
+    let scene = GroupLanes(group, words: words, marked: loop.cited + steps.compactMap(\.line))
     guard !scene.servers.isEmpty else { return nil }
     (self.loop, self.words, clock, rounds) = (loop, words, scene.clock, LoopRounds(loop, words))
-    let lanes = scene.servers.map { Lane($0, isTest: true) }
+    let lanes = scene.servers.map { $0.roles(isTest: true) }
     let first = loop.failure?.lines.min().flatMap { scene.clock.at($0, of: loop.failure?.server) }
     let end =
       Self.cleanUp(in: scene).flatMap { $0 > first ?? scene.range.lowerBound ? $0 : nil }
@@ -43,9 +43,9 @@ struct LoopTimeline {
   }
 
   /// When a tester begins to stop and disconnect all servers at the end; nil if one is left running.
-  private static func cleanUp(in scene: TimelineScene) -> Int64? {
+  private static func cleanUp(in scene: GroupLanes) -> Int64? {
     let ends = scene.servers.compactMap { row in
-      row.bars.reversed().prefix { [.down, .cutOff, .possiblyDown].contains($0.style.state) }.last?.from
+      row.bars.reversed().prefix { [.down, .cutOff, .possiblyDown].contains($0.style?.state) }.last?.from
     }
     guard scene.scale == .time, ends.count == scene.servers.count, let last = ends.max() else { return nil }
     return ends.filter { Interval(positions: $0, last).length < Thresholds.reaction }.min()

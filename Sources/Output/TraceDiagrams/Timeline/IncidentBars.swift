@@ -10,7 +10,7 @@ struct IncidentBars {
   /// Shows each incident once: as the reason of a fault that a lane already has, or else as a bar of its own.
   ///
   /// - Parameter cluster: takes the incidents of no single server.
-  func add(to servers: inout [TimelineScene.Row], cluster: inout TimelineScene.Row) {
+  func add(to servers: inout [Lane], cluster: inout Lane) {
     for incident in group.incidents {
       // The lanes already show shutdowns, removals and kills.
       guard let cause = incident.cause, cause != Cause.killed, !incident.isPlanned,
@@ -22,7 +22,7 @@ struct IncidentBars {
       )
       let own = culprits.isEmpty ? victims : culprits
       guard !own.isEmpty, ![.split, .refusesWrites].contains(incident.impact) else {
-        cluster.bars.append(bar)
+        cluster.incidents.append(bar)
         continue
       }
       // A failed link has two ends, and the fault may be on the lane of either.
@@ -31,11 +31,11 @@ struct IncidentBars {
       }
       for (lane, i) in faults { servers[lane].bars[i].explain(by: bar) }
       guard faults.isEmpty else { continue }
-      if own.count == 1 { servers[own[0]].bars.append(bar) } else { cluster.bars.append(bar) }
+      if own.count == 1 { servers[own[0]].incidents.append(bar) } else { cluster.incidents.append(bar) }
     }
   }
 
-  private func lanes(of parties: [Party], in rows: [TimelineScene.Row]) -> [Int] {
+  private func lanes(of parties: [Party], in rows: [Lane]) -> [Int] {
     rows.indices.filter { i in rows[i].server.map { names(of: $0).contains(where: parties.contains) } == true
     }
   }
@@ -45,17 +45,17 @@ struct IncidentBars {
   }
 
   /// The index of the fault that shares the most time with an incident, unless another incident explains it.
-  private static func fault(during incident: TimelineScene.Bar, in row: TimelineScene.Row) -> Int? {
+  private static func fault(during incident: Lane.Bar, in row: Lane) -> Int? {
     func shared(_ i: Int) -> Int64 {
       min(row.bars[i].to, incident.to) &- max(row.bars[i].from, incident.from)
     }
     return row.bars.indices.filter { i in
-      row.bars[i].style.isTrouble && row.bars[i].reason == nil && shared(i) >= 0
+      row.bars[i].style?.isTrouble == true && row.bars[i].reason == nil && shared(i) >= 0
     }.max { shared($0) < shared($1) }
   }
 
   /// All servers get periods of the same length, so that their strips can be compared.
-  func rates(of server: ServerID) -> [TimelineScene.Rate] {
+  func rates(of server: ServerID) -> [Lane.Rate] {
     let all = group.situation?.rates ?? []
     let names = names(of: server)
     var sum = ErrorRates().widened(to: all.map(\.rates.width).max() ?? 0)
@@ -66,30 +66,30 @@ struct IncidentBars {
       let slow = counts.slowDisk.count + counts.slowRequests.count
       let errors = max(counts.errors + counts.warnings - slow, 0)
       guard from < to, errors + slow > 0 else { return nil }
-      return TimelineScene.Rate(from: from, to: to, errors: errors, slowOperations: slow)
+      return Lane.Rate(from: from, to: to, errors: errors, slowOperations: slow)
     }
   }
 
-  private func bar(_ incident: Incident) -> TimelineScene.Bar {
+  private func bar(_ incident: Incident) -> Lane.Bar {
     let period = clock.period(of: incident, in: group.history)
     let length = period.upperBound &- period.lowerBound
     let since =
       incident.isOngoing && length > 0 && group.situation?.paste == nil
       ? " (\(DurationWords.whole(.nanoseconds(length))), until the logs end)" : ""
     let (headline, reason) = (incident.headline(words), IncidentSentences(incident, words).reason)
-    return TimelineScene.Bar(
+    return Lane.Bar(
       style: .problem(isGuess: incident.isGuess || incident.isEffectGuess), from: period.lowerBound,
       to: period.upperBound, labels: ([headline] + reason.asList).uniqued, title: headline + since,
       line: incident.start, reason: reason)
   }
 }
 
-extension TimelineScene.Bar {
+extension Lane.Bar {
   fileprivate mutating func explain(by incident: Self) {
     guard let reason = incident.reason else { return }
     self.reason = reason
     labels = labels.filter { !$0.contains(",") && !$0.contains(reason) }.map { "\($0): \(reason)" } + labels
-    title += "; " + incident.title
+    title = (title.asList + incident.title.asList).joined(separator: "; ")
   }
 }
 

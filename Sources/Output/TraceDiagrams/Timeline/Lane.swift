@@ -1,5 +1,5 @@
+package import TraceFormat
 package import RaftTraceChecker
-import TraceFormat
 
 /// One row of a timeline: bars in order and without overlaps, and none where nothing is known.
 package struct Lane {
@@ -19,15 +19,28 @@ package struct Lane {
     package var tone: Tone
     /// The first that fits is drawn; a line feed begins its second line.
     package var labels: [String] = []
-    var isGuess = false
+    package var isGuess = false
     /// For a tooltip; by default the first label.
-    var title: String?
+    package var title: String?
+    /// The condition that it stands for; nil for a phase or a fault.
+    package var style: TimelineStyle?
+    /// The line that shows its beginning.
+    package var line: SourcePosition?
+    var term: Term?
+    /// The cause of a fault or an incident, in a few words.
+    var reason: String?
 
     var isFault: Bool { tone == .out || tone == .impaired }
   }
 
-  var name: String
-  package private(set) var bars: [Bar] = []
+  package var name: String
+  /// Nil for the lane of a cluster, and of a machine that had several IDs.
+  var server: ServerID?
+  package internal(set) var bars: [Bar] = []
+  /// The incidents that no bar accounts for, which may overlap the bars and each other.
+  package internal(set) var incidents: [Bar] = []
+  package internal(set) var pins: [Pin] = []
+  package internal(set) var rates: [Rate] = []
 
   /// Cuts a bar out of those that it overlaps, and joins it with an equal one before it.
   mutating func cover(with bar: Bar) {
@@ -71,26 +84,58 @@ package struct Lane {
 }
 
 extension Lane {
-  /// The roles of a row of the viewer's timeline, and the conditions that keep its server from having one.
+  /// The lane with only its roles, and the conditions that keep its server from having one.
   ///
   /// - Parameter isTest: whether crashes and partitions are the tester's doing, and a lack of lines means nothing.
-  init(_ row: TimelineScene.Row, isTest: Bool) {
-    self.init(name: row.name)
-    for bar in row.bars {
-      guard let tone = Tone(bar.style, isTest: isTest) else { continue }
+  func roles(isTest: Bool) -> Lane {
+    var lane = Lane(name: name, server: server)
+    for bar in bars {
+      guard let style = bar.style, let tone = Tone(style, isTest: isTest) else { continue }
       let word =
-        bar.style.state.map { $0 == .up ? "running" : $0 == .silent && isTest ? "unheard leader" : $0.word }
+        style.state.map { $0 == .up ? "running" : $0 == .silent && isTest ? "unheard leader" : $0.word }
         ?? "no leader"
       let terms = bar.term.map { ["\(word), term \($0)", "term \($0)"] } ?? []
       let labels =
         tone == .leader && !terms.isEmpty
         ? terms : isTest && word == "cut off" ? ["cut off by the test", word] : [word]
-      cover(
-        with: Bar(
-          during: Interval(positions: bar.from, bar.to), tone: tone, labels: labels,
-          isGuess: bar.style.isGuess && tone != .idle))
+      lane.cover(
+        with: Bar(during: bar.during, tone: tone, labels: labels, isGuess: bar.isGuess && tone != .idle))
     }
+    return lane
   }
+
+  /// The labels still state whole durations.
+  func clipped(to range: ClosedRange<Int64>) -> Lane {
+    let window = Interval(positions: range.lowerBound, range.upperBound)
+    func clip(_ bar: Bar) -> Bar? {
+      guard bar.during.overlaps(window) else { return nil }
+      var part = bar
+      part.during = Interval(max(bar.during.begin, window.begin), min(bar.during.end, window.end))
+      return part
+    }
+    var lane = self
+    lane.bars = bars.compactMap(clip)
+    lane.incidents = incidents.compactMap(clip)
+    lane.pins = pins.filter { range.contains($0.at) }
+    lane.rates = rates.filter { $0.to > range.lowerBound && $0.from <= range.upperBound }
+    return lane
+  }
+}
+
+extension Lane.Bar {
+  /// The bar of a condition between two positions of a `TimelineClock`.
+  init(
+    style: TimelineStyle, from: Int64, to: Int64, labels: [String], title: String, line: SourcePosition?,
+    term: Term? = nil, reason: String? = nil
+  ) {
+    self.init(
+      during: Interval(positions: from, max(from, to)), tone: Lane.Tone(style, isTest: false) ?? .idle,
+      labels: labels,
+      isGuess: style.isGuess, title: title, style: style, line: line, term: term, reason: reason)
+  }
+
+  package var from: Int64 { during.begin.position }
+  package var to: Int64 { during.end.position }
 }
 
 extension Lane.Tone {

@@ -6,7 +6,7 @@ struct OutageBars {
   /// An upper bound this close to the lower bound is always drawn, in nanoseconds.
   private static let looseness: Int64 = 2_000_000_000
 
-  private(set) var bars: [TimelineScene.Bar] = []
+  private(set) var bars: [Lane.Bar] = []
   private let history: ClusterHistory
   private let cluster: ClusterTimeline
   private let clock: TimelineClock
@@ -112,7 +112,7 @@ struct OutageBars {
     ]
     where from < to {
       bars.append(
-        TimelineScene.Bar(
+        Lane.Bar(
           style: style, from: from, to: to, labels: to == end ? labels : [], title: title,
           line: outage?.end ?? outage?.lines.last))
     }

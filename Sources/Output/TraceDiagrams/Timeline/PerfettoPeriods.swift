@@ -21,7 +21,7 @@ extension PerfettoPeriod {
       }
       let outages = OutageBars(cluster, clock, words).bars.map { bar in
         PerfettoPeriod(
-          group: cluster.group, track: .outages, name: bar.style.word, begin: bar.from, end: bar.to,
+          group: cluster.group, track: .outages, name: bar.style?.word, begin: bar.from, end: bar.to,
           details: bar.title, term: nil, line: bar.line)
       }
       let incidents = cluster.incidents.map { incident in

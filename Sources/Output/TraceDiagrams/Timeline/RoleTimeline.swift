@@ -8,7 +8,7 @@ struct RoleTimeline {
 
   private struct Section {
     let title: String?
-    let scale: TimelineScene.Scale
+    let scale: TimelineClock.Scale
     let chart: LaneChart
     let marks: UserMarkLayout
   }
@@ -21,7 +21,7 @@ struct RoleTimeline {
   private let words: StatisticsSentences
 
   var groupCount: Int { sections.count }
-  var serverCount: Int { sections.first?.chart.lanes.count { $0.name != TimelineScene.clusterName } ?? 0 }
+  var serverCount: Int { sections.first?.chart.lanes.count { $0.name != GroupLanes.clusterName } ?? 0 }
   var unlabelledCount: Int { sections.map(\.marks.unlabelledCount).max() ?? 0 }
 
   /// The groups that the filter admits and that have lanes, those with incidents first.
@@ -47,7 +47,7 @@ struct RoleTimeline {
           mark.server ?? group.history.servers.first { $0.files.contains(mark.position.file) }?.id
         return placed
       }
-      let scene = TimelineScene(
+      let scene = GroupLanes(
         group, words: words, marked: own.map(\.position), userMarks: userMarks, period: report.period)
       let isUnnamed = symbols.isUnnamed(group.group) && (report.groups.count == 1 || group.isOneOfSeveral)
       let title =
@@ -63,7 +63,7 @@ struct RoleTimeline {
     (cited, self.words) = (marks.numbered, words)
     guard !marks.hasNoServers else { return }
     add(
-      TimelineScene(behavior, words: words), title: nil, servers: servers, marks: cited, userMarks: [],
+      GroupLanes(behavior, words: words), title: nil, servers: servers, marks: cited, userMarks: [],
       isTest: true)
   }
 
@@ -87,7 +87,7 @@ struct RoleTimeline {
   }
 
   private mutating func add(
-    _ scene: TimelineScene, leaderships: ArraySlice<ClusterHistory.Leadership> = [], title: String?,
+    _ scene: GroupLanes, leaderships: ArraySlice<ClusterHistory.Leadership> = [], title: String?,
     servers: [ServerID], marks: [StoryMark], userMarks: [UserMark],
     isTest: Bool
   ) {
@@ -96,11 +96,11 @@ struct RoleTimeline {
       servers.isEmpty || $0.server.map { servers.contains(symbols.canonical($0)) } == true
     }
     guard !rows.isEmpty else { return }
-    let outages = Lane(scene.outages, isTest: isTest)
+    let outages = scene.outages.roles(isTest: isTest)
     var window = Interval(positions: scene.range.lowerBound, scene.range.upperBound)
     var lanes = outages.bars.isEmpty || isTest ? [] : [outages]
     for row in rows {
-      var lane = Lane(row, isTest: isTest)
+      var lane = row.roles(isTest: isTest)
       for office in leaderships where office.leader == row.server {
         guard let at = scene.clock.at(office.start, of: office.leader).map(WallTime.init(position:)),
           window.contains(at)
@@ -161,7 +161,7 @@ struct RoleTimeline {
         case .terms(let terms):
           (
             nil,
-            terms.dropFirst(Int(at.position / TimelineScene.termWidth)).first.map { "term \($0)" } ?? "end"
+            terms.dropFirst(Int(at.position / TimelineClock.termWidth)).first.map { "term \($0)" } ?? "end"
           )
         }
       }

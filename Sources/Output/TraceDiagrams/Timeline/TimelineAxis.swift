@@ -86,7 +86,7 @@ struct TimelineAxis {
 }
 
 extension WallTime {
-  /// A position of a `TimelineScene` on an axis; a line number, a state or a term is laid out like a time.
+  /// A position of a `TimelineClock` on an axis; a line number, a state or a term is laid out like a time.
   init(position: Int64) { self.init(nanoseconds: position) }
 
   var position: Int64 { nanoseconds }

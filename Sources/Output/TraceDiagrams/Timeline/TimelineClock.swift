@@ -6,9 +6,23 @@ package import TraceFormat
 /// Without timestamps, the lines of different files are ordered only by their terms (Raft §5.1). All terms
 /// then have the same width, and each server's lines are spread evenly within a term.
 package struct TimelineClock {
+  package enum Scale: Equatable {
+    /// Nanoseconds on the group's common clock.
+    case time
+    /// The line numbers of a single file.
+    case lines
+    /// The numbers of a model checker's states.
+    case states
+    /// Each of these terms is `termWidth` wide.
+    case terms([Term])
+  }
+
+  /// The width of a term on the axis, which is large so that integer positions can subdivide it.
+  static let termWidth: Int64 = 1 << 20
+
   typealias Stretch = (from: Int64, to: Int64)
 
-  package let scale: TimelineScene.Scale
+  package let scale: TimelineClock.Scale
   private(set) var range: ClosedRange<Int64> = 0...0
   /// The lines whose timestamps contradict their neighbours, and are not used.
   private(set) var strays: [SourcePosition] = []
@@ -57,7 +71,7 @@ package struct TimelineClock {
       // The error lines of an incident need not be events, so they may lie outside all lanes.
       let errors = group.incidents.flatMap(\.evidence).flatMap { $0.lines }
       cover(marked + errors, until: group.timelines.end)
-    case .terms(let terms): range = 0...Int64(terms.count) * TimelineScene.termWidth
+    case .terms(let terms): range = 0...Int64(terms.count) * TimelineClock.termWidth
     case .lines, .states: break
     }
   }
@@ -154,9 +168,9 @@ package struct TimelineClock {
     var rest = spans[...]
     while let term = rest.first.map({ $0.term ?? .zero }) {
       let count = rest.prefix { $0.term ?? .zero == term }.count
-      let width = TimelineScene.termWidth / Int64(count)
+      let width = TimelineClock.termWidth / Int64(count)
       for i in 0..<Int64(count) {
-        let from = (columns[term] ?? 0) * TimelineScene.termWidth + i * width
+        let from = (columns[term] ?? 0) * TimelineClock.termWidth + i * width
         result.append((from, from + width))
       }
       rest = rest.dropFirst(count)

@@ -9,7 +9,7 @@ struct TimelineJSON {
   @Indirect private(set) var run: ViewerRun
 
   func write(to json: inout JSONWriter, texts: inout NumberedValues<String>) {
-    let rows = run.scenes.flatMap(\.rows)
+    let rows = run.scenes.flatMap(\.all)
     guard let first = run.scenes.map(\.range.lowerBound).min(),
       let last = run.scenes.map(\.range.upperBound).max(),
       rows.reduce(0, { $0 + $1.bars.count }) <= Self.barMaximum
@@ -17,7 +17,10 @@ struct TimelineJSON {
     json.object { json in
       json.member("from", Int(run.clock.time(first)))
       json.member("to", Int(run.clock.time(last)))
-      json.rows("legend", rows.flatMap(\.bars).map(\.style).uniqued.sorted { $0.rank > $1.rank }) {
+      json.rows(
+        "legend",
+        rows.flatMap { $0.bars + $0.incidents }.compactMap(\.style).uniqued.sorted { $0.rank > $1.rank }
+      ) {
         json, style in
         json.value(style.name)
         json.value(style.isGuess ? 1 : 0)
@@ -38,16 +41,15 @@ struct TimelineJSON {
     }
   }
 
-  private func write(_ row: TimelineScene.Row, to json: inout JSONWriter, texts: inout NumberedValues<String>)
-  {
+  private func write(_ row: Lane, to json: inout JSONWriter, texts: inout NumberedValues<String>) {
     func step(_ line: SourcePosition?) -> Int { line.flatMap { run.steps(at: $0).last } ?? -1 }
     json.member("name", row.name)
-    json.rows("bars", row.bars) { json, bar in
+    json.rows("bars", row.bars + row.incidents) { json, bar in
       for time in [bar.from, bar.to] { json.value(run.clock.time(time)) }
-      json.value(bar.style.name)
-      json.value(bar.style.isGuess ? 1 : 0)
+      json.value(bar.style?.name ?? bar.tone.rawValue)
+      json.value(bar.isGuess ? 1 : 0)
       json.value(step(bar.line))
-      for text in [bar.title] + bar.labels { json.value(texts.number(text)) }
+      for text in [bar.title ?? ""] + bar.labels { json.value(texts.number(text)) }
     }
     json.rows("pins", row.pins) { json, pin in
       json.value(run.clock.time(pin.at))

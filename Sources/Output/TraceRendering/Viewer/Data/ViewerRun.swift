@@ -40,7 +40,7 @@ struct ViewerRun {
   /// The first and the last step of each period in which the history knows no leader.
   private(set) var outages: [(from: Int, to: Int, isGuess: Bool)] = []
   /// The timelines of the group's clusters, if they have a time scale.
-  private(set) var scenes: [TimelineScene] = []
+  private(set) var scenes: [GroupLanes] = []
   /// The phases of the cluster, if this is its main group.
   private(set) var phases: [Lane.Bar] = []
   /// Each step's time in nanoseconds, or that of its server's previous step if the timestamp is a stray one.
@@ -85,7 +85,7 @@ struct ViewerRun {
     times = StrayTimes.repaired(steps.map(\.event.time.value), of: steps.map(\.event.server)).map(
       \.?.nanoseconds)
     clock = ViewerClock(first: times.compactMap { $0 }.min())
-    scenes = clusters.map { TimelineScene($0, words: words, period: period) }.filter { $0.scale == .time }
+    scenes = clusters.map { GroupLanes($0, words: words, period: period) }.filter { $0.scale == .time }
     if let course = account?.course, course.group.group == group, symbols.hasServerLogs, !scenes.isEmpty {
       phases = Lane(phasesOf: course).bars
     }
@@ -111,11 +111,11 @@ struct ViewerRun {
       latest = max(latest, time.map { $0 &+ shift(of: record.event.server) } ?? latest)
       return latest
     }
-    outages = scenes.flatMap(\.outages.bars).filter { $0.style == .outage(isGuess: $0.style.isGuess) }
+    outages = scenes.flatMap(\.outages.bars).filter { $0.style == .outage(isGuess: $0.isGuess) }
       .compactMap { bar in
         let from = reached.partitioningIndex { $0 >= bar.from }
         let to = reached.partitioningIndex { $0 > bar.to } - 1
-        return from <= to ? (from, to, bar.style.isGuess) : nil
+        return from <= to ? (from, to, bar.isGuess) : nil
       }
   }
 

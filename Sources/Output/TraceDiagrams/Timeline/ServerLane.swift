@@ -2,8 +2,8 @@ import RaftTraceChecker
 import TraceFormat
 
 /// Builds a server's lane of a timeline: a bar for each of its periods, and pins for its processes and its membership.
-struct ServerRow {
-  private(set) var row: TimelineScene.Row
+struct ServerLane {
+  private(set) var lane: Lane
   private let periods: ServerPeriods
   private let history: ClusterHistory
   private let clock: TimelineClock
@@ -12,14 +12,14 @@ struct ServerRow {
     _ periods: ServerPeriods, _ history: ClusterHistory, _ clock: TimelineClock, _ words: StatisticsSentences
   ) {
     (self.periods, self.history, self.clock) = (periods, history, clock)
-    row = TimelineScene.Row(name: words.name(periods.id), server: periods.id)
-    row.bars = periods.all.map(bar)
+    lane = Lane(name: words.name(periods.id), server: periods.id)
+    lane.bars = periods.all.map(bar)
     addProcesses()
     addMembership()
-    row.pins.sort { $0.at < $1.at }
+    lane.pins.sort { $0.at < $1.at }
   }
 
-  private func bar(_ period: ServerCondition.Period) -> TimelineScene.Bar {
+  private func bar(_ period: ServerCondition.Period) -> Lane.Bar {
     let (word, hasTimes) = (period.condition.word, clock.scale == .time)
     let described =
       period.state.isFault && !hasTimes
@@ -32,9 +32,9 @@ struct ServerRow {
       case .possiblyDown: [word]
       default: period.state.isFault && hasTimes ? described : []
       }
-    return TimelineScene.Bar(
+    return Lane.Bar(
       style: .server(period.condition), from: period.from, to: period.to, labels: labels,
-      title: "\(row.name): \(described[0])", line: period.line, term: period.term)
+      title: "\(lane.name): \(described[0])", line: period.line, term: period.term)
   }
 
   private mutating func addProcesses() {
@@ -104,7 +104,7 @@ struct ServerRow {
   private mutating func pin(
     _ symbol: DiagramSymbol, _ at: Int64, _ labels: [String], _ title: String, line: SourcePosition?
   ) {
-    row.pins.append(
-      TimelineScene.Pin(symbol: symbol, at: at, labels: labels, title: "\(row.name) \(title)", line: line))
+    lane.pins.append(
+      Lane.Pin(symbol: symbol, at: at, labels: labels, title: "\(lane.name) \(title)", line: line))
   }
 }
