@@ -98,6 +98,10 @@ package final class Cause: Sendable {
   let isNarrowed: Bool
   /// A further sentence about one error, in pieces of which some are values from its line; empty if there is none.
   package let detail: [(text: String, isValue: Bool)]
+  /// The phrases that chose a variant; nil for the row itself.
+  package let variantName: String?
+  /// What those phrases have read from the error.
+  package let values: [String: String]
   private let variants: [CauseVariant]
 
   let words: [ErrorPhrase]
@@ -151,7 +155,10 @@ package final class Cause: Sendable {
     needsWarning = level.map { $0 == .warning } ?? base?.needsWarning ?? false
     warnings = (base?.warnings ?? []) + (try fields["warnings"]?.texts() ?? [])
     isPermanent = try fields["permanent"]?.boolean() ?? base?.isPermanent ?? false
-    (isNarrowed, detail) = (false, [])
+    isNarrowed = false
+    detail = []
+    variantName = nil
+    values = [:]
     var added: [CauseVariant] = []
     for variant in try fields["variants"]?.list() ?? [] { added.append(try CauseVariant(variant)) }
     // Built-in variants would undo what a mapping has changed.
@@ -174,6 +181,8 @@ package final class Cause: Sendable {
     (summary, says) = (variant.summary ?? row.summary, variant.says ?? row.says)
     (advice, hasOwnAdvice) = (variant.advice ?? row.advice, variant.advice != nil || row.hasOwnAdvice)
     isNarrowed = variant.summary != nil
+    variantName = variant.name
+    self.values = values
     let pieces = variant.detail.map { FieldPattern.pieces(of: $0[...]) } ?? []
     detail = pieces.map { ($0.isName ? values[$0.text] ?? "" : $0.text, $0.isName) }
   }
@@ -186,6 +195,11 @@ package final class Cause: Sendable {
       if let values = variant.values(in: text) { return Cause(self, variant, values: values) }
     }
     return self
+  }
+
+  /// The variant that was chosen when a log was converted, or the row itself if it no longer has that one.
+  package func variant(named name: String?, values: [String: String]) -> Cause {
+    variants.first { $0.name == name }.map { Cause(self, $0, values: values) } ?? self
   }
 
   /// Reads a list of phrases, or a map from the programs that log them to such lists.

@@ -3,6 +3,8 @@ import MappingSyntax
 /// A more precise account of a cause, which the fields of an error choose.
 struct CauseVariant: Sendable {
   private let patterns: [FieldPattern]
+  /// Its phrases, by which a converted trace refers to it.
+  let name: String
   let summary: String?
   let says: String?
   /// A sentence with the values that the patterns read.
@@ -16,6 +18,7 @@ struct CauseVariant: Sendable {
       throw node.error(found: "a variant without phrases", expected: "the key when")
     }
     patterns = phrases.map(FieldPattern.init)
+    name = phrases.joined(separator: " & ")
     summary = try fields["summary"]?.text()
     says = try fields["says"]?.sentence()
     detail = try fields["detail"]?.textOfLine()

@@ -1582,6 +1582,11 @@
     nats: [new metadata leader, self is new jetstream cluster metadata leader]
     vault: [post-unseal setup complete]
     rabbitmq: [detected a new leader]
+  variants:
+    - when: "new leader elected*payload={leader}"
+      detail: "It names {leader} as the leader."
+    - when: "new leader elected: {leader}"
+      detail: "It names {leader} as the leader."
 
 - name: Started
   effect: started

@@ -188,7 +188,9 @@ struct IncidentQuery {
     guard first.interval.overlaps(second.interval), first.isOngoing == second.isOngoing else { return false }
     // Servers that fail or leave one after another have incidents of their own, and the outage begins only with the last.
     let areRemovals = first.impact == .removed && second.impact == .removed
-    guard areRemovals || !first.isOngoing && first.cause == Cause.killed else { return true }
+    let areLosses =
+      first.cause == Cause.killed || [first, second].allSatisfy { $0.effects[0].kind == .unreachable }
+    guard areRemovals || !first.isOngoing && areLosses else { return true }
     return second.interval.begin - first.interval.begin <= Thresholds.staleReport
   }
 

@@ -32,6 +32,7 @@ extension Situation {
     plannedChanges = seen.plannedChanges(files).filter { window.overlaps($0.during) }
     evictions = seen.errors.evictions
     lastLed = seen.errors.lastLed
+    announcedLeader = seen.errors.announcedLeader
     if planner.isPaste { paste = Paste(self, seen, planner) }
     droppedCount = files.reduce(0) { $0 + $1.droppedCount }
     readRates(files, seen.group)

@@ -21,6 +21,7 @@ package struct Situation: Sendable {
   package var evictions: [WallTime] = []
   /// The time of the last line that shows a server with a leader, on the common clock.
   package var lastLed: WallTime?
+  package var announcedLeader: AnnouncedLeader?
   /// The facts about elections in a short log excerpt; empty for other input.
   package var excerptFacts: [any Fact] = []
   /// Nil for other input.
@@ -62,6 +63,7 @@ package struct Situation: Sendable {
     for i in incidents.indices { incidents[i].relocate(move) }
     for i in excerptFacts.indices { excerptFacts[i].relocate(move) }
     paste?.relocate(move)
+    if let line = announcedLeader?.line { announcedLeader?.line = move(line) }
     for i in plannedChanges.indices { plannedChanges[i].relocate(move) }
     survivor?.relocate(move)
   }

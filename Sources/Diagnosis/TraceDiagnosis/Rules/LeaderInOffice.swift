@@ -61,7 +61,16 @@ private struct Office {
   /// Whether it is gone, has another role, or has been given up.
   var isVacated: Bool {
     let hasOtherRole = own?.role != nil && !isClaimed
-    return hasOtherRole || isAbandoned || ledger.holds(.down, .absent, .unreachable, .removed, about: leader)
+    return hasOtherRole || isAbandoned || hasAnnouncedSuccessor
+      || ledger.holds(.down, .absent, .unreachable, .removed, about: leader)
+  }
+
+  /// Whether another server was announced as the leader after its own log had ended.
+  private var hasAnnouncedSuccessor: Bool {
+    guard isClaimed, let announced = seen.errors.announcedLeader, let successor = announced.server else {
+      return false
+    }
+    return successor != server && announced.time > lastLine + Thresholds.reaction
   }
 
   /// Whether the other servers have given it up.

@@ -273,8 +273,12 @@ extension Observations {
   /// A program with a seal logs the same last lines whether or not it also ends, which only an exit or a start shows.
   func mayOnlyBeSealed(_ server: ServerID, at time: WallTime) -> Bool {
     guard coverage.logs[.server(server)]?.startsSealed == true else { return false }
-    let lastStart = evidence.processes[server]?.last?.start?.time
-    if lastStart.isAfter(time) || errors.start(of: .server(server), after: time) != nil { return false }
+    let party = Party.server(server)
+    let starts = processes(of: party)
+    let unsealing = starts[starts.partitioningIndex { ($0.start?.time).isAfter(time) }...].first?.start?.time
+    let pause = Interval(time, unsealing ?? .distantFuture)
+    if let launch = errors.start(of: party, after: time), pause.contains(launch.time) { return false }
+    if unsealing != nil { return !exits[party, default: []].contains { pause.contains($0.latestTime) } }
     guard let exit = exits[.server(server)]?.last else { return true }
     return exit.restart != nil
   }
@@ -286,6 +290,8 @@ extension Observations {
     for (i, process) in logged.enumerated() {
       all.append(process.process)
       all[i].end?.isGuess = process.manner == .killed && doubtAboutKill(of: process, server) != nil
+      all[i].end?.isSeal =
+        process.manner == .shutdown && mayOnlyBeSealed(server, at: process.ended?.time ?? end)
       if mayBeTwoServers(server, process, logged.dropFirst(i + 1).first) {
         all[i].end = nil
         return all

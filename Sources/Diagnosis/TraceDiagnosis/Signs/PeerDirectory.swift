@@ -174,7 +174,7 @@ struct PeerDirectory {
     error.names.compactMap(server(named:)).filter { $0 != own }.uniqued
   }
 
-  private func server(named name: String) -> ServerID? {
+  func server(named name: String) -> ServerID? {
     servers[name] ?? servers[Self.host(of: name)] ?? nil
   }
 

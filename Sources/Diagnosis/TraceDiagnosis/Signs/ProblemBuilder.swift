@@ -30,6 +30,8 @@ struct ProblemBuilder {
   private var closings: [Party: [Mark]] = [:]
   /// The lines that show a server with a leader.
   private var leaderMarks: [Party: [Mark]] = [:]
+  /// The latest line that announces a leader.
+  private(set) var announcedLeader: AnnouncedLeader?
   /// The first lines of processes that start Raft only later.
   private var starts: [Party: [Mark]] = [:]
   /// The lines at which servers finished a defragmentation.
@@ -171,6 +173,12 @@ struct ProblemBuilder {
         evictions += marks.map(\.time)
       } else if match.cause.effect == .led {
         leaderMarks[reporter, default: []] += marks
+        if let name = match.cause.values["leader"], let last = marks.last,
+          !(announcedLeader?.time).isAfter(last.time)
+        {
+          announcedLeader = AnnouncedLeader(
+            name: name, server: directory.server(named: name), time: last.time, line: last.line)
+        }
       } else if match.cause.effect == .connected, let peer = directory.peer(of: error) {
         connections[Self.withoutPort(peer), default: []] += marks
       }

@@ -257,7 +257,8 @@ struct PhaseTimeline {
     let (group, sentences) = (lanes.course.group.group, lanes.words.sentences)
     let footer = [
       sentences.symbols.isUnnamed(group) ? nil : "The group is \(sentences.name(group)).",
-      chart.pins.contains(where: \.note.isWrong) ? "A fault may begin before its first line." : nil,
+      chart.pins.contains(where: \.note.isWrong)
+        ? "A server counts as working until a line shows a fault." : nil,
       chart.axis.isToScale ? nil : "The phases are not to scale.",
       chart.hasGuess ? "A dashed outline marks a guess." : nil,
       quietGroups > 0 ? "\(Numerals.count(quietGroups, "other group")) not drawn." : nil,

@@ -262,6 +262,10 @@ struct StateParagraph {
     if let claim = group.leader, !claim.isGuess || !views.isEmpty {
       return say("\(claim.clause(words))\(name)\(claim.isGuess ? "" : takeover).", [claim])
     }
+    if let announced = laterAnnouncement {
+      let leader = announced.server.map { words.name($0) } ?? words.name(Party.address(announced.name))
+      return say("The last known leader is \(leader) (\(words.sentences.location(announced.line))).")
+    }
     guard let last = group.leader ?? ledger.all(.elected, .leads).first(where: { $0.extent != .ended }),
       let leader = last.subject.map({ words.name($0) })
     else {
@@ -283,6 +287,16 @@ struct StateParagraph {
         " (first shown at \(times.clock.time($0.during.begin).prefix(8)))"
       }
     say("The last known leader\(name) is \(leader)\(which ?? "").", [last])
+  }
+
+  /// The announcement of a leader that no line of Raft shows, unless a leader was elected or lost after it.
+  private var laterAnnouncement: AnnouncedLeader? {
+    guard let announced = group.situation?.announcedLeader, !ledger.holds(.lacksLeader) else { return nil }
+    let changes =
+      ledger.all(.elected, .leads).map { $0.during.begin + Thresholds.reaction }
+      + ledger.all(.leadershipEnded).map(\.during.begin)
+    let isKnown = announced.server != nil && announced.server == group.leader?.subject?.server
+    return isKnown || changes.max().isAfter(announced.time) ? nil : announced
   }
 
   /// How the leader came into office, if it replaced a server that is still out.
@@ -413,7 +427,9 @@ struct StateParagraph {
     let isWhole = !past.hasIncident && course.bounds.since == nil
     let logs = course.clusters.flatMap(\.logs)
     let voters = ledger.current(.voters).first?.says.subjects ?? []
-    let hasAll = voters.count > 2 && voters.allSatisfy { voter in logs.contains { $0.subject == voter } }
+    let reachEnd = ledger.logsThatEndEarly(group.history).isEmpty
+    let hasAll =
+      reachEnd && voters.count > 2 && voters.allSatisfy { voter in logs.contains { $0.subject == voter } }
     let subject =
       isOneLog ? "The log shows" : hasAll ? "The logs of all \(voters.count) voters show" : "The logs show"
     let (other, their) = (
