@@ -144,6 +144,8 @@ package struct FileErrors: Sendable {
   package var olderVersions: String?
   /// The host or pod from which a collector received all its lines.
   package var host: String?
+  /// The main log of the same server, if this one is a side log.
+  package var mainLog: FileID?
   /// The advice in the mapping that read the file.
   package var advice: SystemAdvice?
 

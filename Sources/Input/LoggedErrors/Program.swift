@@ -39,6 +39,8 @@ package final class Program: Sendable {
   package let parts: [String]
   /// Texts in its lines about a client or a workload, whose failures are not those of the server.
   package let workloads: [[UInt8]]
+  /// How the names of a server's further log files begin.
+  package let sideLogs: [String]
   /// Whether it starts Raft only when an operator has unsealed it.
   package let startsSealed: Bool
   /// The command that saves one server's log; nil if there is no usual place for it.
@@ -51,6 +53,7 @@ package final class Program: Sendable {
   private init(_ name: String, _ node: MappingNode) throws(MappingError) {
     let fields = try node.fields([
       "signs", "formats", "peerPorts", "includes", "workloads", "startsSealed", "advice", "collect", "older",
+      "sideLogs",
     ])
     self.name = name
     let older = try fields["older"]?.fields(["versions", "signs"])
@@ -60,6 +63,7 @@ package final class Program: Sendable {
     collection = try fields["collect"]?.text()
     formats = try fields["formats"]?.texts() ?? []
     peerPorts = try fields["peerPorts"]?.texts() ?? []
+    sideLogs = try fields["sideLogs"]?.texts() ?? []
     parts = try fields["includes"]?.texts() ?? []
     workloads = try fields["workloads"]?.texts().map { Array($0.utf8) } ?? []
     startsSealed = try fields["startsSealed"]?.boolean() ?? false

@@ -25,6 +25,8 @@ public final class LogMapping: Sendable {
   let hasOneServerPerFile: Bool
   /// Whether a process has another server ID in each of its groups.
   let hasServerPerGroup: Bool
+  /// The words in the name of a container or a file that tell clusters apart whose servers may have the same IDs.
+  let clusterNames: [String]
   /// Whether a line without a prefix is a further line of the message before it, and has its time.
   let continuesLines: Bool
   /// The fixed voters that the mapping declares for every server.
@@ -70,6 +72,7 @@ public final class LogMapping: Sendable {
     dialect = parts.dialect
     hasOneServerPerFile = parts.hasOneServerPerFile
     hasServerPerGroup = parts.hasServerPerGroup
+    clusterNames = parts.clusterNames
     continuesLines = parts.continuesLines
     voters = parts.voters
     shapes = parts.shapes + parts.libraryShapes
@@ -104,6 +107,7 @@ struct MappingParts {
   var dialect = SourceDialect()
   var hasOneServerPerFile = false
   var hasServerPerGroup = false
+  var clusterNames: [String] = []
   var continuesLines = false
   var hasCompanionLogs = false
   var voters: [String] = []
@@ -131,6 +135,9 @@ extension LogMapping {
 
   /// Whether any line can show that a peer was lost; if not, the absence of errors proves nothing.
   package var mayShowLostPeer: Bool { rules.contains { $0.reports(.peerUnreachable) } }
+
+  /// The causes by which the errors of its logs are classified.
+  package var causes: CauseTable { errors.causes?.table ?? .builtIn }
 
   /// Whether any line can identify a leader; if not, the absence of a leader proves nothing.
   package var mayShowLeader: Bool {

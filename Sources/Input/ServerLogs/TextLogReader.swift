@@ -74,6 +74,7 @@ public struct TextLogReader: TraceReader {
       interpreter.record == nil && OwnerSurvey.showsOneServerPerSource($0, mapping)
     }
     guard let examined else { return nil }
+
     for scope in OwnerSurvey.scopes(of: lines, mapping, scopeOfFile: interpreter.builder.owners.scopeOfFile) {
       allNames.expect(scope: scope)
     }
@@ -103,6 +104,7 @@ public struct TextLogReader: TraceReader {
     interpreter.count.tally.repeatedLines += lines.unwrapping.copyCount
     interpreter.builder.order.begin(lines.unwrapping, offset: interpreter.count.offset, after: seam)
     interpreter.builder.owners.isExport = lines.isUnwrapped
+    interpreter.times.strays = lines.unwrapping.strayTimes
   }
 
   private mutating func lookAhead() {
@@ -126,6 +128,7 @@ public struct TextLogReader: TraceReader {
     while events.count < start + 256, case .success(true) = result {
       result = Result { () throws(ReadingError) in try readLine(into: &events) }
     }
+    interpreter.times.repair(&events, from: start)
     interpreter.count.tally.orderDoubts = interpreter.builder.order.doubts
     if ties?.hasTies == true { symbols.doubtOrder(of: .ties, in: interpreter.builder.file) }
     try refuseHiddenOwners(in: &events, from: start)

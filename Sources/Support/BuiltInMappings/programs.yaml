@@ -7,6 +7,7 @@
 # workloads:    texts in its lines about a client, a task or a backend, whose full disk or damaged file is not the server's
 # startsSealed: whether it starts Raft only when an operator has unsealed it
 # collect:      the command that saves one server's log
+# sideLogs:     how the names of a server's further log files begin, which lie beside its main log
 # older:        the versions whose format no mapping reads, and the signs of that format
 # advice:       its files in Advice, of which the first with an entry for a cause applies
 
@@ -146,6 +147,7 @@ nomad:
 kafka:
   collect: mkdir $(hostname) && cp KAFKA_LOG_DIR/server.log* $(hostname)
   formats: [kraft]
+  sideLogs: [controller.log, state-change.log, log-cleaner.log, kafka-authorizer.log, kafka-request.log, kafkaServer]
   peerPorts: [9093]
   signs:
     - '[SnapshotGenerator id='
@@ -248,12 +250,14 @@ mongodb:
 tikv:
   collect: cp DEPLOY_DIR/log/tikv.log $(hostname).log
   formats: [tikv]
+  sideLogs: [tikv_stderr, tikv-slow, rocksdb.info, raftdb.info]
   includes: [rocksdb]
   signs: ['] [gc_manager.rs:', '] [gc_worker.rs:', '] [compaction_filter.rs:', '] [pd.rs:', ' [region_id=', ' tikv-server[']
 
 cockroachdb:
   collect: cp STORE_DIR/logs/cockroach.log $(hostname).log
   formats: [cockroachdb]
+  sideLogs: [cockroach-pebble, cockroach-rocksdb, cockroach-health, cockroach-stderr, cockroach-sql, cockroach-kv, cockroach-security, cockroach-telemetry, cockroach-auth]
   includes: [etcd-raft, rocksdb]
   signs: ['server/status/runtime', 'gossip/gossip.go:', ' kv/kvserver/', 'cli/start.go:', ' cockroach[']
 

@@ -67,7 +67,7 @@ struct Coverage {
       guard let name = file.first?.position.file, !isReplaced, case let writers = directory.writers(of: name),
         writers.count <= 1
       else { continue }
-      let writer = writers.first.map(Party.server) ?? .file(name)
+      let writer = writers.first.map(Party.server) ?? .file(directory.mainLog(of: name))
       add(file.first, of: writer)
       add(file.last, of: writer)
     }

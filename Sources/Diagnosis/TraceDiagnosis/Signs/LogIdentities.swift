@@ -131,7 +131,9 @@ package struct LogIdentities {
     let names = ServerAliases(symbols: symbols)
     for file in files.keys { names.addFile(symbols[file]) }
     for (_, errors) in files.sorted(by: { $0.key < $1.key }) {
-      guard let file = errors.first?.position.file, !symbols.filesOfSeveralSources.contains(file) else {
+      guard let file = errors.mainLog ?? errors.first?.position.file,
+        !symbols.filesOfSeveralSources.contains(file)
+      else {
         continue
       }
       let writers = byPath[symbols[file]]?.map(\.server) ?? [names.serverOfFile(symbols[file])]

@@ -15,6 +15,8 @@ struct PeerDirectory {
   private var serversOfFiles: [String: [ServerID]] = [:]
   /// For a peer that is not a known server: the address that stands for each of its IDs and hosts.
   private var strangers: [String: String] = [:]
+  /// For each side log, the main log of its server.
+  private var mainLogs: [FileID: FileID] = [:]
   private var hasRemoteAddress = false
   /// The usual ports of the programs' peers, and those of the members and of the errors about the cluster.
   private var peerPorts: Set<String> = []
@@ -40,6 +42,9 @@ struct PeerDirectory {
     _ members: [ServerID], files: [(FileID, ServerID)], _ logs: [FileErrors], _ symbols: TraceSymbols
   ) {
     self.symbols = symbols
+    for log in logs {
+      if let file = log.first?.position.file { mainLogs[file] = log.mainLog }
+    }
     let (errors, programs) = (logs.flatMap(\.groups), logs.compactMap(\.program))
     let addresses =
       members.flatMap(symbols.everyName) + errors.filter(Self.isAboutCluster).compactMap(\.address)
@@ -96,13 +101,18 @@ struct PeerDirectory {
   }
 
   /// The servers whose lines a file holds.
-  func writers(of file: FileID) -> [ServerID] { serversOfFiles[symbols[file], default: []] }
+  func writers(of file: FileID) -> [ServerID] {
+    serversOfFiles[symbols[file]] ?? serversOfFiles[symbols[mainLog(of: file)], default: []]
+  }
+
+  /// The file by which the server of a log is known, if no line names it.
+  func mainLog(of file: FileID) -> FileID { mainLogs[file] ?? file }
 
   func reporter(of error: ErrorGroup) -> Party {
     if let server = error.server.map(symbols.canonical) { return .server(server) }
     let file = error.first.position.file
     let owners = writers(of: file)
-    return owners.count == 1 ? .server(owners[0]) : .file(file)
+    return owners.count == 1 ? .server(owners[0]) : .file(mainLog(of: file))
   }
 
   /// The other server that an error is about.

@@ -5,7 +5,7 @@ final class CauseFilter: Sendable {
 
   static let builtIn = CauseFilter(.builtIn)
 
-  private let table: CauseTable
+  let table: CauseTable
   private let keywords: [CauseTable.Keyword]
   /// The words of the table that count in a line below level warning.
   let routineKeywords: [ArraySlice<UInt8>]

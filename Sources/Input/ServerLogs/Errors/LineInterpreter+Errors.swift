@@ -1,7 +1,14 @@
 /// Passes warnings and errors to the error log, with the server and the time that events of these lines would have.
 extension LineInterpreter {
   func loggedErrors(of lines: LineReader) -> FileErrors {
-    var errors = writers.errors(of: builder.file, time: { time(ofError: $0, lines.origin) })
+    var errors = writers.errors(of: builder.file) { line in
+      var clock = times
+      return clock.time(ofError: line, lines.origin, nil, builder.symbols)
+    }
+    // A library logs no shutdown, and an unknown program around it does so in unknown words.
+    let isUnknownProgram = errors.program == nil && builder.mapping.errors.programs?.isEmpty == false
+    let readsStops = builder.mapping.rules.contains { $0.events.contains { $0.name == .stop } }
+    errors.habits.hasUnreadShutdowns = isUnknownProgram || !readsStops && !errors.habits.logsShutdowns
     for i in errors.groups.indices {
       if let place = errors.groups[i].place { errors.groups[i].server = builder.owners.server(on: place) }
     }
@@ -29,7 +36,9 @@ extension LineInterpreter {
     _ stamp: LineHeader.Stamp?
   ) {
     var position = SourcePosition(file: builder.file, line: UInt32(clamping: number))
-    position.time = time(ofError: bytes, origin, stamp).map { WallTime(nanoseconds: $0) }
+    position.time = times.time(ofError: bytes, origin, stamp, builder.symbols).map {
+      WallTime(nanoseconds: $0)
+    }
     let sourceOwner = builder.owners.sourceOwner
     let stated = reading.followsRule ? builder.facts.server : nil
     var server = sourceOwner.subject.isSeveral ? stated : sourceOwner.server
@@ -42,18 +51,5 @@ extension LineInterpreter {
       $0 == FieldKind.nobody ? nil : builder.symbols[ServerID(UInt32(truncatingIfNeeded: $0))]
     }
     writers.errorLog.add(bytes, candidate, at: position, of: server, about: peer, on: host)
-  }
-
-  /// The time of a line in nanoseconds, by the clock that the file's events use (see `LineTimes.usesCollector`).
-  @inline(__always)
-  private func time(ofError bytes: Span<UInt8>, _ origin: LineOrigin, _ stamp: LineHeader.Stamp? = nil)
-    -> Int64?
-  {
-    let time = LineHeader.time(
-      of: bytes, stamp: stamp, origin, hasCollectorTimes: times.usesCollector,
-      calendar: &builder.symbols.calendar
-    )
-    if time?.isLocal == true { builder.symbols.hasLocalTimes = true }
-    return time?.nanoseconds
   }
 }

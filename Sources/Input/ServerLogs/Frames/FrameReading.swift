@@ -80,6 +80,7 @@ struct FrameReading {
       !hasCollectorTime || time.hasYear && frame.mayHideOwner
     {
       facts.replaceTime(by: UInt64(bitPattern: symbols.calendar.nanoseconds(of: time)))
+      facts.zone = time.zone
       if !time.hasZone { symbols.hasLocalTimes = true }
     }
     if let group = frame.group, facts.value(of: .event(.group)) == nil {

@@ -24,22 +24,22 @@ extension LineHeader {
     }
   }
 
-  /// The time of a line, and whether it lacks a zone.
+  /// The time of a line, and its offset from UTC in minutes if it has a zone.
   ///
   /// - Parameter hasCollectorTimes: whether the log's events use a collector's clock; nil if that is not known.
   static func time(
     of bytes: Span<UInt8>, stamp: Stamp? = nil, _ origin: LineOrigin, hasCollectorTimes: Bool?,
     calendar: inout LogCalendar
-  ) -> (nanoseconds: Int64, isLocal: Bool)? {
+  ) -> (nanoseconds: Int64, zone: Int16?)? {
     let stamp = stamp ?? Stamp(bytes)
     let (start, own) = (stamp.start, stamp.own)
     if hasCollectorTimes == true || own == nil && hasCollectorTimes == nil {
       let outer =
         origin.time ?? (start == 0 ? nil : LineEnvelope.time(of: bytes).map { Int64(bitPattern: $0) })
-      if let outer { return (calendar.placing(outer), false) }
+      if let outer { return (calendar.placing(outer), 0) }
     }
     // Brackets at the start may hold the program's own timestamp.
     let time = own ?? (start > 0 && bytes[0] == UInt8(ascii: "[") ? timestamp(of: bytes) : nil)
-    return time.map { (calendar.nanoseconds(of: $0), !$0.hasZone) }
+    return time.map { (calendar.nanoseconds(of: $0), $0.zone) }
   }
 }

@@ -28,6 +28,9 @@ struct LineFacts {
   /// A reusable buffer for the captures of a key.
   private var captures: [Capture] = []
 
+  /// The offset from UTC of the line's own time, in minutes; nil if it has none.
+  var zone: Int16?
+
   mutating func clear() {
     cluster = nil
     isFromUnnamedServer = false
@@ -172,6 +175,7 @@ struct LineFacts {
       if field.kind == .servers {
         members.set(field, to: names.servers(of: capture, placeholder.type, in: text))
       } else if let value = names.value(of: capture, as: field.kind, placeholder.type, in: text) {
+        if field.kind == .time { zone = capture.isLocalTime ? nil : capture.zoneMinutes }
         assignments.append(Assignment(field: field, value: value))
       } else if field == .event(.server), text.extracting(capture.range).isAddressOfAll {
         isFromUnnamedServer = true

@@ -7,6 +7,9 @@ struct LineTimes {
   /// A file uses only one of the two clocks, because they may differ by a time zone or by years.
   private(set) var usesCollector: Bool?
   private var years = MixedYears()
+  private var zones = MixedZones()
+  /// For each timestamp that contradicts those around it, the time of the line before it.
+  var strays: [Int64: Int64] = [:]
   /// The time of the latest line that had one.
   private var latest: UInt64?
 
@@ -14,8 +17,12 @@ struct LineTimes {
   mutating func settle(
     _ facts: inout LineFacts, frameHasTime: Bool, mayContinue: Bool, _ symbols: TraceSymbols
   ) {
-    if usesCollector == nil, facts.value(of: .time) != nil || collectorTime != nil {
-      usesCollector = facts.value(of: .time) == nil
+    let own = facts.value(of: .time).map { Int64(bitPattern: $0) }
+    if usesCollector == nil, own != nil || collectorTime != nil { usesCollector = own == nil }
+    if let own, usesCollector == false,
+      case let aligned = zones.aligned(own, zone: facts.zone, matchesRule: true), aligned != own
+    {
+      facts.replaceTime(by: UInt64(bitPattern: aligned))
     }
     if usesCollector == true, collectorTime != nil || !frameHasTime {
       facts.replaceTime(
@@ -31,6 +38,32 @@ struct LineTimes {
       case let aligned = UInt64(bitPattern: years.aligned(Int64(bitPattern: time))), aligned != time
     {
       facts.replaceTime(by: aligned)
+    }
+  }
+
+  /// The time of an error, or of the first or last line, on the clock of the file's events.
+  @inline(__always)
+  mutating func time(
+    ofError bytes: Span<UInt8>, _ origin: LineOrigin, _ stamp: LineHeader.Stamp?, _ symbols: TraceSymbols
+  ) -> Int64? {
+    guard
+      let own = LineHeader.time(
+        of: bytes, stamp: stamp, origin, hasCollectorTimes: usesCollector, calendar: &symbols.calendar)
+    else { return nil }
+    if own.zone == nil { symbols.hasLocalTimes = true }
+    var time = strays.isEmpty ? own.nanoseconds : strays[own.nanoseconds, default: own.nanoseconds]
+    guard usesCollector == false else { return time }
+    if symbols.calendar.firstTimeWithoutYear != nil, years.first != nil { time = years.aligned(time) }
+    return zones.aligned(time, zone: own.zone, matchesRule: false)
+  }
+
+  /// Replaces the stray times of events, after they have raised their doubts about the order.
+  func repair(_ events: inout [TraceEvent], from start: Int) {
+    guard !strays.isEmpty else { return }
+    for i in start..<events.count {
+      guard let stray = events[i].time.value, let time = strays[stray.nanoseconds] else { continue }
+      events[i].time = .known(WallTime(nanoseconds: time))
+      if events[i].position.time != nil { events[i].position.time = events[i].time.value }
     }
   }
 }

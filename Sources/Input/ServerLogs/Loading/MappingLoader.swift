@@ -80,7 +80,10 @@ struct MappingLoader {
 
   private mutating func loadServers() throws(MappingError) {
     guard let node = fields["servers"] else { return }
-    let servers = try node.fields(["type", "file", "perGroup", "voters", "lengthMaximum"])
+    let servers = try node.fields(["type", "file", "perGroup", "voters", "lengthMaximum", "clusters"])
+    for name in try servers["clusters"]?.list() ?? [] {
+      parts.clusterNames.append(try name.text().lowercased())
+    }
     parts.hasServerPerGroup = try servers["perGroup"]?.boolean() ?? false
     if let node = servers["lengthMaximum"] {
       let text = try node.text()

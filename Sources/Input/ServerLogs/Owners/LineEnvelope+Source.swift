@@ -37,15 +37,9 @@ extension LineEnvelope {
   /// The section that a line begins: `==> n1.log <==` of `tail` and `minikube logs`, or a container in a cluster's dump.
   static func heading(_ whole: Span<UInt8>) -> LineSource? {
     guard whole.byte(0).is("=") || whole.matches("* =") else { return nil }
-    // Older versions of minikube put a bullet first.
-    let line = whole.extracting(
-      (whole[0].is("*") ? 2 : 0)..<whole.skippingBack(from: whole.count, while: { $0 <= UInt8(ascii: " ") }))
-    if line.matches("==== ") { return container(line) }
-    let mark = 4
-    guard line.count > 2 * mark, line.count <= lengthMaximum, line.matches("==> ", at: 0),
-      line.matches(" <==", at: line.count - mark)
-    else { return nil }
-    return LineSource(name: line.extracting(mark..<line.count - mark).copied, kind: .collector)
+    if let name = LogSections.name(inHeading: whole) { return LineSource(name: name, kind: .collector) }
+    let line = whole.extracting(first: whole.skippingBack(from: whole.count) { $0 <= UInt8(ascii: " ") })
+    return line.matches("==== ") ? container(line) : nil
   }
 
   /// `==== START logs for container etcd of pod kube-system/etcd-n1 ====` of `kubectl cluster-info dump`.

@@ -64,7 +64,7 @@ struct LineOwnership {
   /// The namespace in the file's path.
   let scopeOfFile: [UInt8]
   /// The latest line's scope: the labels, such as a namespace, that identify its cluster.
-  private var scope: [UInt8] = []
+  private(set) var scope: [UInt8] = []
   /// The labels for which `names` is final, so that lines with these labels need no lookup.
   private var settledLabels: [UInt8]?
   private var clusters = SuccessiveClusters()
@@ -113,14 +113,22 @@ struct LineOwnership {
       source?.program = program
     }
     if source != nil || sources.hasSeveral || settledLabels == nil {
-      enterScope(
-        origin.source.flatMap { $0.scope.isEmpty ? nil : $0.scope } ?? scopeOfFile, isAboutRaft: begins != nil
-      )
+      enterScope(labels(of: origin, source), isAboutRaft: begins != nil)
     }
     // Lines with and without labels come from one source, unless the labels separate clusters.
     source?.scope = names === allNames ? [] : scope
     if begins != nil, !isExport, program == nil { sources.noteRaftLine(from: outer) }
     sources.enter(source, begins: begins, &sourceOwner)
+  }
+
+  /// The labels of a line's cluster: those of a collector or a path, and the one that the mapping finds in a name.
+  private func labels(of origin: LineOrigin, _ source: LineSource?) -> [UInt8] {
+    let given = origin.source.flatMap { $0.scope.isEmpty ? nil : $0.scope } ?? scopeOfFile
+    guard !mapping.clusterNames.isEmpty else { return given }
+    let name = fileName + "/" + String(decoding: source?.name ?? [], as: UTF8.self)
+    let words = name.lowercased().split { !$0.isLetter }
+    guard let cluster = words.last(where: { mapping.clusterNames.contains(String($0)) }) else { return given }
+    return given + (given.isEmpty ? "" : "/").utf8 + cluster.utf8
   }
 
   private mutating func enterScope(_ labels: [UInt8], isAboutRaft: Bool) {

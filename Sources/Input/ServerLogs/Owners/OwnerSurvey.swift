@@ -45,7 +45,7 @@ package struct OwnerSurvey {
 
   /// The scopes, such as namespaces, in which the first lines of a file match a rule.
   static func scopes(of lines: LineReader, _ mapping: LogMapping, scopeOfFile: [UInt8]) -> [[UInt8]] {
-    var hasScopes = !scopeOfFile.isEmpty
+    var hasScopes = !scopeOfFile.isEmpty || !mapping.clusterNames.isEmpty
     if lines.isUnwrapped, !hasScopes {
       lines.preview().forEachLine { _, origin in
         hasScopes = origin.source?.scope.isEmpty == false
@@ -55,7 +55,9 @@ package struct OwnerSurvey {
     guard hasScopes else { return [] }
     var scopes: [[UInt8]] = []
     read(lines.preview(), mapping) { reader in
-      let own = reader.lines.origin.source?.scope ?? []
+      let own =
+        mapping.clusterNames.isEmpty
+        ? reader.lines.origin.source?.scope ?? [] : reader.interpreter.builder.owners.scope
       let scope = own.isEmpty ? scopeOfFile : own
       if reader.interpreter.reading.followsRule, !scopes.contains(scope) { scopes.append(scope) }
       return true

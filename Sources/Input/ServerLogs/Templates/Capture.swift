@@ -10,6 +10,8 @@ struct Capture: Sendable, BitwiseCopyable {
   var isLocalTime = false
   /// True for a time whose date depends on the other times of the input.
   var dependsOnCalendar = false
+  /// The offset from UTC of a time, in minutes.
+  var zoneMinutes: Int16 = 0
 
   var range: Range<Int> { start..<end }
 }
@@ -18,6 +20,6 @@ extension Capture {
   init(_ time: Timestamp, at start: Int) {
     self.init(
       start: start, end: time.end, number: UInt64(bitPattern: time.nanoseconds), isLocalTime: !time.hasZone,
-      dependsOnCalendar: time.dependsOnCalendar)
+      dependsOnCalendar: time.dependsOnCalendar, zoneMinutes: time.zoneMinutes)
   }
 }

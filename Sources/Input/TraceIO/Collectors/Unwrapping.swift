@@ -15,6 +15,8 @@ package final class Unwrapping: EntryLocator {
   var hasReversedLines = false
   /// Whether pieces of a log were put in order, or its rotated files were given one source name.
   package internal(set) var hasJoinedPieces = false
+  /// For each timestamp that contradicts those around it, the time of the line beside it.
+  package internal(set) var strayTimes: [Int64: Int64] = [:]
   /// The seams: the numbers of the lines that begin a piece whose position rests only on timestamps.
   var seams: [Int] = []
   /// The number of lines that were dropped because overlapping pieces repeat them.

@@ -24,6 +24,7 @@ extension LineReader {
     let foreign = copies?.ofOtherFiles ?? []
     let (clock, result) = (examination.clock, examination.result())
     let (timed, plan, length) = (result.timed, result.plan, result.length)
+    unwrapping.strayTimes = timed.strayTimes
     // A file may have misplaced pieces beyond the examined lines, so it is sampled throughout.
     let isLonger = length >= (isUnwrapped ? Self.bufferedLengthMaximum : OrderedEntries.examinedLengthMaximum)
     if !plan.keepsInput || isLonger && timed.logCount == 1 && OrderSamples(of: name).showPieces {

@@ -10,7 +10,7 @@
 /// - The piece with the earlier times has the higher terms, or has none and ends long before the other begins, as after a
 ///   clock was set back.
 /// - A collector's timestamps confirm the file's order.
-/// - The timestamps have no date, or headings such as `==> n1.log <==` name the pieces.
+/// - The timestamps have no date, or headings such as `==> n1.log <==` give the pieces different names.
 ///
 /// For an export with one entry per line, 256 KiB decide its direction and 1 MiB whether it has pieces. An uncompressed file
 /// or pipe of up to 128 MiB is also sampled throughout.
@@ -52,6 +52,14 @@ struct OrderPlan {
     case .collector:
       if direction.isNewestFirst { indices.reverse() }
     case .program(let joinsPieces):
+      if !direction.isNewestFirst, let sections = timed.sections.ordered(lineCount: lineCount) {
+        indices = []
+        for section in sections {
+          if let last = indices.last, section.lowerBound != last + 1 { seams.append(indices.count) }
+          indices += section
+        }
+        return
+      }
       // If a collector received the lines in this order, it was the program's clock that was set back.
       let isConfirmed = timed.collectorSteps.rises > 0 && timed.collectorSteps.falls == 0
       // The program's times also fall in an ascending export that lists each of the collector's instants backwards.

@@ -47,7 +47,12 @@ package struct Timestamp: Equatable, Sendable {
   package var hasSeconds = true
   /// Whether the offset from UTC is certain.
   package var hasZone = true
+  /// The offset from UTC that was written, in minutes.
+  package var zoneMinutes: Int16 = 0
   var interpretations = DateInterpretations()
+
+  /// The offset from UTC in minutes; nil if it is not certain.
+  package var zone: Int16? { hasZone ? zoneMinutes : nil }
 
   /// Whether day, month and year could be in another order, as in `03/02/2031`.
   package var isAmbiguous: Bool { interpretations.differ }

@@ -125,6 +125,7 @@ struct TimestampScanner {
     return Timestamp(
       nanoseconds: Int64(seconds * 1_000_000_000 + clock.fraction), end: position, spelling: spelling,
       hasYear: day.year != nil, hasSeconds: clock.second != nil, hasZone: zone?.isCertain ?? false,
+      zoneMinutes: Int16(truncatingIfNeeded: (zone?.offset ?? 0) / 60),
       interpretations: day.interpretations)
   }
 

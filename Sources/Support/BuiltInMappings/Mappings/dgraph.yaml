@@ -13,6 +13,7 @@ servers:
   # Dgraph numbers its servers from 1. With 64-bit IDs, the same lines are etcd's library in another program.
   lengthMaximum: 8
   file: one
+  clusters: [zero, alpha]
 
 # A Zero and an Alpha may both have ID 1, and older versions run many groups in one process. No line names its group, so terms and
 # log positions cannot be compared between lines.
