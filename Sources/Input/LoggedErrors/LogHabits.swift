@@ -5,13 +5,15 @@ package import MappingSyntax
 /// A mapping declares them under `habits`. Without them, the diagnosis infers nothing from silence.
 package struct LogHabits: Sendable {
   /// Whether it logs every shutdown that it is asked for.
-  package private(set) var logsShutdowns = false
+  package var logsShutdowns = false
+  /// Whether the words of its shutdown are unknown, so that a restart may be one on request.
+  package var hasUnreadShutdowns = false
   /// Whether a leader logs each follower that stops answering.
-  package private(set) var logsLostFollowers = false
+  package var logsLostFollowers = false
   /// Whether it logs when it reaches a peer again.
-  package private(set) var logsReconnections = false
+  package var logsReconnections = false
   /// The longest pause between two reports of a lasting failure; nil for the default.
-  package private(set) var retry: Duration?
+  package var retry: Duration?
 
   package init() {}
 

@@ -6,13 +6,13 @@
 # includes:     the libraries and programs that run in its process; the phrases of causes.yaml name them as their sources
 # workloads:    texts in its lines about a client, a task or a backend, whose full disk or damaged file is not the server's
 # startsSealed: whether it starts Raft only when an operator has unsealed it
-# collect:      the command that saves one server's log
+# collect:      the command that saves one server's log; {since} is journalctl's option for the time of the pasted lines
 # sideLogs:     how the names of a server's further log files begin, which lie beside its main log
 # older:        the versions whose format no mapping reads, and the signs of that format
 # advice:       its files in Advice, of which the first with an entry for a cause applies
 
 etcd:
-  collect: journalctl -u etcd --since -1h > $(hostname).log
+  collect: journalctl -u etcd{since} > $(hostname).log
   formats: [etcd]
   peerPorts: [2380]
   signs:
@@ -55,7 +55,7 @@ kubeadm:
   advice: [kubeadm, etcd]
 
 k3s:
-  collect: journalctl -u k3s -u rke2-server --since -1h > $(hostname).log
+  collect: journalctl -u k3s{since} > $(hostname).log
   formats: [etcd]
   peerPorts: [2380]
   signs:
@@ -67,8 +67,16 @@ k3s:
   workloads: [' remote_runtime.go:', ' nestedpendingoperations.go:', ' pod_workers.go:', ' kuberuntime_', ' kubelet_', ' pod="']
   advice: [k3s, etcd]
 
+rke2:
+  collect: tar -czf $(hostname).tar.gz /var/log/pods/kube-system_etcd-*
+  formats: [etcd]
+  peerPorts: [2380]
+  signs: [' rke2[', '/var/lib/rancher/rke2/', 'Starting rke2 v']
+  includes: [etcd, etcd-raft, bbolt, kubernetes]
+  advice: [etcd]
+
 consul:
-  collect: journalctl -u consul --since -1h > $(hostname).log
+  collect: journalctl -u consul{since} > $(hostname).log
   formats: [hashicorp, hashicorp-json]
   peerPorts: [8300, 8301]
   signs:
@@ -95,7 +103,7 @@ consul:
   advice: [consul]
 
 vault:
-  collect: journalctl -u vault --since -1h > $(hostname).log
+  collect: journalctl -u vault{since} > $(hostname).log
   formats: [hashicorp, hashicorp-json]
   peerPorts: [8201]
   signs:
@@ -121,7 +129,7 @@ vault:
   advice: [vault]
 
 nomad:
-  collect: journalctl -u nomad --since -1h > $(hostname).log
+  collect: journalctl -u nomad{since} > $(hostname).log
   formats: [hashicorp, hashicorp-json]
   peerPorts: [4647, 4648]
   signs:
@@ -167,7 +175,7 @@ kafka:
   advice: [kafka]
 
 nats:
-  collect: journalctl -u nats-server --since -1h > $(hostname).log
+  collect: journalctl -u nats-server{since} > $(hostname).log
   formats: [nats]
   peerPorts: [6222]
   signs:
@@ -262,12 +270,12 @@ cockroachdb:
   signs: ['server/status/runtime', 'gossip/gossip.go:', ' kv/kvserver/', 'cli/start.go:', ' cockroach[']
 
 scylladb:
-  collect: journalctl -u scylla-server --since -1h > $(hostname).log
+  collect: journalctl -u scylla-server{since} > $(hostname).log
   formats: [scylladb]
   signs: ['] compaction - ', ' scylla[']
 
 redpanda:
-  collect: journalctl -u redpanda --since -1h > $(hostname).log
+  collect: journalctl -u redpanda{since} > $(hostname).log
   formats: [redpanda]
   signs: ['] storage - ', '] storage-gc - ', ' redpanda[']
 
@@ -277,7 +285,7 @@ kudu:
   signs: [' kudu-tserver[', ' kudu-master[', ' maintenance_manager.cc:']
 
 dgraph:
-  collect: journalctl -u 'dgraph*' --since -1h > $(hostname).log
+  collect: journalctl -u 'dgraph*'{since} > $(hostname).log
   formats: [dgraph]
   includes: [etcd-raft]
   signs: [' dgraph[', ' draft.go:']

@@ -59,6 +59,8 @@ extension Observations {
       let isGuess = leadership.end.flatMap(doubt(about:)) != nil
       let isSeal = mayOnlyBeSealed(leadership.leader, at: leadership.end.map(latestTime) ?? end)
       history.leaderships[i].end?.isSeal = isSeal
+      let mayBeShutdown = isGuess && mayHideShutdown(of: leadership.leader)
+      history.leaderships[i].end?.mayBeShutdown = mayBeShutdown
       history.leaderships[i].end?.isGuess = isGuess
       history.leaderships[i].outageBefore.isGuess = doubt(aboutOutageBefore: leadership) != nil
       history.finalOutage?.isGuess = isGuess

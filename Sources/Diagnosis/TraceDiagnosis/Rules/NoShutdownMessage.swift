@@ -16,6 +16,7 @@ extension Rule {
         let log = seen.coverage.logs[party],
         seen.wouldShowRoutineEvents(log)
       else { continue }
+      if log.habits.hasUnreadShutdowns, !log.isComplete { continue }
       let mayBeginInShutdown = process.start == nil && log.beginsJust(before: down.during.begin)
       if mayBeginInShutdown, next != nil, !log.isComplete, seen.hasTimestamps { continue }
       ledger.conclude(
@@ -40,11 +41,21 @@ extension Observations {
     log.hasRoutineLines || errors.isEmpty && seesErrors
   }
 
+  /// Whether a server's log may have a shutdown that no rule reads, and nothing else shows how its processes ended.
+  func mayHideShutdown(of server: ServerID) -> Bool {
+    guard let log = coverage.logs[.server(server)], log.habits.hasUnreadShutdowns, !log.isComplete else {
+      return false
+    }
+    return exits[.server(server)] == nil
+  }
+
   /// What must be assumed to call a process killed; nil if its log proves it.
   func doubtAboutKill(of process: ServerProcess, _ server: ServerID) -> Assumption? {
     guard let log = coverage.logs[.server(server)], !process.isShownByPeers else { return .logIsWhole }
     if process.isCrashLogged || process.exit != nil || log.isComplete { return nil }
-    guard log.hasRoutineLines, log.habits.logsShutdowns, isInOneFile(process, of: server) else {
+    guard log.hasRoutineLines, log.habits.logsShutdowns, !log.habits.hasUnreadShutdowns,
+      isInOneFile(process, of: server)
+    else {
       return .logIsWhole
     }
     if process.start != nil { return nil }

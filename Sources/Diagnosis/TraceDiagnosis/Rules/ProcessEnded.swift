@@ -290,6 +290,7 @@ extension Observations {
     for (i, process) in logged.enumerated() {
       all.append(process.process)
       all[i].end?.isGuess = process.manner == .killed && doubtAboutKill(of: process, server) != nil
+      all[i].end?.mayBeShutdown = process.endedSilently && mayHideShutdown(of: server)
       all[i].end?.isSeal =
         process.manner == .shutdown && mayOnlyBeSealed(server, at: process.ended?.time ?? end)
       if mayBeTwoServers(server, process, logged.dropFirst(i + 1).first) {

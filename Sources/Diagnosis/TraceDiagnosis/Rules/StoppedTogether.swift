@@ -43,7 +43,9 @@ extension Observations {
       isSealed
       ? !ledger.has(.down, about: party, during: Interval(at: claim.during.begin))
       : stop?.manner ?? .killed == .killed
-    guard isUnannounced, claim.kind == .down || isSealed else { return nil }
+    guard isUnannounced, !mayHideShutdown(of: record.server), claim.kind == .down || isSealed else {
+      return nil
+    }
     // A line just before a start may be of the new process.
     let limit = claim.during.begin - Thresholds.step
     let place = record.segments.partitioningIndex { time($0.begin, of: record.server) > limit } - 1

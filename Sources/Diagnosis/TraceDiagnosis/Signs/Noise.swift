@@ -7,6 +7,7 @@ struct Noise {
   func contains(_ problem: Problem) -> Bool {
     if isFromUnknownProcess(problem) || isCausedByEarlierSession(problem) { return true }
     guard !problem.isFatal, problem.cause != Cause.memberRemoved else { return false }
+    if isJoinOfMember(problem) { return true }
     if problem.cause?.measure == .request, isDuringDefragmentation(problem) { return true }
     if problem.isUnrepaired { return involvesFormerMember(problem) }
     if problem.cause == nil {
@@ -66,6 +67,20 @@ struct Noise {
           Interval(at: $0).contains(delay.end, slack: Thresholds.reaction)
         }
       }
+  }
+
+  /// Whether a server that already had a leader failed to reach a join address, which need not be that of a member.
+  private func isJoinOfMember(_ problem: Problem) -> Bool {
+    let isAboutStranger = problem.effect.isAboutLink && problem.culprit?.server == nil
+    guard problem.cause == Cause.joinFailed || isAboutStranger && problem.text.lowercased().contains("join")
+    else { return false }
+    let start = seen.startTimes(of: problem.reporter).last { $0 <= problem.interval.end } ?? .distantPast
+    let isAlone = seen.history.finalState.voters?.count == 1
+    let hasLostState = seen.errors.problems.contains {
+      $0.effect == .empty && $0.reporter == problem.reporter && !$0.hasEnded
+    }
+    return !isAlone && !hasLostState
+      && seen.errors.hadLeader(problem.reporter, in: start..<problem.interval.end)
   }
 
   // MARK: - Start-up

@@ -135,7 +135,11 @@ struct PeerDirectory {
   /// Whether something shows that a link's other end is a peer: its name, its port, or the words of the error.
   func isWithinCluster(_ error: ErrorGroup, peer: Party?) -> Bool {
     guard !error.text.contains("client endpoint") else { return false }
-    if peer?.server != nil || Self.isAboutCluster(error) { return true }
+    if peer?.server != nil { return true }
+    let target = error.address.flatMap { servers[$0] ?? nil }
+    let isOwnAddress = target != nil && target == reporter(of: error).server
+    if isOwnAddress, error.showsNetworkFailure { return false }
+    if Self.isAboutCluster(error) { return true }
     guard error.showsNetworkFailure, let port = error.address.flatMap(Self.port) else { return false }
     return peerPorts.contains(port)
   }

@@ -35,6 +35,8 @@ extension ClusterHistory {
     public package(set) var isGuess = false
     /// Whether the shutdown is only that of Raft, in a server that was sealed.
     package var isSeal = false
+    /// Whether a process that counts as killed may have logged a shutdown in unknown words.
+    package var mayBeShutdown = false
     @OutOfLine package internal(set) var precursor: Precursor?
   }
 }

@@ -187,7 +187,16 @@ extension Incident {
     // A server that has yet to join has no state, and one that began a cluster of its own never answered.
     if cause?.effect == .empty, other.impact == .cannotJoin, other.victims == victims { return true }
     if cause == Cause.neverStarted, other.isStray { return true }
-    return repeatsCause(of: other) || mayBeSign(of: other)
+    return repeatsCause(of: other) || mayBeSign(of: other) || repeatsFailedLink(of: other)
+  }
+
+  /// Whether it is only another way in which connections fail to peers that are known to be out of reach.
+  private func repeatsFailedLink(of other: Incident) -> Bool {
+    guard cause?.effect.isNetworkFailure == true, other.cause?.effect.isNetworkFailure == true else {
+      return false
+    }
+    return !culprits.isEmpty && culprits.allSatisfy(other.culprits.contains)
+      && [.none, other.impact].contains(impact)
   }
 
   /// Whether it has the cause of another incident, and no effect or culprit that deserves its own report.

@@ -127,6 +127,7 @@ struct LogEvidence {
       if let effect = cause?.effect, [.stops, .excludes, .cuts, .blocksWrites].contains(effect) {
         hasCause = true
       }
+      if cause?.effect.isNetworkFailure == true, RaftWords.mayShowState(text.span) { hasCause = true }
       let isError = cause?.isProblem ?? (level ?? .routine > .routine)
       lines.all += 1
       if hasTime || level != nil { lines.likeLog += 1 }

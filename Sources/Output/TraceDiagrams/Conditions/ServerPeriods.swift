@@ -135,6 +135,7 @@ struct ServerPeriods {
     switch end.manner {
     case .shutdown: end.isSeal ? "sealed" : "shut down"
     case .fatalError: "fatal error"
+    case .killed where end.mayBeShutdown: nil
     case .killed: (end.isGuess ? "probably " : "") + "crashed or killed"
     default: nil
     }

@@ -59,6 +59,7 @@ struct ServerLane {
       case .shutdown where ending.isSeal: (.stop, "is sealed", "sealed")
       case .shutdown: (.stop, "shuts down", "stops")
       case .fatalError: (.crash, "exits with a fatal error", "fatal error")
+      case .killed where ending.mayBeShutdown: (.stop, "stops", "stops")
       case .killed where ending.isGuess: (.crash, "probably crashes or is killed", "probably killed")
       case .killed: (.crash, "crashes or is killed", "killed")
       case _ where downtime?.condition != ServerCondition(.down):

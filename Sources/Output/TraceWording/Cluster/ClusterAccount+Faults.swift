@@ -23,6 +23,14 @@ extension ClusterAccount {
     /// False for a warning or a symptom that the cause of another finding may account for.
     package fileprivate(set) var isAdvised = true
 
+    /// Whether it only says what failed, or what another fault brings about.
+    package var isConsequence: Bool {
+      guard let incident = says?.incident else { return !isAdvised }
+      return !isAdvised
+        || incident.impact == .none
+          && (incident.cause?.role == .operation || incident.cause?.effect == .empty)
+    }
+
     package var says: IncidentSentences? { if case .incident(let says) = source { says } else { nil } }
   }
 
@@ -34,7 +42,8 @@ extension ClusterAccount {
       !hasFatalCause || incident.cause?.role != .operation
         || paste?.errors.contains { $0.cause == incident.cause } == true
     }.map { IncidentSentences($0, words) }.grouped(inOrderBy: \.cause).map { $0[0] }
-    let all = own + otherCauses.map { IncidentSentences($0, words) }
+    let linkErrors = otherCauses.filter { own.first?.incident.accounts(forFailedLinksOf: $0) == true }
+    let all = own + otherCauses.filter { !linkErrors.contains($0) }.map { IncidentSentences($0, words) }
     let warned = warnings.withoutIncidents.grouped(inOrderBy: \.kind).map { $0[0] }
     let deciding = all.compactMap { $0.decidingLine?.position } + warned.compactMap(\.facts[0].mainLine)
     var (advice, quoted): (Set<String>, Set<Cause?>) = ([], [nil])
@@ -57,6 +66,7 @@ extension ClusterAccount {
         if quoted.insert(incident.cause).inserted {
           finding.quotations = paste.errors.filter { $0.cause == incident.cause }
         }
+        if i == 0 { finding.quotations += paste.errors.filter { linkErrors.map(\.cause).contains($0.cause) } }
         finding.isAdvised =
           i == 0 || !incident.isSign || all[..<i].allSatisfy(\.incident.isVague) && !incident.isVague
       }
@@ -103,5 +113,15 @@ extension ClusterAccount {
     }
     return losses
       + (needsAll ? rest : says.decidingLine?.isFatal == true ? rest.filter { $0 is Problem } : [])
+  }
+}
+
+extension Incident {
+  /// Whether the errors of another incident are only further evidence of the same failed connections.
+  fileprivate func accounts(forFailedLinksOf other: Incident) -> Bool {
+    guard cause?.effect.isNetworkFailure == true, other.cause?.effect.isNetworkFailure == true else {
+      return false
+    }
+    return cause == Cause.partition || other.culprits.allSatisfy(culprits.contains)
   }
 }

@@ -110,6 +110,12 @@ package struct IncidentSentences {
     let end = incident.evidence.all(Failover.self).first?.end
     let successor = end.flatMap { $0.successor?.leader == $0.server ? nil : $0.successor?.leader }
     let takeover = successor.map { "\(words.name($0)) took over" }
+    let isOnlyRestart =
+      incident.impact == .down && incident.cause == nil && incident.isEndShown && !incident.isEffectGuess
+      && length == nil
+    if isOnlyRestart {
+      return ["\(words.names(incident.victims)) restarted."] + takeover.map { "\($0)." }.asList
+    }
     guard let statement = statement(isGuess: incident.isGuess || incident.isEffectGuess),
       statement.beginsWithSubject, Set(incident.victims) == Set(incident.culprits)
     else { return [summary] + takeover.map { "\($0)." }.asList }

@@ -275,7 +275,11 @@ struct PastEvents {
       let followsFromShutdown = $0.reason.isPlanned || group.history.finalState.hasShutDown
       return !$0.isReelectionOfOnlyVoter && ($0.successor != nil || !followsFromShutdown)
     }
-    let unplaced = group.facts(.depositions, UnplacedLeader.self).suffix(Thresholds.detail)
+    let transfers = group.history.unplacedLeaders.filter {
+      $0.reason == .transfer && course.bounds.overlaps($0.lines)
+    }
+    let unplaced = (group.facts(.depositions, UnplacedLeader.self) + transfers).uniqued.suffix(
+      Thresholds.detail)
     let all: [(fact: any Fact, reason: ClusterHistory.EndReason?)] =
       ends.map { ($0, $0.reason) } + unplaced.map { ($0, $0.reason) }
     let facts = all.filter { fact, _ in

@@ -12,14 +12,25 @@ extension StatisticsSentences {
   }
 
   /// Asks for every server's log, which shows the cause far more often than a part of one does.
-  package func request(forAllLogsOf situation: Situation) -> (text: String, command: String) {
+  package func request(forAllLogsOf situation: Situation, isBrief: Bool = false) -> (
+    text: String, command: String
+  ) {
     let which = situation.missingLogs.count == 1 ? "that" : "those"
     let among =
-      situation.missingLogs.isEmpty ? "" : ", including \(which) of \(names(situation.missingLogs)),"
+      situation.missingLogs.isEmpty || isBrief
+      ? "" : ", including \(which) of \(names(situation.missingLogs)),"
+    let command = situation.paste?.collection ?? "journalctl -u UNIT{since} > $(hostname).log"
     return (
       "All servers' logs\(among) would show more. On each server, run:",
-      situation.paste?.collection ?? "journalctl -u UNIT --since -1h > $(hostname).log"
+      command.replacing("{since}", with: since(situation.period?.lowerBound))
     )
+  }
+
+  /// The option of journalctl that includes a time; without one, the whole journal is printed.
+  private func since(_ time: WallTime?) -> String {
+    guard let time, ClockWords(sentences.symbols).hasYear(time) else { return "" }
+    // journalctl reads the date in its own zone, which may be 12 hours behind, and the cause may be an hour older.
+    return " --since \((time - .seconds(13 * 3600)).iso8601.prefix { $0 != "T" })"
   }
 
   package func label(of survivor: BestSurvivor) -> String {

@@ -117,6 +117,7 @@ extension ClusterHistory.LeadershipEnd: WordedFact {
     switch reason {
     case .silent where isShownByPeers: "went down"
     case .shutdown where isSeal: "was sealed"
+    case .killed where mayBeShutdown: "stopped"
     case .stalled: "stalled" + (stall.map { " for \(words.duration($0))" } ?? "")
     case .higherTerm: reason.phrase + (disruptor?.phrase(words) ?? "")
     case .transfer:

@@ -1,7 +1,7 @@
 mapping: etcd
 title: etcd 2 to 3.6, server log; Docker Swarm, Hyperledger Fabric and PD, which use its Raft library
 tested: live
-programs: [etcd, kubeadm, k3s]
+programs: [etcd, kubeadm, k3s, rke2]
 
 lines:
   - json: msg

@@ -29,18 +29,23 @@ struct ClusterScreen {
   /// Several current faults get half a screen more.
   var page: TextPage {
     let height = frame.whole.options.heightMaximum
-    let hasSeveral =
-      faults.count + account.warnings.count > 1 || account.rows.count { !$0.reason.isEmpty } > 1
     let top = [frame.verdict, state]
-    let needsRoom = hasSeveral || account.paste != nil && faults.contains { $0.usualCauseCount > 0 }
-    let extra = needsRoom ? min(height / 2, .max - max(height, 0)) : 0
+    let extra = hasSeveralFaults ? min(height / 2, .max - max(height, 0)) : 0
     return ScreenLimits.page(height: height + extra, width: frame.whole.options.width, refills: true) {
       limits in
       top + [servers(limits)] + sections(limits) + [
         unexplained(limits), earlier(limits),
-        frame.ending(limits, request: account.paste.map { _ in words.request(forAllLogsOf: situation) }),
+        frame.ending(
+          limits,
+          request: account.paste.map { _ in words.request(forAllLogsOf: situation, isBrief: limits.notes == 0)
+          }),
       ]
     }
+  }
+
+  private var hasSeveralFaults: Bool {
+    guard account.paste == nil else { return !findings.dropFirst().allSatisfy(\.isConsequence) }
+    return faults.count + account.warnings.count > 1 || account.rows.count { !$0.reason.isEmpty } > 1
   }
 
   var details: [TextPage] { [state, servers(.unlimited), earlier(.unlimited)] }
@@ -68,7 +73,11 @@ struct ClusterScreen {
 
   /// Each current fault with its lines and what to do; only the first keeps its advice on a full screen.
   private func sections(_ limits: ScreenLimits) -> [TextPage] {
-    var sections = findings.enumerated().map { i, finding in
+    let omitsConsequences = account.paste != nil && limits.errors == 0
+    let shown = findings.enumerated().filter {
+      $0.offset == 0 || !omitsConsequences || !$0.element.isConsequence
+    }
+    var sections = shown.map { i, finding in
       frame.section { page in
         if let heading = finding.heading, !finding.isStated {
           page.labelled(heading.label, heading.text, .heading)
@@ -151,7 +160,8 @@ struct ClusterScreen {
     let unknown = (account.paste?.errors ?? []).filter { $0.cause == nil && !quoted.contains($0.mainLine) }
     return frame.section { page in
       cite(errors.prefix(max(limits.errors, 1)), limits, to: &page)
-      if !unknown.isEmpty {
+      let hasRoom = limits.errors > 0 || findings.isEmpty || unknown.contains { $0.level >= .error }
+      if !unknown.isEmpty, hasRoom {
         let chosen = unknown.sorted { $0.level > $1.level }.prefix(max(limits.errors, 1))
         let title = words.title(ofOtherLines: unknown, followsOthers: !findings.isEmpty)
         page.paragraph(words.listTitle(title, omitting: unknown.count - chosen.count), .heading)
