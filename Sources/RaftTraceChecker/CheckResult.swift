@@ -99,7 +99,7 @@ extension CheckPass {
       report: report,
       diagnosis: Diagnosis(report, statistics: statistics, assumedStarts: assumedStarts).adding(
         testsOf: input.files, symbols
-      ).limited(toWhatShows: input.files).explaining(report, ofBehaviorsIn: symbols)
+      ).limited(toWhatShows: input.files, symbols).explaining(report, ofBehaviorsIn: symbols)
         .addingCourse(report, symbols),
       symbols: symbols, files: input.files,
       refusals: input.refusals, wasReadToEnd: input.wasReadToEnd)
@@ -110,14 +110,14 @@ extension StatisticsCollector {
   /// Ends the analysis of these files.
   package mutating func finish(_ read: [TraceInput.File], _ symbols: TraceSymbols) -> StatisticsReport {
     // The events of a converted trace name the files that they were first read from, not the trace.
-    let originals = read.filter { $0.tally.events == 0 || !$0.format.keepsOrigins }
+    let originals = read.filter { $0.tally.events == 0 && $0.logs.isEmpty || !$0.format.keepsOrigins }
     let files = originals.map { (symbols.file($0.name), $0.tally.linesWithoutServer) }
-    let errors = read.compactMap { file in file.loggedErrors.map { (symbols.file(file.name), $0) } }
+    let errors = read.flatMap(\.logs).map { ($0.file, $0.errors) }
     var report = finish(
       files: files.map(\.0), linesWithoutServer: Dictionary(files, uniquingKeysWith: +),
       errors: Dictionary(errors) { first, _ in first })
-    report.mayShowLeader = read.isEmpty || read.contains(where: \.format.mayShowLeader)
-    report.mayShowLostPeer = read.isEmpty || read.contains(where: \.format.mayShowLostPeer)
+    report.mayShowLeader = read.isEmpty || read.contains(where: \.mayShowLeader)
+    report.mayShowLostPeer = read.isEmpty || read.contains(where: \.mayShowLostPeer)
     return report
   }
 }

@@ -14,7 +14,7 @@ package import MappingSyntax
 package final class CauseTable: Sendable {
   /// The row that an error matches.
   package struct Match: Hashable, Sendable {
-    package enum Side: Sendable {
+    package enum Side: String, CaseIterable, Sendable {
       case direct
       /// The line has the words of the other party.
       case mirrored
@@ -131,5 +131,12 @@ package final class CauseTable: Sendable {
       } == true
     let harmless = isSerious ? nil : matches.first { $0.cause.effect == .harmless }
     return harmless ?? best ?? matches.first
+  }
+}
+
+extension CauseTable.Match {
+  /// The match that a converted trace records.
+  package init(_ cause: Cause, side: Side, endsProcess: Bool) {
+    self.init(cause: cause, side: side, range: 0..<0, endsProcess: endsProcess)
   }
 }

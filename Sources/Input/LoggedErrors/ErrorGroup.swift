@@ -20,7 +20,13 @@ package struct ErrorGroup: Sendable {
     package var longest: Duration?
 
     /// The longest time between two of its lines.
-    package private(set) var longestPause = Duration.zero
+    package var longestPause = Duration.zero
+
+    package init(first: Line, last: Line, longest: Duration?) {
+      self.first = first
+      self.last = last
+      self.longest = longest
+    }
 
     fileprivate mutating func extend(by later: Burst) {
       longestPause = max(longestPause, later.longestPause, pause(before: later))
@@ -59,7 +65,7 @@ package struct ErrorGroup: Sendable {
   /// The other end of the connection that the line is about.
   package let address: String?
   /// In order; never empty.
-  package private(set) var bursts: [Burst]
+  package var bursts: [Burst]
   /// The longest pause within an older burst; it grows so that the bursts stay few.
   private var olderPause = ErrorGroup.pause
 
@@ -75,6 +81,16 @@ package struct ErrorGroup: Sendable {
   package var count: Int { bursts.reduce(0) { $0 + $1.count } }
   package var first: Line { bursts[0].first }
   package var last: Line { bursts[bursts.count - 1].last }
+
+  /// The names that a report shows without the words around them, by which a host is otherwise recognized.
+  package var hosts: [String] {
+    guard let match else { return [] }
+    let values = match.cause.detail.filter {
+      $0.isValue && $0.text.first?.isLetter == true && !$0.text.contains("/")
+    }
+    let namesPeer = match.cause.effect.isAboutLink || match.side == .mirrored
+    return values.map(\.text) + [namesPeer ? address : nil].compactMap { $0 }
+  }
 
   package mutating func add(_ line: Line, duration: Duration?) {
     append(Burst(first: line, last: line, longest: duration), pause: Self.pause)

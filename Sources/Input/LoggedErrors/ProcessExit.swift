@@ -9,7 +9,7 @@ package import TraceCore
 /// it counts too. A description, as in `Stopped A store.`, is learned from the line before it. Lines before the server's
 /// first are not read, and neither are those of `journalctl -o cat`, which have no tag.
 package struct ProcessExit: Hashable, Sendable {
-  package enum Manner: Sendable {
+  package enum Manner: String, CaseIterable, Sendable {
     /// It ended without a failure, or after it was asked to stop.
     case stopped
     /// It exited with a status of failure, or by a signal that a process raises itself.

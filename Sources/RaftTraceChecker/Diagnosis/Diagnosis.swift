@@ -17,6 +17,8 @@ public struct Diagnosis: Sendable {
 
   /// False if the absence of a leader says nothing, because no line could have shown one.
   private var mayShowLeader = true
+  /// Whether the input was converted from logs without their errors, so that it shows neither a state nor a cause.
+  package private(set) var lacksErrorLines = false
 
   @Indirect private var decidedCourse: ClusterCourse?
 
@@ -26,7 +28,7 @@ public struct Diagnosis: Sendable {
     case .separateRuns?, .undecidedRestart?: return nil
     default: break
     }
-    guard mayShowLeader, symbols.run.kind != .test else { return nil }
+    guard mayShowLeader, !lacksErrorLines, symbols.run.kind != .test else { return nil }
     return decidedCourse ?? statistics.flatMap { ClusterCourse($0, warnings: warnings, symbols) }
   }
 
@@ -82,12 +84,24 @@ public struct Diagnosis: Sendable {
   }
 
   /// Removes the warnings that rest on the absence of a leader, if no rule of the files' mappings can show one.
-  func limited(toWhatShows files: [TraceInput.File]) -> Diagnosis {
-    guard !files.isEmpty, !files.contains(where: \.format.mayShowLeader) else { return self }
+  func limited(toWhatShows files: [TraceInput.File], _ symbols: TraceSymbols) -> Diagnosis {
     var diagnosis = self
+    diagnosis.lacksErrorLines =
+      files.flatMap(\.logs).contains(where: \.lacksCauses) || citesAbsentLog(besides: files, symbols)
+    guard !files.isEmpty, !files.contains(where: \.mayShowLeader) else { return diagnosis }
     diagnosis.mayShowLeader = false
     diagnosis.warnings.removeAll { $0.kind.category == .noLeader || $0.kind == .electionStorm }
     return diagnosis
+  }
+
+  /// Whether the events of a cluster come from a log whose errors the input does not have.
+  private func citesAbsentLog(besides files: [TraceInput.File], _ symbols: TraceSymbols) -> Bool {
+    guard symbols.run.kind == .cluster, files.contains(where: { $0.format.keepsOrigins && $0.logs.isEmpty })
+    else { return false }
+    let present = Set(files.map(\.name) + files.flatMap(\.logs).map { symbols.path(of: $0.file) })
+    let cited = (statistics?.clusters ?? []).flatMap(\.history.servers).flatMap(\.files).map(
+      symbols.path(of:))
+    return cited.contains { !present.contains($0) && !$0.contains(".ndjson") && !$0.contains(".jsonl") }
   }
 
   /// Replaces the warnings, which are for operators, with the story of the behavior if the input is a model's.

@@ -56,7 +56,7 @@ struct NativeEventParser {
     try scanner.end(line)
     draft.name = try name(for: seen, line)
     draft.entries = try batch.entryBatch()
-    if let own = origin { origin = position(of: own) }
+    if let own = origin { origin = position(of: own, joinedAt: joinedOrigin) }
     describe(draft.payload, as: payloadText, line)
     describe(draft.expected, as: expectedText, line)
     origin?.context = context
@@ -75,8 +75,8 @@ struct NativeEventParser {
   }
 
   /// The position of an event whose line is at `place`; the two differ if its log was joined from files or sorted.
-  private mutating func position(of place: SourcePosition) -> SourcePosition {
-    guard let joined = joinedOrigin else {
+  mutating func position(of place: SourcePosition, joinedAt joined: SourcePosition?) -> SourcePosition {
+    guard let joined else {
       lastOwnLines[place.file] = max(lastOwnLines[place.file] ?? 0, place.line)
       return place
     }

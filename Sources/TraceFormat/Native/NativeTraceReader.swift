@@ -20,6 +20,10 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
   private let lines: LineReader
   private var parser: NativeEventParser
   private var behaviors: NativeBehaviorParser
+  /// Nil until the first directive about a log.
+  @Indirect private var logParser: NativeLogParser?
+  /// The logs that the trace was converted from.
+  var logs: [KeptLog] { logParser?.logs ?? [] }
   /// Only blank lines were seen so far.
   private var isAtFirstLine = true
   /// The pod or process that wrote the header, if a collector names it.
@@ -122,6 +126,11 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
       // Directives are rare, so a line is tried as one only after it has failed as an event.
       if NativeDirective.isDirective(line) {
         if try behaviors.read(line, number: number) { return tally.linesWithoutEvents += 1 }
+        if NativeLogParser.reads(line) {
+          if logParser == nil { logParser = NativeLogParser(after: parser) }
+          try logParser?.read(line)
+          return tally.linesWithoutEvents += 1
+        }
         return pending = .directive(try NativeDirective(line), line: number)
       }
       guard NativeHeader.isHeader(line) else { throw error }

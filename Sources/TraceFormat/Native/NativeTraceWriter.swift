@@ -23,6 +23,8 @@ public struct NativeTraceWriter {
   private var version: UInt8 = 1
   /// Whether batches are being written; a later one may need a directive, and therefore version 2.
   private var expectsBatches = false
+  /// The logs that the events came from, which are written after them.
+  private var logs: [KeptLog] = []
 
   /// Begins a trace with its header.
   ///
@@ -60,7 +62,8 @@ public struct NativeTraceWriter {
 
   /// Removes and returns the buffered bytes.
   public mutating func takeBytes() -> [UInt8] {
-    if expectsBatches { require(version: symbols.run.behaviors.isEmpty ? 2 : 7) }
+    let mayEndInDirectives = !symbols.run.behaviors.isEmpty || symbols.run.kind == .cluster
+    if expectsBatches { require(version: mayEndInDirectives ? 7 : 2) }
     headerWasTaken = true
     let bytes = json.bytes
     json.bytes = []
@@ -117,14 +120,19 @@ public struct NativeTraceWriter {
     writeIdentityChanges()
     if !events.isEmpty { write(events, ofSource: batch.source, dialect: batch.dialect) }
     for (source, note) in batch.notes { write(note, ofSource: source) }
+    if !batch.logs.isEmpty { logs = batch.logs }
   }
 
-  /// Ends a trace that was written in batches with the display names that no event gives, and a model's states.
+  /// Ends a trace that was written in batches with the display names that no event gives, the errors of logs, and a model's states.
   public mutating func finish() {
     guard expectsBatches else { return }
     expectsBatches = false
     writeDisplayNames()
     writeTestNotes()
+    let isDiagnosed = symbols.run.kind == .cluster && !logs.isEmpty && !logs.contains(where: \.lacksCauses)
+    if isDiagnosed, admits(version: 7) {
+      for log in logs { write(log) }
+    }
     writeRun()
   }
 
@@ -190,11 +198,15 @@ public struct NativeTraceWriter {
     json.member("caller", verbatim: symbols[caller])
   }
 
-  private mutating func writeOrigin(_ position: SourcePosition) {
+  mutating func writePlace(of position: SourcePosition) {
     write("at", position)
     if symbols.located(position) != position {
       json.member("joinedAt", verbatim: symbols.legibleDescription(position, isLocated: false))
     }
+  }
+
+  private mutating func writeOrigin(_ position: SourcePosition) {
+    writePlace(of: position)
     if case let lines = position.context.numbers, !lines.isEmpty { json.member("contextLines", lines) }
     guard symbols.isPart(position.file) else { return }
     let part = parts[position.file] ?? parts.count + 1

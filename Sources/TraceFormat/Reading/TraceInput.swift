@@ -22,8 +22,8 @@ public struct TraceInput {
     public internal(set) var errorCount = 0
     /// False when a fault ended the reading of this file.
     public internal(set) var wasReadToEnd = true
-    /// The warnings and errors of a server's log, once it has ended; nil for a trace.
-    package internal(set) var loggedErrors: FileErrors?
+    /// Once it has ended: its own log, or the logs that it was converted from.
+    package internal(set) var logs: [KeptLog] = []
     /// Whether it has only journalctl's note that there are no entries.
     package internal(set) var isEmptyJournal = false
   }
@@ -263,6 +263,8 @@ public struct TraceInput {
     package internal(set) var notes: [(source: Int, note: ReadingNote)] = []
     /// What limits the verdict; the last batch of each file has it.
     package internal(set) var doubts = InputDoubts()
+    /// The logs of the whole input; its last batch has them.
+    var logs: [KeptLog] = []
     /// Whether every event names its process, so that the reader has dropped those of killed processes.
     package internal(set) var namesProcesses = false
     /// Whether the events have waited for their lifetimes, so that no reading can overlap their analysis.
@@ -357,7 +359,7 @@ public struct TraceInput {
     if sources[next].hasEnded {
       sources[next].behaviors?.publish(in: symbols)
       batch.doubts = InputDoubts(of: next, in: self)
-      files[next].loggedErrors = (sources[next].reader as? any ErrorKeepingReader)?.loggedErrors
+      files[next].logs = keptLogs(of: next)
     }
     for (name, lines) in batch.doubts.unread where lines.firstCause != .lostInConversion {
       batch.notes.append((batch.source, .unreadElection(location: "\(name):\(lines.firstLine)")))
@@ -370,7 +372,11 @@ public struct TraceInput {
     } else {
       queue.add(next, at: sources[next].progress)
     }
-    if queue.isEmpty { batch.notes += reasonsForUnreadInput.map { (batch.source, .unread(reason: $0)) } }
+    if queue.isEmpty {
+      batch.notes += reasonsForUnreadInput.map { (batch.source, .unread(reason: $0)) }
+      linkSideLogs()
+      batch.logs = files.flatMap(\.logs)
+    }
     if queue.isEmpty, symbols.hasGuesses || files.allSatisfy({ $0.format.mapping?.findsLayout == true }) {
       symbols.run.kind = options.kind ?? kindOfGuess
     }
@@ -380,7 +386,7 @@ public struct TraceInput {
   /// A guess misses too many lines to show a cluster's state, so only known errors make its reader an operator.
   private var kindOfGuess: RunKind {
     let hasEvents = files.contains { $0.tally.events > 0 }
-    let hasKnownErrors = files.compactMap(\.loggedErrors).flatMap(\.groups).contains { $0.match != nil }
+    let hasKnownErrors = files.flatMap(\.logs).flatMap(\.errors.groups).contains { $0.match != nil }
     return hasEvents && !hasKnownErrors ? .test : kind ?? .cluster
   }
 

@@ -33,7 +33,7 @@ extension ClusterHistory.LeadershipEnd {
   fileprivate var causeOfProcessEnd: Cause? {
     switch reason {
     case .killed: Cause.killed
-    case .shutdown: Cause.shutDown
+    case .shutdown: isSeal ? Cause.sealedOnRequest : Cause.shutDown
     case .fatalError: Cause.fatalError
     default: nil
     }

@@ -6,7 +6,7 @@ extension Cause {
   static var startTimedOut: Cause? { CauseTable.builtIn["StartTimedOut"] }
   static var shutDown: Cause? { CauseTable.builtIn["ShutDown"] }
   package static var paused: Cause? { CauseTable.builtIn["Paused"] }
-  static var partition: Cause? { CauseTable.builtIn["NetworkPartition"] }
+  package static var partition: Cause? { CauseTable.builtIn["NetworkPartition"] }
   static var leftOut: Cause? { CauseTable.builtIn["LeftOut"] }
   static var followersSilent: Cause? { CauseTable.builtIn["FollowersSilentAtOnce"] }
   static var noAnswer: Cause? { CauseTable.builtIn["NoAnswer"] }

@@ -250,9 +250,6 @@ struct ErrorLog {
       return
     }
     match?.narrow(by: SecretMask.masked(message.whole))
-    for (value, isValue) in match?.cause.detail ?? [] where isValue && value.first?.isLetter == true {
-      if !value.contains("/") { Redaction.learn(peer: value) }
-    }
     var (names, address) = namesPeers ? ErrorWords.names(in: SecretMask.masked(message.whole)) : ([], nil)
     if namesPeers, let peer, match?.cause.effect.isAboutLink == true {
       let label = peer.allSatisfy(\.isNumber) ? "server \(peer)" : peer
@@ -265,9 +262,6 @@ struct ErrorLog {
       // The quoted request may also have the sender's address.
       (names, address) = peer.contains(":") ? ([peer], peer) : (([peer] + names).uniqued, address ?? label)
     }
-    if let address, isAboutLink || match?.side == .mirrored {
-      Redaction.learn(peer: address)
-    }
     let duration = Self.duration(in: text, match)
     places[key] = errors.groups.count
     groupLoggers.append(loggers.current)
@@ -277,6 +271,7 @@ struct ErrorLog {
         text: message.quotation(around: match),
         names: names, address: address, line: line, duration: duration))
     errors.groups[errors.groups.count - 1].place = host
+    for name in errors.groups[errors.groups.count - 1].hosts { Redaction.learn(peer: name) }
     if linesSeen <= Self.thoroughLineCount {
       errors.groups[errors.groups.count - 1].wholeText = message.fullQuotation(around: match)
     }

@@ -44,13 +44,9 @@ extension InputAccount {
   }
 
   private var convertedLogs: String? {
-    guard context.inputs.allSatisfy({ $0.format == InputFormat.native.name }),
-      context.symbols.run.kind == .cluster,
-      !report.findsViolation, let cited = groups.first?.history.servers.flatMap(\.files).first,
-      !context.inputs.contains(where: { $0.file == context.symbols.path(of: cited) })
-    else { return nil }
+    guard context.diagnosis?.lacksErrorLines == true, !report.findsViolation else { return nil }
     return
-      "A converted trace lacks most error lines, so the state and its cause may be wrong. Check the original logs before you act."
+      "This trace lacks the error lines of its logs. For the cluster's state and its cause, check the original logs."
   }
 
   private var separateRuns: String? {
