@@ -88,6 +88,12 @@ public struct Diagnosis: Sendable {
     var diagnosis = self
     diagnosis.lacksErrorLines =
       files.flatMap(\.logs).contains(where: \.lacksCauses) || citesAbsentLog(besides: files, symbols)
+    // The line of a missing step may be one of those that were cut.
+    if files.contains(where: {
+      $0.tally.unreadElectionLines.firstCause == .truncated && $0.tally.cutLines > 1
+    }) {
+      diagnosis.warnings.removeAll { $0.kind == .missingStep }
+    }
     guard !files.isEmpty, !files.contains(where: \.mayShowLeader) else { return diagnosis }
     diagnosis.mayShowLeader = false
     diagnosis.warnings.removeAll { $0.kind.category == .noLeader || $0.kind == .electionStorm }

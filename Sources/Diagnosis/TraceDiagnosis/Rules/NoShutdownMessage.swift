@@ -16,7 +16,7 @@ extension Rule {
         let log = seen.coverage.logs[party],
         seen.wouldShowRoutineEvents(log)
       else { continue }
-      if log.habits.hasUnreadShutdowns, !log.isComplete { continue }
+      if log.habits.hasUnreadShutdowns, !log.isComplete, next != nil { continue }
       let mayBeginInShutdown = process.start == nil && log.beginsJust(before: down.during.begin)
       if mayBeginInShutdown, next != nil, !log.isComplete, seen.hasTimestamps { continue }
       ledger.conclude(

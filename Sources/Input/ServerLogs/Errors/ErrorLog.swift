@@ -251,14 +251,13 @@ struct ErrorLog {
     }
     match?.narrow(by: SecretMask.masked(message.whole))
     var (names, address) = namesPeers ? ErrorWords.names(in: SecretMask.masked(message.whole)) : ([], nil)
-    if namesPeers, let peer, match?.cause.effect.isAboutLink == true {
+    // A list of members gives each address after the ID of its owner.
+    let owner = names.firstIndex { $0 == address }.flatMap { names[..<$0].last }
+    if let peer, let owner, owner != peer, (owner + peer).allSatisfy(\.isNumber) {
+      names = [peer]
+      address = "server \(peer)"
+    } else if namesPeers, let peer, isAboutLink, match != nil {
       let label = peer.allSatisfy(\.isNumber) ? "server \(peer)" : peer
-      // A list of members gives each address after the ID of its owner.
-      let owner = names.firstIndex { $0 == address }.flatMap { names[..<$0].last }
-      if let owner, owner != peer, (owner + peer).allSatisfy(\.isNumber) {
-        names = []
-        address = nil
-      }
       // The quoted request may also have the sender's address.
       (names, address) = peer.contains(":") ? ([peer], peer) : (([peer] + names).uniqued, address ?? label)
     }

@@ -309,7 +309,9 @@ struct LineOwnership {
     if isExport, namesServersBySource, let source = sourceOwner.source, source.kind == .collector,
       !source.name.isEmpty
     {
-      symbols.offerDisplayName(names.qualified(symbols.name(source.name.span)), of: server)
+      let label = symbols.name(source.name.span)
+      let namesCluster = mapping.clusterNames.contains { $0.utf8.elementsEqual(scope) }
+      symbols.offerDisplayName(namesCluster ? label : names.qualified(label), of: server)
     }
   }
 

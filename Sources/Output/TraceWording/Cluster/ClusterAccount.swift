@@ -107,7 +107,10 @@ package struct ClusterAccount {
       rows = ServerRows(course: course, words: words, times: times).rows
       rowsTitle =
         isPaste
-        ? nil : end.map { "At the end of the \(context.inputs.count > 1 ? "logs" : "log"), \($0):" }
+        ? nil
+        : end.map {
+          "At the end of the \(context.inputs.count > 1 || Set(logs.map(\.lines.first?.file)).count > 1 ? "logs" : "log"), \($0):"
+        }
     }
     (claims, stated) = (text.claims, text.stated)
     (sentence, remarks) = (text.sentences.first ?? "", Array(text.sentences.dropFirst()))

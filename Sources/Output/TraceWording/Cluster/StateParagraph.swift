@@ -472,7 +472,9 @@ struct StateParagraph {
       || group.history.finalState.voters == nil
         && (group.leader == nil || logs.count < Thresholds.usualVoters)
     {
-      say("Check that these \(logs.count) are all the servers, because a dead one logs nothing.")
+      say(
+        "Check that these \(Set(course.clusters.flatMap(\.logs).map(\.subject)).count) are all the servers, because a dead one logs nothing."
+      )
     }
     let early = ledger.logsThatEndEarly(group.history)
     guard let last = early.map(\.during.end).max(), let span = times.span(since: last, isSpelledOut: true)

@@ -6,7 +6,7 @@ extension NativeTraceWriter {
     json.member("file", verbatim: symbols.fileNames.legible(log.file.rawValue))
     json.member("mapping", verbatim: LogMappings.isBuiltIn(log.mapping) ? log.mapping : nil)
     json.member("program", verbatim: errors.program?.name)
-    json.member("host", verbatim: errors.host.map(Redaction.path))
+    json.member("host", verbatim: errors.host.map { Redaction.quotation($0) })
     json.member("mainLog", verbatim: errors.mainLog.map { symbols.fileNames.legible($0.rawValue) })
     write("first", line: errors.first)
     write("last", line: errors.last)
@@ -16,7 +16,9 @@ extension NativeTraceWriter {
     json.member("traits", verbatim: traits.map(\.rawValue))
     json.member("retry", errors.habits.retry?.nanoseconds)
     end()
-    for group in errors.groups { write(group) }
+    let names = symbols.servers.flatMap { symbols.allNames(of: $0) + [symbols.displayName($0)] }
+    let members = Set(names + errors.groups.flatMap(\.hosts))
+    for group in errors.groups { write(group, members) }
     for exit in errors.exits { write(exit) }
     for version in errors.versions {
       begin("version")
@@ -26,16 +28,16 @@ extension NativeTraceWriter {
     }
   }
 
-  private mutating func write(_ error: ErrorGroup) {
+  private mutating func write(_ error: ErrorGroup, _ members: Set<String>) {
     begin("error")
     if let server = error.server { write("server", server) }
     json.member("level", verbatim: "\(error.level)")
     if let match = error.match { write(match) }
     json.member("text", verbatim: Redaction.quotation(error.text))
     json.member("wholeText", verbatim: error.wholeText.map { Redaction.quotation($0) })
-    if !error.names.isEmpty { json.member("names", verbatim: error.names.map(Redaction.path)) }
-    // A peer such as `controller 3` is known only by its number.
-    json.member("address", verbatim: error.address.map { $0.contains(" ") ? $0 : Redaction.path($0) })
+    let names = error.names.compactMap { shown($0, among: members) }.uniqued
+    if !names.isEmpty { json.member("names", verbatim: names) }
+    json.member("address", verbatim: error.address.flatMap { shown($0, among: members) })
     json.key("bursts")
     json.beginArray()
     for burst in error.bursts {
@@ -51,6 +53,17 @@ extension NativeTraceWriter {
     }
     json.endArray()
     end()
+  }
+
+  /// A word that may name a server; `--redact` drops it unless it is known as a name, because it could be anything.
+  private func shown(_ name: String, among members: Set<String>) -> String? {
+    guard Redaction.isActive else { return name }
+    let pseudonym = Redaction.quotation(name)
+    let host = name.prefix { $0 != ":" }
+    let isReplaced = pseudonym != name && host.allSatisfy { $0.isNumber || $0 == "." }
+    let isKnown = [name, pseudonym, String(host), Redaction.quotation(String(host))].contains(
+      where: members.contains)
+    return isReplaced || isKnown ? pseudonym : nil
   }
 
   private mutating func write(_ match: CauseTable.Match) {

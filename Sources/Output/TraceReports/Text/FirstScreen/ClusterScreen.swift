@@ -73,7 +73,7 @@ struct ClusterScreen {
 
   /// Each current fault with its lines and what to do; only the first keeps its advice on a full screen.
   private func sections(_ limits: ScreenLimits) -> [TextPage] {
-    let omitsConsequences = account.paste != nil && limits.errors == 0
+    let omitsConsequences = account.paste != nil && !limits.showsConsequences
     let shown = findings.enumerated().filter {
       $0.offset == 0 || !omitsConsequences || !$0.element.isConsequence
     }

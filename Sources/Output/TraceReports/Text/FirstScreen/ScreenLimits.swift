@@ -40,6 +40,9 @@ struct ScreenLimits: Sendable {
   /// Whether the next command may continue on a second line.
   private(set) var wrapsCommand = true
 
+  /// Whether the errors of a paste that only follow from its fault are explained too.
+  private(set) var showsConsequences = true
+
   var isDetailed: Bool { notes == .max }
 
   /// Lays out the sections with the largest limits that fit a height.
@@ -77,7 +80,7 @@ struct ScreenLimits: Sendable {
     { $0.answers = 1 }, { $0.showsContext = false }, { $0.steps = 7 }, { $0.steps = 6 },
     { $0.errors = 1 }, { $0.evidence = 2 }, { $0.incidents = 2 }, { $0.findingLines = 2 },
     { $0.warnings = 1 },
-    { $0.evidence = 1 }, { $0.textLines = 2 }, { $0.notes = 0 },
+    { $0.evidence = 1 }, { $0.textLines = 2 }, { $0.notes = 0 }, { $0.showsConsequences = false },
     { $0.leaders = 2 }, { $0.incidents = 1 },
     { $0.incidents = 0 }, { $0.answers = 0 }, { $0.remarks = 1 }, { $0.steps = 5 }, { $0.steps = 4 },
     { $0.leaders = 1 }, { $0.errors = 0 }, { $0.quotationLines = 2 }, { $0.advice = 1 },
