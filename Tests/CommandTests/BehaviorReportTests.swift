@@ -67,7 +67,8 @@ struct BehaviorReportTests {
       "check MC.out", on: Self.output("Invariant Fresh is violated.", steps), says: "CONFORMS",
       "b becomes leader of term 2; c votes for b in term 2.",
       "The last step, Read (module M, line 30), changes ticks.",
-      "a leads term 1 and b leads term 2", "Not used: ticks.", "Could not check LeaderAppendOnly, LogMatching"
+      "a leads term 1 and b leads term 2", "Ignored variables: ticks.",
+      "Could not check LeaderAppendOnly, LogMatching"
     )
   }
 
@@ -97,7 +98,7 @@ struct BehaviorReportTests {
       "check MC.out", on: input,
       says: "INCONCLUSIVE – One fails in state 2; no variable was recognized as role",
       "Complete this mapping",
-      "Not used: hat", "--mapping spec.yaml MC.out")
+      "Ignored variables: hat", "--mapping spec.yaml MC.out")
   }
 
   @Test func theTutorialsStepsSayWhatTheyDo() throws {

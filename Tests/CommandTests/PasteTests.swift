@@ -13,7 +13,7 @@ struct PasteTests {
 
   @Test(arguments: [
     (
-      "certificate-name", ["certificate of 10.20.0.1 ", "10.20.0.1:51234", "If so, to fix it: Issue"],
+      "certificate-name", ["certificate of 10.20.0.1 ", "10.20.0.1:51234", "If confirmed, to fix it: Issue"],
       "of kvstore"
     ),
     ("peer-gone-for-days", ["240h10m5.0s", "gone for good"], "for 2 s"),

@@ -284,7 +284,7 @@
   effect: cuts
   permanent: true
   summary: cluster ID mismatch
-  says: "{subject} [has|had] a different cluster ID from {reporter}. Each side [rejects|rejected] the other's messages."
+  says: "{subject} [has|had] a cluster ID that {reporter} did not expect. Each side [rejects|rejected] the other's messages."
   confirm: Compare the cluster IDs and peer addresses of all servers, to find the one that belongs to another cluster.
   repair: Correct the peer address or the data directory of that server. Keep its data until you know which cluster it belongs to.
   warnings: [ClusterMismatch]
@@ -452,7 +452,7 @@
   effect: cuts
   permanent: true
   summary: incompatible versions
-  says: "{reporter} found a peer or data of an incompatible version."
+  says: "{reporter} found that a peer or stored data has an incompatible version."
   confirm: Compare the versions of all servers.
   repair: Bring the servers to the same version, in the steps that the system's upgrade guide gives.
   words:
@@ -1049,7 +1049,7 @@
 
 - name: LeftOut
   effect: excludes
-  summary: the others have a leader that does not reach it
+  summary: the leader does not reach the server
   says: "{subject} [gets|got] no messages from the leader, although its own vote requests [reach|reached] {reporter}."
   confirm: Check that the leader's configuration lists {subject}, and that the leader can connect to it at that address.
 

@@ -66,7 +66,7 @@ public struct MinimizationText {
       let names = VisibleText.escaped(behavior.unusedVariables.joined(separator: ", "))
       let unused = names.isEmpty ? "" : ", which ignores \(names)"
       return
-        "This is a new run with the same wrong step. Each step repeats one of the original under the same "
+        "This is a new run with the same wrong step. Each step imitates a step that the original took under the same "
         + "conditions. \(checker) has not checked this run\(unused). "
         + "It ends at the violation above, where the specification's own invariant may still hold."
     }
@@ -136,7 +136,8 @@ public struct MinimizationText {
     if rerun.mutation != nil, !rerun.alternatives.isEmpty {
       let more = rerun.alternatives.count > 2 ? ["\(rerun.alternatives.count - 2) more"] : []
       let others = Numerals.list(Array(rerun.alternatives.prefix(2)) + more, "and")
-      sentences.append("The trace also fits \(others).")
+      sentences.append(
+        "The \(rerun.alternatives.count == 1 ? "mutation" : "mutations") \(others) would explain it too.")
     }
     if rerun.deviationCount > 0 {
       sentences.append(
@@ -171,7 +172,7 @@ public struct MinimizationText {
     let removal =
       count == 1
       ? "removing the only \(one)" : "removing any one of the \(Numerals.count(count, one))\(rest)"
-    if minimization.counterexample != nil { return "\(removal) leaves no such run" }
+    if minimization.counterexample != nil { return "\(removal) breaks the run or loses the wrong step" }
     let others = minimization.conditionStepCount
     if steps == nil, minimization.keepsCause { return "\(removal) removes the violation or its cause" }
     guard others > 0 else { return "\(removal) removes the violation" }

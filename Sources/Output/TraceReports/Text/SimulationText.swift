@@ -27,8 +27,8 @@ public struct SimulationText {
   private var broken: String {
     let count = simulator.model.invariants.count
     return simulator.breaks.isEmpty
-      ? "none of \(Numerals.count(count, "invariant")) violated"
-      : "\(simulator.breaks.count) of \(Numerals.count(count, "invariant")) violated"
+      ? "none of \(Numerals.count(count, "model invariant")) violated"
+      : "\(simulator.breaks.count) of \(Numerals.count(count, "model invariant")) violated"
   }
 
   private var limits: [String] {

@@ -243,7 +243,8 @@ package struct BehaviorAccount {
       words.uncheckedQuorums, read,
       behavior.droppedStates == 0
         ? nil : "The search for the wrong step omits \(Numerals.grouped(behavior.droppedStates)) of them.",
-      unused.isEmpty ? nil : "Not used: \(unused.prefix(variableMaximum).joined(separator: ", "))\(rest).",
+      unused.isEmpty
+        ? nil : "Ignored variables: \(unused.prefix(variableMaximum).joined(separator: ", "))\(rest).",
       open.isEmpty || report.verdict == .violates || report.lacksGuarantees
         ? nil
         : "Could not check \(Numerals.list(main + (open.count > main.count ? [others] : []), "or")).",

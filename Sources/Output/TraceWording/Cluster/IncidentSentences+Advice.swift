@@ -29,7 +29,7 @@ extension IncidentSentences {
     let usual = usualCauses
     var paragraphs: [(String, String?)] = [
       (usual.isEmpty ? "To confirm it:" : "To find out why:", confirmation),
-      (isConditional ? "If so, to fix it:" : "To fix it:", usual.isEmpty ? repair : nil),
+      (isConditional ? "If confirmed, to fix it:" : "To fix it:", usual.isEmpty ? repair : nil),
     ]
     paragraphs += usual
     if procedure != nil, !isBrief, usual.isEmpty {

@@ -96,7 +96,7 @@ extension Phase.Blindness {
   var sentence: String {
     switch self {
     case .paste: "These few lines cannot show whether the cluster has a fault."
-    case .format: "No line of this format is known to show a lost server, so a fault would go unnoticed."
+    case .format: "raft-trace cannot detect a failed server in this log format, so it may miss a fault."
     case .allStopped:
       "All servers probably stopped at about that time, as in a power cut, and no line shows when."
     case .serverInDoubt: "They do not show that every server took part at that time."

@@ -89,9 +89,9 @@ extension Rule {
       """
     ),
     "LeftOut": (
-      "a candidate whose voters have a leader is the one that is left out",
+      "a server that campaigns while its peers have a leader is not hearing that leader",
       """
-      Its requests arrive, so the voters run, and the fault is on the way from the leader to it. An error about a connection to \
+      Its vote requests arrive, so its peers are running, but the leader's messages do not reach it. An error about a connection to \
       it is the probable cause. Without one, the leader cannot reach it or does not count it as a member.
       """
     ),

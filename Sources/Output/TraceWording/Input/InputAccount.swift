@@ -196,7 +196,8 @@ package struct InputAccount {
     ]
     let held = report.properties.filter { $0.status == .held }.map(\.kind)
     let checked = topics.filter { held.contains($0.key) }.map(\.value)
-    return checked.isEmpty ? nil : "As guessed, their \(Numerals.list(checked, "and")) show no violation."
+    return checked.isEmpty
+      ? nil : "If the guess is right, the \(Numerals.list(checked, "and")) show no violation."
   }
 
   package static func wish(toLog fact: String) -> String { "To check more, log \(fact)." }

@@ -208,7 +208,7 @@ extension BrokenRule {
         ? "\(n) acknowledged entries up to index \(index), but had no entry that was known to match the leader's."
         : "\(n) acknowledged entries up to index \(index), but had none after index \(limit) that was known to match the leader's."
     case (.acknowledgedEntryIsKept, .index(let index)?, nil, _):
-      "\(n) had acknowledged entry \(index), but then rejected a request that follows it."
+      "\(n) had acknowledged entry \(index), but then rejected a request as if it lacked that entry."
     case (.acknowledgedEntryIsKept, .index(let index)?, .index(let last)?, _):
       hasRestarted
         ? "\(n) had to keep entry \(index), but after the restart its log \(end(last))."

@@ -80,7 +80,7 @@ package struct StatisticsSentences {
     case .disks: "no line reports slow or failed disk writes"
     case .panics: "no line reports a panic"
     case .cuts: "no line reports a truncated log"
-    case .clocks: "no line reports clock offsets, and no messages bound them"
+    case .clocks: "no line reports clock offsets, and no messages reveal them"
     case .applies: "no line shows both the commit index and the applied index"
     case .requests: "no line reports delayed or dropped requests"
     case .timers: "no line shows the election timeout, and there are no consecutive elections to measure it"

@@ -63,7 +63,7 @@ extension Sentences {
       words(
         "accepted a request of term \(requestTerm) after it had voted in term \(voteTerm)",
         (isInterrupted ? "The vote came between the request's arrival and its reply. " : "")
-          + "So \(name(server)) backed both the commit of entry \(index) and a leader without it.")
+          + "So \(name(server)) helped to commit entry \(index) and to elect a leader that lacks it.")
     case .votesAgainstLog(let index, let candidate):
       words(
         "voted for \(name(candidate)), which lacked entry \(index)",

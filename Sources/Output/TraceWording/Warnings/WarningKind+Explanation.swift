@@ -29,7 +29,7 @@ extension WarningKind {
     case .suspectedSecondVote:
       (
         "A server granted a vote, and the last term in its log is one in which it had already voted.",
-        "This violates OneVotePerTerm, unless a later vote request is missing from the log. If the logs are whole, --complete decides it.",
+        "This violates OneVotePerTerm, unless a later vote request is missing from the log. If no line is missing, add --complete for a verdict.",
         "Get the unfiltered log at debug level, and check it with --complete."
       )
     case .suspectedDivergence:
@@ -274,7 +274,7 @@ extension WarningKind {
       )
     case .missingStep:
       (
-        "A line is possible only after a step that this program always logs, and the log has no line for that step.",
+        "A line implies an earlier step, such as a vote. This program always logs that step, but its line is missing.",
         "Either lines were filtered out or lost, or the server violated Raft. If the logs are whole, --complete makes this a violation.",
         "Get the unfiltered log, including its rotated files, and check it with --complete. Do not use --complete if the log level changed while the server ran. The option has no effect on a file with lines that cannot be parsed or assigned to a server."
       )

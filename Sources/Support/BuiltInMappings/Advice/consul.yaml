@@ -271,7 +271,7 @@ advice:
     source: https://developer.hashicorp.com/consul/docs/reference/architecture/ports
     confirm: Compare `ss -ltnp` on {subject} with its address in `consul operator raft list-peers -stale`.
     repair:
-      - Set `bind_addr` and `server` in `ports` to that address, and restart {subject}. If they agree, look for a firewall that rejects the port.
+      - Set `bind_addr` and `server` in `ports` to that address, and restart {subject}. If the address was right, look for a firewall that rejects the port.
 
   RejectedByPeers:
     source: https://developer.hashicorp.com/consul/commands/join

@@ -260,7 +260,7 @@ advice:
     source: https://etcd.io/docs/v3.6/op-guide/clustering/
     confirm: Compare `ss -ltnp` on {subject} with its peer URL in `curl PEER_URL/members` for another member.
     repair:
-      - Put the address and port of that URL in `--listen-peer-urls`, and restart {subject}. If they agree, look for a firewall that rejects the port.
+      - Put the address and port of that URL in `--listen-peer-urls`, and restart {subject}. If the address was right, look for a firewall that rejects the port.
 
   ConnectionRefused:
     source: https://etcd.io/docs/v3.6/op-guide/failures/

@@ -258,7 +258,7 @@ advice:
     source: https://developer.hashicorp.com/nomad/docs/deploy/production/requirements
     confirm: Compare `ss -ltnp` on {subject} with its address in `nomad operator raft list-peers -stale`.
     repair:
-      - Set `bind_addr` and `rpc` in `ports` to that address, and restart {subject}. If they agree, look for a firewall that rejects the port.
+      - Set `bind_addr` and `rpc` in `ports` to that address, and restart {subject}. If the address was right, look for a firewall that rejects the port.
 
   RejectedByPeers:
     source: https://developer.hashicorp.com/nomad/docs/manage/outage-recovery

@@ -5,7 +5,7 @@ public import TraceCore
 /// Raft §5.2 · Figure 2 (Candidates).
 public struct LeaderVotes: Mutation {
   public static let description = MutationDescription(
-    rule: "a candidate's vote for itself is its vote of that term",
+    rule: "a server that voted for itself cannot vote again in that term",
     reference: "Raft §5.2 · Figure 2 (Candidates)",
     bounds: Bounds(termMaximum: 1, logLengthMaximum: 1, messageMaximum: 4, restartMaximum: 0),
     expected: [.init("OneVotePerTerm", at: 3), .init("ElectionSafety", at: 6)])

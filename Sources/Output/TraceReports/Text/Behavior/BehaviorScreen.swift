@@ -153,7 +153,9 @@ struct BehaviorScreen {
     let used = account.behavior.usedVariables.sorted { $0.key < $1.key }.map {
       $0 == $1 ? $1 : "\($1) as \($0)"
     }
-    for (label, names) in [("Variables used:", used), ("Not used:", account.behavior.unusedVariables)]
+    for (label, names) in [
+      ("Variables used:", used), ("Ignored variables:", account.behavior.unusedVariables),
+    ]
     where !names.isEmpty {
       page.flow([TextSpan(label, .heading)] + TextSpan.list(names), hanging: 2)
     }

@@ -12,7 +12,7 @@ package enum ExplainTopic: Hashable, Sendable {
     PropertyKind.all.map(property) + [.conformance] + ReplayRule.all.map(rule)
     + [
       ModelExplanations.all, ReportExplanations.all, StatisticsExplanations.all, TraceExplanations.all,
-      WarningExplanations.all, HistoryExplanations.all,
+      WarningExplanations.all, HistoryExplanations.all, OutcomeExplanations.all,
     ].joined().map(other)
 
   /// The name as commands print it.

@@ -139,7 +139,7 @@ public struct StatisticsText {
     }
     guard !rest.isEmpty else { return }
     let titles = rest.map { words.title($0).lowercased() }.joined(separator: ", ")
-    write("With --details", [TextSpan(titles)], min(limits.textLines, 2), to: &page)
+    write("--details adds", [TextSpan(titles)], min(limits.textLines, 2), to: &page)
   }
 
   private func writeAll(_ answers: [StatisticsAnswer], to page: inout TextPage) {
