@@ -99,7 +99,7 @@ extension CheckPass {
       report: report,
       diagnosis: Diagnosis(report, statistics: statistics, assumedStarts: assumedStarts).adding(
         testsOf: input.files, symbols
-      ).limited(toWhatShows: input.files, symbols).explaining(report, ofBehaviorsIn: symbols)
+      ).limited(toWhatShows: input.files).explaining(report, ofBehaviorsIn: symbols)
         .addingCourse(report, symbols),
       symbols: symbols, files: input.files,
       refusals: input.refusals, wasReadToEnd: input.wasReadToEnd)
@@ -118,6 +118,19 @@ extension StatisticsCollector {
       errors: Dictionary(errors) { first, _ in first })
     report.mayShowLeader = read.isEmpty || read.contains(where: \.mayShowLeader)
     report.mayShowLostPeer = read.isEmpty || read.contains(where: \.mayShowLostPeer)
+    report.lacksErrorLines =
+      read.flatMap(\.logs).contains(where: \.lacksCauses) || report.citesAbsentLog(besides: read, symbols)
     return report
+  }
+}
+
+extension StatisticsReport {
+  /// Whether the events of a cluster come from a log whose errors the input does not have.
+  fileprivate func citesAbsentLog(besides files: [TraceInput.File], _ symbols: TraceSymbols) -> Bool {
+    guard symbols.run.kind == .cluster, files.contains(where: { $0.format.keepsOrigins && $0.logs.isEmpty })
+    else { return false }
+    let present = Set(files.map(\.name) + files.flatMap(\.logs).map { symbols.path(of: $0.file) })
+    let cited = clusters.flatMap(\.history.servers).flatMap(\.files).map(symbols.path(of:))
+    return cited.contains { !present.contains($0) && !$0.contains(".ndjson") && !$0.contains(".jsonl") }
   }
 }

@@ -69,6 +69,8 @@ public struct StatisticsReport: Sendable {
   /// Whether a line of the input's formats can show a leader, and the loss of a peer; if not, their absence says nothing.
   package var mayShowLeader = true
   package var mayShowLostPeer = true
+  /// Whether the input was converted from logs without their errors, so that it shows neither a state nor a cause.
+  package var lacksErrorLines = false
 
   /// The warnings of all groups, most serious first.
   package var warnings: [ClusterWarning] {

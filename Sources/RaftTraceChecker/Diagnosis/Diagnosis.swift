@@ -17,8 +17,6 @@ public struct Diagnosis: Sendable {
 
   /// False if the absence of a leader says nothing, because no line could have shown one.
   private var mayShowLeader = true
-  /// Whether the input was converted from logs without their errors, so that it shows neither a state nor a cause.
-  package private(set) var lacksErrorLines = false
 
   @Indirect private var decidedCourse: ClusterCourse?
 
@@ -28,7 +26,7 @@ public struct Diagnosis: Sendable {
     case .separateRuns?, .undecidedRestart?: return nil
     default: break
     }
-    guard mayShowLeader, !lacksErrorLines, symbols.run.kind != .test else { return nil }
+    guard mayShowLeader, symbols.run.kind != .test else { return nil }
     return decidedCourse ?? statistics.flatMap { ClusterCourse($0, warnings: warnings, symbols) }
   }
 
@@ -84,10 +82,8 @@ public struct Diagnosis: Sendable {
   }
 
   /// Removes the warnings that rest on the absence of a leader, if no rule of the files' mappings can show one.
-  func limited(toWhatShows files: [TraceInput.File], _ symbols: TraceSymbols) -> Diagnosis {
+  func limited(toWhatShows files: [TraceInput.File]) -> Diagnosis {
     var diagnosis = self
-    diagnosis.lacksErrorLines =
-      files.flatMap(\.logs).contains(where: \.lacksCauses) || citesAbsentLog(besides: files, symbols)
     // The line of a missing step may be one of those that were cut.
     if files.contains(where: {
       $0.tally.unreadElectionLines.firstCause == .truncated && $0.tally.cutLines > 1
@@ -98,16 +94,6 @@ public struct Diagnosis: Sendable {
     diagnosis.mayShowLeader = false
     diagnosis.warnings.removeAll { $0.kind.category == .noLeader || $0.kind == .electionStorm }
     return diagnosis
-  }
-
-  /// Whether the events of a cluster come from a log whose errors the input does not have.
-  private func citesAbsentLog(besides files: [TraceInput.File], _ symbols: TraceSymbols) -> Bool {
-    guard symbols.run.kind == .cluster, files.contains(where: { $0.format.keepsOrigins && $0.logs.isEmpty })
-    else { return false }
-    let present = Set(files.map(\.name) + files.flatMap(\.logs).map { symbols.path(of: $0.file) })
-    let cited = (statistics?.clusters ?? []).flatMap(\.history.servers).flatMap(\.files).map(
-      symbols.path(of:))
-    return cited.contains { !present.contains($0) && !$0.contains(".ndjson") && !$0.contains(".jsonl") }
   }
 
   /// Replaces the warnings, which are for operators, with the story of the behavior if the input is a model's.

@@ -44,7 +44,7 @@ extension InputAccount {
   }
 
   private var convertedLogs: String? {
-    guard context.diagnosis?.lacksErrorLines == true, !report.findsViolation else { return nil }
+    guard context.diagnosis?.statistics?.lacksErrorLines == true, !report.findsViolation else { return nil }
     return
       "This trace lacks the error lines of its logs. For the cluster's state and its cause, check the original logs."
   }
