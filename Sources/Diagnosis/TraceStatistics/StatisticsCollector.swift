@@ -203,7 +203,7 @@ public struct StatisticsCollector {
     of own: [ServerTrack], _ group: GroupID, processes: [ServerTrack], _ period: Period,
     _ hosts: inout HostEvidence?, _ alignment: inout ClockAlignment
   ) -> GroupRecord {
-    let all = own + processTracks(for: own, among: processes)
+    let all = withoutClients(own) + processTracks(for: own, among: processes)
     var record = GroupRecord(
       group: group, symbols: symbols, tracks: all, period: period, clocks: alignment.clocks)
     if record.identifyLeaders() {
@@ -217,6 +217,18 @@ public struct StatisticsCollector {
       hosts = HostEvidence(tracks, connections: alignment.connections, exits: exits, symbols)
     }
     return record
+  }
+
+  /// Leaves out the agents that only miss a leader and never start Raft, in logs that show each server from its start.
+  private func withoutClients(_ own: [ServerTrack]) -> [ServerTrack] {
+    func mayBeClient(_ track: ServerTrack) -> Bool {
+      !track.showsRaft && symbols.isNamedByFile(track.server) && !track.milestones.contains(where: \.isStart)
+        && track.troubles.all.allSatisfy { [.leaderUnknown, .stopRequested].contains($0.trouble) }
+    }
+    guard own.contains(where: mayBeClient) else { return own }
+    let servers = own.filter { !mayBeClient($0) }
+    let areWhole = servers.allSatisfy { $0.milestones.contains(where: \.isEmptyStart) }
+    return areWhole && !servers.isEmpty ? servers : own
   }
 
   /// The diagnostics that processes log outside of any group, which apply to each of their groups.

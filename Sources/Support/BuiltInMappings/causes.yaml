@@ -261,7 +261,7 @@
   summary: address already in use
   says: "{subject} found its port in use by another process."
   confirm: Find the process that holds the port on {subject}, with `ss -ltnp`.
-  repair: Stop that process, or choose another port.
+  repair: If that process is the server, leave it running. Otherwise stop it, or choose another port.
   words: [address already in use, eaddrinuse, only one usage of each socket address]
 
 - name: AddressNotLocal

@@ -13,7 +13,7 @@ package enum Assumption: Sendable {
   case logIsWhole
   case oneServer, firstStillRuns
   case timelyLines
-  case notRestarted
+  case notRestarted, noEarlierInstance
   case recursAgain
   case hasListened, lostWithProcess
   case stillRunning

@@ -190,8 +190,19 @@ private struct ProcessEnded {
     let support = refusals.isEmpty && isAtEnd ? ledger.clocksAtEnd(of: party, seen) : refusals.support
     ledger.conclude(
       says, during: Interval(time, seen.end), .current, from: premises + support,
-      assuming: isCertain ? nil : .notRestarted,
+      assuming: mayBeSecondInstance(failingAt: time) ? .noEarlierInstance : isCertain ? nil : .notRestarted,
       lines: [line], fact: stop)
+  }
+
+  /// Whether a start found its port or its data in use, and nothing shows that the process before it had ended.
+  private func mayBeSecondInstance(failingAt time: WallTime) -> Bool {
+    let isInUse = reports.contains {
+      $0.problem.isFatal(for: party) && $0.during.contains(time, slack: Thresholds.reaction)
+        && ["AddressInUse", "DataDirectoryLocked"].contains($0.problem.cause?.name)
+    }
+    guard isInUse, seen.exits[party] == nil, seen.errors.hadLeader(party, in: ..<time) else { return false }
+    let isMissed = reports.contains { $0.problem.stillMisses(party) }
+    return !isMissed && seen.processes(of: party).suffix(2).first?.manner != .shutdown
   }
 
   /// Whether the refusals that peers report since a time leave no room for another process.

@@ -79,7 +79,9 @@ struct Noise {
     let hasLostState = seen.errors.problems.contains {
       $0.effect == .empty && $0.reporter == problem.reporter && !$0.hasEnded
     }
-    return !isAlone && !hasLostState
+    // The only voter needs nobody to join, unless it keeps trying.
+    if isAlone { return problem.count < Thresholds.repetitions }
+    return !hasLostState
       && seen.errors.hadLeader(problem.reporter, in: start..<problem.interval.end)
   }
 

@@ -45,7 +45,8 @@ struct StateParagraph {
   private mutating func say(_ claim: Claim) { say(claim.clause(words) + ".", [claim]) }
 
   private mutating func say(_ incident: Incident) {
-    say(IncidentSentences(incident, words).state, incident.effects + incident.explanations)
+    let current = phase.isShutDown ? incident.ended : incident
+    say(IncidentSentences(current, words).state, incident.effects + incident.explanations)
     stated.incidents.append(incident)
   }
 

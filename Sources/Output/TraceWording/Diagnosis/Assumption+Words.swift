@@ -66,6 +66,11 @@ extension Assumption {
         "the servers logged the loss of their leader and the election without delay",
         "Compare with the times at which clients' requests failed."
       )
+    case .noEarlierInstance:
+      (
+        "no earlier process of the same server holds the port or the lock",
+        "Check whether that process still runs."
+      )
     case .notRestarted:
       ("it was not started again after its log ends", "Check whether its process is running.")
     case .recursAgain: ("it was not repaired after the last time", "Add later lines of the logs.")
