@@ -101,6 +101,17 @@ def long_logs(system: System, megabytes: int, folder: Path) -> list[Path]:
     return paths
 
 
+def repeated_in_place(system: System, megabytes: int, folder: Path) -> list[Path]:
+    """Writes the logs of three servers, in which each routine line is repeated where it stands."""
+    paths = [folder / f"{system.name}-in-place-{megabytes}" / f"n{server}.log" for server in (1, 2, 3)]
+    logs = [gzip.decompress((system.folder / f"{path.name}.gz").read_bytes()).decode().splitlines(keepends=True) for path in paths]
+    rounds = megabytes * MEGABYTE // sum(len(line) for log in logs for line in log if system.is_load(line))
+    paths[0].parent.mkdir(parents=True, exist_ok=True)
+    for path, log in zip(paths, logs, strict=True):
+        path.write_text("".join(line * (rounds if system.is_load(line) else 1) for line in log))
+    return paths
+
+
 def loaded_cluster(folder: Path) -> list[Path]:
     """Unpacks the logs of three servers under load, in which no line is repeated."""
     paths = [folder / "etcd-load" / f"n{server}.log" for server in (1, 2, 3)]
@@ -158,13 +169,13 @@ def election_storm(terms: int, folder: Path) -> list[Path]:
     return paths
 
 
-def fleet(groups: int, folder: Path) -> Path:
-    """Writes a native trace of many groups on three servers, with three elections each."""
+def fleet(groups: int, folder: Path, terms: int = 3) -> Path:
+    """Writes a native trace of many groups on three servers, with one election in each term."""
     path = folder / f"fleet-{groups}.ndjson"
     folder.mkdir(parents=True, exist_ok=True)
     with path.open("w") as file:
         file.write('{"format":"raft-trace","version":1}\n')
-        for term in (1, 2, 3):
+        for term in range(1, terms + 1):
             for group in range(groups):
                 leader, voter = f"n{(group + term) % 3}", f"n{(group + term + 1) % 3}"
                 events: list[dict[str, object]] = [

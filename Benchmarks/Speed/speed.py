@@ -26,6 +26,7 @@ from inputs import (
     loaded_cluster,
     long_logs,
     native_trace,
+    repeated_in_place,
     simulation,
 )
 from measure import Command, first_run, measure, ratio
@@ -73,6 +74,7 @@ def peers(setup: Setup) -> Iterator[Row]:
         long_logs(system, LOG_MEGABYTES, setup.folder) for system in (ETCD_REQUESTS, NATS_DEBUG, TLS_ERRORS)
     )
     loaded = loaded_cluster(setup.folder)
+    in_place = repeated_in_place(NATS_DEBUG, LOG_MEGABYTES, setup.folder)
     sample = sorted((ROOT / "samples/etcd-two-leaders").glob("n?.log"))
     search = ["rg", "-ci", "term|vote|leader|commit"]
     cases: list[tuple[str, str, list[Path], int, str, list[str]]] = [
@@ -83,6 +85,7 @@ def peers(setup: Setup) -> Iterator[Row]:
         ("check", f"etcd without applied entries, {size(requests)}", requests, 0, "rg", search),
         ("check", f"NATS debug logs, {size(nats)}", nats, 0, "rg", search),
         ("check", f"NATS, all debug lines repeated, {size(debug)}", debug, 0, "rg", search),
+        ("check", f"NATS, each debug line repeated in place, {size(in_place)}", in_place, 0, "rg", search),
         ("check", f"etcd, one repeated TLS error, {size(errors)}", errors, 0, "rg", search),
         ("check", "the 500-line sample", sample, 1, "jq", ["jq", "-c", "."]),
     ]
@@ -110,6 +113,15 @@ def viewer(setup: Setup) -> Iterator[Row]:
         peer, *ours = measure([Command(words) for words in commands], min(setup.runs, 5))
         ratios = [f"{ratio(cost.cpu, peer.cpu):.2f}×" for cost in ours]
         yield [f"{title}, {size(paths)}", milliseconds(peer.cpu), *ratios, f"{max(cost.memory for cost in ours[1:]):.0f} MiB"]
+
+
+def groups(setup: Setup) -> Iterator[Row]:
+    """CPU time for 30,000 elections in many groups and in one."""
+    yield ["work", "10,000 groups", "one group", "ratio"]
+    traces = [fleet(10_000, setup.folder), fleet(1, setup.folder, terms=30_000)]
+    for subcommand in ("check", "stats"):
+        many, one = measure([Command([setup.binary, subcommand, trace]) for trace in traces], min(setup.runs, 3))
+        yield [f"`{subcommand}`", milliseconds(many.cpu), milliseconds(one.cpu), f"{ratio(many.cpu, one.cpu):.2f}×"]
 
 
 def cores(setup: Setup) -> Iterator[Row]:
@@ -172,6 +184,7 @@ def model(setup: Setup) -> Iterator[Row]:
 TABLES: dict[str, Callable[[Setup], Iterator[Row]]] = {
     "peers": peers,
     "viewer": viewer,
+    "groups": groups,
     "cores": cores,
     "growth": growth,
     "sizes": sizes,

@@ -54,6 +54,28 @@ struct DamagedRecordingTests {
     }
   }
 
+  @Test(.long, arguments: recordings)
+  func aLineThatIsWrappedProvesNothing(recording: String) throws {
+    let whole = try logs(recording)
+    guard try check(whole).verdict != .violates else { return }
+    // The widths that split a number are the dangerous ones.
+    let splits = whole.flatMap(\.lines).prefix(600).flatMap { line in
+      line.matches(of: /(?:erm|ndex)\W{1,3}\d(?=\d)/).map { line[..<$0.range.upperBound].count }
+    }.filter((80...132).contains)
+    for seed in Self.seeds {
+      var random = SeededRandom(seed: seed)
+      let width = random.element(of: splits.isEmpty || seed == 1 ? Array(80...132) : splits)
+      let wrapped = whole.map { log in
+        let lines = log.lines.flatMap { line in
+          stride(from: 0, to: line.count, by: width).map { String(line.dropFirst($0).prefix(width)) }
+        }
+        return (name: log.name, lines: lines)
+      }
+      // Wrapped JSON may be refused, which accuses nobody.
+      #expect((try? check(wrapped))?.verdict != .violates, "\(width) columns")
+    }
+  }
+
   @Test(arguments: TestScale.sample(recordings))
   func aPassageOfAnotherLogCountsOnce(recording: String) throws {
     let whole = try logs(recording)
