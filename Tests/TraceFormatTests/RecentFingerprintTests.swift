@@ -14,8 +14,10 @@ struct RecentFingerprintTests {
       "12:00:05 no reply from node 3", "12:00:05 no reply from node 4",
     ].map { Array($0.utf8) }
     var recent = RecentFingerprints()
+    // The first lines of a log are not remembered.
+    for _ in 0..<100 { _ = recent.fingerprint(of: lines[0].span) }
     let remembered = lines.map { recent.fingerprint(of: $0.span) }
-    #expect(remembered == lines.map { ErrorWords.fingerprint(of: $0.span) { _ in } })
+    #expect(remembered == lines.map { ErrorWords.wording(of: $0.span).fingerprint(of: $0.span) })
     #expect(remembered[0] == remembered[1] && Set(remembered).count == 5)
   }
 }

@@ -79,7 +79,8 @@ public struct StatisticsReport: Sendable {
 
   /// The groups that have a situation, the one with the most serious incident first, and replaced lifetimes last.
   package var clusters: [Group] {
-    (groups + groupWithoutEvents.asList).filter { $0.situation != nil }
+    let mains = groups.indices.filter { groups[$0].situation != nil }.map { groups[$0] }
+    return (mains + groupWithoutEvents.asList.filter { $0.situation != nil })
       .sorted { $0.reportOrder < $1.reportOrder }
   }
 }

@@ -19,6 +19,8 @@ public struct TextLogReader: TraceReader {
   var looksAhead = true
   /// Whether the lines are read only to survey them, so that their errors are not kept.
   var isTrial = false
+  /// The latest line of a trial.
+  private var surveyedLine: [UInt8] = []
   /// Whether the first lines show that the text was copied from a web page.
   private var isFromWebPage = false
   /// Nil unless the file is a search result.
@@ -213,6 +215,7 @@ public struct TextLogReader: TraceReader {
     if let novelty = seams?.consider(bytes, origin), novelty != .new {
       return interpreter.count.skipOverlap(bytes, line, novelty, &interpreter.matcher)
     }
+    if isTrial, repeatsUnreadLine(bytes) { return }
     interpreter.count.tally.noteRemark(bytes, line: line.number)
     try interpreter.settleDoubt(before: bytes, into: &events)
     let survey = begin(bytes, number, origin)
@@ -227,6 +230,14 @@ public struct TextLogReader: TraceReader {
     } else {
       try interpreter.read(bytes, line, origin, into: &events)
     }
+  }
+
+  /// Whether a line equals the one before it, which matched no rule, so that a survey learns nothing from it.
+  private mutating func repeatsUnreadLine(_ bytes: Span<UInt8>) -> Bool {
+    let line = bytes.copied
+    defer { surveyedLine = line }
+    let wasUnread = interpreter.reading == .noRule || interpreter.reading == .otherShape
+    return wasUnread && lines.origin.source == nil && line == surveyedLine
   }
 
   /// What is known about a line before it is matched.

@@ -45,9 +45,10 @@ package struct Headline {
     }
     guard hasHistory else { return }
     if story == nil { cluster = account }
+    let warning = diagnosis.statistics?.lacksErrorLines == true ? nil : diagnosis.notableWarnings.first
     finding =
       cluster?.sentence ?? story.map { "\($0.headline)." }
-      ?? diagnosis.notableWarnings.first?.sentence(StatisticsSentences(context))
+      ?? warning?.sentence(StatisticsSentences(context))
       ?? DeviationSentences.summary(of: report).map { "The trace has \($0)." }
   }
 

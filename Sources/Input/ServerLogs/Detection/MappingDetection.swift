@@ -132,7 +132,8 @@ package struct MappingDetection {
       for (i, line) in lines.enumerated()
       where line.hits.any >> number & 1 == 1 && line.hits.long >> number & 1 == long {
         let bytes = line.bytes
-        if matcher.follows(bytes.span) { recognized.insert(i) }
+        let isRepetition = i > 0 && bytes == lines[i - 1].bytes
+        if isRepetition ? recognized.contains(i - 1) : matcher.follows(bytes.span) { recognized.insert(i) }
       }
     }
     return recognized

@@ -25,9 +25,26 @@ enum ErrorWords {
     byte.isWordByte || byte == UInt8(ascii: ".") || byte == UInt8(ascii: "-") || byte == UInt8(ascii: "@")
   }
 
-  /// Hashes a line; `ignore` receives each word that has digits but names no server, such as a time.
-  static func fingerprint(of text: Span<UInt8>, ignore: (Range<Int>) -> Void) -> Fingerprint {
-    var result = Fingerprint()
+  /// The part of a fingerprint that does not depend on the values of digits.
+  struct Wording {
+    fileprivate var form = Fingerprint().form
+    /// The words that name servers.
+    fileprivate var peers: [Range<Int>] = []
+
+    func fingerprint(of text: Span<UInt8>) -> Fingerprint {
+      var result = Fingerprint(form: form)
+      for word in peers {
+        var hash: UInt64 = 0
+        for i in word { hash = hash &* 31 &+ UInt64(text[i]) }
+        result.peers = (result.peers ^ hash) &* 0x100_0000_01b3
+      }
+      return result
+    }
+  }
+
+  /// Splits a line into words, and ignores those that have digits but name no server, such as a time.
+  static func wording(of text: Span<UInt8>) -> Wording {
+    var result = Wording()
     var (position, previous) = (0, 0..<0)
     while position < text.count {
       guard isPartOfName(text[position]) else {
@@ -49,9 +66,7 @@ enum ErrorWords {
         || dots == 0 && digits < word.count && isID(length: word.count)
         || word.count <= 4 && isServerNoun(previous, in: text)
       {
-        result.peers = (result.peers ^ hash) &* 0x100_0000_01b3
-      } else {
-        ignore(word)
+        result.peers.append(word)
       }
       previous = word
     }

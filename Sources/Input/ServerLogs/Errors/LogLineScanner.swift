@@ -6,7 +6,7 @@ package import TraceIO
 package struct LogLineScanner {
   private var calendar: LogCalendar
   private var years = MixedYears()
-  private var recent = RecentFingerprints()
+  private var shapes = RecentShapes<(level: LogLevel?, start: Int, wording: ErrorWords.Wording)>()
   private var hasCollectorTimes: Bool?
 
   /// - Parameters:
@@ -30,13 +30,22 @@ package struct LogLineScanner {
   package mutating func scan(_ line: Span<UInt8>, _ origin: LineOrigin) -> (
     level: LogLevel?, time: Int64?, wording: UInt64
   ) {
-    let level = LineHeader(line)?.level
+    let shape = shapes.value(for: line) {
+      (
+        LineHeader(line)?.level, LineHeader.Stamp.start(of: line),
+        ErrorWords.wording(of: line.extracting(first: ErrorMessage.lengthMaximum))
+      )
+    }
+    let level = shape.level
+    let stamp = LineHeader.Stamp(line, start: shape.start)
     // An indented line continues a message or a banner, such as `   Version: Vault v2.0.1, built 2025-12-29T22:48:47Z`.
     let isIndented = level == nil && hasCollectorTimes != true && Self.isIndentedText(line)
     let time =
       isIndented
-      ? nil : LineHeader.time(of: line, origin, hasCollectorTimes: hasCollectorTimes, calendar: &calendar)
-    let words = recent.fingerprint(of: line.extracting(first: ErrorMessage.lengthMaximum))
+      ? nil
+      : LineHeader.time(
+        of: line, stamp: stamp, origin, hasCollectorTimes: hasCollectorTimes, calendar: &calendar)
+    let words = shape.wording.fingerprint(of: line)
     return (level, time.map { years.aligned($0.nanoseconds) }, words.form &* 31 &+ words.peers)
   }
 

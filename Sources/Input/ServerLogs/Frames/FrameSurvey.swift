@@ -21,9 +21,10 @@ struct FrameSurvey {
   init(_ mapping: LogMapping, of prefix: [UInt8]) {
     self.init(mapping)
     guard let library = mapping.library else { return }
+    var unread: ArraySlice<UInt8>?
     for line in prefix.nonEmptyLines
-    where plainLines + framedLines < 40 && library.keywords.occurs(in: line.span) {
-      add(line.span)
+    where plainLines + framedLines < 40 && line != unread && library.keywords.occurs(in: line.span) {
+      if add(line.span) == .none { unread = line }
     }
   }
 

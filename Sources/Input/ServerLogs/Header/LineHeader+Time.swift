@@ -18,8 +18,15 @@ extension LineHeader {
     fileprivate let start: Int
     fileprivate let own: Timestamp?
 
-    init(_ line: Span<UInt8>) {
-      start = line.firstByteAfterBlanks.is("{") ? 0 : LinePrefix.contents(of: line)?.lowerBound ?? 0
+    init(_ line: Span<UInt8>) { self.init(line, start: Self.start(of: line)) }
+
+    /// The offset after a collector's prefix.
+    static func start(of line: Span<UInt8>) -> Int {
+      line.firstByteAfterBlanks.is("{") ? 0 : LinePrefix.contents(of: line)?.lowerBound ?? 0
+    }
+
+    init(_ line: Span<UInt8>, start: Int) {
+      self.start = start
       own = timestamp(of: line.extracting(start...))
     }
   }

@@ -7,18 +7,17 @@ extension JSONWriter {
   mutating func appendQuoted(_ text: Span<UInt8>) {
     bytes.append(UInt8(ascii: "\""))
     // A line of JSON has an escape every few bytes, so pieces are collected on the stack.
-    withUnsafeTemporaryAllocation(of: UInt8.self, capacity: 512) { piece in
-      var count = 0
-      for i in text.indices {
-        if needsEscape(text[i]) {
-          count += Self.writeEscape(of: text[i], to: piece.extracting(count...))
-        } else {
-          piece[count] = text[i]
-          count += 1
+    let escapes = options.escapesHTML ? Self.escapes | Self.htmlEscapes : Self.escapes
+    withUnsafeTemporaryAllocation(of: UInt8.self, capacity: 6 * Self.pieceLength) { piece in
+      for start in stride(from: 0, to: text.count, by: Self.pieceLength) {
+        var count = 0
+        for i in start..<min(start + Self.pieceLength, text.count) {
+          let byte = text[unchecked: i]
+          let isEscaped = (byte < 64 ? 1 : 0) & (escapes &>> UInt64(byte)) != 0 || byte == UInt8(ascii: "\\")
+          piece[count] = byte
+          count &+= isEscaped ? Self.writeEscape(of: byte, to: piece.extracting(count...)) : 1
         }
-        guard count + 6 > piece.count || i == text.count - 1 else { continue }
         bytes.append(contentsOf: piece.extracting(..<count))
-        count = 0
       }
     }
     bytes.append(UInt8(ascii: "\""))
@@ -35,13 +34,11 @@ extension JSONWriter {
     }
   }
 
-  private func needsEscape(_ byte: UInt8) -> Bool {
-    switch byte {
-    case 0x00..<0x20, UInt8(ascii: "\""), UInt8(ascii: "\\"): true
-    case UInt8(ascii: "<"), UInt8(ascii: ">"), UInt8(ascii: "&"): options.escapesHTML
-    default: false
-    }
-  }
+  private static var pieceLength: Int { 160 }
+  /// One bit for each byte below 64 that is escaped: the control characters and the quotation mark.
+  private static var escapes: UInt64 { 0xffff_ffff | 1 << 0x22 }
+  /// The same for `&`, `<` and `>`.
+  private static var htmlEscapes: UInt64 { 1 << 0x26 | 1 << 0x3c | 1 << 0x3e }
 
   /// Writes at most six bytes, and returns their number.
   @inline(__always)

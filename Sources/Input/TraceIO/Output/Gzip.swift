@@ -2,14 +2,19 @@ private import CZlib
 
 extension [UInt8] {
   /// The bytes compressed as one gzip member (RFC 1952).
-  package var gzipped: [UInt8] {
+  package var gzipped: [UInt8] { gzipped(level: Z_DEFAULT_COMPRESSION) }
+
+  /// The same, larger and in less time.
+  package var quicklyGzipped: [UInt8] { gzipped(level: 2) }
+
+  private func gzipped(level: Int32) -> [UInt8] {
     // zlib keeps the stream's address.
     let stream = UnsafeMutablePointer<z_stream>.allocate(capacity: 1)
     stream.initialize(to: z_stream())
     defer { stream.deallocate() }
     // 31 selects the largest window and a gzip header; 8 is the default use of memory.
     let status = deflateInit2_(
-      stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, 31, 8, Z_DEFAULT_STRATEGY, zlibVersion(),
+      stream, level, Z_DEFLATED, 31, 8, Z_DEFAULT_STRATEGY, zlibVersion(),
       Int32(MemoryLayout<z_stream>.size))
     precondition(status == Z_OK, "zlib cannot be initialized: \(status)")
     defer { deflateEnd(stream) }

@@ -178,7 +178,8 @@ struct PrivateText {
     let name =
       (text.has("--", at: word.lowerBound - 2) ? word.lowerBound - 2 : word.lowerBound)..<word.upperBound
     guard mayNameField(word), let (start, separator) = text.valueStart(ofName: name) else { return nil }
-    let letters = text.lowercased(word).filter(\.isLetter)
+    let letters = text.bytes[word].filter { $0.isLetter || $0 >= 0x80 }.map(\.lowercased)
+    let field = String(decoding: letters, as: UTF8.self)
     let quoted = text.quotedValue(at: start)
     // After a colon and a space, a sentence may go on.
     let isCertain = quoted != nil || separator == .explicit || text.has(oneOf: ":", at: start - 1)
@@ -186,7 +187,7 @@ struct PrivateText {
     let value = quoted ?? text.bareValue(at: start)
     let bytes = text.bytes[value]
     guard !value.isEmpty, !text.has("[masked", at: value.lowerBound) else { return nil }
-    if Self.hostFields.contains(where: letters.hasSuffix) || name != word && letters == "name" {
+    if Self.hostFields.contains(where: field.hasSuffix) || name != word && field == "name" {
       let endsLine = value.upperBound == text.count
       guard isCertain || endsLine, !bytes.contains(UInt8(ascii: " ")), !bytes.contains(UInt8(ascii: "\\"))
       else {
@@ -198,8 +199,8 @@ struct PrivateText {
     else {
       return nil
     }
-    if Self.keyFields.contains(letters) { return (value, table.key(bytes)) }
-    guard Self.valueFields.contains(letters) else { return nil }
+    if Self.keyFields.contains(field) { return (value, table.key(bytes)) }
+    guard Self.valueFields.contains(field) else { return nil }
     return table.value(PayloadHash(of: bytes.span)).map { (value, $0) }
   }
 

@@ -24,7 +24,34 @@ package struct QuotedLines {
   /// A line affects at most this many of the lines after it.
   package static var reach: Int { max(keyLineMaximum, contextMaximum) }
 
+  /// For each shape, whether its lines have no secret and announce none.
+  private var plainShapes = RecentShapes<Bool>()
+
   package init() {}
+
+  /// Forgets the earlier lines, because the next one is out of their reach.
+  package mutating func skipFar() {
+    guard !isIdle else { return }
+    keyLinesLeft = 0
+    context = []
+    name = []
+  }
+
+  private var isIdle: Bool { keyLinesLeft == 0 && context.isEmpty && name.isEmpty }
+
+  /// Whether a line is shown as it is, and has no effect on those after it.
+  private mutating func isPlain(_ line: Span<UInt8>) -> Bool {
+    isIdle && plainShapes.value(for: line) { Self.isPlainWithAnyDigits(line) }
+  }
+
+  private static func isPlainWithAnyDigits(_ line: Span<UInt8>) -> Bool {
+    // In an escape and in an Erlang binary, digits stand for other characters.
+    let encodings: [StaticString] = ["%", "\\u", "\\x", "&#", "<<"]
+    guard encodings.allSatisfy({ Platform.firstOffset(of: $0, in: line) == nil }) else { return false }
+    var trial = QuotedLines()
+    trial.skip(line)
+    return trial.isIdle && SecretMask.ranges(in: line.copied).isEmpty
+  }
 
   /// Records a line that is not quoted.
   package mutating func skip(_ line: Span<UInt8>) {
@@ -83,6 +110,7 @@ package struct QuotedLines {
   }
 
   package mutating func quotation(of line: Span<UInt8>) -> [UInt8] {
+    if isPlain(line) { return Redaction.quotation(masked: line.copied) }
     let text = ScannedText(maskedInContext(line.copied))
     skip(line)
     guard keyLinesLeft > 0, Platform.firstOffset(of: "-----BEGIN", in: line) == nil else {

@@ -16,8 +16,11 @@ package final class Redaction: Pseudonyms, Sendable {
 
   /// Makes a piece of the input safe to quote; shorten the result, not the argument.
   package static func quotation(_ bytes: [UInt8]) -> [UInt8] {
-    let masked = SecretMask.masked(bytes)
-    return withTable { PrivateText(masked, .quotation).redacted(with: &$0) } ?? masked
+    quotation(masked: SecretMask.masked(bytes))
+  }
+
+  static func quotation(masked: [UInt8]) -> [UInt8] {
+    withTable { PrivateText(masked, .quotation).redacted(with: &$0) } ?? masked
   }
 
   package static func quotation(_ text: String) -> String {

@@ -65,7 +65,9 @@ package struct ViewerPage {
     while true {
       var json = JSONWriter(options: .init(escapesHTML: true))
       json.object { $0.objects("traces", lines) { json, lines in lines.writeLines(to: &json) } }
-      let bytes = element("lines", json: json.bytes)
+      // The slower compression is worth its time only if the page would otherwise lose lines.
+      var bytes = element("lines", json: json.bytes, isQuick: true)
+      if bytes.count > lengthMaximum { bytes = element("lines", json: json.bytes) }
       guard bytes.count > lengthMaximum else { return bytes }
       // Compression is uneven, so a margin usually saves another round.
       let share = 0.95 * Double(lengthMaximum) / Double(bytes.count)
@@ -73,10 +75,11 @@ package struct ViewerPage {
     }
   }
 
-  private static func element(_ id: String, json: [UInt8]) -> [UInt8] {
+  private static func element(_ id: String, json: [UInt8], isQuick: Bool = false) -> [UInt8] {
     let (type, content) =
       json.count <= plainLengthMaximum
-      ? ("application/json", json) : ("application/gzip", json.gzipped.base64)
+      ? ("application/json", json)
+      : ("application/gzip", (isQuick ? json.quicklyGzipped : json.gzipped).base64)
     return Array(#"<script id="\#(id)" type="\#(type)">"#.utf8) + content + Array("</script>".utf8)
   }
 

@@ -53,6 +53,8 @@ struct Doubling {
     of earlier: [CopyFilter.Line], _ later: CopyFilter.LookAhead, isAtStart: Bool
   ) -> Int {
     let fingerprints = earlier.map(\.fingerprint) + later.fingerprints(count: 2 * reach)
+    let changes = zip(fingerprints, fingerprints.dropFirst()).count { $0 != $1 }
+    guard changes + 1 >= varietyMinimum else { return 1 }
     var lines = (earlier: earlier.makeIterator(), later: later.prefix(2 * reach).makeIterator())
     var sample: [CopyFilter.Line] = []
     var rarest = Int.max

@@ -40,14 +40,21 @@ struct FileLinesJSON {
         latest = time / 1000
       }
     }
-    json.member("message", lines.map { file.isLog && $0.time != nil ? Self.startOfMessage(in: $0.text) : 0 })
+    var starts = RecentShapes<Int>()
+    json.member(
+      "message", lines.map { file.isLog && $0.time != nil ? Self.startOfMessage(in: $0.text, &starts) : 0 })
     json.array("text") { json in for line in lines { json.value(line.text) } }
   }
 
   /// In UTF-16 units, as JavaScript counts.
-  private static func startOfMessage(in text: String) -> Int {
-    let bytes = Array(text.utf8.prefix(headerMaximum))
-    return String(decoding: bytes[..<LogLineScanner.startOfMessage(in: bytes)], as: UTF8.self).utf16.count
+  private static func startOfMessage(in text: String, _ starts: inout RecentShapes<Int>) -> Int {
+    var text = text
+    return text.withUTF8 { utf8 in
+      let header = utf8.span.extracting(first: headerMaximum)
+      return starts.value(for: header) {
+        header.extracting(first: LogLineScanner.startOfMessage(in: header.copied)).decoded.utf16.count
+      }
+    }
   }
 
   /// For each line, the distance to the earlier line that it repeats, or 0.
