@@ -118,6 +118,7 @@ extension StatisticsCollector {
       errors: Dictionary(errors) { first, _ in first })
     report.mayShowLeader = read.isEmpty || read.contains(where: \.mayShowLeader)
     report.mayShowLostPeer = read.isEmpty || read.contains(where: \.mayShowLostPeer)
+    report.hasWrappedLogs = read.flatMap(\.logs).contains(where: \.errors.isWrapped)
     report.lacksErrorLines =
       read.flatMap(\.logs).contains(where: \.lacksCauses) || report.citesAbsentLog(besides: read, symbols)
     return report

@@ -71,4 +71,10 @@ struct ConvertedDiagnosisTests {
       outcome.status == 65 && outcome.errors.contains("t.ndjson:2") && outcome.errors.contains(complaint),
       "\(outcome)")
   }
+
+  @Test func redactionKeepsNumberedPeers() throws {
+    let paste = "Tests/Fixtures/Public/own-address-called-the-lost-peer/paste.log"
+    let screen = try Sandbox().run("raft-trace convert --redact \(paste) | raft-trace check -").words
+    #expect(screen.contains("reach server 0 and server 1"), "\(screen)")
+  }
 }

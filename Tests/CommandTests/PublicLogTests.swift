@@ -95,4 +95,21 @@ struct PublicLogTests {
     let screen = try sandbox.run("raft-trace check n1.log").words
     #expect(screen.contains("was sealed") && !screen.contains("shut down on request"), "\(screen)")
   }
+
+  @Test(arguments: ["1", "5,6", "$"])
+  func aFewStrayDatesMoveNoEnd(lines: String) throws {
+    let stray = "sed -e s/^2106-02-07/2026-03-02/ -e '\(lines)s/^2026/2106/' n1.log"
+    let screen = try Sandbox().run(
+      "cd Tests/Fixtures/Public/one-stray-date && \(stray) | raft-trace check - n2.log n3.log"
+    ).words
+    #expect(screen.contains("span 2 minutes"), "\(screen)")
+  }
+
+  @Test(arguments: ["vault-2-kill", "etcd-7-kill", "nomad-1-kill"])
+  func wrappedLogsGetNoState(recording: String) throws {
+    let wrap =
+      "for n in n1 n2 n3; do gzip -dc Tests/Clusters/Recordings/\(recording)/$n.log.gz | fold -w 120 > $n.log; done"
+    let outcome = try Sandbox().run("\(wrap); raft-trace check --fail-on degraded n?.log")
+    #expect(outcome.status == 2 && outcome.words.contains("wrapped or cut"), "\(outcome.output)")
+  }
 }

@@ -15,7 +15,8 @@ struct RecentFingerprintTests {
     ].map { Array($0.utf8) }
     var recent = RecentFingerprints()
     // The first lines of a log are not remembered.
-    for _ in 0..<100 { _ = recent.fingerprint(of: lines[0].span) }
+    let first = lines[0]
+    for _ in 0..<100 { _ = recent.fingerprint(of: first.span) }
     let remembered = lines.map { recent.fingerprint(of: $0.span) }
     #expect(remembered == lines.map { ErrorWords.wording(of: $0.span).fingerprint(of: $0.span) })
     #expect(remembered[0] == remembered[1] && Set(remembered).count == 5)

@@ -7,7 +7,8 @@ struct RecentShapeTests {
   func onlyADigitMayStandForADigit(offset: Int) {
     var shapes = RecentShapes<UInt8>()
     var line = Array("a line of some logs".utf8)
-    for _ in 0..<100 { _ = shapes.value(for: Array("another line".utf8).span) { 0 } }
+    let other = Array("another line".utf8)
+    for _ in 0..<100 { _ = shapes.value(for: other.span) { 0 } }
     for byte in UInt8.min...UInt8.max {
       line[offset] = byte
       let found = shapes.value(for: line.span) { byte }
@@ -21,8 +22,10 @@ struct RecentShapeTests {
   ])
   func aSecretIsMaskedAfterManyLinesOfItsShape(earlier: String, later: String) {
     var lines = QuotedLines()
-    for _ in 0..<100 { _ = lines.quotation(of: Array(earlier.utf8).span) }
-    let shown = lines.quotation(of: Array(later.utf8).span)
+    let first = Array(earlier.utf8)
+    let last = Array(later.utf8)
+    for _ in 0..<100 { _ = lines.quotation(of: first.span) }
+    let shown = lines.quotation(of: last.span)
     #expect(!String(decoding: shown, as: UTF8.self).contains("hunter"))
   }
 }

@@ -14,6 +14,9 @@ public struct StatisticsCollector {
   /// With more groups than this, only the main group of each cluster keeps its ledger.
   private static let ledgerMaximum = 64
 
+  /// A first screen shows fewer groups than this, and takes quiet ones in their order.
+  private static let describedMinimum = 8
+
   private let symbols: TraceSymbols
   private let options: StatisticsOptions
   private var recorder: TrackRecorder
@@ -121,12 +124,16 @@ public struct StatisticsCollector {
     var hosts: HostEvidence?
     var alignment = ClockAlignment(tracks, errors.sorted { $0.key < $1.key }.map(\.value), symbols)
     let assigned = ClusterErrors(errors, groups: groups.map { byGroup[$0, default: []] }, of: tracks, symbols)
+    var ledCount = 0
     func analyze(
       _ record: GroupRecord, _ place: Int, missing: MissingEntries?
     )
       -> StatisticsReport.Group
     {
-      LineNumbers(symbols: symbols).turned(
+      var options = self.options
+      if ledCount < Self.describedMinimum { options.describesQuietGroups = true }
+      if !record.leaderTerms.isEmpty { ledCount += 1 }
+      return LineNumbers(symbols: symbols).turned(
         GroupAnalysis(
           group: record, hosts: hosts ?? HostEvidence([], connections: [:], symbols), options: options,
           gaps: gaps,

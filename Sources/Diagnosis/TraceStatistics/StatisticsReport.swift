@@ -71,6 +71,8 @@ public struct StatisticsReport: Sendable {
   package var mayShowLostPeer = true
   /// Whether the input was converted from logs without their errors, so that it shows neither a state nor a cause.
   package var lacksErrorLines = false
+  /// Whether a terminal has wrapped or cut so many lines that the logs show no state either.
+  package var hasWrappedLogs = false
 
   /// The warnings of all groups, most serious first.
   package var warnings: [ClusterWarning] {

@@ -153,6 +153,8 @@ package struct FileErrors: Sendable {
   package var hasRoutineLines = false
   /// Whether lines about Raft could not be read or assigned to a server.
   package var hasUnreadLines = false
+  /// Whether a terminal has wrapped or cut many lines, so that a recovery may be unread.
+  package var isWrapped = false
   package var habits = LogHabits()
   /// The program that wrote the file; nil if its lines do not show that.
   package var program: Program?

@@ -116,6 +116,9 @@ public struct TextLogReader: TraceReader {
     let prefix = lines.prefix(LineReader.probeLength)
     isFromWebPage = PageText.occurs(in: prefix)
     interpreter.terminalWidth = TerminalWidth.of(prefix)
+    if let width = interpreter.terminalWidth {
+      interpreter.isWrapped = TerminalWidth.damages(prefix, at: width)
+    }
     interpreter.writers.expectsSeveral = WrapperDetector.isClusterDump(prefix)
     symbols.calendar.learnDateOrder(from: prefix)
     interpreter.frames = FrameReading(mapping, prefix: prefix)

@@ -95,6 +95,8 @@ struct Stats: Subcommand {
   ) {
     var options = window.statistics
     options.includesTimeline = timeline != nil
+    let isSelective = !group.isEmpty || options.window != TimeWindow()
+    options.describesQuietGroups = printed.format != .text || details || timeline != nil || isSelective
     options.stormWindow = Int64(stormWindow) * 1_000_000_000
     var collector = StatisticsCollector(symbols: symbols, options: options)
     let trace = try input.analyze(symbols: symbols) { collector.consider($0, dialect: $1.dialect) }

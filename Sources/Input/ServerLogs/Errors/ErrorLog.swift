@@ -34,7 +34,7 @@ struct ErrorLog {
   }
 
   static let groupMaximum = 512
-  private static let sampleLineCount = 60
+  static let sampleLineCount = 60
   /// Beyond this many peers per wording, lines share one group without names, which often are those of clients or requests.
   private static let peerMaximum = 16
   /// The first lines bypass the keyword filter, because a short paste may use any case or contain only a short phrase.

@@ -17,6 +17,8 @@ struct LineInterpreter {
   var record: LineRecord?
   /// The length of the lines that were wrapped or cut; nil if none seem to be.
   var terminalWidth: Int?
+  /// Whether that has happened to many lines.
+  var isWrapped = false
   private var ends = LineEnds()
   /// A line whose last number may be truncated, held until the next line decides.
   private var doubtful: (bytes: [UInt8], line: LineReader.Line, origin: LineOrigin, endsInCount: Bool)?

@@ -25,6 +25,13 @@ enum TerminalWidth {
     return forms.count >= formMinimum || splitsNumber ? width : nil
   }
 
+  /// Whether so many lines of more than a paste have the width that any event may have been lost.
+  static func damages(_ prefix: [UInt8], at width: Int) -> Bool {
+    let lengths = prefix.nonEmptyLines.map { $0.count - ($0.last == UInt8(ascii: "\r") ? 1 : 0) }
+    let fullCount = lengths.count { $0 == width }
+    return lengths.count > ErrorLog.sampleLineCount && 10 * fullCount >= lengths.count
+  }
+
   private static func continuesNumber(of line: ArraySlice<UInt8>, in next: ArraySlice<UInt8>) -> Bool {
     guard line.last?.isDigit == true, next.first?.isDigit == true else { return false }
     // The digits of a timestamp are followed by the same mark in each line.

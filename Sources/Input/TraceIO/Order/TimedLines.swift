@@ -46,28 +46,6 @@ struct TimedLines {
 
   var logCount: Int { firstNames.count }
 
-  /// For each single timestamp that is far from its neighbours, which agree with each other, the time of one of them.
-  var strayTimes: [Int64: Int64] {
-    func isFar(_ a: Int64, _ b: Int64, days: Int64 = 1) -> Bool { (a &- b).magnitude > days * Timestamp.day }
-    var strays: [Int64: Int64] = [:]
-    var latest = [(before: Int64?, time: Int64?)](repeating: (nil, nil), count: logCount)
-    for line in lines {
-      guard let next = line.time else { continue }
-      if case (let before?, let time?) = latest[Int(line.log)], isFar(before, time), isFar(time, next),
-        !isFar(before, next)
-      {
-        strays[time] = before
-        latest[Int(line.log)].time = before
-      }
-      latest[Int(line.log)] = (latest[Int(line.log)].time, next)
-    }
-    // The last line has only one neighbour, and a server may have been off for years.
-    for case (let before?, let time?) in latest where isFar(before, time, days: 3650) {
-      strays[time] = before
-    }
-    return strays
-  }
-
   mutating func append(_ text: Span<UInt8>, _ origin: LineOrigin, stream: Int32 = 0) {
     sections.consider(text, at: lines.count)
     let (time, log) = (clock.time(of: text, origin), log(of: origin.source))

@@ -54,7 +54,7 @@ enum CommonWords {
       file standard input output stdin stdout stderr dev fd tmp var srv usr etc home data messages syslog main report \
       stats comparison minimization history test run samples localhost http https tcp udp ssl tls unix grpc masked \
       nil null none true false unknown noop read write put get set append delete key value nemesis error info debug warn \
-      metadata store queue stream vhost partition region shard readme notes small old new a an in of on to for at is
+      agent metadata store queue stream vhost partition region shard readme notes small old new a an in of on to for at is
       """))
 
   private static func words(_ list: String) -> Set<String> {

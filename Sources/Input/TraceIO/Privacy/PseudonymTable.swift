@@ -73,6 +73,11 @@ struct PseudonymTable {
     for name in hosts + others + Array(peers) { reserve(ScannedText(Array(name.utf8))) }
     for host in hosts { _ = spelling(of: Array(host.utf8), as: .server) }
     learn(paths: (0..<UInt32(symbols.fileNames.count)).map { symbols.fileNames[$0] })
+    // The diagnosis prefers the group of the metadata and then the first by name, which the pseudonyms must not change.
+    let groups = symbols.groups.map { symbols[$0] }.sorted(by: NaturalOrder.isBefore)
+    for group in groups.filter({ $0.lowercased().contains("meta") }) + groups {
+      _ = spelling(of: Array(group.utf8), as: .group)
+    }
     for peer in peers.sorted() { _ = name(Array(peer.utf8), .host, .quotations) }
     peers = []
     if symbols.payloadTexts.hasAppends { values.learn(appended: symbols.payloadTexts.clientValues) }

@@ -14,7 +14,7 @@ extension InputAccount {
       !report.findsViolation || !$0.limitsConformity
     }
     let parts: [[String]] = [
-      convertedLogs.asList, unreadFiles, emptyJournals.asList, emptyFiles.asList,
+      convertedLogs.asList, wrappedLogs.asList, unreadFiles, emptyJournals.asList, emptyFiles.asList,
       context.hasOnlyErrors(report) ? [] : skippedLines,
       remarks.map(\.summary),
       shortenedHistory.asList, untestedFormats, partialRecording.asList,
@@ -41,6 +41,12 @@ extension InputAccount {
     }
     return
       "No line shows a server's role. Print the server and its term at each change, as in “S1 T3 became leader”."
+  }
+
+  private var wrappedLogs: String? {
+    guard context.diagnosis?.statistics?.hasWrappedLogs == true else { return nil }
+    return
+      "Many lines seem wrapped or cut at a terminal's width, so the cluster's state is unknown. Redirect the log to a file, and check that."
   }
 
   private var convertedLogs: String? {

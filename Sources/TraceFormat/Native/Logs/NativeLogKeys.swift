@@ -41,7 +41,7 @@ enum LineKey: UInt8, NativeKey {
 
 /// The words under `traits`.
 enum LogTrait: String, CaseIterable {
-  case routineLines, unreadLines, showsLeaders, showsLostPeers
+  case routineLines, unreadLines, wrappedLines, showsLeaders, showsLostPeers
   case logsShutdowns, unreadShutdowns, logsLostFollowers, logsReconnections
   case localTimes, severalSources
 
@@ -50,6 +50,7 @@ enum LogTrait: String, CaseIterable {
     switch self {
     case .routineLines: \.errors.hasRoutineLines
     case .unreadLines: \.errors.hasUnreadLines
+    case .wrappedLines: \.errors.isWrapped
     case .showsLeaders: \.mayShowLeader
     case .showsLostPeers: \.mayShowLostPeer
     case .logsShutdowns: \.errors.habits.logsShutdowns

@@ -33,8 +33,13 @@ extension NativeTraceWriter {
     if let server = error.server { write("server", server) }
     json.member("level", verbatim: "\(error.level)")
     if let match = error.match { write(match) }
-    json.member("text", verbatim: Redaction.quotation(error.text))
-    json.member("wholeText", verbatim: error.wholeText.map { Redaction.quotation($0) })
+    if Redaction.isActive, let cause = error.match?.cause, !cause.isProblem {
+      // A line that shows a connection may name any client, and only its meaning matters.
+      json.member("text", verbatim: cause.name)
+    } else {
+      json.member("text", verbatim: Redaction.quotation(error.text))
+      json.member("wholeText", verbatim: error.wholeText.map { Redaction.quotation($0) })
+    }
     let names = error.names.compactMap { shown($0, among: members) }.uniqued
     if !names.isEmpty { json.member("names", verbatim: names) }
     json.member("address", verbatim: error.address.flatMap { shown($0, among: members) })
@@ -57,7 +62,9 @@ extension NativeTraceWriter {
 
   /// A word that may name a server; `--redact` drops it unless it is known as a name, because it could be anything.
   private func shown(_ name: String, among members: Set<String>) -> String? {
-    guard Redaction.isActive else { return name }
+    // A peer such as `controller 3` is known only by its number.
+    let isNumbered = name.split(separator: " ").last.flatMap { UInt16($0) } != nil
+    guard Redaction.isActive, !isNumbered else { return name }
     let pseudonym = Redaction.quotation(name)
     let host = name.prefix { $0 != ":" }
     let isReplaced = pseudonym != name && host.allSatisfy { $0.isNumber || $0 == "." }
