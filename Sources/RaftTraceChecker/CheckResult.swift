@@ -118,7 +118,7 @@ extension StatisticsCollector {
       errors: Dictionary(errors) { first, _ in first })
     report.mayShowLeader = read.isEmpty || read.contains(where: \.mayShowLeader)
     report.mayShowLostPeer = read.isEmpty || read.contains(where: \.mayShowLostPeer)
-    report.hasWrappedLogs = read.flatMap(\.logs).contains(where: \.errors.isWrapped)
+    if read.flatMap(\.logs).contains(where: \.errors.isWrapped) { report.withdrawDiagnosis() }
     report.lacksErrorLines =
       read.flatMap(\.logs).contains(where: \.lacksCauses) || report.citesAbsentLog(besides: read, symbols)
     return report
@@ -126,6 +126,17 @@ extension StatisticsCollector {
 }
 
 extension StatisticsReport {
+  /// Drops what rests on the absence of a later line, which a terminal may have made unreadable.
+  fileprivate mutating func withdrawDiagnosis() {
+    hasWrappedLogs = true
+    groupWithoutEvents = nil
+    for i in groups.indices {
+      groups[i].situation = nil
+      groups[i].ledger = nil
+      groups[i].warnings.removeAll { $0.kind.category != .suspectedViolation }
+    }
+  }
+
   /// Whether the events of a cluster come from a log whose errors the input does not have.
   fileprivate func citesAbsentLog(besides files: [TraceInput.File], _ symbols: TraceSymbols) -> Bool {
     guard symbols.run.kind == .cluster, files.contains(where: { $0.format.keepsOrigins && $0.logs.isEmpty })

@@ -64,7 +64,7 @@ struct CauseTests {
     ("nomad-peer-at-loopback", ["127.0.0.1:4647, a loopback address"], "add the log of 127"),
     (
       "seaweedfs-hashicorp-no-quorum",
-      ["probably has no leader, because n1 and n3 are out", "n1 probably down"],
+      ["probably had no leader since 12:14:21, because n1 and n3 are out", "n1 probably down"],
       "already in use"
     ),
     (

@@ -12,7 +12,7 @@ struct ConvertedDiagnosisTests {
   /// The verdict, the state and the cause of each incident.
   private func answer(to input: String, in sandbox: Sandbox) throws -> [JSONValue?] {
     let report = try JSONValue(try sandbox.run("raft-trace check --json \(input)").output)
-    let incidents = report.list("situations").flatMap { $0.list("incidents") }
+    let incidents = report.list("incidents")
     return [report["verdict"], report["state"]] + incidents.map { $0["cause"] }
   }
 

@@ -114,10 +114,12 @@ struct ConversionTests {
     #expect(result.symbols.text(of: PayloadHash(of: bytes.span)) == long.prefix(14) + "…" + long.prefix(14))
   }
 
-  @Test("The header has version 2 only if the trace needs it")
+  @Test("The header has a later version only if the trace needs it")
   func version() throws {
     #expect(
       try TextFiles(#"{"event":"start","server":"a"}"#).converted().files[0].text.contains(#""version":1"#))
-    #expect(try files("Tests/Fixtures/Gaps/n2.log").converted().files[0].text.contains(#""version":2"#))
+    #expect(try files("Tests/Fixtures/Gaps/n2.log").converted().files[0].text.contains(#""version":7"#))
+    let gap = TextFiles(#"{"event":"start","server":"a"}"# + "\n" + #"{"directive":"gap"}"#)
+    #expect(try gap.converted().files[0].text.contains(#""version":2"#))
   }
 }

@@ -89,7 +89,7 @@ struct TiedExportTests {
         (7, "a1 became candidate at term 2"), (7, "a1 became leader at term 2"),
       ]))
     let converted = try files.converted()
-    #expect(converted.files[0].text.hasPrefix(#"{"format":"raft-trace","version":4"#))
+    #expect(converted.files[0].text.hasPrefix(#"{"format":"raft-trace","version":7"#))
     for verdict in [try files.check().verdict, try converted.check().verdict] {
       #expect(verdict == (second == 1 ? .inconclusive : .violates))
     }

@@ -124,15 +124,18 @@ public struct StatisticsCollector {
     var hosts: HostEvidence?
     var alignment = ClockAlignment(tracks, errors.sorted { $0.key < $1.key }.map(\.value), symbols)
     let assigned = ClusterErrors(errors, groups: groups.map { byGroup[$0, default: []] }, of: tracks, symbols)
-    var ledCount = 0
+    // A screen prefers the larger of two quiet groups, so each size has its own count.
+    var ledCounts: [Int: Int] = [:]
     func analyze(
       _ record: GroupRecord, _ place: Int, missing: MissingEntries?
     )
       -> StatisticsReport.Group
     {
       var options = self.options
-      if ledCount < Self.describedMinimum { options.describesQuietGroups = true }
-      if !record.leaderTerms.isEmpty { ledCount += 1 }
+      if ledCounts[record.servers.count, default: 0] < Self.describedMinimum {
+        options.describesQuietGroups = true
+      }
+      if !record.leaderTerms.isEmpty { ledCounts[record.servers.count, default: 0] += 1 }
       return LineNumbers(symbols: symbols).turned(
         GroupAnalysis(
           group: record, hosts: hosts ?? HostEvidence([], connections: [:], symbols), options: options,

@@ -84,15 +84,11 @@ public struct Diagnosis: Sendable {
   /// Removes the warnings that rest on the absence of a leader, if no rule of the files' mappings can show one.
   func limited(toWhatShows files: [TraceInput.File]) -> Diagnosis {
     var diagnosis = self
-    if statistics?.hasWrappedLogs == true {
-      // The other warnings rest on the absence of a later line.
-      diagnosis.mayShowLeader = false
-      diagnosis.warnings.removeAll { $0.kind.category != .suspectedViolation || $0.kind == .missingStep }
-    }
     // The line of a missing step may be one of those that were cut.
-    if files.contains(where: {
+    let hasCutLines = files.contains {
       $0.tally.unreadElectionLines.firstCause == .truncated && $0.tally.cutLines > 1
-    }) {
+    }
+    if hasCutLines || statistics?.hasWrappedLogs == true {
       diagnosis.warnings.removeAll { $0.kind == .missingStep }
     }
     guard !files.isEmpty, !files.contains(where: \.mayShowLeader) else { return diagnosis }

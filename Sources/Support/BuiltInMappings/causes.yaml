@@ -284,7 +284,7 @@
   effect: cuts
   permanent: true
   summary: cluster ID mismatch
-  says: "{subject} [has|had] a cluster ID that {reporter} did not expect. Each side [rejects|rejected] the other's messages."
+  says: "{subject} [has|had] a different cluster ID from {reporter}. Each side [rejects|rejected] the other's messages."
   confirm: Compare the cluster IDs and peer addresses of all servers, to find the one that belongs to another cluster.
   repair: Correct the peer address or the data directory of that server. Keep its data until you know which cluster it belongs to.
   warnings: [ClusterMismatch]

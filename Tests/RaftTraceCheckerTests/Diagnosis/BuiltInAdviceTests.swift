@@ -14,7 +14,9 @@ import Testing
   private static let shared = CauseTable.builtIn.causes.filter(\.isProblem)
 
   @Test func everyFileBelongsToAProgramAndLinksToItsDocumentation() {
-    #expect(Set(Self.files.keys) == Set(Program.all.filter { !$0.advice.isEmpty }.map(\.name)))
+    // RKE2 has only the advice for etcd.
+    #expect(
+      Set(Self.files.keys).union(["rke2"]) == Set(Program.all.filter { !$0.advice.isEmpty }.map(\.name)))
     #expect(Self.files.values.allSatisfy { $0.backup != nil })
     for entry in Self.entries {
       #expect(entry.advice.source?.hasPrefix("https://") == true, "\(entry.place)")

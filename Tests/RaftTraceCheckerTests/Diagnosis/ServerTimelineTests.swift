@@ -50,8 +50,10 @@ import TraceFormat
       #"storage.raft: entering follower state: follower="Node at 10.0.0.1:8201 [Follower]" leader-address= leader-id="#,
       "core: vault is unsealed",
     ]
-    let lines = start + ["core: marked as sealed", "core: vault is sealed"] + (restarts ? start : [])
-    let group = try cluster(lines.enumerated().map { "2031-01-21T08:44:\(10 + 5 * $0).100Z [INFO]  \($1)" })
+    let launch = [#"proxy environment: http_proxy="" https_proxy="" no_proxy="""#]
+    let lines =
+      start + ["core: marked as sealed", "core: vault is sealed"] + (restarts ? launch + start : [])
+    let group = try cluster(lines.enumerated().map { "2031-01-21T08:44:\(10 + 4 * $0).100Z [INFO]  \($1)" })
     let causes = try #require(group.ledger).all(.suffers).compactMap(\.says.cause?.name)
     #expect(causes == [restarts ? "ShutDown" : "SealedOnRequest"])
   }

@@ -80,7 +80,14 @@ struct Noise {
       $0.effect == .empty && $0.reporter == problem.reporter && !$0.hasEnded
     }
     // The only voter needs nobody to join, unless it keeps trying.
-    if isAlone { return problem.count < Thresholds.repetitions }
+    let isRepeated = problem.count >= Thresholds.repetitions
+    if isAlone { return !isRepeated }
+    // A restarted member tries the addresses that it remembers once.
+    if !isRepeated, !hasLostState, problem.level <= .warning,
+      seen.errors.hadLeader(problem.reporter, in: ..<start)
+    {
+      return true
+    }
     return !hasLostState
       && seen.errors.hadLeader(problem.reporter, in: start..<problem.interval.end)
   }

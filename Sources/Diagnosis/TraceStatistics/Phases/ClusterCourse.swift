@@ -33,7 +33,7 @@ package struct ClusterCourse: Sendable {
   /// - Parameter warnings: the notable warnings, if they are more than those of the statistics.
   package init?(_ statistics: StatisticsReport, warnings: [ClusterWarning]? = nil, _ symbols: TraceSymbols) {
     let all = statistics.clusters
-    guard statistics.mayShowLeader, !statistics.lacksErrorLines, !statistics.hasWrappedLogs,
+    guard statistics.mayShowLeader, !statistics.lacksErrorLines,
       let main = all.first
     else { return nil }
     let explaining = all.flatMap(\.incidents).filter { !$0.isRoutine }

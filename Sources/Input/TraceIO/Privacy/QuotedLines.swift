@@ -46,8 +46,9 @@ package struct QuotedLines {
 
   private static func isPlainWithAnyDigits(_ line: Span<UInt8>) -> Bool {
     // In an escape and in an Erlang binary, digits stand for other characters.
-    let encodings: [StaticString] = ["%", "\\u", "\\x", "&#", "<<"]
+    let encodings: [StaticString] = ["\\u", "\\x", "&#", "<<"]
     guard encodings.allSatisfy({ Platform.firstOffset(of: $0, in: line) == nil }) else { return false }
+    guard line.offset(of: "%", from: 0) == nil else { return false }
     var trial = QuotedLines()
     trial.skip(line)
     return trial.isIdle && SecretMask.ranges(in: line.copied).isEmpty

@@ -23,6 +23,9 @@ extension ClusterAccount {
     /// False for a warning or a symptom that the cause of another finding may account for.
     package fileprivate(set) var isAdvised = true
 
+    /// Whether a screen may leave it out; the line that ends a process stays.
+    package var isDispensable: Bool { isConsequence && !quotations.contains(where: \.isFatal) }
+
     /// Whether it only says what failed, or what another fault brings about.
     package var isConsequence: Bool {
       guard let incident = says?.incident else { return !isAdvised }

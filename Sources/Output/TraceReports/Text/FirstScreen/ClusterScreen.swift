@@ -75,7 +75,7 @@ struct ClusterScreen {
   private func sections(_ limits: ScreenLimits) -> [TextPage] {
     let omitsConsequences = account.paste != nil && !limits.showsConsequences
     let shown = findings.enumerated().filter {
-      $0.offset == 0 || !omitsConsequences || !$0.element.isConsequence
+      $0.offset == 0 || !omitsConsequences || !$0.element.isDispensable
     }
     var sections = shown.map { i, finding in
       frame.section { page in
@@ -114,7 +114,8 @@ struct ClusterScreen {
       let first = finding.quotations.map(\.culprit).uniqued.compactMap { peer in
         finding.quotations.first { $0.culprit == peer }
       }
-      let count = isFull ? max(min(first.count, limits.evidence), limits.findings) : 1
+      let room = limits.evidence - support(of: finding, limits).count
+      let count = isFull ? max(min(first.count, room), limits.findings) : 1
       let chosen = (first + finding.quotations).uniqued.prefix(count).sorted { $0.lines[0] < $1.lines[0] }
       cite(chosen.map { $0 as any Fact }[...], limits, to: &page)
     } else if let line = says.decidingLine, isFull && limits.textLines > 1 || line.isFatal {

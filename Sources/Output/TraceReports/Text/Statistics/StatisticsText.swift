@@ -188,7 +188,9 @@ public struct StatisticsText {
       page.paragraph(
         "Read \(Numerals.count(context.inputs.count, "file")) (\(formats.isEmpty ? "" : formats + "; ")\(events)\(groups)).\(period)"
       )
-      let unread = context.inputs.filter { $0.tally.badLines > 0 || !$0.wasReadToEnd }.map {
+      let unread = context.inputs.filter {
+        $0.tally.badLines > 0 || !$0.wasReadToEnd || report.hasWrappedLogs
+      }.map {
         VisibleText.name($0.file)
       }
       guard !unread.isEmpty else { return }
