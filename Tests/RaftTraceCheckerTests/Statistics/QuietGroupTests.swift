@@ -10,13 +10,13 @@ struct QuietGroupTests {
   /// - Returns: the number of groups that took the shortcut.
   @discardableResult
   private func compare(_ events: [TraceEvent], _ dialect: SourceDialect, _ symbols: TraceSymbols) -> Int {
-    let groups = (1...100).map { symbols.group("g\($0)") }
+    var groups = (1...100).map { (length: $0, id: symbols.group("g\($0)")) }
     func report(describesQuietGroups: Bool) -> [StatisticsReport.Group] {
       var options = StatisticsOptions()
       options.describesQuietGroups = describesQuietGroups
       var collector = StatisticsCollector(symbols: symbols, options: options)
-      for (number, group) in groups.enumerated() {
-        let prefix = events.prefix(number + 1).map { event in
+      for (length, group) in groups {
+        let prefix = events.prefix(length).map { event in
           var event = event
           event.group = group
           return event
@@ -24,6 +24,12 @@ struct QuietGroupTests {
         collector.consider(prefix, dialect: dialect)
       }
       return collector.finish().groups
+    }
+    // The first eight groups of each size that have a leader are always described, so copies take those places.
+    let led = report(describesQuietGroups: true).filter { !$0.history.leaderships.isEmpty }
+    for alike in Dictionary(grouping: led, by: \.servers.count).values {
+      guard let length = groups.first(where: { $0.id == alike[0].group })?.length else { continue }
+      groups += (1...8).map { (length: length, id: symbols.group("a\(length)-\($0)")) }
     }
     let (full, short) = (report(describesQuietGroups: true), report(describesQuietGroups: false))
     #expect(short.map(\.group) == full.map(\.group))
