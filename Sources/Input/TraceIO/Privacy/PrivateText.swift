@@ -178,7 +178,7 @@ struct PrivateText {
     let name =
       (text.has("--", at: word.lowerBound - 2) ? word.lowerBound - 2 : word.lowerBound)..<word.upperBound
     guard mayNameField(word), let (start, separator) = text.valueStart(ofName: name) else { return nil }
-    let letters = text.bytes[word].filter { $0.isLetter || $0 >= 0x80 }.map(\.lowercased)
+    let letters = text.bytes[word].filter(\.isLetter).map(\.lowercased)
     let field = String(decoding: letters, as: UTF8.self)
     let quoted = text.quotedValue(at: start)
     // After a colon and a space, a sentence may go on.

@@ -44,8 +44,17 @@ struct ClusterScreen {
   }
 
   private var hasSeveralFaults: Bool {
-    guard account.paste == nil else { return !findings.dropFirst().allSatisfy(\.isConsequence) }
+    guard account.paste == nil else {
+      return findings.dropFirst().contains { !$0.isConsequence || isAboutFurtherPeer($0) }
+    }
     return faults.count + account.warnings.count > 1 || account.rows.count { !$0.reason.isEmpty } > 1
+  }
+
+  /// Whether the first fault is a failed connection to one peer, and this one a failed connection to another.
+  private func isAboutFurtherPeer(_ finding: ClusterAccount.Finding) -> Bool {
+    guard let first = faults.first?.incident, let other = finding.says?.incident else { return false }
+    let areLinks = first.cause?.effect.isAboutLink == true && other.cause?.effect.isAboutLink == true
+    return areLinks && !other.culprits.allSatisfy(first.culprits.contains)
   }
 
   var details: [TextPage] { [state, servers(.unlimited), earlier(.unlimited)] }
@@ -75,7 +84,7 @@ struct ClusterScreen {
   private func sections(_ limits: ScreenLimits) -> [TextPage] {
     let omitsConsequences = account.paste != nil && !limits.showsConsequences
     let shown = findings.enumerated().filter {
-      $0.offset == 0 || !omitsConsequences || !$0.element.isDispensable
+      $0.offset == 0 || !omitsConsequences || !$0.element.isDispensable || isAboutFurtherPeer($0.element)
     }
     var sections = shown.map { i, finding in
       frame.section { page in
