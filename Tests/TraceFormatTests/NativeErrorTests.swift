@@ -197,12 +197,12 @@ struct NativeErrorTests {
   func laterVersion() {
     let reading = NativeReading(
       """
-      {"format":"raft-trace","version":8,"dialect":{"clocks":"atomic"},"units":[]}
+      {"format":"raft-trace","version":9,"dialect":{"clocks":"atomic"},"units":[]}
       {"event":"start","server":"n1"}
       """)
     #expect(
       reading.errors.map(\.description) == [
-        "t.ndjson:1: found version 8 of the native format, expected at most version 7; upgrade raft-trace to read this file"
+        "t.ndjson:1: found version 9 of the native format, expected at most version 8; upgrade raft-trace to read this file"
       ])
     #expect(reading.events == [])
     #expect(reading.errors.first?.linesBehindAreReadable == false)
@@ -215,7 +215,7 @@ struct NativeErrorTests {
       (#"{"format":"raft-trace"}"#, #"t.ndjson:1: found a header without "version", expected this key"#),
       (
         #"{"format":"raft-trace","version":0}"#,
-        "t.ndjson:1: found version 0 of the native format, expected at most version 7; upgrade raft-trace to read this file"
+        "t.ndjson:1: found version 0 of the native format, expected at most version 8; upgrade raft-trace to read this file"
       ),
       (
         #"{"format":"raft-trace","version":1,"dialekt":{}}"#,

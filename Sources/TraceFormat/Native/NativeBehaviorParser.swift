@@ -152,6 +152,8 @@ struct NativeBehaviorParser {
       case .after:
         try values.readObservation(.after, line)
         server.observation = values.draft.observation
+        if let log = values.shownLog, server.log == nil { server.log = log.entries }
+        values.shownLog = nil
       case .entries: server.log = try values.entries(line)
       case .volatile: server.volatile = try values.volatileState(line)
       }

@@ -9,13 +9,18 @@ extension NativeEventParser {
     } else {
       draft.observation = Observation()
       try readState(line)
-      observations[place].remember(draft.observation, of: line.extracting(start..<scanner.position))
+      // The cache holds no log, so that a hit copies only plain bytes.
+      if shownLog == nil {
+        observations[place].remember(draft.observation, of: line.extracting(start..<scanner.position))
+      }
     }
     draft.observation.moment = moment
   }
 
   private mutating func readState(_ line: Span<UInt8>) throws(ReadingError) {
     var seen: KeySet<ObservationKey> = []
+    var listed: ListedLog?
+    var snapshotTerm: Observed<Term> = .unknown
     try scanner.enterObject(line)
     while let key = try scanner.nextKey(NativeVocabularies.observationKeys, seen: &seen, line) {
       switch key {
@@ -31,7 +36,29 @@ extension NativeEventParser {
       case .snapshotIndex: draft.observation.snapshotIndex = .known(try scanner.index(line))
       case .stateHash: draft.observation.stateHash = .known(try self.payload(line))
       case .configuration: draft.observation.configuration = .known(try configuration(line))
+      case .snapshotTerm: snapshotTerm = .known(try scanner.term(line))
+      case .log: listed = try listedLog(line)
       }
     }
+    guard let listed else { return }
+    let log = try listed.numbered(snapshotIndex: draft.observation.snapshotIndex, snapshotTerm: snapshotTerm)
+    try listed.complete(&draft.observation, from: log)
+    shownLog = log
+  }
+
+  @inline(never)
+  private mutating func listedLog(_ line: Span<UInt8>) throws(ReadingError) -> ListedLog {
+    try scanner.enterArray(line)
+    var log = ListedLog(column: scanner.position)
+    while try scanner.nextElement(line) {
+      if scanner.isAtObject(line) {
+        log.entries.append(try listedEntry(line))
+      } else {
+        let column = scanner.position + 1
+        let term = try scanner.term(line)
+        log.entries.append(ListedLog.Entry(index: nil, term: .known(term), payload: .unknown, column: column))
+      }
+    }
+    return log
   }
 }

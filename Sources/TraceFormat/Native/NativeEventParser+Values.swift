@@ -138,6 +138,14 @@ extension NativeEventParser {
   }
 
   private mutating func entry(_ line: Span<UInt8>) throws(ReadingError) -> LogEntry {
+    let listed = try listedEntry(line)
+    guard let index = listed.index else {
+      throw NativeScanner.malformed("an entry without \"index\"", expected: "this key", column: listed.column)
+    }
+    return LogEntry(index: index, term: listed.term, payload: listed.payload)
+  }
+
+  mutating func listedEntry(_ line: Span<UInt8>) throws(ReadingError) -> ListedLog.Entry {
     var index: LogIndex?
     var term: Observed<Term> = .unknown
     var payload: Observed<PayloadHash> = .unknown
@@ -154,10 +162,7 @@ extension NativeEventParser {
       }
     }
     describe(payload, as: text, line)
-    guard let index else {
-      throw NativeScanner.malformed("an entry without \"index\"", expected: "this key", column: start)
-    }
-    return LogEntry(index: index, term: term, payload: payload)
+    return ListedLog.Entry(index: index, term: term, payload: payload, column: start)
   }
 
   mutating func configuration(_ line: Span<UInt8>) throws(ReadingError) -> ConfigurationID {

@@ -6,6 +6,8 @@ struct NativeEventParser {
 
   /// A cache of each server's latest state and its text, indexed by server number modulo the count.
   var observations = [ParsedObject](repeating: ParsedObject(placeholder: Observation()), count: 8)
+  /// The log that the observation of this line lists.
+  var shownLog: ObservedLog?
   var knownServers = KnownServers()
   var latestConfiguration = ParsedObject(placeholder: ConfigurationID(0))
 
@@ -68,6 +70,7 @@ struct NativeEventParser {
       event.rpc = rpc
       event.alwaysLogs = alwaysLogs
       if seen.contains(.volatile) { event.volatileState = shownState }
+      if let shownLog { event.observedLog = shownLog }
       return event
     } catch {
       throw missing(error.field, seen)
@@ -102,6 +105,7 @@ struct NativeEventParser {
     context = ContextLines()
     alwaysLogs = LoggedSteps()
     shape = nil
+    shownLog = nil
   }
 
   private mutating func readValue(of key: EventKey, _ line: Span<UInt8>) throws(ReadingError) {

@@ -3,7 +3,7 @@ struct NativeHeader: Hashable {
   /// The value of the key `format`.
   static let format: StaticString = "raft-trace"
   /// The latest version that is read.
-  static let version: UInt64 = 7
+  static let version: UInt64 = 8
   /// The version that is written unless the trace needs a later one, so that older programs can read it.
   private static let firstVersion: UInt64 = 1
   /// The offset of the version's digit in a header that `write` made.

@@ -38,7 +38,7 @@ enum MessageKey: UInt8, NativeKey {
 
 enum ObservationKey: UInt8, NativeKey {
   case currentTerm, votedFor, role, leader, lastLogIndex, lastLogTerm, commitIndex, lastApplied
-  case durableIndex, snapshotIndex, stateHash, configuration
+  case durableIndex, snapshotIndex, stateHash, configuration, snapshotTerm, log
 
   static var title: String { "a key of an observation" }
 }

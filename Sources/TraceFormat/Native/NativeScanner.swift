@@ -40,6 +40,9 @@ struct NativeScanner {
     try scan(line) { json, line throws(JSONError) in try json.enterObject(line) }
   }
 
+  /// Skips white space, and returns whether an object follows.
+  mutating func isAtObject(_ line: Span<UInt8>) -> Bool { json.skipWhiteSpace(line).is("{") }
+
   mutating func enterArray(_ line: Span<UInt8>) throws(ReadingError) {
     try scan(line) { json, line throws(JSONError) in try json.enterArray(line) }
   }

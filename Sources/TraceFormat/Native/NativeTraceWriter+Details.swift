@@ -75,17 +75,19 @@ extension NativeTraceWriter {
   mutating func write(_ batch: EntryBatch) {
     let batch = NativeBatch(batch)
     json.member("count", batch.count)
-    if let entries = batch.entries {
-      json.key("entries")
-      json.beginArray()
-      for entry in entries {
-        json.beginObject()
-        writeKeys(of: entry)
-        json.endObject()
-      }
-      json.endArray()
-    }
+    if let entries = batch.entries { write("entries", entries: entries) }
     write("isPartial", Observed(batch.isPartial))
+  }
+
+  mutating func write(_ key: StaticString, entries: [LogEntry]) {
+    json.key(key)
+    json.beginArray()
+    for entry in entries {
+      json.beginObject()
+      writeKeys(of: entry)
+      json.endObject()
+    }
+    json.endArray()
   }
 
   private mutating func writeKeys(of entry: LogEntry) {

@@ -3,10 +3,7 @@ extension NativeTraceWriter {
   /// Writes nothing for an empty observation.
   mutating func writeObservation(_ observation: Observation, of server: ServerID) {
     guard observation != Observation() else { return }
-    switch observation.moment {
-    case .before: json.key("before")
-    case .after: json.key("after")
-    }
+    writeKey(of: observation.moment)
     // Bypass the cache: a state hash's text can change, and a writer that collects servers must see them.
     let hasText = observation.stateHash.value.map { symbols.payloadTexts[$0] != nil } ?? false
     guard !hasText, mentionedServers == nil else { return writeState(observation) }
@@ -17,7 +14,21 @@ extension NativeTraceWriter {
     observations[place].remember(observation, of: text.span)
   }
 
-  private mutating func writeState(_ observation: Observation) {
+  /// Writes the log even if a header with an earlier version was already taken, because a verdict may depend on it.
+  mutating func writeObservation(_ observation: Observation, with log: ObservedLog) {
+    require(version: 8)
+    writeKey(of: observation.moment)
+    writeState(observation, log: log)
+  }
+
+  private mutating func writeKey(of moment: Observation.Moment) {
+    switch moment {
+    case .before: json.key("before")
+    case .after: json.key("after")
+    }
+  }
+
+  private mutating func writeState(_ observation: Observation, log: ObservedLog? = nil) {
     json.beginObject()
     write("currentTerm", observation.currentTerm)
     write("votedFor", observation.votedFor)
@@ -31,6 +42,21 @@ extension NativeTraceWriter {
     write("snapshotIndex", observation.snapshotIndex)
     write("stateHash", observation.stateHash)
     write("configuration", observation.configuration)
+    if let log { writeLog(log, snapshotIndex: observation.snapshotIndex.value ?? .zero) }
     json.endObject()
+  }
+
+  /// Writes a list of terms if that loses nothing, and otherwise one of entries.
+  private mutating func writeLog(_ log: ObservedLog, snapshotIndex: LogIndex) {
+    let followsSnapshot = log.base.index == snapshotIndex
+    if followsSnapshot, snapshotIndex > .zero { write("snapshotTerm", log.base.term) }
+    let hasOnlyTerms = log.entries.allSatisfy { $0.term.isKnown && !$0.payload.isKnown }
+    guard followsSnapshot, hasOnlyTerms else { return write("log", entries: log.entries) }
+    json.key("log")
+    json.beginArray()
+    for entry in log.entries {
+      if let term = entry.term.value { json.value(term.rawValue) }
+    }
+    json.endArray()
   }
 }

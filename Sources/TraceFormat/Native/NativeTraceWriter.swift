@@ -103,7 +103,11 @@ public struct NativeTraceWriter {
     let group = symbols.loggedGroup(of: event.group)
     if group != TraceSymbols.defaultGroup { write("group", group) }
     writeDetails(of: event.kind)
-    writeObservation(event.observation, of: event.server)
+    if let log = event.observedLog {
+      writeObservation(event.observation, with: log)
+    } else {
+      writeObservation(event.observation, of: event.server)
+    }
     if let state = event.volatileState { write(state) }
     if case .known(let clock) = event.clock { write("clock", clock) }
     write("time", event.time)

@@ -30,15 +30,27 @@ public struct TraceEvent: Hashable, Sendable {
     set { rpcNumber = newValue.map { UInt32($0 & 0x7fff_ffff) } ?? .max }
   }
 
-  /// Keeps a rare, large value out of line, because every event is copied many times.
+  /// Keeps rare, large values out of line, because every event is copied many times.
   private enum Box: Hashable, Sendable {
-    indirect case state(VolatileState)
+    indirect case state(VolatileState?, ObservedLog?)
+
+    /// Nil if both are absent, so that equal events have equal boxes.
+    init?(_ state: VolatileState?, _ log: ObservedLog?) {
+      guard state != nil || log != nil else { return nil }
+      self = .state(state, log)
+    }
   }
 
   /// What a leader or a candidate knows about the other servers after the event; nil if the event does not show it.
   public var volatileState: VolatileState? {
-    get { if case .state(let state)? = boxedState { state } else { nil } }
-    set { boxedState = newValue.map { Box.state($0) } }
+    get { if case .state(let state, _)? = boxedState { state } else { nil } }
+    set { boxedState = Box(newValue, observedLog) }
+  }
+
+  /// The server's log at `observation.moment`; nil if the event does not list it.
+  package var observedLog: ObservedLog? {
+    get { if case .state(_, let log)? = boxedState { log } else { nil } }
+    set { boxedState = Box(volatileState, newValue) }
   }
 
   public init(

@@ -8,6 +8,7 @@ extension RecordedTrace {
       result.lines[place].event.kind = lines[place].event.kind.condensed(by: scale)
       result.lines[place].event.observation = lines[place].event.observation.condensed(by: scale)
       result.lines[place].event.volatileState = nil
+      result.lines[place].event.observedLog = lines[place].event.observedLog?.condensed(by: scale)
     }
     return result
   }
@@ -22,6 +23,19 @@ extension Observation {
     shown.durableIndex = durableIndex.map { scale($0) }
     shown.snapshotIndex = snapshotIndex.map { scale($0) }
     return shown
+  }
+}
+
+extension ObservedLog {
+  /// - Returns: nil if the condensed list would end in another term than its observation states.
+  fileprivate func condensed(by scale: LogScale) -> ObservedLog? {
+    let index = scale(base.index)
+    let start = LogEntry(index: index, term: index == .zero ? .known(.zero) : base.term)
+    let kept = scale.entries(entries)
+    let last = kept.last ?? start
+    let originalLast = entries.last ?? base
+    guard last.index == .zero || last.term == originalLast.term else { return nil }
+    return ObservedLog(base: start, entries: kept)
   }
 }
 
