@@ -58,6 +58,23 @@ struct ConvertedDiagnosisTests {
       "\(outcome.output)")
   }
 
+  @Test(arguments: ["check", "stats"])
+  func aTraceWithoutItsErrorsKeepsItsStateInJSON(command: String) throws {
+    let sandbox = try Sandbox()
+    let conversion = "raft-trace convert samples/etcd-leader-killed/*.log"
+    let older = #"grep -Ev '"directive":"(log|error|exit|version)"'"#
+    let whole = try JSONValue(try sandbox.run("\(conversion) | raft-trace \(command) --json -").output)
+    let report = try JSONValue(
+      try sandbox.run("\(conversion) | \(older) | raft-trace \(command) --json -").output)
+    #expect(whole["lacksErrorLines"] == nil)
+    #expect(report["lacksErrorLines"] == .boolean(true))
+    let state = try #require(report["state"])
+    #expect(report.list("phases").last?["state"] == state)
+    let name = command == "check" ? "report" : "stats"
+    let schema = try JSONSchema(try PackageFile.text("Documentation/\(name).schema.json"))
+    #expect(schema.accepts(report))
+  }
+
   @Test(arguments: [
     (#"{"directive":"error","level":"error"}"#, #"the directive "log" before it"#),
     (#"{"directive":"log"}"#, #"no value for "file""#),

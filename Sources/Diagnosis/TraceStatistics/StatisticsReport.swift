@@ -74,6 +74,13 @@ public struct StatisticsReport: Sendable {
   /// Whether a terminal has wrapped or cut so many lines that the logs show no state either.
   package var hasWrappedLogs = false
 
+  /// The report as if the logs had no errors besides those of the input, so that its events decide a state.
+  package var ignoringMissingErrors: StatisticsReport {
+    var report = self
+    report.lacksErrorLines = false
+    return report
+  }
+
   /// The warnings of all groups, most serious first.
   package var warnings: [ClusterWarning] {
     (groups + groupWithoutEvents.asList).flatMap(\.warnings).sorted { $0.precedes($1) }

@@ -30,6 +30,13 @@ public struct Diagnosis: Sendable {
     return decidedCourse ?? statistics.flatMap { ClusterCourse($0, warnings: warnings, symbols) }
   }
 
+  /// The diagnosis with the phases that the events show, even if the input lacks the errors of its logs.
+  package var ignoringMissingErrors: Diagnosis {
+    var diagnosis = self
+    diagnosis.storedStatistics = statistics?.ignoringMissingErrors
+    return diagnosis
+  }
+
   /// Decides the phases, once the warnings are complete.
   func addingCourse(_ report: CheckReport, _ symbols: TraceSymbols) -> Diagnosis {
     var diagnosis = self

@@ -18,15 +18,14 @@ struct DiagnosisJSON {
   }
 
   /// The members of the report of `check`.
-  func write(
-    _ diagnosis: Diagnosis, _ course: ClusterCourse?, to writer: inout JSONWriter
-  ) {
+  func write(_ diagnosis: Diagnosis, of report: CheckReport, to writer: inout JSONWriter) {
     if let statistics = diagnosis.statistics {
       writer.array("leaders") { list in
         for group in statistics.groups { writeLeaders(of: group, namesGroup: true, to: &list) }
       }
       writer.objects("history", statistics.groups) { history.write($1, to: &$0) }
-      situation.write(statistics.clusters, course, to: &writer)
+      situation.write(statistics.clusters, diagnosis.course(report, symbols), to: &writer)
+      let course = diagnosis.ignoringMissingErrors.course(report, symbols)
       course.map { PhasesJSON(situation: situation).write($0, to: &writer) }
       ClaimsJSON(situation: situation).write(statistics, to: &writer)
     }

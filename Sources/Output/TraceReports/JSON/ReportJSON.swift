@@ -35,8 +35,7 @@ public struct ReportJSON {
       BehaviorJSON(account: $0, symbols: context.symbols)
     }
     let diagnosis = context.diagnosis(of: report)
-    DiagnosisJSON(context).write(
-      diagnosis, diagnosis.course(report, context.symbols), to: &writer)
+    DiagnosisJSON(context).write(diagnosis, of: report, to: &writer)
     if report.isConditional {
       writer.object("ifGuessIsRight") { writer in
         writeResults(to: &writer)
@@ -62,7 +61,7 @@ public struct ReportJSON {
     writer.member("schema", Self.schema)
     writer.member("verdict", report.verdict.rawValue)
     let headline = Headline(report, context: context)
-    writer.member("state", headline.state?.word)
+    writeState(of: headline, to: &writer)
     writer.member("headline", headline.sentence)
     if let reason = InconclusiveReason(report, context: context) {
       writer.object("inconclusive") { reason.write(to: &$0) }
@@ -82,6 +81,17 @@ public struct ReportJSON {
     if case let remarks = ReadingRemark.all(report, context, sentences), !remarks.isEmpty {
       writer.objects("readingRemarks", remarks) { $1.write(to: &$0, context.symbols) }
     }
+  }
+
+  /// Without the errors of the logs, the text names no state, but scripts still get the one that the events show.
+  private func writeState(of headline: Headline, to writer: inout JSONWriter) {
+    guard context.diagnosis?.statistics?.lacksErrorLines == true else {
+      return writer.member("state", headline.state?.word)
+    }
+    var eventsOnly = context
+    eventsOnly.diagnosis = context.diagnosis?.ignoringMissingErrors
+    writer.member("state", Headline(report, context: eventsOnly).state?.word)
+    writer.member("lacksErrorLines", true)
   }
 
   /// Writes the damage, and what the verdict leaves out.

@@ -25,12 +25,13 @@ public struct StatisticsJSON {
     JSONWriter.document { writer in
       writer.member("schema", Self.schema)
       if context.symbols.hasGuesses { writer.member("guess", true) }
-      let course = context.course(of: report)
+      let course = context.course(of: report.ignoringMissingErrors)
       writer.member("state", course?.phase.state?.word)
+      if report.lacksErrorLines { writer.member("lacksErrorLines", true) }
       writer.member("events", report.eventCount)
       writer.objects("groups", report.groups) { write($1, to: &$0) }
       let situation = DiagnosisJSON(context).situation
-      situation.write(report.clusters, course, to: &writer)
+      situation.write(report.clusters, report.lacksErrorLines ? nil : course, to: &writer)
       course.map { PhasesJSON(situation: situation).write($0, to: &writer) }
       ClaimsJSON(situation: situation).write(report, to: &writer)
       situation.writeRates(report.clusters, to: &writer)
