@@ -12,11 +12,12 @@ struct OverwriteOptions: ParsableArguments {
   /// The protection for a command that reads no file.
   var protected: ProtectedFiles { ProtectedFiles(isForced: force) }
 
-  /// Refuses to replace a file that raft-trace did not write, for a name that the user did not choose or that of a document.
+  /// Refuses to replace a file that raft-trace did not write, unless it is empty.
   func requireEarlierOutput(at path: String) throws {
-    guard !force, let existing = ExistingFile(at: path), existing != .earlierOutput else { return }
+    guard !force, !OutputFile.isRedirection(path), Platform.status(of: path)?.length != 0 else { return }
+    guard let existing = ExistingFile(at: path), existing != .earlierOutput else { return }
     throw Console.fail(
-      "\(ReadingError.escape(path)) exists and was not written by raft-trace; move it, or choose another name with -o",
+      "\(ReadingError.escape(path)) exists and was not written by raft-trace; nothing was written; choose another name with -o, or pass --force to replace it",
       .usage)
   }
 

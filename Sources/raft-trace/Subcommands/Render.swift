@@ -35,7 +35,10 @@ struct Render: Subcommand {
     completion: .file())
   var chosenOutput: String?
 
-  var output: String { chosenOutput ?? "raft-trace.\((pictureFile ?? .svg).rawValue)" }
+  var output: String {
+    if let chosenOutput { return chosenOutput }
+    return PictureFile.redirected == nil ? "raft-trace.\((pictureFile ?? .svg).rawValue)" : "-"
+  }
 
   @Option(
     name: .customLong("output-format"),
@@ -104,8 +107,8 @@ struct Render: Subcommand {
   func run() throws {
     allowance.warnOfIdleNames()
     let format = try format
-    if chosenOutput == nil || format == .md { try overwrite.requireEarlierOutput(at: output) }
     let input = try input.resolved(output: overwrite.output(output), marks: picture.marks)
+    try overwrite.requireEarlierOutput(at: output)
     if format == .html {
       let wasReadToEnd = try input.writeViewer(
         to: output, limit: max, filter: filter, notes: picture, allowed: allowance.names)
@@ -173,7 +176,7 @@ struct Render: Subcommand {
   {
     let bytes =
       switch format {
-      case .mmd: Array(SequenceDiagram(selection, symbols: symbols).mermaid().utf8)
+      case .mmd: Array(SequenceDiagram(selection, symbols: symbols).signedMermaid().utf8)
       case .md: Array(SequenceDiagram(selection, symbols: symbols).markdown().utf8)
       default: try format.bytes(of: SpaceTimeDiagram(selection, symbols: symbols).drawing)
       }
@@ -197,6 +200,8 @@ struct Render: Subcommand {
   private var format: PictureFile {
     get throws {
       if let format = pictureFile ?? PictureFile(path: output) { return format }
+      if output == "-", let format = PictureFile.redirected { return format }
+      if output == "/dev/stdout" { return PictureFile.redirected ?? .svg }
       let endings = PictureFile.allCases.map { "." + $0.rawValue }.joined(separator: ", ")
       throw ValidationError(
         "Cannot infer the format of '\(output)'. Use --output-format, or one of the extensions \(endings).")

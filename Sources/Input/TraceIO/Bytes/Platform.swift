@@ -88,6 +88,17 @@ package enum Platform {
       ? String(decoding: buffer[..<count].map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self) : nil
   }
 
+  /// The path of an open regular file; nil if the system does not tell it.
+  package static func filePath(of descriptor: CInt) -> String? {
+    #if canImport(Darwin)
+      let buffer = UnsafeMutablePointer<CChar>.allocate(capacity: Int(PATH_MAX))
+      defer { buffer.deallocate() }
+      return fcntl(descriptor, F_GETPATH, buffer) == 0 ? String(cString: buffer) : nil
+    #else
+      return linkTarget(of: "/proc/self/fd/\(descriptor)")
+    #endif
+  }
+
   package static func requireWritable(_ path: String) throws(Failure) { try check(access(path, W_OK)) }
 
   /// Creates a folder unless it exists.

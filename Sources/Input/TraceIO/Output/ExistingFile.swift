@@ -35,11 +35,10 @@ package enum ExistingFile {
   /// How each kind of document begins, and a text that distinguishes ours from those of other programs.
   private static let documents: [(start: [UInt8], mark: StaticString)] =
     [
-      ("<!DOCTYPE html>", "raft-trace</title>"), ("<?xml", "<title>raft_trace</title>"),
+      ("<!DOCTYPE html>", " – raft-trace</title>"),
       ("<?xml", "<!-- Title: raft_trace"), ("<?xml", "<!-- Title: state_space"),
       ("<?xml", #"role="img" font-family="Helvetica, Arial, sans-serif" stroke-linejoin="round">"#),
       ("digraph raft_trace {", "graph ["), ("digraph state_space {", "graph ["),
-      ("```", "`mermaid\nsequenceDiagram\n"), ("sequenceDiagram\n", "  participant "),
       ("(?<host>", #"{"format":"raft-trace""#),
       (#"{"traceEvents":["#, #""ph":"M","name":"process_name""#), (##"{"#meta":"##, "written by raft-trace"),
       (#"{"counterexample":"#, #""action_taken":"Init""#), (#"{"schema":"raft-trace/"#, "{"),
@@ -52,9 +51,20 @@ package enum ExistingFile {
     if head.starts(with: "%PDF-".utf8), !head.dropFirst(10).starts(with: [0xb5, 0xed, 0xae, 0xfb]) {
       return false
     }
-    // A Markdown file may go on with the user's own text.
-    if head.starts(with: "```".utf8), head.split(separator: Array("```\n".utf8)).count > 1 { return false }
-    return documents.contains { head.starts(with: $0.start) && contains($0.mark, head[...]) }
+    if head.starts(with: "```".utf8) || head.starts(with: "sequenceDiagram".utf8) {
+      return head.count < headLength && MermaidFile.isOurs(head)
+    }
+    let marked = head.starts(with: "<?xml".utf8) ? opening(ofSVG: head) : head[...]
+    return documents.contains { head.starts(with: $0.start) && contains($0.mark, marked) }
+  }
+
+  /// An SVG file up to the end of its root's tag; a later mark belongs to a diagram that was pasted into it.
+  private static func opening(ofSVG head: [UInt8]) -> ArraySlice<UInt8> {
+    let root = head.indices.dropLast().first { index in
+      head[index] == UInt8(ascii: "<") && !"?!".utf8.contains(head[index + 1])
+    }
+    guard let root, let end = head[root...].firstIndex(of: UInt8(ascii: ">")) else { return head.prefix(1) }
+    return head[...end]
   }
 
   /// Whether raft-trace wrote a native trace; a server's own trace names another producer or lacks `at`.

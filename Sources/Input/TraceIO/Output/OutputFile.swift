@@ -80,6 +80,11 @@ package final class OutputFile {
     do { try call() } catch { throw OutputError(error, path: name) }
   }
 
+  /// Whether a path names a descriptor that the shell has already opened, so that writing to it replaces no file.
+  package static func isRedirection(_ path: String) -> Bool {
+    path.hasPrefix("/dev/fd/") || standardStream(path, Platform.status(of: path)) != nil
+  }
+
   /// The descriptor for `-` and for paths such as `/dev/stdout`, which may be redirected to a file that must be appended to.
   static func standardStream(_ path: String, _ status: Platform.Status?) -> CInt? {
     if path == "-" { return Platform.standardOutput }

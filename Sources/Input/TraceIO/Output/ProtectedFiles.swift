@@ -31,10 +31,7 @@ package struct ProtectedFiles {
     if let input = inputs[status.identity] {
       throw .isInput(path: path == "-" ? "standard output" : path, input: input)
     }
-    // The shell has already opened the target of a redirection.
-    guard !isForced, OutputFile.standardStream(path, status) == nil, !path.hasPrefix("/dev/fd/") else {
-      return
-    }
+    guard !isForced, !OutputFile.isRedirection(path) else { return }
     switch ExistingFile(at: path) {
     case .earlierOutput, nil: return
     case .log: throw .isLog(path: path)

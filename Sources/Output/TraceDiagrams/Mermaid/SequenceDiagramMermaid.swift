@@ -7,9 +7,12 @@ extension SequenceDiagram {
   /// Over that length Mermaid silently draws something else; elements are then left out of the middle, and counted.
   public func mermaid() -> String { SequenceDiagramMermaid(diagram: self).text() }
 
-  /// The same in a fenced block, which GitHub and GitLab draw.
+  /// The same with a final comment, by which `render` knows that it may replace the file.
+  package func signedMermaid() -> String { mermaid() + MermaidFile.signature + "\n" }
+
+  /// The signed text in a fenced block, which GitHub and GitLab draw.
   package func markdown() -> String {
-    MarkdownText.block(mermaid(), language: "mermaid").joined(separator: "\n") + "\n"
+    MarkdownText.block(signedMermaid(), language: "mermaid").joined(separator: "\n") + "\n"
   }
 }
 
