@@ -15,6 +15,8 @@ struct ReleasedFileTests {
       ("converted-states-5", "converted-states-5.ndjson"),
       ("minimized-states-5", "minimized-states-5.ndjson"),
       ("converted-states-6", "converted-states-6.ndjson"),
+      ("converted-states-7", "converted-states-7.ndjson"),
+      ("converted-errors-7", "converted-errors-7.ndjson"),
       ("converted-export", "converted-export.ndjson"), ("converted-test", "converted-test.ndjson"),
       ("converted-server-logs", "converted-server-logs.ndjson"),
       ("drafted", "--mapping drafted.yaml ../../../Documentation/Mappings/n[123].log"),
@@ -28,6 +30,7 @@ struct ReleasedFileTests {
     for key in ["schema", "verdict", "events", "servers", "files"] {
       #expect(keeps(released[key], in: now[key]), "\(key)")
     }
+    if let state = released["state"] { #expect(now["state"] == state) }
     #expect(violated(in: now).isSuperset(of: violated(in: released)))
     #expect(lostKeys(of: released["situations"], in: now["situations"]) == [])
   }
