@@ -91,6 +91,7 @@ struct Conversion {
         .undecided)
     }
     try survey.requireStates(symbols)
+    if survey.dialect.isReadAsWritten { try warnIfVerdictIsLost(files, in: format) }
     if format == .itf {
       return try pass(files, joinsSources: true) { ITFTraceWriter(symbols: $0, survey: survey, dialect: $1) }
     }
@@ -114,6 +115,15 @@ struct Conversion {
     }
     if given == nil, dialects.count > 1 { return try survey(files, in: SourceDialect(common: dialects)) }
     return result ?? StateSurvey(symbols: symbols)
+  }
+
+  private func warnIfVerdictIsLost(_ files: RereadableFiles, in format: OutputFormat) throws {
+    let result = try TraceChecker.check(
+      sources: files.sources(), options: CheckOptions(reading: input.options))
+    guard result.report.restsOnWriting else { return }
+    Console.say(
+      "\(format.rawValue) gets only the values that each line states, which may hide this trace's violation; if no line is missing, add --complete"
+    )
   }
 
   /// The dialects of the sources that an earlier conversion joined into one of the files.

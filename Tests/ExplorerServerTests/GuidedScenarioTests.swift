@@ -63,8 +63,8 @@ struct GuidedScenarioTests {
     #expect(try board(.figure8WithoutRule, beats: 7).servers[0].commitIndex == 2)
     let end = try board(.figure8WithoutRule)
     let facts = end.properties.first { $0.status.summary.name == "LeaderCompleteness" }?.facts ?? []
-    #expect(facts.first?.text == "n1 commits entry 2 (term 2)")
-    #expect(facts.last?.text.hasPrefix("n5 is leader in term 5") == true)
+    #expect(facts.first?.text == "n1 commits up to entry 2 (term 2)")
+    #expect(facts.last?.text.hasPrefix("n5 becomes leader in term 5") == true)
   }
 
   @Test func tutorialBug() throws {

@@ -18,7 +18,8 @@ public struct TextFiles {
   public func converted() throws -> TextFiles {
     let symbols = TraceSymbols()
     var input = try TraceInput(sources: sources, options: options, symbols: symbols)
-    var writer = NativeTraceWriter(symbols: symbols, dialect: SourceDialect())
+    let isWritten = input.dialect(of: 0).isReadAsWritten
+    var writer = NativeTraceWriter(symbols: symbols, dialect: isWritten ? .undeclared : SourceDialect())
     input.forEachBatch { writer.write($0, in: $1) }
     writer.finish()
     return TextFiles(String(decoding: writer.takeBytes(), as: UTF8.self), name: "converted.ndjson")

@@ -105,11 +105,11 @@ struct NativeReaderTests {
     #expect(event.position.line == .max)
   }
 
-  @Test("Without a header the dialect is the cautious one, and blank lines are skipped")
+  @Test("Without a header the trace is read as written, and blank lines are skipped")
   func noHeader() {
     let reading = NativeReading("\n \t\r\n{\"event\":\"start\",\"server\":\"n1\"}\r\n\n")
     #expect(reading.errors == [])
-    #expect(reading.dialect == SourceDialect())
+    #expect(reading.dialect == .undeclared && reading.dialect.isReadAsWritten)
     #expect(reading.events.map(\.position.line) == [3])
     #expect(reading.tally.lines == 4)
     #expect(reading.tally.linesWithoutEvents == 3)

@@ -53,8 +53,8 @@ struct CauseSearch {
       if !servers.isEmpty, traced?.restsOnAbsence ?? true { return .restarts(servers) }
     }
     if let traced { return .wrongStep(traced.step) }
-    // A follower that truncates committed entries only obeys its leader, so its step is not the cause.
-    if case .committedEntryLost = violation.clash, case .truncated? = proof.last?.statement {
+    // A follower that removes committed entries only obeys its leader, so its step is not the cause.
+    if case .committedEntryLost = violation.clash, proof.last?.statement.changesLog == true {
       return .unknown
     }
     return proof.last { $0.position == violation.firstUnexplained }.map { .wrongStep($0) } ?? .unknown
@@ -138,9 +138,9 @@ struct CauseSearch {
 
   /// Each server's last restart between the beginning of the proof and its decisive election.
   ///
-  /// There are none in a complete trace, because the replay would have found state that was lost.
+  /// There are none in a trace that is complete or read as written, where a restart loses only what a line shows.
   private var suspectRestarts: [Witness] {
-    guard report.conformance?.completeEvents ?? 0 == 0,
+    guard report.suspectsRestarts,
       let election = elections.max(by: { !order.isNotAfter($1.line, $0.line) })
     else { return [] }
     let restarts = events.filter { event in

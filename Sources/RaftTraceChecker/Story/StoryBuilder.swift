@@ -81,6 +81,8 @@ struct StoryBuilder {
     let shown = damage.filter { $0.clash.shows(at: $0.step.statement) }
     let isDamageItself = subject.violation.flatMap { Damage($0.kind) } != nil
     let gravest = isDamageItself ? nil : shown.first { Damage($0.violation.kind) != nil } ?? shown.last
+    // The line of the gravest damage may have been added as an origin.
+    steps.removeAll { $0.isContext && $0.position == gravest?.step.position }
     for consequence in gravest.asList + shown where !has(consequence.step.position) {
       let rank: Rank = consequence.violation == gravest?.violation ? .result : .lesserDamage
       steps.append(

@@ -1,4 +1,4 @@
-package import TraceFormat
+import TraceFormat
 
 /// What the finding of a story is about.
 extension ViolationStory.Subject {
@@ -73,20 +73,6 @@ extension Clash {
       .committedWithoutQuorum(_, let index, _, _, _), .durableEntriesLost(_, let index, _):
       [LogEntry(index: index, term: .unknown)]
     default: []
-    }
-  }
-}
-
-extension Statement {
-  /// The index up to which the server says that entries are committed.
-  package var commitIndex: LogIndex? {
-    switch self {
-    case .commitIs(let index), .committed(let index, _): return index
-    case .applied(let entry): return entry.index
-    case .sent(let message):
-      guard case .appendEntriesRequest(let request) = message.body else { return nil }
-      return request.leaderCommit.value
-    default: return nil
     }
   }
 }

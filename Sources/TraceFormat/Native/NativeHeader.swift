@@ -9,7 +9,7 @@ struct NativeHeader: Hashable {
   /// The offset of the version's digit in a header that `write` made.
   private static let versionOffset = #"{"format":"\#(format)","version":"#.utf8.count
 
-  var dialect = SourceDialect()
+  var dialect = SourceDialect.undeclared
   /// The display name of the program that wrote the trace.
   var producer: String?
   /// Nil if a reader is to infer it.
@@ -63,7 +63,7 @@ struct NativeHeader: Hashable {
     json.beginObject()
     json.member("durability", verbatim: dialect.durability.rawValue)
     json.member("configurationUse", verbatim: dialect.configurationUse.rawValue)
-    json.member("isComplete", dialect.isComplete)
+    if !dialect.leavesCompletenessOpen { json.member("isComplete", dialect.isComplete) }
     json.member("reusesIdentities", dialect.reusesIdentities)
     if dialect.mixesClusters { json.member("mixesClusters", true) }
     if dialect.isGuess { json.member("isGuess", true) }
@@ -112,7 +112,7 @@ struct NativeHeader: Hashable {
   static func dialect(
     _ scanner: inout NativeScanner, _ line: Span<UInt8>
   ) throws(ReadingError) -> SourceDialect {
-    var dialect = SourceDialect()
+    var dialect = SourceDialect.undeclared
     var seen: KeySet<DialectKey> = []
     try scanner.enterObject(line)
     while let key = try scanner.nextKey(DialectKey.vocabulary, seen: &seen, line) {

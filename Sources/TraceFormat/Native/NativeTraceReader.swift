@@ -10,6 +10,12 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
     if tally.linesOfOtherProcesses > 0, dialect.isComplete { dialect.isOrdered = false }
     return dialect
   }
+  /// Whether `--complete` can vouch for every step: no line is known to be missing, and the events were not taken from logs.
+  var mayBeComplete: Bool {
+    let dialect = directives.dialect
+    let isOriginal = directives.latestEvent?.file == file && !dialect.isGuess
+    return dialect.isReadAsWritten || isOriginal && tally.badLines == 0 && dialect.coverage != .partial
+  }
   package var section: TraceSection { directives.section }
   public private(set) var tally = ReadingTally()
   /// The program that wrote the trace, if its header names one.
@@ -18,6 +24,7 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
   private static let batchSize = 256
 
   private let lines: LineReader
+  private let file: FileID
   private var parser: NativeEventParser
   private var behaviors: NativeBehaviorParser
   /// Nil until the first directive about a log.
@@ -46,10 +53,12 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
   public init(_ lines: LineReader, symbols: TraceSymbols) {
     self.symbols = symbols
     self.lines = lines
+    file = symbols.file(lines.name)
     directives = DirectiveInterpreter(symbols: symbols)
-    behaviors = NativeBehaviorParser(symbols: symbols, file: symbols.file(lines.name))
-    parser = NativeEventParser(symbols: symbols, file: symbols.file(lines.name))
-    directives.latestEvent = SourcePosition(file: symbols.file(lines.name), line: 0)
+    directives.headerDialect = .undeclared
+    behaviors = NativeBehaviorParser(symbols: symbols, file: file)
+    parser = NativeEventParser(symbols: symbols, file: file)
+    directives.latestEvent = SourcePosition(file: file, line: 0)
   }
 
   public mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {

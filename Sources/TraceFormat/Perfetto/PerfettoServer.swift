@@ -20,6 +20,7 @@ struct PerfettoServer {
   /// Whether given periods replace the roles that its events show.
   let hasGivenPeriods: Bool
   var state = ShownState()
+  var log = CarriedLog()
   /// The latest values of the counters.
   var counters: (term: Term?, commitIndex: LogIndex?)
   var period: Period?

@@ -108,7 +108,7 @@ public struct PerfettoTraceWriter: TraceWriter {
   private mutating func follow(_ event: TraceEvent, _ server: inout PerfettoServer, at time: Int64) {
     // Unless the trace is complete, the earlier process may have ended at any moment after its last event.
     if event.kind == .start { end(&server, at: dialect.isComplete ? time : server.latest) }
-    server.state.follow(event, dialect: dialect, symbols: symbols)
+    server.state.follow(event, with: &server.log, dialect: dialect, symbols: symbols)
     let state = server.state
     let name = state.role.value?.word ?? (state.isCampaigning ? "campaigning" : nil)
     if name != server.period?.name || state.term.lowerBound != server.period?.term.lowerBound {

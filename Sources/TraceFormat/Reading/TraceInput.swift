@@ -241,6 +241,9 @@ public struct TraceInput {
 
   private func currentDialect(of file: Int) -> SourceDialect {
     var dialect = sources[file].reader.dialect
+    if options.assumesWholeLogs, (sources[file].reader as? NativeTraceReader)?.mayBeComplete == true {
+      dialect.isComplete = true
+    }
     if files[file].errorCount > 0 { dialect.isComplete = false }
     if sources[file].lines.unwrapping.hasSeveralSources { dialect.isOrdered = false }
     return options.overriding(dialect)

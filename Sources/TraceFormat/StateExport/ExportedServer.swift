@@ -3,7 +3,7 @@ import TraceEvidence
 /// The values of a server's variables in raft.tla, taken from its `ShownState`; a bound counts as unknown.
 struct ExportedServer {
   private var state = ShownState()
-  private var entries = ShownLog(keepsAll: true)
+  private var entries = CarriedLog(keepsAll: true)
 
   var currentTerm: Observed<Term> { state.term.exact }
   /// raft.tla has no stopped servers, so one keeps the role in which it stopped.
@@ -11,15 +11,16 @@ struct ExportedServer {
   var votedFor: Observed<ServerID?> { state.votedFor }
   var commitIndex: Observed<LogIndex> { state.commitIndex.exact }
   /// The log, which is known only if the term of every entry is.
-  var log: Observed<ShownLog> { state.lastLogIndex.isExact && entries.isWhole ? .known(entries) : .unknown }
+  var log: Observed<ShownLog> {
+    state.lastLogIndex.isExact && entries.shown.isWhole ? .known(entries.shown) : .unknown
+  }
 
   mutating func follow(_ event: TraceEvent, dialect: SourceDialect, symbols: TraceSymbols) {
-    state.follow(event, dialect: dialect, symbols: symbols)
-    entries.follow(event)
+    state.follow(event, with: &entries, dialect: dialect, symbols: symbols)
   }
 
   /// Whether any known value differs from that in an earlier state.
   func showsNews(since earlier: ExportedServer) -> Bool {
-    state.showsNews(since: earlier.state) || entries != earlier.entries
+    state.showsNews(since: earlier.state) || entries.shown != earlier.entries.shown
   }
 }

@@ -11,7 +11,7 @@ import TraceEvidence
 public struct StateSurvey {
   private let symbols: TraceSymbols
   /// Decides which values may have changed between two events of a server.
-  let dialect: SourceDialect
+  package let dialect: SourceDialect
   private var servers: [ServerID: ExportedServer] = [:]
   private(set) var initial: [ServerID: ExportedServer] = [:]
   /// The variables that cannot be written, because a state would lack their value for some server.

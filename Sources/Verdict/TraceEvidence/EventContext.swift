@@ -4,8 +4,8 @@ package import TraceCore
 package struct EventContext {
   /// The index into per-server state: a dense number for the lines of one server in one group and file.
   package let slot: Int
-  /// What earlier lines of the server's current incarnation establish.
-  package let incarnationState: ServerIncarnation
+  /// A copy for each event would be costly, so a context must not outlive the call that receives it.
+  private let carried: UnsafePointer<CarriedState>
   /// The assumptions about the event's source.
   package let dialect: SourceDialect
 
@@ -14,18 +14,27 @@ package struct EventContext {
   package let symbols: TraceSymbols
 
   package init(
-    slot: Int, incarnationState: ServerIncarnation, dialect: SourceDialect, group: Int, symbols: TraceSymbols
+    slot: Int, state: UnsafePointer<CarriedState>, dialect: SourceDialect, group: Int, symbols: TraceSymbols
   ) {
     self.slot = slot
-    self.incarnationState = incarnationState
+    carried = state
     self.dialect = dialect
     self.group = group
     self.symbols = symbols
   }
 
-  /// The event's incarnation; a start is the first event of the next one.
-  package func incarnation(of event: TraceEvent) -> UInt32 {
-    event.isStart ? incarnationState.incarnation + 1 : incarnationState.incarnation
+  /// The state of the event's server, before and after the event.
+  package var state: CarriedState {
+    @inline(__always) unsafeAddress { carried }
+  }
+
+  /// Runs `body` with the context of a client's event, which has no state.
+  package static func ofClient(
+    in group: GroupID, dialect: SourceDialect, symbols: TraceSymbols, _ body: (EventContext) -> Void
+  ) {
+    withUnsafePointer(to: CarriedState()) {
+      body(EventContext(slot: 0, state: $0, dialect: dialect, group: Int(group.rawValue), symbols: symbols))
+    }
   }
 
   /// Whether the event may start a new server that reuses the ID: a start in term 0, or without a term.
@@ -42,12 +51,12 @@ package struct EventContext {
 
   /// The configuration that governs the server at an event, where the trace shows it.
   package func configuration(of event: TraceEvent) -> ShownConfiguration? {
-    if let shown = event.observation.configuration.value ?? incarnationState.configuration {
+    if let shown = event.observation.configuration.value ?? state.before.configuration {
       return ShownConfiguration(lists: symbols[shown], isLasting: false)
     }
     // If messages are not logged, a new configuration may arrive unseen.
     guard dialect.showsMessages else { return nil }
-    return incarnationState.lastingConfiguration.map {
+    return state.before.lastingConfiguration.map {
       ShownConfiguration(lists: symbols[$0], isLasting: true)
     }
   }

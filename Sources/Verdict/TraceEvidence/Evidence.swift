@@ -1,6 +1,6 @@
 // TraceEvidence takes events and says what they prove, so that the properties, the replay and the diagnosis
 // agree on it. It gives no verdict. Start with this file, which reads evidence such as a `Leadership` from
-// one event. A `Witness` cites a line, `ShownState` is what is known of a server at an event, and
+// one event. A `Witness` cites a line, `CarriedState` is a server's state at an event, and
 // `LifetimeStage` assigns each event to a lifetime of its cluster before any analysis sees it.
 
 public import TraceCore
@@ -21,6 +21,12 @@ package struct Leadership {
   package var leader: ServerID
   package var term: Term
   package var directness: Directness
+
+  package init(leader: ServerID, term: Term, directness: Directness) {
+    self.leader = leader
+    self.term = term
+    self.directness = directness
+  }
 }
 
 /// A vote, as the voter's own line shows it.
@@ -169,6 +175,25 @@ extension TraceEvent {
   package var shownCommit: LogIndex? {
     if case .committed(let commit) = kind { return commit.index }
     return observation.commitIndex.value
+  }
+
+  /// The entry that the event itself shows to be committed, with its own term where that is known.
+  package var committedEntry: LogEntry? {
+    switch kind {
+    case .applied(let entry): entry
+    case .committed(let commit): LogEntry(index: commit.index, term: commit.entryTerm)
+    case .snapshotTaken(let snapshot), .snapshotInstalled(let snapshot):
+      LogEntry(index: snapshot.lastIncludedIndex, term: snapshot.lastIncludedTerm)
+    default: nil
+    }
+  }
+
+  /// Whether the event's `committedEntry` has also reached the state machine.
+  package var showsAppliedEntry: Bool {
+    switch kind {
+    case .applied, .snapshotTaken, .snapshotInstalled: true
+    default: false
+    }
   }
 
   /// A term that the server has certainly persisted, because a peer granted its request in that term.

@@ -80,3 +80,24 @@ public struct LogEnd: Hashable, Sendable, BitwiseCopyable {
     self.term = term
   }
 }
+
+extension Statement {
+  package var changesLog: Bool {
+    switch self {
+    case .appended, .truncated: true
+    default: false
+    }
+  }
+
+  /// The index up to which the server says that entries are committed.
+  package var commitIndex: LogIndex? {
+    switch self {
+    case .commitIs(let index), .committed(let index, _): return index
+    case .applied(let entry): return entry.index
+    case .sent(let message):
+      guard case .appendEntriesRequest(let request) = message.body else { return nil }
+      return request.leaderCommit.value
+    default: return nil
+    }
+  }
+}

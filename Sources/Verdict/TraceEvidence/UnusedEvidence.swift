@@ -21,6 +21,10 @@ package struct UnusedEvidence: Hashable, Sendable {
     case undeclaredOperations
     /// Clients' operations at different servers have no known order.
     case unorderedOperations
+    /// A server has entries that no line appended, so the trace is not read as written.
+    case omittedEntries
+    /// No follower appends an entry, so the trace is not read as written.
+    case omittedFollowers
   }
 
   package let reason: Reason

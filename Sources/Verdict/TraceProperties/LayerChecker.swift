@@ -4,7 +4,7 @@ import TraceCore
 struct LayerChecker {
   private let symbols: TraceSymbols
   /// The properties are one layer and the two replays the other; a layer is nil if it was not requested.
-  private var properties: PropertySet?
+  private var readings: Readings
   private var replay: Replay?
   private var partialReplay: PartialReplay?
   /// Serves both layers.
@@ -16,7 +16,6 @@ struct LayerChecker {
   private var batchNamesProcesses = false
   private var separateRuns = SeparateRuns()
   private var slots: ServerSlots
-  private var incarnations = SlotArray<ServerIncarnation>(ServerIncarnation())
   private var nameless = NamelessServers()
   private var suspicions = Suspicions()
   private var clients = ClientEvents()
@@ -34,7 +33,7 @@ struct LayerChecker {
     self.symbols = symbols
     slots = ServerSlots(symbols: symbols)
     messages = MessageReplay(symbols: symbols)
-    properties = layers.contains(.facts) ? PropertySet(catalogue) : nil
+    readings = Readings(layers.contains(.facts) ? catalogue : nil)
     replay = layers.contains(.conformance) ? Replay(symbols: symbols) : nil
     partialReplay = layers.contains(.conformance) ? PartialReplay(symbols: symbols) : nil
   }
@@ -51,7 +50,7 @@ struct LayerChecker {
       case .unread, .unreadElection: break
       }
     }
-    if properties?.hasViolationWithPayloads == true { symbols.gate.keepsOldCommands = true }
+    if readings.main.properties?.hasViolationWithPayloads == true { symbols.gate.keepsOldCommands = true }
   }
 
   /// Takes in the next event of a source with this dialect.
@@ -86,7 +85,7 @@ struct LayerChecker {
       var event = event
       if clients.accepts(&event, dialect: dialect, input: input, symbols) {
         takeClients(event, dialect, input)
-      } else if properties != nil {
+      } else if readings.main.properties != nil {
         serverHistories.consider(event, dialect: dialect, followsGap: clients.hasGap(input: input))
       }
       // Clients are not servers, and nothing about a server follows from their lines.
@@ -155,11 +154,9 @@ struct LayerChecker {
   }
 
   private mutating func takeClients(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
-    let context = EventContext(
-      slot: 0, incarnationState: ServerIncarnation(), dialect: dialect, group: Int(event.group.rawValue),
-      symbols: symbols
-    )
-    properties?.considerClients(event, context, followsGap: clients.hasGap(input: input))
+    EventContext.ofClient(in: event.group, dialect: dialect, symbols: symbols) {
+      readings.main.properties?.considerClients(event, $0, followsGap: clients.hasGap(input: input))
+    }
   }
 
   /// Passes an event to the properties, and returns the slot of its server.
@@ -167,30 +164,19 @@ struct LayerChecker {
   private mutating func take(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) -> Int {
     let slot = slots.slot(of: event, input: input)
     // A server that logs after its end has restarted, whether or not a line says so.
-    if incarnations[slot].hasEnded, !event.isStart {
+    if readings.main.hasEnded(slot: slot), !event.isStart {
       take(
         TraceEvent(group: event.group, server: event.server, position: event.position, kind: .start), dialect,
         input)
     }
-    show(event, slot: slot, dialect)
-    keySteps.consider(event, slot: slot)
-    incarnations[slot].advance(past: event)
+    nameless.consider(event, symbols)
+    let vote = voteTerms.confirmed(by: event, slot)
+    readings.consider(event, vote: vote, slot: slot, dialect: dialect, symbols: symbols) { context in
+      suspicions.consider(event, context)
+      keySteps.consider(event, context)
+    }
     if event.isStart { partialReplay?.restart(slot: slot) }
     return slot
-  }
-
-  /// Passes an event with its context to the properties and their helpers.
-  ///
-  /// The context shares storage with `incarnations`, so it must be released before the caller changes them.
-  @inline(never)
-  private mutating func show(_ event: TraceEvent, slot: Int, _ dialect: SourceDialect) {
-    let context = EventContext(
-      slot: slot, incarnationState: incarnations[slot], dialect: dialect, group: Int(event.group.rawValue),
-      symbols: symbols)
-    nameless.consider(event, symbols)
-    suspicions.consider(event, context)
-    if let vote = voteTerms.confirmed(by: event, slot) { properties?.consider(vote.event, context) }
-    properties?.consider(event, context)
   }
 
   /// Records that a line of an input could not be read, so that any of its servers may have restarted there.
@@ -214,7 +200,7 @@ struct LayerChecker {
     releaseHeldLines()
     let names = ServerNames(symbols: symbols, nameless: nameless, quorums: messages.quorums)
     let ofMessages = messages.result
-    var findings = properties?.finish(names) ?? []
+    var (findings, reading) = readings.finish(names)
     let doubtedOperation = serverHistories.add(to: &findings, names)
     for i in findings.indices {
       MessageProperties(ofMessages, symbols).add(to: &findings[i], of: findings[i].property)
@@ -230,6 +216,8 @@ struct LayerChecker {
     found.keySteps = keySteps.finish(symbols)
     found.lineOrder = LineOrder(symbols)
     found.reservation = doubtedOperation.map { .unorderedOperations($0) }
+    found.writtenReading = reading
+    found.partlyCheckedGroups = Set(findings.flatMap(\.partlyCheckedGroups))
     for unused in ofMessages.unusedEvidence + (conformance?.unusedEvidence ?? [])
       + serverHistories.unusedEvidence
     {
@@ -255,6 +243,7 @@ struct LayerChecker {
     ruling.object(by: doubts)
     ruling.considerGuesses(in: guessedFiles)
     ruling.considerOmissions(doubts)
+    ruling.considerWrittenReading()
   }
 }
 

@@ -31,7 +31,7 @@ struct InputOptions: ParsableArguments {
 
   @Flag(
     help:
-      "Declare that no line of the logs was filtered out or lost. A missing line for a step that the program always logs is then a violation instead of a warning."
+      "Declare that no line of the logs was filtered out or lost. A missing line for a step that the program always logs is then a violation instead of a warning. For a native trace, it means isComplete."
   )
   var complete = false
 

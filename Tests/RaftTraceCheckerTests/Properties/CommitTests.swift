@@ -187,7 +187,7 @@ struct CommitTests {
         $0.role = .known(.leader)
       }
     }
-    expectViolations([.stateMachineSafety], trace)
+    expectViolations([.stateMachineSafety, .leaderCompleteness], trace)
   }
 
   @Test("An entry applied beyond the commit index violates AppliedLeCommit")
@@ -270,7 +270,7 @@ struct CommitTests {
       trace.append(server, [trace.entry(1, term: term)], term: term)
       trace.commit(server, 1, term: term)
     }
-    expectViolations([.stateMachineSafety], trace)
+    expectViolations([.stateMachineSafety, .leaderCompleteness], trace)
   }
 
   @Test("Events after a server's end belong to another incarnation, even if no line shows its start")

@@ -10,8 +10,9 @@ struct ShownStateTests {
   private static func state(isComplete: Bool = false, _ write: (inout TraceBuilder) -> Void) -> ShownState {
     var trace = TraceBuilder { $0.isComplete = isComplete }
     write(&trace)
+    var log = CarriedLog()
     return trace.events.reduce(into: ShownState()) {
-      $0.follow($1, dialect: trace.dialect, symbols: trace.symbols)
+      $0.follow($1, with: &log, dialect: trace.dialect, symbols: trace.symbols)
     }
   }
 
@@ -190,6 +191,7 @@ struct ShownStateTests {
     var trace = BehaviorTrace(of: model, symbols: symbols)
     trace.begin(model.initialState)
     var random = SeededRandom(seed: UInt64(seed))
+    var logs = Array(repeating: CarriedLog(), count: 3)
     var states = Array(repeating: ShownState(), count: 3)
     var (line, exactTerms): (UInt32, Int) = (0, 0)
     while let step = simulator.next() {
@@ -203,7 +205,8 @@ struct ShownStateTests {
         if Int.random(in: 0..<4, using: &random) > 0 { event.observation = Observation() }
         line += 1
         event.position.line = line
-        states[Int(event.server.rawValue)].follow(event, dialect: SourceDialect(), symbols: symbols)
+        states[Int(event.server.rawValue)].follow(
+          event, with: &logs[Int(event.server.rawValue)], dialect: SourceDialect(), symbols: symbols)
       }
       trace.events = []
       guard let last, last.isKept else { continue }

@@ -39,6 +39,7 @@ extension SourceDialect {
     durability = dialects.allSatisfy { $0.durability == .atOnce } ? .atOnce : .onEvidence
     configurationUse = first.configurationUse
     isComplete = dialects.allSatisfy(\.isComplete)
+    leavesCompletenessOpen = !isComplete && dialects.allSatisfy { $0.isComplete || $0.leavesCompletenessOpen }
     coverage = dialects.allSatisfy { $0.coverage == .whole } ? .whole : .unknown
     if dialects.contains(where: { $0.coverage == .partial }) { coverage = .partial }
     reusesIdentities = dialects.contains(where: \.reusesIdentities)

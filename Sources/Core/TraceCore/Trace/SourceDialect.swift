@@ -33,7 +33,11 @@ public struct SourceDialect: Hashable, Sendable {
   /// Whether no event of the logged kinds is missing between two lines of a server.
   ///
   /// If false, any event except a start may be missing.
-  public var isComplete = false
+  public var isComplete = false {
+    didSet { leavesCompletenessOpen = false }
+  }
+  /// Whether the source is a native trace that neither claims nor denies `isComplete`.
+  package var leavesCompletenessOpen = false
   /// If `whole`, a step that the program always logs did not happen unless it has a line.
   public var coverage: Coverage = .unknown
   /// Whether an operator may reuse a server's ID with a blank disk; a blank start is then a new server.
@@ -54,6 +58,16 @@ public struct SourceDialect: Hashable, Sendable {
   public var divergences: DivergenceSet = []
 
   public init() {}
+
+  /// The dialect of a native trace without a header.
+  package static var undeclared: SourceDialect {
+    var dialect = SourceDialect()
+    dialect.leavesCompletenessOpen = true
+    return dialect
+  }
+
+  /// Whether roles, logs and commits are assumed to change only at their lines, unless the trace shows that it omits some.
+  package var isReadAsWritten: Bool { leavesCompletenessOpen && coverage != .partial && !isGuess }
 
   /// Whether the events come from a program's prints, which may be of several runs and show little of some servers.
   package var isFromPrints: Bool { isGuess || isDrafted }

@@ -74,7 +74,8 @@ package struct DrawnStep: Sendable {
     (values.leader, values.configuration, values.moment) = (.unknown, .unknown, .after)
     var (start, dialect) = (event, SourceDialect())
     (start.server, start.kind, start.observation, dialect.isComplete) = (server, .start, values, true)
-    view.follow(start, dialect: dialect, symbols: nil)
+    var log = CarriedLog()
+    view.follow(start, with: &log, dialect: dialect, symbols: nil)
     return view
   }
 

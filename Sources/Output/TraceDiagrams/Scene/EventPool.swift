@@ -16,7 +16,7 @@ struct EventPool {
   private static let aftermathSize = 1_000
 
   @Indirect private var marks: StoryMarks
-  private let tracker: StateTracker
+  private(set) var tracker: StateTracker
   private let terms: Set<Term>
   private let indices: [LogIndex]
   private var ends: EndsBuffer<SelectedEvent>
@@ -33,7 +33,6 @@ struct EventPool {
   /// The latest event of each server, by its number.
   private var latest: [SelectedEvent?] = []
 
-  private(set) var rebuilder = LogRebuilder()
   /// The marked lines that are still to come; nil if the trace matters to its end.
   private var awaited: Set<SourcePosition>?
 
@@ -47,7 +46,6 @@ struct EventPool {
     terms = Set(marks.all.flatMap(\.statements).compactMap(\.term))
     indices = (marks.logIndices + (marks.finding?.argument.indices ?? [])).uniqued
     ends = EndsBuffer(capacity: max(capacity, Self.endSize))
-    rebuilder.trustsServers = !marks.isViolation
   }
 
   /// The number of events in memory.
@@ -57,13 +55,8 @@ struct EventPool {
 
   /// Returns the event with its server's state before and after it, without adding it to the pool.
   mutating func advance(_ event: TraceEvent, ordinal: Int, dialect: SourceDialect) -> SelectedEvent {
-    var selected = SelectedEvent(
-      event, ordinal: ordinal, following: latestEvent(of: event.server), tracker: tracker, dialect: dialect)
-    guard dialect.showsMessages else { return selected }
-    var rebuilder = rebuilder
-    selected.logAfter = rebuilder.log(after: selected) { latestEvent(of: $0)?.logAfter }
-    self.rebuilder = rebuilder
-    return selected
+    SelectedEvent(
+      event, ordinal: ordinal, following: latestEvent(of: event.server), tracker: &tracker, dialect: dialect)
   }
 
   private func latestEvent(of server: ServerID) -> SelectedEvent? {

@@ -13,6 +13,7 @@ public struct EventSelector {
   private let context: WitnessContext
   private var group: GroupID?
   private var buffers: [EndsBuffer<SelectedEvent>]
+  private var tracker = StateTracker()
   /// The latest event of each server, by its number.
   private var latest: [SelectedEvent?] = []
   private var tally = EventTally()
@@ -73,8 +74,9 @@ public struct EventSelector {
   private mutating func advance(_ event: TraceEvent, _ symbols: TraceSymbols?) -> SelectedEvent {
     let server = Int(event.server.rawValue)
     while latest.count <= server { latest.append(nil) }
+    tracker.symbols = symbols
     let selected = SelectedEvent(
-      event, ordinal: ordinal, following: latest[server], tracker: StateTracker(symbols: symbols),
+      event, ordinal: ordinal, following: latest[server], tracker: &tracker,
       dialect: SourceDialect())
     latest[server] = selected
     return selected

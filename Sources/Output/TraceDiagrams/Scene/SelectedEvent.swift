@@ -83,11 +83,11 @@ extension SelectedEvent {
 
   /// Advances a server's state past an event; `previous` is the server's previous event.
   init(
-    _ event: TraceEvent, ordinal: Int, following previous: SelectedEvent?, tracker: StateTracker,
+    _ event: TraceEvent, ordinal: Int, following previous: SelectedEvent?, tracker: inout StateTracker,
     dialect: SourceDialect
   ) {
     let before = previous?.after ?? ShownState()
-    let after = tracker.state(after: event, from: before, dialect: dialect)
+    let (after, log) = tracker.state(after: event, from: before, dialect: dialect)
     self.init(event: event, ordinal: ordinal, before: before, after: after)
     isFirst = tracker.isFirstStart(event) || previous.map { $0.isFirst && $0.mayPrecedeFirstStart } ?? true
     if let previous {
@@ -99,8 +99,7 @@ extension SelectedEvent {
       logBefore = previous.logAfter
       earlierTurns = previous.earlierTurns + (previous.isTurn ? 1 : 0)
     }
-    logAfter = logBefore
-    logAfter.follow(event)
+    logAfter = log
     (announcedBefore, announced) = (previous?.announced, event.kind == .start ? nil : previous?.announced)
     if case .messageSent(let message) = event.kind, let index = Statement.sent(message).commitIndex {
       announced = max(index, announced ?? index)

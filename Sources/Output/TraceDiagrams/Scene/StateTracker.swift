@@ -11,16 +11,30 @@ package struct StateTracker {
     var line: SourcePosition
   }
 
-  private let symbols: TraceSymbols?
+  private struct Lane: MixedKey {
+    var group: GroupID
+    var server: ServerID
+
+    var mixed: UInt64 { UInt64(high: group.rawValue, low: server.rawValue) }
+  }
+
+  var symbols: TraceSymbols?
   private var terms: [Election: Term] = [:]
   /// The lines that start the first process of each server.
   private var firstStarts: Set<SourcePosition> = []
+
+  private var reading = WrittenReading()
+  /// Whether a server that accepts entries can be assumed to have stored them.
+  private var trustsServers = true
+  private var logs: [Lane: CarriedLog] = [:]
 
   /// Reads events without the result of a check.
   init(symbols: TraceSymbols? = nil) { self.symbols = symbols }
 
   package init(_ result: CheckResult) {
     symbols = result.symbols
+    reading = result.report.writtenReading
+    trustsServers = !result.report.findsViolation
     for group in result.diagnosis.statistics?.groups ?? [] {
       firstStarts.formUnion(group.history.servers.compactMap(\.processes.first?.start))
       for row in group.history.leaderships {
@@ -35,15 +49,36 @@ package struct StateTracker {
     event.kind == .start && firstStarts.contains(event.position)
   }
 
-  /// The state of the event's server after the event, which must name its server by the canonical number.
-  package func state(after event: TraceEvent, from before: ShownState, dialect: SourceDialect) -> ShownState {
+  /// Whether a message has added to a log.
+  var hasLogsFromMessages: Bool { logs.values.contains(where: \.isFromMessages) }
+
+  /// The state and the log of the event's server after the event, which must name its server by the canonical number.
+  package mutating func state(after event: TraceEvent, from before: ShownState, dialect: SourceDialect) -> (
+    state: ShownState, log: ShownLog
+  ) {
     var state = before
-    state.follow(event, dialect: dialect, symbols: symbols)
+    let lane = Lane(group: event.group, server: event.server)
+    if dialect.showsMessages { takeExchange(event, in: lane, from: before) }
+    let carriesLog = reading.carriesLogs(of: event.group, dialect)
+    if carriesLog, reading.followsFirstEntry(event) { logs[lane, default: CarriedLog()].beginEmpty() }
+    state.follow(
+      event, with: &logs[lane, default: CarriedLog()], carriesLog: carriesLog, dialect: dialect,
+      symbols: symbols)
     if state.role == .known(.leader), !state.term.isExact,
       let term = terms[Election(group: event.group, leader: event.server, line: event.position)]
     {
       state.lead(term, as: event.server)
     }
-    return state
+    return (state, logs[lane]?.shown ?? ShownLog())
+  }
+
+  private mutating func takeExchange(_ event: TraceEvent, in lane: Lane, from before: ShownState) {
+    var senderLog: ShownLog?
+    if case .messageReceived(let message) = event.kind, message.body.comesFromLeader {
+      senderLog = logs[Lane(group: event.group, server: message.source)]?.shown
+    }
+    let ledTerm = event.shownRole == .leader ? event.termAfter ?? before.ledTerm : before.ledTerm
+    logs[lane, default: CarriedLog()].takeExchange(
+      event, ledTerm: ledTerm, isTrusted: trustsServers, senderLog: senderLog)
   }
 }

@@ -166,7 +166,7 @@ package struct StorySelector {
       selection.beats?.sources = [
         "Each step has the latest values of each log\(hasTimes ? ", by their timestamps" : "")."
       ]
-    } else if pool.rebuilder.hasRebuilt, [.logs, .commands].contains(chosen.beats.argument.subject) {
+    } else if pool.tracker.hasLogsFromMessages, [.logs, .commands].contains(chosen.beats.argument.subject) {
       selection.beats?.sources = ["Logs are drawn as far as messages show them."]
     }
     if let begin { focus(&selection, on: begin) }

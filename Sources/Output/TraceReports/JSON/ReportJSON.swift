@@ -105,6 +105,7 @@ public struct ReportJSON {
       }
     }
     let input = InputAccount(report, context: context)
+    if let assumption = report.assumption { writer.member("assumption", assumption) }
     guard !input.unusedEvidence.isEmpty else { return }
     writer.objects("unusedEvidence", input.unusedEvidence) { writer, unused in
       writer.member("reason", unused.reason.rawValue)

@@ -44,6 +44,7 @@ public struct MinimizationText {
     if let choice = summary.choice { page.labelled("Input:", choice) }
     if let failure = summary.original?.statedFailure { page.labelled("Original:", failure) }
     page.labelled("Method:", account.map { method(for: $0.behavior) } ?? method)
+    if let assumption = minimization.report.assumption { page.paragraph(assumption) }
     page.flow([TextSpan("Size:", .heading)] + TextSpan.list(sizes), hanging: 2)
     if account == nil || summary.isVerified || summary.ending != .finished { writeProof(to: &page) }
     if let hint = summary.original?.behavior.specificationHint { page.labelled("Hint:", hint) }

@@ -7,7 +7,9 @@ extension InputAccount {
   private static let propertyMaximum = 3
 
   /// The remarks that no screen omits.
-  package var exceptions: [String] { allowance.asList + unusedEvidence.map(sentence) }
+  package var exceptions: [String] {
+    allowance.asList + report.assumption.asList + unusedEvidence.map(sentence)
+  }
 
   private var allowance: String? {
     let parts = report.allowed.map { departure in
@@ -28,6 +30,7 @@ extension InputAccount {
       // A cluster's logs, the excerpt of a run and a damaged trace cannot show every line.
       case (.undeclaredMessages, _), (.undeclaredOperations, _), (.missingStart, _):
         context.symbols.run.kind != .cluster && report.verdict != .violates && context.tally.badLines == 0
+      case (.omittedEntries, _), (.omittedFollowers, _): report.damage.isEmpty
       default: true
       }
     }
@@ -51,6 +54,13 @@ extension InputAccount {
     case .unknownChangeTerm:
       return "A change of membership was not checked, because \(who)'s term is unknown (\(place)). "
         + "Record its state when it becomes leader."
+    case .omittedEntries:
+      return
+        "The logs were not followed from line to line, because \(who) has an entry that no line appended (\(place)). "
+        + "If no line is missing, pass --complete."
+    case .omittedFollowers:
+      return "The logs were not followed from line to line, because only leaders append entries (\(place)). "
+        + "If no line is missing, pass --complete."
     case .undeclaredMessages:
       return "The messages were not replayed. If all are recorded, add "
         + #""coverage":"whole" and "showsMessages":true to the header's dialect."#
@@ -82,5 +92,14 @@ extension InputAccount {
   private func location(_ position: SourcePosition) -> String {
     let line = context.symbols.located(position)
     return "\(name(context.symbols[line.file])):\(line.line)"
+  }
+}
+
+extension CheckReport {
+  /// Nil unless a violation rests on reading the trace as written.
+  package var assumption: String? {
+    guard restsOnWriting else { return nil }
+    return "This assumes that every change of a role, a log or a commit index has its line; "
+      + "if not, pass --dialect isComplete=false."
   }
 }

@@ -175,6 +175,7 @@ package struct InputAccount {
       || report.violations.contains { [.logMatching, .stateMachineSafety].contains($0.kind) }
     let replication =
       hasEntries && shows(.logMatching, .stateMachineSafety) || shows(.prevLogConform, .commitQuorum)
+      || report.writtenReading.recordsAppends
     switch (shows(.electionSafety, .oneVotePerTerm, .campaignWellFormed, .voteUpToDate), replication) {
     case (true, true): return "They show elections and some entries."
     case (true, false): return "They show elections, not replication."

@@ -122,6 +122,17 @@ package struct InconclusiveReason {
       self.init(
         "noLeaderRead", "no line was read as a leader with its term",
         detail: "Print each new leader, as in “S1 T3 became leader”.")
+    case .omittedLines(let violation):
+      let lines = violation.witnesses.map { symbols.located($0.position) }.uniqued.sorted()
+      let others = lines.dropLast().suffix(3).map {
+        $0.file == lines.last?.file ? "line \($0.line)" : VisibleText.name(symbols.describe($0))
+      }
+      self.init(
+        "omittedLines", "\(violation.kind.name) is violated, unless lines are missing",
+        at: lines.last.map { Place(file: symbols[$0.file], line: Int($0.line)) },
+        detail:
+          "contradicts \(others.isEmpty ? "earlier lines" : Numerals.list(others, "and")). If lines are missing, pass --dialect isComplete=false."
+      )
     case .tooManyFindings:
       self.init(
         "tooManyFindings", "too many lines looked wrong to examine them all",

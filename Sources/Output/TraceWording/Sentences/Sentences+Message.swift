@@ -73,7 +73,8 @@ extension Sentences {
     if batch.isWhole, batch.entries.count == 1, let entry = batch.entries.first {
       return phrase(LogEntry(index: entry.index, term: entry.term))
     }
-    return batch.countWords ?? "entries"
+    let example = batch.entries.first.map { " including \(phrase(LogEntry(index: $0.index, term: $0.term)))" }
+    return batch.countWords ?? "entries\(example ?? "")"
   }
 
   private func predecessor(_ index: Observed<LogIndex>, _ term: Observed<Term>) -> String {

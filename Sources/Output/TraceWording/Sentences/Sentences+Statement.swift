@@ -18,6 +18,8 @@ extension Sentences {
     case .candidateLog(let candidate, let term, let log): asksForVotes(candidate, term, log, seenBy: server)
     case .logEnd(let log): phrase(log).map { "\(n)'s log \($0)" } ?? "\(n) has a log"
     case .appended(let entry): "\(n) appends \(phrase(entry))"
+    case .entryFollows(let entry, .zero) where entry.index == LogIndex(1):
+      "\(n)'s log begins with \(phrase(entry))"
     case .entryFollows(let entry, let prevTerm):
       "\(n)'s \(phrase(entry)) follows an entry of term \(prevTerm)"
     case .askedToAppend(let previous):

@@ -16,6 +16,9 @@ extension RunStory {
     }
     guard shown.isEmpty else { return shown.map(\.sentence).joined(separator: " ") }
     guard !report.isRestricted, !report.properties.isEmpty else { return nil }
+    guard !report.partlyCheckedGroups.contains(story.group) else {
+      return "Unknown, because the trace shows too little of the logs and commits."
+    }
     return "None is shown." + (name.map { " If intended, use --allow \($0)." } ?? "")
   }
 }

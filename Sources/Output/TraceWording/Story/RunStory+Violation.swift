@@ -41,10 +41,10 @@ extension RunStory {
     }
     guard case .violation(let violation) = story.subject else { return }
     if case .unknown = story.cause, case .committedEntryLost(let server, _, _)? = violation.wordedClash,
-      case .truncated? = violation.witnesses.last?.statement
+      violation.witnesses.last?.statement.changesLog == true
     {
       remarks.append(
-        sentences.symbols.run.kind == .test
+        sentences.symbols.run.kind == .test || report.writtenReading.applies
           ? "\(words.name(server)) may just have followed a leader that lacks these entries. Check how that leader got its votes."
           : sentences.earlierCause(ofLossAt: server))
     }
@@ -87,6 +87,12 @@ extension StatisticsSentences {
       step.part != .context, step.position == story.steps.last?.position
     {
       return "\(event(step)), in which \(name(a == step.server ? b : a)) was leader too"
+    }
+    if case .leaderLacksCommitted(step.server, let term, let log, let index, _, _)? = story.clash,
+      step.statement == .becameLeader(term), !story.showsLogEnd
+    {
+      let end = sentences.phrase(log).map { "; its log \($0)" } ?? ""
+      return "\(event(step)) without the committed entry \(index)\(end)"
     }
     if story.traced != nil, case .roleIs(.follower, let term)? = step.statement {
       return "\(who) steps down\(sentences.phrase(term, after: "in"))"
@@ -165,6 +171,16 @@ extension ViolationStory {
 
   fileprivate func breaks(_ rule: ReplayRequirement) -> Bool {
     refutation?.nearMisses.first?.requirement == rule
+  }
+
+  /// Whether a line of the proof states where a log ends, which a reader must otherwise gather from its appends.
+  fileprivate var showsLogEnd: Bool {
+    steps.contains { step in
+      switch step.statement {
+      case .candidateLog?, .logEnd?: true
+      default: false
+      }
+    }
   }
 
   fileprivate var isAboutKeptVote: Bool {

@@ -60,7 +60,7 @@ package struct RunStory {
       describe(story, in: report, warnings: diagnosis.warnings, words)
       if report.isConditional {
         cause = cause.map { .init(text: $0.text, isCertain: false) }
-      } else if context.symbols.run.kind != .cluster, !context.isFromLogs {
+      } else if !context.isFromLogs, context.symbols.run.kind != .cluster || report.writtenReading.applies {
         damage = Self.damage(in: report, story)
       }
     } else if !failed.isEmpty || Self.isTest(report, diagnosis, context) {

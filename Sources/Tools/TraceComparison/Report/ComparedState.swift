@@ -10,6 +10,7 @@ public struct ComparedState: Hashable, Sendable {
   /// The server's incarnation, counted from 1.
   public private(set) var incarnation = 1
   private var isStarted = false
+  private var log = CarriedLog()
 
   public var role: Observed<Role> { shown.role }
   public var term: Observed<Term> { shown.term.exact }
@@ -24,8 +25,17 @@ public struct ComparedState: Hashable, Sendable {
   /// What one line shows.
   public init(_ event: TraceEvent) { take(event, dialect: SourceDialect(), symbols: nil) }
 
+  public static func == (a: ComparedState, b: ComparedState) -> Bool {
+    a.shown == b.shown && a.incarnation == b.incarnation && a.isStarted == b.isStarted
+  }
+
+  public func hash(into hasher: inout Hasher) {
+    hasher.combine(shown)
+    hasher.combine(incarnation)
+  }
+
   mutating func take(_ event: TraceEvent, dialect: SourceDialect, symbols: TraceSymbols?) {
-    shown.follow(event, dialect: dialect, symbols: symbols)
+    shown.follow(event, with: &log, dialect: dialect, symbols: symbols)
     guard event.kind == .start else { return }
     // The first start begins the first incarnation, even after lines of a process that began before the trace.
     if isStarted { incarnation += 1 }

@@ -44,7 +44,9 @@ struct CompleteEvidenceSearch {
   init(_ oracle: EvidenceOracle, symbols: TraceSymbols, target: ViolationTarget) {
     self.oracle = oracle
     self.target = target
-    isFromLogs = !oracle.trace.dialects.contains(where: \.isComplete)
+    isFromLogs = !oracle.trace.dialects.contains {
+      $0.isComplete || $0.isReadAsWritten && $0.coverage != .whole
+    }
     isReplayed = target.layer == .conformance && !isFromLogs
     trace = oracle.trace
     let needs = EvidenceNeeds(trace, symbols: symbols)

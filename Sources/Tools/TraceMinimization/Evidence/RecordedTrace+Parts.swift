@@ -80,7 +80,7 @@ extension RecordedTrace {
 
 extension SourceDialect {
   /// Whether a violation may rest on the absence of a line.
-  var rulesOutMissingLines: Bool { isComplete || coverage == .whole }
+  var rulesOutMissingLines: Bool { isComplete || isReadAsWritten || coverage == .whole }
 }
 
 /// A dialect's claims that an event without a line did not happen.

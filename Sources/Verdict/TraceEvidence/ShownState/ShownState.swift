@@ -11,12 +11,14 @@ package import TraceCore
 /// - Programs log their changes of role. A role and a known leader therefore hold until a line shows another role, another term, a
 ///   campaign, a removal or a restart.
 ///
-/// The entries of the log are in `ShownLog`, which a caller follows beside this value if it needs them.
+/// The end of the log and the commit index stay unknown unless the caller passes the server's `CarriedLog` with each event.
 package struct ShownState: Sendable, BitwiseCopyable {
   /// Whether the process runs; unknown until a line shows a start or an end.
   package private(set) var isRunning: Observed<Bool> = .unknown
   private var election = ShownElectionState()
-  private var log = ShownLogEnd()
+  package internal(set) var lastLogIndex: ShownNumber<LogIndex> = .unknown
+  package internal(set) var lastLogTerm: Observed<Term> = .unknown
+  package internal(set) var commitIndex: ShownNumber<LogIndex> = .unknown
   private var membership = ShownMembership()
   /// The line of the latest event.
   ///
@@ -41,9 +43,6 @@ package struct ShownState: Sendable, BitwiseCopyable {
   package var campaignTerm: Term? { election.campaignTerm }
   /// The term that the server leads, if both are known.
   package var ledTerm: Term? { role == .known(.leader) ? term.value : nil }
-  package var lastLogIndex: ShownNumber<LogIndex> { log.index }
-  package var lastLogTerm: Observed<Term> { log.term }
-  package var commitIndex: ShownNumber<LogIndex> { log.commitIndex }
   /// The configuration that the server last reported to use.
   package var configuration: Observed<ConfigurationID> { membership.configuration }
   /// Whether the server has learned that it is no longer a member.
@@ -55,7 +54,7 @@ package struct ShownState: Sendable, BitwiseCopyable {
   /// - Parameter symbols: the tables of the event; without them, aliases and removals are not recognized.
   package mutating func follow(_ event: TraceEvent, dialect: SourceDialect, symbols: TraceSymbols?) {
     beginLine(of: event, dialect)
-    let (wasRemoved, earlierTerm) = (isRemoved, term.lowerBound)
+    let wasRemoved = isRemoved
     switch event.observation.moment {
     case .before:
       takeTerm(of: event)
@@ -70,8 +69,6 @@ package struct ShownState: Sendable, BitwiseCopyable {
       takeValues(of: event, showsRole: event.shownRole != nil, symbols)
     }
     guard !dialect.isComplete else { return }
-    // The leader of another term may have removed entries.
-    if term.lowerBound != earlierTerm, !lastLogIndex.isExact { log.doubtUncommittedEntries() }
     // A removed server may exit, or stay without taking part, and log neither.
     if isRemoved, !wasRemoved, event.shownRole == nil { election.forgetRole() }
   }
@@ -100,7 +97,8 @@ package struct ShownState: Sendable, BitwiseCopyable {
 
   /// Whether nothing is known about the process, its role, its term, its vote or its log.
   package var isBlank: Bool {
-    !isRunning.isKnown && !role.isKnown && term == .unknown && !votedFor.isKnown && log == ShownLogEnd()
+    !isRunning.isKnown && !role.isKnown && term == .unknown && !votedFor.isKnown
+      && hasSameLog(as: ShownState())
   }
 
   /// Whether a value is known that differs from that of an earlier state; a value that only became uncertain does not count.
@@ -139,8 +137,7 @@ package struct ShownState: Sendable, BitwiseCopyable {
   @inline(__always)
   private mutating func age() {
     election.age()
-    // The leader of a term never removes an entry of that term.
-    log.age(onlyGrows: election.role == .known(.leader) || (log.term.isKnown && log.term == term.exact))
+    ageLog()
   }
 
   private mutating func restart(_ event: TraceEvent, _ dialect: SourceDialect) {
@@ -187,7 +184,6 @@ package struct ShownState: Sendable, BitwiseCopyable {
         election.loseLeader()
       }
     }
-    log.take(observation)
     if let id = observation.configuration.value { membership.use(id, as: event.server, symbols) }
   }
 
@@ -216,12 +212,7 @@ package struct ShownState: Sendable, BitwiseCopyable {
       learn(leader, as: event.server, keepsRole: false, symbols)
     case .messageSent(let message): if message.source == event.server { send(message, event) }
     case .messageReceived(let message): receive(message, event, dialect)
-    case .entriesAppended(let batch): log.append(batch)
-    case .logTruncated(let index): log.truncate(from: index)
-    case .committed(let advance): log.commit(advance.index)
-    case .applied(let entry): log.apply(entry.index)
     case .snapshotInstalled(let snapshot):
-      log.install(snapshot)
       if let id = snapshot.configuration.value { membership.use(id, as: event.server, symbols) }
     case .configurationInUse(let change): membership.use(change.configuration, as: event.server, symbols)
     case .configurationProposed(let change):
@@ -235,7 +226,7 @@ package struct ShownState: Sendable, BitwiseCopyable {
       default: break
       }
     case .serverNamed, .messageDropped, .messageDuplicated, .persisted, .snapshotTaken, .clientCalled,
-      .clientReturned, .leaseHeld, .observed:
+      .clientReturned, .leaseHeld, .observed, .entriesAppended, .logTruncated, .committed, .applied:
       break
     }
   }
@@ -267,14 +258,12 @@ package struct ShownState: Sendable, BitwiseCopyable {
       return state.enterUnlessOlder(term, source)
     }
     switch message.body {
-    case .requestVoteRequest(let request):
+    case .requestVoteRequest:
       let wasCandidate = election.role == .known(.candidate) && message.term.value == term.lowerBound
       if isCurrent(&election, .ownCampaign) {
         if !election.role.isKnown { election.assume(.candidate, as: event.server, isChange: false) }
         if !wasCandidate, !event.observation.role.isKnown { impliedCampaign = message.term.value }
       }
-      log.claim(request.lastLogIndex, request.lastLogTerm)
-    case .preVoteRequest(let request): log.claim(request.lastLogIndex, request.lastLogTerm)
     case .appendEntriesRequest, .installSnapshotRequest, .timeoutNow:
       let isNewTerm = message.term.value != term.lowerBound
       let hasWon =
@@ -288,7 +277,7 @@ package struct ShownState: Sendable, BitwiseCopyable {
       else { return }
       election.setVote(candidate)
     case .appendEntriesResponse, .installSnapshotResponse: _ = isCurrent(&election, .unspecified)
-    case .preVoteResponse, .readIndexRequest, .readIndexResponse: break
+    case .preVoteRequest, .preVoteResponse, .readIndexRequest, .readIndexResponse: break
     }
   }
 
@@ -334,13 +323,18 @@ extension ShownState: Hashable {
   package static func == (a: ShownState, b: ShownState) -> Bool {
     a.isRunning == b.isRunning && a.isRemoved == b.isRemoved && a.term == b.term && a.role == b.role
       && a.isCampaigning == b.isCampaigning && a.votedFor == b.votedFor && a.leader == b.leader
-      && a.log == b.log && a.configuration == b.configuration
+      && a.hasSameLog(as: b) && a.configuration == b.configuration
   }
 
   package func hash(into hasher: inout Hasher) {
     hasher.combine(term)
     hasher.combine(role)
     hasher.combine(votedFor)
-    hasher.combine(log)
+    hasher.combine(lastLogIndex)
+    hasher.combine(commitIndex)
+  }
+
+  private func hasSameLog(as other: ShownState) -> Bool {
+    lastLogIndex == other.lastLogIndex && lastLogTerm == other.lastLogTerm && commitIndex == other.commitIndex
   }
 }

@@ -26,7 +26,13 @@ struct BehaviorCause {
     endsInCrash = behavior.checker == "FizzBee" && lastAction < last
     let outcomes = findings.filter(\.isOutcome)
     let isOwnFailure = findings.contains { $0.step == last && $0.isProven && !$0.isOftenHarmless }
-    outcome = outcomes.first { $0.step >= lastAction } ?? (isOwnFailure ? nil : outcomes.last)
+    // Earlier damage may be what the last step exposes, if that step changes a server of its proof.
+    let changed = index.changes[last].map(\.id)
+    let exposed = outcomes.last { finding in
+      guard let violation = finding.violation, Damage(violation) != nil else { return false }
+      return violation.witnesses.contains { changed.contains($0.server) }
+    }
+    outcome = outcomes.first { $0.step >= lastAction } ?? (isOwnFailure ? exposed : outcomes.last)
     slice = FailureSlice(index, outcome: outcome)
     past = index.causalPast(of: slice.deciding)
   }

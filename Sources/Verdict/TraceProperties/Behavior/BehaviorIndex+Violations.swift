@@ -1,71 +1,65 @@
 import TraceCore
 
-/// The violations that only whole logs show, because the properties compare the ends of logs and the entries of one event.
+/// Builds the tree of entries from a model's whole logs, which show more than its events if steps may be missing.
 extension BehaviorIndex {
-  var violationsInLogs: [Violation] { [mismatchedLogs, incompleteLeader, rivalCommits].compactMap(\.self) }
+  var violationsInLogs: [Violation] {
+    var tree = EntryTree()
+    addEntries(to: &tree)
+    addLeaders(to: &tree)
+    addCommits(to: &tree)
+    let paths = TreePaths(tree, of: group)
+    let judges: [(PropertyKind, (TreePaths, inout Findings) -> Void)] = [
+      (.logMatching, LogMatchingProperty.judge), (.leaderCompleteness, LeaderCompletenessProperty.judge),
+      (.stateMachineSafety, StateMachineSafetyProperty.judge),
+    ]
+    return judges.compactMap { kind, judge in
+      var findings = Findings(of: kind)
+      judge(paths, &findings)
+      return findings.violations.first
+    }
+  }
 
-  private var mismatchedLogs: Violation? {
-    var first: [LogPosition: (previous: Term, witness: Witness)] = [:]
-    for change in changes.joined() where change.before.log != change.after.log {
-      let log = change.after.log ?? []
-      for (before, entry) in zip(log, log.dropFirst()) {
-        guard let position = entry.position.value, let previous = before.term.value,
-          first[position]?.previous != previous
-        else { continue }
-        let line = witness(change.step, change.id, .entryFollows(entry, prevTerm: previous))
-        guard let other = first[position] else {
-          first[position] = (previous, line)
-          continue
-        }
-        // A specification may replace a log entry by entry, so an old entry after a new one proves nothing.
-        guard change.before.entry(at: entry.index) != entry
-        else { continue }
-        return Violation(
-          property: .logMatching, group: group,
-          clash: .predecessorsDiffer(position, other.previous, previous),
-          witnesses: [other.witness, line])
+  /// A specification may replace a log entry by entry, so an old entry after a new one proves nothing.
+  private func addEntries(to tree: inout EntryTree) {
+    for change in changes.joined() where change.step == 0 || change.before.log != change.after.log {
+      let line = Cited(ShownEntry.Source.listedLog, at: states[change.step].position, of: change.id)
+      for entry in change.after.log ?? []
+      where change.step == 0 || change.before.entry(at: entry.index) != entry {
+        guard let term = entry.term.value, term > .zero else { continue }
+        let previous = change.after.entry(at: entry.index.previous)?.term.value
+        tree[term].add(ShownEntry(entry: entry, previousTerm: previous, line: line))
       }
     }
-    return nil
   }
 
-  private var incompleteLeader: Violation? {
-    let commits = firstCommits.filter { self[$0.value]?.has(.leader) == true }.sorted { $0.key < $1.key }
-    for election in elections.values.joined().sorted(by: { ($0.step, $0.server) < ($1.step, $1.server) }) {
-      guard let leader = self[election],
-        let (entry, commit) = commits.first(where: { $0.value.term < election.term && leader.lacks($0.key) })
-      else { continue }
-      let end = LogEnd(index: leader.observation.lastLogIndex, term: leader.observation.lastLogTerm)
-      return Violation(
-        property: .leaderCompleteness, group: group,
-        clash: .leaderLacksCommitted(
-          leader: leader.id, election.term, end, committed: entry.index, entryTerm: .known(entry.term),
-          by: commit.term),
-        witnesses: [
-          witness(commit.step, commit.server, .committed(entry.index, entryTerm: .known(entry.term))),
-          witness(election.step, leader.id, .becameLeader(election.term)),
-        ])
+  private func addLeaders(to tree: inout EntryTree) {
+    for election in elections.values.joined() {
+      let (server, term) = (election.server, election.term)
+      tree[term].add(
+        Branch.Leader(server: server, directness: .won, witness: witness(election, .becameLeader(term))))
+      let log = self[election]?.log ?? []
+      // Some specifications append the leader's first entry in the step of its election.
+      if let first = log.first(where: { $0.term == .known(term) }) {
+        let line = Cited(ShownEntry.Source.listedLog, at: states[election.step].position, of: server)
+        let previous = self[election]?.entry(at: first.index.previous)?.term.value
+        tree[term][server].firstOwn = ShownEntry(entry: first, previousTerm: previous, line: line)
+      }
+      guard let end = self[election]?.observation.logEnd, end.term != .known(term) else { continue }
+      tree[term][server].heard.take(end, witness(election, .logEnd(end)))
     }
-    return nil
   }
 
-  /// Two leaders commit different entries at one index, which need not be the last that either commits.
-  private var rivalCommits: Violation? {
-    let commits = firstCommits.filter { self[$0.value]?.has(.leader) == true }
-      .sorted { ($0.value.step, $0.key) < ($1.value.step, $1.key) }
-    var first: [LogIndex: (entry: LogEntry, witness: Witness)] = [:]
-    for (position, commit) in commits {
-      let entry = LogEntry(index: position.index, term: .known(position.term))
-      let line = witness(commit.step, commit.server, .committed(entry.index, entryTerm: entry.term))
-      guard let other = first.updateValue((entry, line), forKey: entry.index) else { continue }
-      return Violation(
-        property: .stateMachineSafety, group: group,
-        clash: .differentEntriesCommitted(entry.index, other.entry, entry), witnesses: [other.witness, line])
+  private func addCommits(to tree: inout EntryTree) {
+    for (entry, commit) in firstCommits where self[commit]?.has(.leader) == true {
+      let line = witness(commit, .committed(entry.index, entryTerm: .known(entry.term)))
+      tree.add(
+        Commit(
+          index: entry.index, sort: Commit.Sort(place: .onBranch(entry.term), bound: commit.term), line: line)
+      )
     }
-    return nil
   }
 
-  private func witness(_ step: Int, _ server: ServerID, _ statement: Statement) -> Witness {
-    Witness(position: states[step].position, server: server, statement: statement)
+  private func witness(_ act: Act, _ statement: Statement) -> Witness {
+    Witness(position: states[act.step].position, server: act.server, statement: statement)
   }
 }

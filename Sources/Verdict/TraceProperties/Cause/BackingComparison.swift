@@ -8,11 +8,13 @@ struct BackingComparison {
   private let keySteps: KeySteps
   private let backings: Backings?
   private let violations: [Violation]
+  private let suspectsRestarts: Bool
 
   init(_ keySteps: KeySteps, report: CheckReport) {
     self.keySteps = keySteps
     backings = report.conformance?.backings
     violations = report.violations
+    suspectsRestarts = report.suspectsRestarts
   }
 
   func cause(of clash: Clash) -> TracedCause? {
@@ -20,7 +22,10 @@ struct BackingComparison {
     let explanations = [
       unelectedLeader(first, beside: second), unelectedLeader(second, beside: first),
       truncatingLeader(second, of: first), commitOfOldTerm(first),
-      CommonSupporter(first: first, second: second, keySteps: keySteps, violations: violations).cause,
+      CommonSupporter(
+        first: first, second: second, keySteps: keySteps, violations: violations,
+        suspectsRestarts: suspectsRestarts
+      ).cause,
       disjointQuorums(first, second), shortfall(of: first, against: second),
       shortfall(of: second, against: first),
     ]
@@ -115,7 +120,10 @@ struct BackingComparison {
     // A server that has lost its state may have lost the lines of its support too.
     guard keySteps.all.allSatisfy({ $0.stateKept?.isAll != false }) else { return nil }
     let showsReplication = keySteps.all.contains { $0.isAcknowledgement }
-    guard backed.index == nil || showsReplication else { return nil }
+    let showsVotes = keySteps.all.contains { step in
+      if case .voted(let candidate) = step.kind { candidate != step.server } else { false }
+    }
+    guard backed.index == nil ? showsVotes : showsReplication else { return nil }
     let others = backed.supporters.filter { $0 != decision.server }
     return TracedCause(
       fault: backed.index.map { .fewAcknowledgements($0, supporters: others) }

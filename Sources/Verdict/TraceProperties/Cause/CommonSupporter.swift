@@ -10,6 +10,8 @@ struct CommonSupporter {
   let second: BackedDecision
   let keySteps: KeySteps
   let violations: [Violation]
+  /// Whether a restart that shows no log is suspected of having lost entries.
+  let suspectsRestarts: Bool
 
   var cause: TracedCause? {
     let causes = first.support.compactMap { step -> TracedCause? in
@@ -74,11 +76,9 @@ struct CommonSupporter {
     let between = keySteps.between(copy, vote)
     let end = between.last { $0.shownEnd != nil || $0.stateKept != nil }
     let hasEntry = end?.shownEnd.map { $0 >= index }
-    let loss =
-      hasEntry == true
-      ? nil
-      : loss(of: \.log, between: copy, vote, .forgetsEntry(index, thenVotesFor: candidate), sparing: index)
-    if loss?.isCertain == true { return loss }
+    let loss = loss(
+      of: \.log, between: copy, vote, .forgetsEntry(index, thenVotesFor: candidate), sparing: index)
+    if hasEntry != true, loss?.isCertain == true { return loss }
     // A leader in between may have lacked the entry already, and then the voter did right to follow it.
     guard !keySteps.leaderships.contains(where: { $0.term > copy.term && $0.term < vote.term }) else {
       return nil
@@ -88,7 +88,8 @@ struct CommonSupporter {
         fault: .removesEntry(index, thenVotesFor: candidate), step: removal.witness,
         evidence: [copy.witness, vote.witness], isCertain: false)
     }
-    if loss == nil, hasEntry == false, let end {
+    if hasEntry == false, let end {
+      if let loss { return loss }
       return TracedCause(
         fault: .lacksEntry(index, thenVotesFor: candidate), step: end.witness,
         evidence: [copy.witness, vote.witness],
@@ -98,7 +99,8 @@ struct CommonSupporter {
     let candidateHadEntry =
       candidate == first.decision.server
       || keySteps.all.contains { $0.server == candidate && isCopy($0, of: index) }
-    guard isProven || loss == nil && !candidateHadEntry else { return loss }
+    if !isProven, suspectsRestarts, hasEntry != true, let loss { return loss }
+    guard isProven || !candidateHadEntry else { return nil }
     return TracedCause(
       fault: .votesAgainstLog(index, candidate: candidate), step: vote.witness, evidence: [copy.witness],
       isCertain: isProven)

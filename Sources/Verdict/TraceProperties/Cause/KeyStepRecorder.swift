@@ -17,13 +17,14 @@ struct KeyStepRecorder {
   private var ordinal = 0
   private var isWhole = true
 
-  mutating func consider(_ event: TraceEvent, slot: Int) {
+  mutating func consider(_ event: TraceEvent, _ context: EventContext) {
+    let slot = context.slot
     guard slot < Self.slotMaximum else {
       isWhole = false
       return
     }
     if event.isUnseen { isWhole = false }
-    servers[slot].follow(event)
+    servers[slot].follow(event, context)
     for offset in servers[slot].found.indices where !event.isUnseen {
       add(servers[slot].found[offset], at: event, slot: slot)
     }

@@ -1,8 +1,6 @@
 import TraceCore
 
-/// Finds the key steps among one server's events, from what its own lines state.
-///
-/// Unlike `ShownState`, it does not assume that the server follows Raft.
+/// Finds the key steps among one server's events, from its own lines and its carried state.
 struct ServerKeySteps {
   struct Found {
     let kind: KeyStep.Kind
@@ -32,14 +30,13 @@ struct ServerKeySteps {
   private var commit = LogIndex.zero
   private var acknowledged = LogPosition.zero
   private var configuration: ConfigurationID?
-  private var requests = PendingRequests<SourcePosition>()
 
-  mutating func follow(_ event: TraceEvent) {
+  mutating func follow(_ event: TraceEvent, _ context: EventContext) {
     if !found.isEmpty { found.removeAll(keepingCapacity: true) }
     if event.isStart { restart(Recovered(event.observation)) }
     takeRole(of: event)
     if event.observation.moment == .before { takeValues(event.observation) }
-    takeStep(event)
+    takeStep(event, context)
     if event.observation.moment == .after { takeValues(event.observation) }
     hasRun = hasRun || event.isStart || term > .zero
   }
@@ -57,7 +54,6 @@ struct ServerKeySteps {
     inTerm = InTerm(vote: state.votedFor.value ?? nil)
     lastIndex = state.lastLog.index.value
     acknowledged = .zero
-    requests = PendingRequests()
     isStopped = false
   }
 
@@ -102,7 +98,7 @@ struct ServerKeySteps {
     if let shown = shown.configuration.value { configure(shown, isProposal: false) }
   }
 
-  private mutating func takeStep(_ event: TraceEvent) {
+  private mutating func takeStep(_ event: TraceEvent, _ context: EventContext) {
     switch event.kind {
     case .stop, .crash:
       if !isStopped { add(.stopped) }
@@ -111,13 +107,16 @@ struct ServerKeySteps {
     case .voteDecided(let decision) where !decision.isPreVote:
       decide(decision.isGranted, on: decision.candidate, in: decision.term.value, by: event.server)
     case .messageReceived(let message) where message.body.replyType != nil:
-      requests.add(message, rpc: event.rpc, event.position)
       if !inTerm.leads { commit = max(commit, message.body.commit ?? .zero) }
     case .messageSent(let message):
-      if message.body.isResponse { answer(with: message, event) } else { ask(message) }
+      if message.body.isResponse {
+        answer(context.state.answered, with: message, event)
+      } else {
+        ask(message)
+      }
     case .entriesAppended(let batch): append(batch)
     case .logTruncated(let index):
-      if let request = requests.all.last?.message, request.body.isReplication {
+      if let request = context.state.requests.all.last?.message, request.body.isReplication {
         reach(request.term.value, asFollower: true)
       }
       if lastIndex.map({ index <= $0 }) ?? true { add(.truncated(from: index)) }
@@ -170,8 +169,9 @@ struct ServerKeySteps {
     if let index = body.leaderCommit.value { advanceCommit(to: index) }
   }
 
-  private mutating func answer(with reply: Message, _ event: TraceEvent) {
-    let request = requests.answer(with: reply, rpc: event.rpc)
+  private mutating func answer(
+    _ request: PendingRequests<SourcePosition>.Request?, with reply: Message, _ event: TraceEvent
+  ) {
     guard let peer = reply.destination.value, let isPositive = reply.body.isPositive,
       reply.body.type != .preVoteResponse,
       let asked = request?.message.term.value ?? reply.term.value

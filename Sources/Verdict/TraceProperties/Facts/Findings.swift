@@ -9,6 +9,7 @@ struct Findings {
   private var sample = FindingSample<Violation>(maximum: violationMaximum)
   var violations: [Violation] { sample.findings }
   private(set) var violationCount = 0
+  private var violatedGroups: Set<GroupID> = []
   /// The number of checks performed.
   private(set) var facts = 0
 
@@ -16,6 +17,14 @@ struct Findings {
 
   /// Counts checks that could have found a violation.
   mutating func tested(_ count: Int = 1) { facts += count }
+
+  /// The groups in which the lines leave part of the property open, although it may have held as far as they go.
+  var partlyCheckedGroups: Set<GroupID> = []
+
+  /// A violation that a missing line would explain, although nothing shows that one is missing.
+  var openViolation: Violation?
+
+  func hasViolation(in group: GroupID) -> Bool { violatedGroups.contains(group) }
 
   /// The distinct reasons why something could not be checked.
   private(set) var lacking: [String] = []
@@ -39,13 +48,17 @@ struct Findings {
 
   mutating func violate(_ violation: @autoclosure () -> Violation, unless excuse: PossibleExcuse? = nil) {
     // What clients saw is neither void nor allowed, and its proof is costly.
-    if property.isAboutClients, violationCount >= Self.violationMaximum {
-      violationCount += 1
-      return sample.countAnother()
-    }
+    if property.isAboutClients, violationCount >= Self.violationMaximum { return countAnother() }
     let violation = violation()
+    violatedGroups.insert(violation.group)
     violationCount += 1 + violation.unlistedCount
     if sample.add(violation) { excuses[violation.alone] = excuse }
+  }
+
+  /// Counts a violation like the last one, without its proof.
+  mutating func countAnother() {
+    violationCount += 1
+    sample.countAnother()
   }
 
   /// Takes in the findings about another part of the trace.

@@ -26,6 +26,13 @@ struct PropertySet {
     storage = Storage(catalogue.map { kind -> Check in check(kind.checker, kind) })
   }
 
+  /// A copy with only the properties that read carried state.
+  var readingCarriedState: PropertySet {
+    var copy = self
+    copy.storage = Storage(storage.checks.filter { $0.kind.checker.readsCarriedState }.map { $0.copy() })
+    return copy
+  }
+
   /// Stops sharing the checks with a copy of this set.
   private mutating func makeUnique() {
     if !isKnownUniquelyReferenced(&storage) { storage = Storage(storage.checks.map { $0.copy() }) }
@@ -50,6 +57,11 @@ struct PropertySet {
   /// Whether a violation was found whose report prints the payloads of entries or states.
   var hasViolationWithPayloads: Bool {
     storage.checks.contains { $0.findings.violationCount > 0 && $0.kind.quotesPayloads }
+  }
+
+  mutating func judge(_ tree: TreePaths, _ names: ServerNames) {
+    makeUnique()
+    for check in storage.checks { check.judge(tree, names) }
   }
 
   /// Ends every property, in the order of the catalogue.
@@ -77,6 +89,7 @@ private class Check {
   func copy() -> Check { Check(findings) }
   func prepare(followsGap: Bool) {}
   func consider(_ event: TraceEvent, _ context: EventContext) {}
+  func judge(_ tree: TreePaths, _ names: ServerNames) {}
   func finish(_ names: ServerNames) {}
 }
 
@@ -90,6 +103,7 @@ private final class Checked<Property: FactProperty>: Check {
 
   override func copy() -> Check { Checked(property, findings) }
   override func prepare(followsGap: Bool) { property.prepare(followsGap: followsGap) }
+  override func judge(_ tree: TreePaths, _ names: ServerNames) { property.judge(tree, names, &findings) }
   override func finish(_ names: ServerNames) { property.finish(names, &findings) }
 
   override func consider(_ event: TraceEvent, _ context: EventContext) {

@@ -19,7 +19,7 @@ struct TermRegressions {
     if event.isStart {
       // A member that is re-created under its old name was stopped first, and starts with an empty log.
       let isOld =
-        event.observation.lastLogIndex.value.map { $0 > .zero || !context.incarnationState.hasEnded } ?? false
+        event.observation.lastLogIndex.value.map { $0 > .zero || !context.state.before.hasEnded } ?? false
       if !event.isUnseen, isOld || !context.mayBeNewServer(event), let from = shown[slot] {
         starts[slot] = (event.position, from.term, from.scope, !event.observation.isEmpty)
       }

@@ -57,7 +57,7 @@ struct VoteLedger {
   ///
   /// - Returns: the earlier vote of the same term for another candidate, if there is one.
   mutating func record(_ shown: OwnVote, by event: TraceEvent, _ context: EventContext) -> Vote? {
-    let incarnation = context.incarnation(of: event)
+    let incarnation = context.state.after.incarnation
     let earlier = vote(of: context.slot, in: shown.term)
     // A vote that a crash may have lost counts as a new one when it is shown again after the restart.
     if var vote = earlier, vote.candidate == shown.candidate,
@@ -81,7 +81,7 @@ struct VoteLedger {
   /// Records proof that the current vote is on disk: a completed write, or another server's reply to the candidate.
   mutating func noteDurability(_ event: TraceEvent, _ context: EventContext) {
     guard current[context.slot]?.isDurable == false, let vote = current[context.slot],
-      vote.incarnation == context.incarnationState.incarnation
+      vote.incarnation == context.state.before.incarnation
     else { return }
     if case .persisted(let write) = event.kind, write.coversTermAndVote {
       current[context.slot]?.isDurable = true

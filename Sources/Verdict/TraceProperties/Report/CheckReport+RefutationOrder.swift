@@ -26,6 +26,16 @@ extension CheckReport {
     conformance?.refutations.insert(refutations[lead], at: 0)
   }
 
+  /// Of several commits of an earlier term, moves the one whose entry is then lost to the front.
+  mutating func leadWithHarmfulCommit() {
+    guard violations.first?.kind == .commitCurrentTerm else { return }
+    let cited = Set(violations.filter { Damage($0) != nil }.flatMap(\.witnesses).map(\.position))
+    let harmful = violations.firstIndex {
+      $0.kind == .commitCurrentTerm && $0.firstUnexplained.map(cited.contains) == true
+    }
+    if let harmful { violations.insert(violations.remove(at: harmful), at: 0) }
+  }
+
   /// Moves a loss of committed entries before its effects: a commit index that decreases or exceeds the log.
   mutating func leadWithLoss() {
     guard let first = violations.first, [.commitMonotonic, .commitLeLast].contains(first.kind),

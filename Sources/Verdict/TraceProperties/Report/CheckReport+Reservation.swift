@@ -27,5 +27,7 @@ extension CheckReport {
     case skippedLeader(file: String, line: Int)
     /// A trusted guess read no leader with its term.
     case noLeaderGuessed
+    /// The trace violates a property as written, but seems to omit lines.
+    case omittedLines(Violation)
   }
 }

@@ -53,6 +53,9 @@ public struct CheckReport: Sendable {
   package internal(set) var separateScopes: [String] = []
   /// The order in which the cited lines of each file happened.
   package internal(set) var lineOrder = LineOrder()
+  @Indirect package internal(set) var writtenReading = WrittenReading()
+  /// The groups whose lines do not show enough of the logs to rule out a lost entry.
+  package internal(set) var partlyCheckedGroups: Set<GroupID> = []
   package internal(set) var keySteps = KeySteps()
   /// Whether a model's states lack a variable that the verdict `conforms` needs.
   var lacksVariables = false

@@ -9,13 +9,19 @@ extension Ruling {
     .electionSafety, .stateMachineSafety, .stateHashAgrees,
   ]
 
+  /// Two commits that do not state their own entries have a longer proof.
+  private static func restsOnOrder(_ violation: Violation) -> Bool {
+    !orderIndependent.contains(violation.kind)
+      || violation.kind == .stateMachineSafety && violation.witnesses.count > 2
+  }
+
   /// Also withholds a `conforms` that would rest on unread lines.
   mutating func object(by doubts: InputDoubts) {
     frame.orderDoubts = doubts.places
     frame.separateScopes = doubts.separateScopes
     if symbols.firstUnorderedFile != nil { frame.conformance?.deviations = [] }
     if let file = symbols.firstUnorderedFile, hasProof {
-      raise(Self.lackOfOrder, toViolations: { !Self.orderIndependent.contains($0.kind) })
+      raise(Self.lackOfOrder, toViolations: { Self.restsOnOrder($0) })
       objectToReplay()
       frame.reservation = .unknownOrder(file: file)
     } else if let place = objectAcrossSteps().map(symbols.located) {
@@ -76,7 +82,7 @@ extension Ruling {
     }
     var first: SourcePosition?
     func isInDoubt(_ violation: Violation) -> Bool {
-      guard !Self.orderIndependent.contains(violation.kind) else { return false }
+      guard Self.restsOnOrder(violation) else { return false }
       let doubt = step(within: violation.witnesses) ?? tie(within: violation.witnesses)
       first = first ?? doubt
       return doubt != nil

@@ -30,6 +30,17 @@ extension Ruling {
     if let first { frame.reservation = .killedInstance(first) }
   }
 
+  /// A property that only an omitted line can save has not held.
+  mutating func considerWrittenReading() {
+    frame.reservation = frame.reservation ?? frame.writtenReading.openViolation.map { .omittedLines($0) }
+    guard let omission = frame.writtenReading.omission,
+      !frame.writtenReading.habits.values.allSatisfy(\.showsMessages)
+    else { return }
+    frame.unusedEvidence.insert(omission, at: 0)
+    let doubted = PropertyKind.all.filter(frame.writtenReading.dependentProperties.contains)
+    for kind in doubted { doubtedProperties[kind] = "every change of the logs" }
+  }
+
   /// A finding must not compare the files of separate runs.
   mutating func object(toComparing files: (String, String)) {
     frame.conformance?.removeDeviations(where: \.spansFiles)
@@ -54,10 +65,10 @@ extension Ruling {
       case .entryTermAheadOfServer(_, _, let term):
         return terms.mayBeMixed(term: term, in: violation.group)
       case .leaderLacksCommitted(_, _, _, let index, _, let term):
-        // The last three witnesses are the commit, the campaign and the election.
-        if let commit = violation.witnesses.dropLast(2).last,
-          terms.mayHaveMixedCommit(index, term: term, at: commit.server, in: violation.group)
-        {
+        let commits = violation.witnesses.filter { $0.statement.knownCommit == index }
+        if commits.contains(where: {
+          terms.mayHaveMixedCommit(index, term: term, at: $0.server, in: violation.group)
+        }) {
           return true
         }
       default: break
@@ -73,6 +84,13 @@ extension Ruling {
       toViolations: { [.leaderHasQuorum, .commitQuorum].contains($0.kind) && reliesOnOutdated($0) },
       toSteps: countsOutdated)
     raise(Objection(need: need), toViolations: reliesOnOutdated)
+  }
+}
+
+extension Statement {
+  /// The commit index that the server has, announces or is told.
+  fileprivate var knownCommit: LogIndex? {
+    if case .received(let message) = self { message.body.commit } else { commitIndex }
   }
 }
 

@@ -76,7 +76,10 @@ struct Ruling {
     report.violations = listed(proven)
     report.conformance = frame.conformance.map { result(of: $0, steps) }
     if !isInOrder { report.leadWithLowestTerm() }
-    if steps.isEmpty { report.leadWithLoss() }
+    if steps.isEmpty {
+      report.leadWithLoss()
+      report.leadWithHarmfulCommit()
+    }
     for step in leadingSteps.compactMap(allowance.remainder) { report.conformance?.lead(with: step) }
     for i in report.violations.indices {
       if let line = blamedLines[report.violations[i]] { report.violations[i].firstUnexplained = line }

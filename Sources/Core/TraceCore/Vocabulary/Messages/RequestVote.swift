@@ -32,7 +32,7 @@ public struct RequestVoteResponse: Hashable, Sendable, BitwiseCopyable {
 
 extension LogPosition {
   /// Joins two observations; unknown when either half is.
-  static func observed(term: Observed<Term>, index: Observed<LogIndex>) -> Observed<LogPosition> {
+  package static func observed(term: Observed<Term>, index: Observed<LogIndex>) -> Observed<LogPosition> {
     guard let term = term.value, let index = index.value else { return .unknown }
     return .known(LogPosition(term: term, index: index))
   }

@@ -64,7 +64,7 @@ struct RunStates {
       if record.laneOrdinal != track.eventCount {
         resume(server, &track, as: State(view: record.before), by: step, run)
       }
-      track.log.follow(record.event)
+      track.log = record.logAfter
       stateOfStep.append(states.number(State(view: record.after)))
       logOfStep.append(numberLog(&track))
       (track.lastStep, track.eventCount) = (step, record.laneOrdinal + 1)

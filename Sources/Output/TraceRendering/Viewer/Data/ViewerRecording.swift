@@ -31,6 +31,7 @@ package struct ViewerRecording {
     var after: ShownState
     /// The log before the event, if the lane's previous event may not be kept.
     var logBefore: ShownLog?
+    var logAfter = ShownLog()
     /// Counted from 1 in the order of reading.
     var ordinal: Int
     /// Whether the source shows every event; `showsArrivals` is set if it also shows every message.
@@ -63,7 +64,7 @@ package struct ViewerRecording {
   let filter: EventFilter
   /// The model checker's behaviors, of which each state is one record.
   private(set) var behaviors: [GroupID: DrawnBehavior] = [:]
-  private let tracker: StateTracker
+  private var tracker: StateTracker
   private var story: StorySelector?
   private var ordinal = 0
   /// The lines to keep windows around, each with its rank; 0 is the most important.
@@ -138,8 +139,7 @@ package struct ViewerRecording {
     var after = before
     after.eventCount += 1
     after.latest = event
-    after.view = tracker.state(after: event, from: before.view, dialect: dialect)
-    after.log.follow(event)
+    (after.view, after.log) = tracker.state(after: event, from: before.view, dialect: dialect)
     states[lane] = after
     guard isWanted(event, term: event.latestTerm(leaving: after.view)) else {
       filteredCount += 1
@@ -152,7 +152,8 @@ package struct ViewerRecording {
       Record(
         event: event, groupOrdinal: groupCounts[event.group, default: 0], laneOrdinal: before.eventCount,
         before: before.view, after: after.view,
-        logBefore: continuedLanes.insert(lane).inserted ? before.log : nil, ordinal: ordinal,
+        logBefore: continuedLanes.insert(lane).inserted ? before.log : nil, logAfter: after.log,
+        ordinal: ordinal,
         isComplete: dialect.isComplete, showsArrivals: dialect.isComplete && dialect.showsMessages,
         isOrdered: dialect.isOrdered,
         isContinuation: before.latest.map { SelectedEvent.continues($0, with: event) } ?? false,

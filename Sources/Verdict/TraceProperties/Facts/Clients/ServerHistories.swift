@@ -88,11 +88,9 @@ struct ServerHistories {
     var properties = PropertySet(kinds)
     var requests = SeenRequests()
     for event in history where requests.isNew(event) {
-      let context = EventContext(
-        slot: 0, incarnationState: ServerIncarnation(), dialect: SourceDialect(),
-        group: Int(event.group.rawValue),
-        symbols: names.symbols)
-      properties.considerClients(event, context, followsGap: false)
+      EventContext.ofClient(in: event.group, dialect: SourceDialect(), symbols: names.symbols) {
+        properties.considerClients(event, $0, followsGap: false)
+      }
     }
     return properties.finish(names)
   }

@@ -24,8 +24,6 @@ struct AppliedLeCommitProperty: FactProperty {
     /// The last index of any snapshot that it received; a source may omit the installation.
     var restored = LogIndex.zero
     var highest: (index: LogIndex, witness: Witness)?
-    /// The highest commit index that it has shown.
-    var commit = LogIndex.zero
   }
 
   private var applied = SlotArray<Applied>(Applied())
@@ -38,12 +36,9 @@ struct AppliedLeCommitProperty: FactProperty {
     {
       note(index, .appliedThrough(index), event, context)
     }
-    if let commit = event.shownCommit {
-      applied[context.slot].commit = max(applied[context.slot].commit, commit)
-    }
     if let commit = event.shownCommit, let highest = applied[context.slot].highest {
       findings.tested()
-      let wasCommitted = highest.index <= applied[context.slot].commit
+      let wasCommitted = highest.index <= context.state.after.highestCommit?.value ?? .zero
       // After a commit index has fallen, only a line that still shows the applied index contradicts it.
       if highest.index > commit, !wasCommitted || event.observation.lastApplied.value ?? .zero > commit {
         findings.violate(

@@ -17,49 +17,30 @@ extension PropertyKind {
 /// Lines may be missing, so the new term need not be the old one plus one, but the server must not have had another role in it.
 /// Entries that a server holds in term 0 come from a bootstrap, so their terms are ignored.
 struct CampaignWellFormedProperty: FactProperty {
-  /// The last role that a server is known to have assumed, and its term.
-  private struct Standing {
-    var term: Term
-    var role: Role
-    var witness: Witness
-  }
-
-  private var standing = SlotArray<Standing?>(nil)
   /// The last index that a server was shown to hold before any term.
   private var bootstrapped = SlotArray<LogIndex>(.zero)
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
-    if event.isStart { standing[context.slot] = nil }
     if event.observation.currentTerm == .known(.zero), let last = event.observation.lastLogIndex.value {
       bootstrapped[context.slot] = max(bootstrapped[context.slot], last)
     }
     checkRequest(event, context, &findings)
-    guard let term = event.observation.currentTerm.value, let role = event.shownRole else { return }
-    let isNewCampaign =
-      role == .candidate && (standing[context.slot].map { $0.role != .candidate || $0.term != term } ?? true)
-    if isNewCampaign { evaluate(term, event, context, &findings) }
-    note(role, term, event, context)
-  }
-
-  /// Records a role in a term.
-  ///
-  /// Only a change to follower counts: a server that is merely *seen* as a follower may be about to become a candidate in that
-  /// term.
-  private mutating func note(_ role: Role, _ term: Term, _ event: TraceEvent, _ context: EventContext) {
-    let hasBecome = if case .roleChanged = event.kind { event.observation.moment == .after } else { false }
-    guard hasBecome || role == .candidate else { return }
-    guard standing[context.slot]?.term != term || standing[context.slot]?.role != role else { return }
-    standing[context.slot] = Standing(term: term, role: role, witness: event.witness(.inTerm(term)))
+    guard event.shownRole == .candidate, let term = event.observation.currentTerm.value else { return }
+    let earlier = event.isStart ? nil : context.state.before.assumedRole
+    let isNewCampaign = earlier.map { $0.value != (.candidate, term) } ?? true
+    if isNewCampaign { evaluate(term, after: earlier, event, context, &findings) }
   }
 
   private func evaluate(
-    _ term: Term, _ event: TraceEvent, _ context: EventContext, _ findings: inout Findings
+    _ term: Term, after earlier: Cited<(role: Role, term: Term)>?, _ event: TraceEvent,
+    _ context: EventContext, _ findings: inout Findings
   ) {
     findings.tested()
     var now: Witness { witness(ofCampaignIn: term, event) }
-    if let earlier = standing[context.slot], earlier.term == term, earlier.role != .preCandidate {
+    if let earlier, earlier.value.term == term, earlier.value.role != .preCandidate {
       findings.violate(
-        .campaignWithoutNewTerm(event.server, term), at: event, witnesses: [earlier.witness, now])
+        .campaignWithoutNewTerm(event.server, term), at: event,
+        witnesses: [earlier.witness(.inTerm(term)), now])
     }
     if case .known(let votedFor?) = event.observation.votedFor, votedFor != event.server,
       event.observation.moment == .after, !context.dialect.divergences.contains(.asksItself)

@@ -15,88 +15,81 @@ extension PropertyKind {
 /// Raft §5.4.2, Figure 8 and Figure 2 (Leaders) · CCF: never commit entries of previous terms.
 ///
 /// Followers may commit older entries, because the leader's own entry covers them. What the server committed before it led is not
-/// an advance. For a commit event in a complete trace, the baseline is the incarnation's highest commit index. Otherwise it is
-/// the first one shown as leader, which may be repeated or late.
+/// an advance. For a commit event in a trace without missing lines, the baseline is the incarnation's highest commit index. Otherwise
+/// it is the first one shown as leader, which may be repeated or late.
 struct CommitCurrentTermProperty: FactProperty {
-  private struct Leadership {
+  static let readsCarriedState = true
+
+  /// A commit that is wrong as it is written.
+  private struct Suspect {
+    var violation: Violation
+    var entry: LogEntry
     var term: Term
-    /// The leader's last index at its election, if the campaign showed it.
-    var lastOlder: LogIndex?
-    var campaign: Witness?
-    var leads: Witness?
-    /// The highest commit index that predates this leadership or was already checked.
-    var baseline: LogIndex?
+    /// Whether only earlier lines show that the server leads.
+    var assumesOffice: Bool
   }
 
-  private var leaderships = SlotArray<Leadership?>(nil)
-  /// The highest commit index of the incarnation, in any role.
-  private var highest = SlotArray<LogIndex?>(nil)
+  /// By group and term, the first such commit.
+  private var suspects: [GroupID: [Term: Suspect]] = [:]
+  /// The term of a suspect after which its server has only committed and applied; some traces have a line for each entry.
+  private var openSeries = SlotArray<Term?>(nil)
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
-    if event.isStart {
-      leaderships[context.slot] = nil
-      highest[context.slot] = nil
-    }
-    noteCampaign(event, context)
-    considerLeader(event, context, &findings)
-    if let commit = event.shownCommit { highest[context.slot] = max(highest[context.slot] ?? .zero, commit) }
-  }
-
-  private mutating func considerLeader(
-    _ event: TraceEvent, _ context: EventContext, _ findings: inout Findings
-  ) {
-    // Where no line is missing, a term that is not shown is that of the line before.
-    let shown = event.observation.currentTerm.value
-    guard let term = shown ?? (context.dialect.isComplete ? context.incarnationState.term : nil),
-      event.shownRole == .leader
-        || event.shownRole == nil && context.incarnationState.role == .leader
-          && context.incarnationState.term == term
+    if openSeries[context.slot] != nil, event.committedEntry == nil { openSeries[context.slot] = nil }
+    guard let commit = event.commitInShownTerm, let term = context.state.after.office?.term,
+      event.shownRole ?? context.state.before.role == .leader,
+      event.observation.currentTerm.value ?? context.state.ledTerm(after: event) == term
     else { return }
-    if leaderships[context.slot]?.term != term {
-      leaderships[context.slot] = Leadership(term: term)
-    }
-    if leaderships[context.slot]?.leads == nil {
-      leaderships[context.slot]?.leads = event.witness(.leads(term))
-    }
-    // What an event does may happen in a later term than the state before it.
-    let commit = event.observation.moment == .after ? event.shownCommit : event.observation.commitIndex.value
-    if let commit { evaluate(commit, event, context, &findings) }
+    var entry = LogEntry(index: commit, term: .unknown)
+    let isCommit = event.kind.name == .committed && event.observation.moment == .after
+    if isCommit { entry.term = event.committedEntry?.term ?? .unknown }
+    let baseline = context.state.before.office?.term == term ? context.state.before.office?.commitIndex : nil
+    let isStatedAdvance = event.observation.currentTerm.isKnown && baseline.map { commit > $0 } ?? false
+    // Every commit has an event then, but a state may show one from before the leadership.
+    let showsEach = isCommit && context.state.reading.isWhole
+    guard showsEach ? commit > context.state.before.highestCommit?.value ?? .zero : isStatedAdvance,
+      let violation = check(&entry, committedIn: term, event, context, &findings)
+    else { return }
+    if isStatedAdvance || context.dialect.isComplete { return findings.violate(violation) }
+    guard suspects[event.group]?[term] == nil else { return }
+    suspects[event.group, default: [:]][term] = Suspect(
+      violation: violation, entry: entry, term: term, assumesOffice: event.termAfter == nil)
+    openSeries[context.slot] = term
   }
 
-  private mutating func noteCampaign(_ event: TraceEvent, _ context: EventContext) {
-    guard let log = event.candidateLog, log.candidate == event.server, let last = log.end.index.value else {
-      return
+  func judge(_ tree: TreePaths, _ names: ServerNames, _ findings: inout Findings) {
+    for suspect in (suspects[tree.group] ?? [:]).values.sorted(by: { $0.term < $1.term }) {
+      if suspect.assumesOffice, tree.mayBeLearned(suspect.entry, since: suspect.term.next, basis: .office) {
+        findings.retract(findings.facts, forWantOf: "when each leader steps down")
+      } else {
+        findings.violate(suspect.violation)
+      }
     }
-    if leaderships[context.slot]?.term != log.term { leaderships[context.slot] = Leadership(term: log.term) }
-    guard leaderships[context.slot]?.lastOlder.map({ last < $0 }) ?? true else { return }
-    leaderships[context.slot]?.lastOlder = last
-    leaderships[context.slot]?.campaign = event.witness(
-      .candidateLog(candidate: event.server, log.term, log.end))
   }
 
-  private mutating func evaluate(
-    _ commit: LogIndex, _ event: TraceEvent, _ context: EventContext, _ findings: inout Findings
-  ) {
-    guard let leadership = leaderships[context.slot] else { return }
-    var entryTerm: Observed<Term> = .unknown
-    var isCommit = false
-    if case .committed(let advance) = event.kind, event.observation.moment == .after {
-      entryTerm = advance.entryTerm
-      isCommit = true
-    }
-    // A complete trace has an event for every commit, but a state may show one from before the leadership.
-    let showsEach = isCommit && context.dialect.isComplete
-    let baseline = showsEach ? highest[context.slot] : leadership.baseline
-    let isAdvance = baseline.map { commit > $0 } ?? showsEach
-    leaderships[context.slot]?.baseline = max(leadership.baseline ?? .zero, commit)
-    guard isAdvance, entryTerm.isKnown || leadership.lastOlder != nil else { return }
+  /// Completes the entry from the leader's log, and returns a violation if it is from an earlier term.
+  private mutating func check(
+    _ entry: inout LogEntry, committedIn term: Term, _ event: TraceEvent, _ context: EventContext,
+    _ findings: inout Findings
+  ) -> Violation? {
+    let campaign = context.state.after.campaign.flatMap { $0.value.term == term ? $0 : nil }
+    let lastOlder = campaign?.value.end.index.value
+    let held =
+      entry.term.isKnown || lastOlder != nil ? nil : context.state.entry(at: entry.index, after: event)
+    if let known = held?.entry.term.value, known > .zero { entry.term = .known(known) }
+    guard entry.term.isKnown || lastOlder != nil else { return nil }
     findings.tested()
-    let isOld =
-      entryTerm.value.map { $0 < leadership.term } ?? (leadership.lastOlder.map { commit <= $0 } ?? false)
-    guard isOld else { return }
-    findings.violate(
-      .commitsOldTerm(leader: event.server, leadership.term, commit, entryTerm: entryTerm), at: event,
-      witnesses: [leadership.campaign, leadership.leads].compactMap { $0 }
-        + [event.witness(.committed(commit, entryTerm: entryTerm))])
+    guard entry.term.value.map({ $0 < term }) ?? (entry.index <= lastOlder ?? .zero) else {
+      if openSeries[context.slot].take() == term { suspects[event.group]?[term] = nil }
+      return nil
+    }
+    let proof = [
+      held?.witness, campaign.map { $0.witness(.candidateLog(candidate: event.server, term, $0.value.end)) },
+      context.state.after.office?.witness, event.witness(.committed(entry.index, entryTerm: entry.term)),
+    ]
+    return Violation(
+      property: .commitCurrentTerm, group: event.group,
+      clash: .commitsOldTerm(leader: event.server, term, entry.index, entryTerm: entry.term),
+      witnesses: proof.compactMap(\.self), firstUnexplained: event.position)
   }
 }

@@ -16,22 +16,14 @@ extension PropertyKind {
 ///
 /// It may decrease across a restart: the commit index is volatile in Raft, and implementations that store it do so lazily.
 struct CommitMonotonicProperty: FactProperty {
-  private var highest = SlotArray<(index: LogIndex, witness: Witness)?>(nil)
-
-  mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
-    if event.isStart { highest[context.slot] = nil }
-    guard let commit = event.shownCommit else { return }
-    guard let known = highest[context.slot] else {
-      highest[context.slot] = (commit, event.witness(ofCommit: commit))
+  func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
+    guard !event.isStart, let commit = event.shownCommit, let known = context.state.before.commitIndex else {
       return
     }
     findings.tested()
-    if commit == known.index { return }
-    let witness = event.witness(ofCommit: commit)
-    highest[context.slot] = (commit, witness)
-    guard commit < known.index else { return }
+    guard commit < known.value else { return }
     findings.violate(
-      .commitFell(event.server, from: known.index, to: commit), at: event,
-      witnesses: [known.witness, witness])
+      .commitFell(event.server, from: known.value, to: commit), at: event,
+      witnesses: [known.commitWitness, event.witness(ofCommit: commit)])
   }
 }

@@ -71,8 +71,8 @@ struct CommitQuorumProperty: FactProperty {
     var leadership =
       leaderships[context.slot]
       ?? Leadership(
-        isShownFromElection: context.incarnationState.role == .candidate
-          || context.incarnationState.incarnation > 0)
+        isShownFromElection: context.state.before.role == .candidate
+          || context.state.before.incarnation > 0)
     if leadership.elected == nil { leadership.elected = elected }
     if leadership.commit == nil { leadership.commit = event.observation.commitIndex.value }
     leaderships[context.slot] = leadership
@@ -102,7 +102,7 @@ struct CommitQuorumProperty: FactProperty {
   ) -> Term? {
     if let term = event.termAfter { return term == leadership.elected?.term ?? term ? term : nil }
     guard !event.observation.currentTerm.isKnown, let term = leadership.elected?.term,
-      context.incarnationState.term == term, commit.entryTerm == .known(term)
+      context.state.before.term == term, commit.entryTerm == .known(term)
     else { return nil }
     acknowledgements[context.slot].enter(term)
     return term

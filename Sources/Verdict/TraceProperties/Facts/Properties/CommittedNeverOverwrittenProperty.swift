@@ -17,6 +17,8 @@ extension PropertyKind {
 /// One server's lines suffice. A follower's commit binds only that incarnation, because its disk may still hold entries that it
 /// replaced in memory. A leader's commit also binds later incarnations, because its disk holds a prefix of its log.
 struct CommittedNeverOverwrittenProperty: FactProperty {
+  static let readsCarriedState = true
+
   private struct Committed {
     var index: LogIndex
     /// An upper bound on the terms of the entries up to the index, if known.
@@ -35,7 +37,7 @@ struct CommittedNeverOverwrittenProperty: FactProperty {
       note(event.observation.commitIndex.value, atMost: event.observation.currentTerm.value, event, context)
     }
     considerAsLeader(event, context, &findings)
-    if let known = committed[context.slot] { evaluate(event, known, &findings) }
+    if let known = committed[context.slot] { evaluate(event, known, context, &findings) }
     note(event.observation.commitIndex.value, atMost: event.observation.currentTerm.value, event, context)
     noteEffect(event, context)
   }
@@ -65,23 +67,36 @@ struct CommittedNeverOverwrittenProperty: FactProperty {
     }
   }
 
-  private func evaluate(_ event: TraceEvent, _ known: Committed, _ findings: inout Findings) {
+  private func evaluate(
+    _ event: TraceEvent, _ known: Committed, _ context: EventContext, _ findings: inout Findings
+  ) {
     if case .logTruncated(let index) = event.kind {
       findings.tested()
       if index <= known.index {
         violate(index, known, event.witness(.truncated(from: index)), event, &findings)
       }
     }
-    if case .entriesAppended(let batch) = event.kind { evaluate(batch, event, known, &findings) }
+    if case .entriesAppended(let batch) = event.kind {
+      evaluate(batch, event, known, replacing: context.state.log.change.replaced, &findings)
+    }
     guard let last = event.observation.lastHeldIndex else { return }
     findings.tested()
     if last < known.index { violate(last.next, known, event.logEndWitness, event, &findings) }
   }
 
-  /// An entry at a committed index, with a higher term than any committed entry, has overwritten one.
+  /// An entry at a committed index has overwritten one if it differs from it, or has a higher term than any committed entry.
   private func evaluate(
-    _ batch: EntryBatch, _ event: TraceEvent, _ known: Committed, _ findings: inout Findings
+    _ batch: EntryBatch, _ event: TraceEvent, _ known: Committed, replacing old: HeldEntry?,
+    _ findings: inout Findings
   ) {
+    if let old, old.entry.index <= known.index,
+      let new = batch.entries.first(where: { $0.index == old.entry.index })
+    {
+      findings.tested()
+      return findings.violate(
+        .committedEntryLost(event.server, commitIndex: known.index, from: new.index), at: event,
+        witnesses: [old.witness, known.witness, event.witness(.appended(new))].compactMap(\.self))
+    }
     guard let latest = known.latestTerm else { return }
     for entry in batch.entries where entry.index <= known.index {
       guard let term = entry.term.value else { continue }

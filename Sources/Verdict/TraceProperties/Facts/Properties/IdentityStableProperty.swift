@@ -20,20 +20,14 @@ struct IdentityStableProperty: FactProperty {
   private struct Durable {
     var term: (Term, Witness)?
     /// The highest index that was committed and on this server's disk.
-    var committed: (LogIndex, Witness)?
+    var committed: Cited<LogIndex>?
   }
 
   private var durable = SlotArray<Durable>(Durable())
-  /// Whether all that the server's previous line showed was on disk.
-  private var wasDurable = SlotArray<Bool>(false)
-  private var shownTerm = SlotArray<(Term, Witness)?>(nil)
-  private var shownCommit = SlotArray<(LogIndex, Witness)?>(nil)
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
     if event.isStart {
       if !context.mayBeNewServer(event) { evaluate(event, context, &findings) }
-      shownTerm[context.slot] = nil
-      shownCommit[context.slot] = nil
       durable[context.slot] = Durable()
     }
     note(event, context)
@@ -50,44 +44,29 @@ struct IdentityStableProperty: FactProperty {
           .durableTermLost(event.server, had: had, now: now), at: event, witnesses: [proof, witness])
       }
     }
-    if let (had, proof) = durable[context.slot].committed, let now = recovered.lastHeldIndex {
+    if let had = durable[context.slot].committed, let now = recovered.lastHeldIndex {
       findings.tested()
-      if now < had {
+      if now < had.value {
         findings.violate(
-          .durableEntriesLost(event.server, had: had, now: now), at: event, witnesses: [proof, witness])
+          .durableEntriesLost(event.server, had: had.value, now: now), at: event,
+          witnesses: [had.commitWitness, witness])
       }
     }
   }
 
   private mutating func note(_ event: TraceEvent, _ context: EventContext) {
     let isDurable = event.isStart || context.dialect.durability == .atOnce
-    var hasChanged = event.isStart
-    if let term = event.observation.currentTerm.value, term != shownTerm[context.slot]?.0 {
-      hasChanged = true
-      shownTerm[context.slot] = (term, event.witness(ofTerm: term))
-    }
-    if let commit = event.shownCommit, commit > shownCommit[context.slot]?.0 ?? .zero {
-      hasChanged = true
-      shownCommit[context.slot] = (commit, event.witness(ofCommit: commit))
-    }
-    if isDurable, hasChanged || !wasDurable[context.slot] {
-      durable[context.slot].term = shownTerm[context.slot]
-      durable[context.slot].committed = shownCommit[context.slot]
-    }
-    wasDurable[context.slot] = isDurable
-    noteProof(event, context)
-  }
-
-  private mutating func noteProof(_ event: TraceEvent, _ context: EventContext) {
-    if let term = context.answeredTerm(of: event), let shown = shownTerm[context.slot], shown.0 == term {
-      durable[context.slot].term = shown
-    }
-    guard case .persisted(let write) = event.kind else { return }
-    if write.coversTermAndVote { durable[context.slot].term = shownTerm[context.slot] }
-    if let last = write.lastLogIndex.value, let (commit, witness) = shownCommit[context.slot],
-      last >= commit, commit > durable[context.slot].committed?.0 ?? .zero
+    let write: Persistence? = if case .persisted(let write) = event.kind { write } else { nil }
+    if let term = context.state.after.term, term != durable[context.slot].term?.0,
+      isDurable || write?.coversTermAndVote == true || context.answeredTerm(of: event) == term
     {
-      durable[context.slot].committed = (commit, witness)
+      durable[context.slot].term = context.state.after.termWitness.map { (term, $0) }
+    }
+    if let commit = context.state.after.highestCommit,
+      commit.value > durable[context.slot].committed?.value ?? .zero,
+      isDurable || write?.lastLogIndex.value ?? .zero >= commit.value
+    {
+      durable[context.slot].committed = commit
     }
   }
 }

@@ -15,88 +15,127 @@ extension PropertyKind {
 /// Raft §5.3 and Figure 3.
 ///
 /// Checked by term, not by role: a term has no other leader, so the winner's log only grows in that term, even after it steps
-/// down. A truncation without a term is checked at the server's next line with one. With `rollsBackAtStepDown`, the check ends
-/// when the leader steps down.
+/// down. A truncation without a term may follow a step down that has no line, so it waits for evidence that the term goes on. With
+/// `rollsBackAtStepDown`, the check ends when the leader steps down.
 struct LeaderAppendOnlyProperty: FactProperty {
-  private struct Leadership {
-    var group: GroupID
+  static let readsCarriedState = true
+
+  /// A removal that may have happened in a later term.
+  private struct Suspect {
     var term: Term
-    var won: Witness
-    var longest: (index: LogIndex, witness: Witness)?
-    /// A truncation that waits for a later line to show whether it happened in this term.
-    var truncation: (index: LogIndex, witness: Witness)?
+    var violation: Violation
+    /// Whether the server was leader, provided that no line is missing.
+    var isInOffice: Bool
   }
 
-  private var leaderships = SlotArray<Leadership?>(nil)
+  private var suspects = SlotArray<Suspect?>(nil)
+  /// By group, the suspect of the latest term that no later line of its server has decided.
+  private var undecided: [GroupID: Suspect] = [:]
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
-    if event.isStart || mayRollBack(event, context) {
-      leaderships[context.slot] = nil
-      return
+    if suspects[context.slot] != nil { settle(event, context, &findings) }
+    guard let term = context.state.after.office?.term else { return }
+    switch event.kind {
+    case .logTruncated(let index):
+      let violation = violation(from: index, [event.witness(.truncated(from: index))], term, event, context)
+      guard event.termAfter != term else { return report(violation, &findings) }
+      let isInOffice = wasLeader(before: event, context) && context.state.log.change.removesEntries
+      return hold(Suspect(term: term, violation: violation, isInOffice: isInOffice), context)
+    case .entriesAppended(let batch): checkAppend(batch, term, event, context, &findings)
+    default: break
     }
-    if let term = event.observation.currentTerm.value {
-      settle(term, event, context, &findings)
-      if event.shownRole == .leader, leaderships[context.slot]?.term != term {
-        leaderships[context.slot] = Leadership(
-          group: event.group, term: term, won: event.witness(.leads(term)))
-      }
-    }
-    noteLog(event, context, &findings)
+    if event.observation.currentTerm == .known(term) { checkState(term, event, context, &findings) }
   }
 
-  private func mayRollBack(_ event: TraceEvent, _ context: EventContext) -> Bool {
-    guard case .roleChanged(.follower) = event.kind else { return false }
-    return context.dialect.divergences.contains(.rollsBackAtStepDown)
+  /// Only the leader of a later term can make a deposed leader remove entries.
+  func judge(_ tree: TreePaths, _ names: ServerNames, _ findings: inout Findings) {
+    guard let suspect = undecided[tree.group] else { return }
+    let isLastLeader =
+      tree.habits.hasSeveralServers && tree.branches.last(where: \.isLed)?.term == suspect.term
+    guard isLastLeader || tree.habits.recordsStepDowns else {
+      if !tree.habits.hasSilentStepDown { findings.openViolation = suspect.violation }
+      return findings.retract(findings.facts, forWantOf: "when each leader steps down")
+    }
+    report(suspect.violation, &findings)
   }
 
-  /// Checks a pending truncation once the server's term is shown again.
-  private mutating func settle(
-    _ term: Term, _ event: TraceEvent, _ context: EventContext, _ findings: inout Findings
-  ) {
-    guard let leadership = leaderships[context.slot] else { return }
-    if term > leadership.term {
-      leaderships[context.slot] = nil
-      return
-    }
-    guard let truncation = leadership.truncation, term == leadership.term else { return }
-    leaderships[context.slot]?.truncation = nil
-    findings.tested()
-    violate(leadership, truncation.index, truncation.witness, &findings)
+  /// Whether the server still led, provided that no line is missing.
+  private func wasLeader(before event: TraceEvent, _ context: EventContext) -> Bool {
+    let mayRollBack = context.dialect.divergences.contains(.rollsBackAtElection)
+    let mayStepDown = event.observation.moment == .before || event.shownRole ?? .leader != .leader
+    return context.state.reading.isWhole && context.state.before.office?.isHeld == true && !mayRollBack
+      && !mayStepDown
   }
 
-  private mutating func noteLog(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
-    guard let leadership = leaderships[context.slot] else { return }
-    let showsTerm = event.observation.currentTerm == .known(leadership.term)
-    if case .logTruncated(let index) = event.kind {
-      let witness = event.witness(.truncated(from: index))
-      if showsTerm, event.observation.moment == .after {
-        findings.tested()
-        violate(leadership, index, witness, &findings)
-      } else {
-        leaderships[context.slot]?.truncation = (index, witness)
-      }
-      return
-    }
-    guard showsTerm, let last = event.observation.lastHeldIndex else { return }
-    if let longest = leadership.longest {
-      findings.tested()
-      if last < longest.index {
-        violate(leadership, last.next, event.logEndWitness, after: longest.witness, &findings)
-      }
-      if last <= longest.index { return }
-    }
-    leaderships[context.slot]?.longest = (last, event.logEndWitness)
+  private mutating func hold(_ suspect: Suspect, _ context: EventContext) {
+    let group = suspect.violation.group
+    suspects[context.slot] = suspect
+    if suspect.isInOffice, suspect.term > undecided[group]?.term ?? .zero { undecided[group] = suspect }
   }
 
-  private func violate(
-    _ leadership: Leadership, _ index: LogIndex, _ witness: Witness, after earlier: Witness? = nil,
+  private mutating func settle(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
+    guard let suspect = suspects[context.slot] else { return }
+    guard !event.isStart else { return suspects[context.slot] = nil }
+    let appended: Term? =
+      if case .entriesAppended(let batch) = event.kind { batch.entries.last?.term.value } else { nil }
+    let hasLeft = context.state.after.office?.term != suspect.term || appended ?? .zero > suspect.term
+    let goesOn =
+      event.observation.currentTerm == .known(suspect.term) || suspect.isInOffice && appended == suspect.term
+    // The line of a new role may come last in the step that removed the entries.
+    guard hasLeft || goesOn || event.kind.name == .roleChanged else { return }
+    if undecided[event.group]?.term == suspect.term { undecided[event.group] = nil }
+    suspects[context.slot]?.isInOffice = false
+    if hasLeft || goesOn { suspects[context.slot] = nil }
+    if goesOn, !hasLeft { report(suspect.violation, &findings) }
+  }
+
+  private mutating func checkAppend(
+    _ batch: EntryBatch, _ term: Term, _ event: TraceEvent, _ context: EventContext,
     _ findings: inout Findings
   ) {
-    findings.violate(
-      Violation(
-        property: .leaderAppendOnly, group: leadership.group,
-        clash: .leaderShortensLog(witness.server, leadership.term, from: index),
-        witnesses: [leadership.won] + (earlier.map { [$0] } ?? []) + [witness],
-        firstUnexplained: witness.position))
+    guard wasLeader(before: event, context), batch.entries.last?.term.value ?? term <= term else { return }
+    guard let old = context.state.log.change.replaced,
+      let new = batch.entries.first(where: { $0.index == old.entry.index })
+    else {
+      if context.state.log.change.predecessor != nil, !event.observation.lastLogIndex.isKnown {
+        findings.tested()
+      }
+      return
+    }
+    let violation = violation(
+      from: new.index, [old.witness, event.witness(.appended(new))], term, event, context)
+    guard new.term != .known(term), event.termAfter != term else { return report(violation, &findings) }
+    hold(Suspect(term: term, violation: violation, isInOffice: true), context)
+  }
+
+  private func checkState(
+    _ term: Term, _ event: TraceEvent, _ context: EventContext, _ findings: inout Findings
+  ) {
+    guard !event.isStart, context.state.before.office?.term == term,
+      let longest = context.state.before.office?.longest,
+      let last = event.observation.lastHeldIndex
+    else { return }
+    findings.tested()
+    let (index, end) = longest.value
+    let listed = event.observedLog == nil ? nil : event.statedEntry(at: index)
+    let isReplaced = listed.map { !$0.entry.term.agrees(with: end.term) } ?? false
+    guard last < index || isReplaced else { return }
+    let proof = [longest.witness(.logEnd(end)), listed?.witness ?? event.logEndWitness]
+    findings.violate(violation(from: min(last.next, index), proof, term, event, context))
+  }
+
+  private func report(_ violation: Violation, _ findings: inout Findings) {
+    findings.tested()
+    findings.violate(violation)
+  }
+
+  private func violation(
+    from index: LogIndex, _ proof: [Witness?], _ term: Term, _ event: TraceEvent, _ context: EventContext
+  ) -> Violation {
+    Violation(
+      property: .leaderAppendOnly, group: event.group,
+      clash: .leaderShortensLog(event.server, term, from: index),
+      witnesses: ([context.state.after.office?.witness] + proof).compactMap(\.self),
+      firstUnexplained: event.position)
   }
 }

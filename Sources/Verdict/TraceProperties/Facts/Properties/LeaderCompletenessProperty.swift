@@ -14,135 +14,127 @@ extension PropertyKind {
 ///
 /// Raft §5.4.3 and Figure 3.
 ///
-/// Compared at the end of the trace, so that a stale leader that commits late is found as well as a leader elected without the
-/// entry. The term of a commit is at most the term that its server shows then or next; the log of a leader is the one it
-/// campaigned with. The term of the *entry* is not a bound: a stale leader of a term between the two may legally lack it (Figure
-/// 8).
+/// In the tree, an entry that was committed by term T lies before the start of every branch after T. This also finds a stale
+/// leader that commits late. The term of the *entry* is not a bound: a leader of a term between the two may lack it (Figure 8).
 ///
 /// An entry of an earlier term that is committed by term T must be in the log of T's leader too. Either it was committed
 /// before T, or that leader committed it, and a leader only adds entries of its own term.
 struct LeaderCompletenessProperty: FactProperty {
-  /// What one group shows to be committed.
-  ///
-  /// A log lacks an entry for certain when it is shorter, and also when its last term is older than
-  /// the entry's, because terms never fall along a log.
-  private struct Commits {
-    var byIndex = CommitFrontier<LogIndex>()
-    var byEntryTerm = CommitFrontier<Term>()
+  static let readsCarriedState = true
+  private static let proofMaximum = 10 * Findings.violationMaximum
 
-    mutating func insert(_ commit: CommitFact) {
-      byIndex.insert(commit, mark: commit.index)
-      if let term = commit.entryTerm.value { byEntryTerm.insert(commit, mark: term) }
+  /// The commits that imply the others, provided that all lie on one path.
+  private struct Highest {
+    private var byIndex: TreePaths.Committed?
+    private var byIndexWithTerm: TreePaths.Committed?
+    private var byTerm: TreePaths.Committed?
+
+    var all: [TreePaths.Committed] { [byIndex, byTerm, byIndexWithTerm].compactMap(\.self) }
+
+    mutating func add(_ committed: TreePaths.Committed) {
+      if committed.index > byIndex?.index ?? .zero { byIndex = committed }
+      guard let term = committed.term else { return }
+      if committed.index > byIndexWithTerm?.index ?? .zero { byIndexWithTerm = committed }
+      if term > byTerm?.term ?? .zero { byTerm = committed }
     }
   }
 
-  private struct Office: Hashable {
-    var group: Int
-    var server: ServerID
-    var term: Term
+  func judge(_ tree: TreePaths, _ names: ServerNames, _ findings: inout Findings) {
+    Self.judge(tree, &findings)
   }
 
-  /// The last entry of an earlier term that each leader's requests name; its vote requests may have understated its log.
-  private var inherited: [Office: LogPosition] = [:]
-  /// The first entry of its own term that each leader's requests carry.
-  private var firstOwn: [Office: LogIndex] = [:]
-  private var ledger = CommitLedger()
-  private var elections = ElectionLedger()
-  private var ownEntries = LeadersEntries()
-  private var commits = SlotArray<Commits>(Commits())
-  /// The commits whose entry is from a term before their bound.
-  private var olderCommits = SlotArray<Commits>(Commits())
-
-  mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
-    if !ledger.repeats(event, context) {
-      let bounded = ledger.consider(event, context)
-      if let commit = bounded.highest { note(commit, context.group) }
-      if let commit = bounded.latest { note(commit, context.group) }
-    }
-    if let commit = event.commitOfLeader(unless: { commits[context.group].byIndex.isImplied($0, $1) }) {
-      commits[context.group].byIndex.insert(commit, mark: commit.index)
-    }
-    if let commit = ownEntries.commit(by: event, context) { note(commit, context.group) }
-    elections.consider(event, context)
-    guard case .messageSent(let message) = event.kind else { return }
-    noteInheritedEntry(in: message, context.group)
-    noteOwnEntry(in: message, context.group)
-  }
-
-  private mutating func noteOwnEntry(in message: Message, _ group: Int) {
-    guard case .appendEntriesRequest(let request) = message.body, let term = message.term.value,
-      request.prevLogTerm != message.term,
-      let own = request.entries.entries.first(where: { $0.term == message.term })
-    else { return }
-    let office = Office(group: group, server: message.source, term: term)
-    firstOwn[office] = min(firstOwn[office] ?? own.index, own.index)
-  }
-
-  private mutating func noteInheritedEntry(in message: Message, _ group: Int) {
-    let entry: LogPosition? =
-      switch message.body {
-      case .appendEntriesRequest(let request): request.prevLog.value
-      case .installSnapshotRequest(let request):
-        request.snapshot.lastIncludedTerm.value.map {
-          LogPosition(term: $0, index: request.snapshot.lastIncludedIndex)
+  static func judge(_ tree: TreePaths, _ findings: inout Findings) {
+    let byBound = Dictionary(grouping: tree.commits, by: \.commit.sort.bound)
+    var bounds = byBound.keys.compactMap(\.self).sorted()[...]
+    var highest: [Commit.Basis: Highest] = [:]
+    for branch in tree.branches {
+      while let bound = bounds.first, bound < branch.term {
+        for committed in byBound[bounds.removeFirst()] ?? [] {
+          highest[committed.commit.sort.basis, default: Highest()].add(committed)
         }
-      default: nil
       }
-    guard let entry, entry.index != .zero, let term = message.term.value, entry.term < term else { return }
-    let office = Office(group: group, server: message.source, term: term)
-    inherited[office] = max(inherited[office] ?? entry, entry)
+      for leader in branch.leaders {
+        let earlier = Commit.Basis.allCases.flatMap { highest[$0]?.all ?? [] }
+        let older = (byBound[branch.term] ?? []).filter {
+          isInherited($0.commit, by: branch[leader.server], in: branch.term)
+        }
+        compare(
+          leader, of: branch, earlier: earlier, older: older.reversed(), tree, &findings)
+      }
+    }
+    let isBounded = byBound.keys.contains { $0 != nil } || tree.commits.isEmpty
+    if !tree.habits.showsCommits || !isBounded { findings.partlyCheckedGroups.insert(tree.group) }
   }
 
-  private mutating func note(_ commit: CommitFact, _ group: Int) {
-    commits[group].insert(commit)
-    if commit.isOlderThanBound { olderCommits[group].insert(commit) }
-  }
-
-  mutating func finish(_ names: ServerNames, _ findings: inout Findings) {
-    for leader in elections.leaders { evaluate(leader, &findings) }
-  }
-
-  /// Compares a leader's log with the commits that it must contain; each leader is reported at most once.
-  private func evaluate(_ leader: RecordedLeader, _ findings: inout Findings) {
-    let (group, term) = (leader.candidacy.group, leader.candidacy.term)
-    let earlier = compare(
-      leader, commits[group].byIndex.highest(below: term), commits[group].byEntryTerm.highest(below: term))
-    let office = Office(group: group, server: leader.candidacy.server, term: term)
+  /// Whether the entry is from an earlier term, so that this leader cannot have created it.
+  private static func isInherited(_ commit: Commit, by leader: Candidate, in term: Term) -> Bool {
+    guard let latest = commit.sort.place.term, latest < term else { return false }
     // A follower that keeps an old suffix behind a snapshot makes the leader's own entries look older than they are.
-    let older = compare(
-      leader, olderCommits[group].byIndex.highest(through: term),
-      olderCommits[group].byEntryTerm.highest(through: term)
-    ).filter { _, commit, _ in commit.entryTerm.isKnown || commit.index < firstOwn[office] ?? LogIndex(.max) }
-    let shown = inherited[office]
-    let lacking = (earlier + older).first { lacksIt, commit, _ in
-      lacksIt && shown.map { $0.index < commit.index || $0.term < commit.entryTerm.value ?? .zero } != false
-    }
-    if !earlier.isEmpty || lacking != nil { findings.tested() }
-    if let (_, commit, campaign) = lacking { violate(leader, commit, campaign, &findings) }
+    return commit.ownTerm != nil || commit.index < leader.firstOwn?.entry.index ?? LogIndex(.max)
   }
 
-  private func compare(
-    _ leader: RecordedLeader, _ highest: (mark: LogIndex, commit: CommitFact)?,
-    _ latest: (mark: Term, commit: CommitFact)?
-  ) -> [(lacksIt: Bool, CommitFact, Witness)] {
-    let byIndex = leader.log.index.flatMap { end in
-      highest.map { (lacksIt: end.last < $0.mark, $0.commit, end.witness) }
-    }
-    let byTerm = leader.log.term.flatMap { end in
-      latest.map { (lacksIt: end.last < $0.mark, $0.commit, end.witness) }
-    }
-    return [byIndex, byTerm].compactMap { $0 }
-  }
-
-  private func violate(
-    _ leader: RecordedLeader, _ commit: CommitFact, _ campaign: Witness, _ findings: inout Findings
+  /// Each leader is reported at most once.
+  private static func compare(
+    _ leader: Branch.Leader, of branch: Branch, earlier: [TreePaths.Committed], older: [TreePaths.Committed],
+    _ tree: TreePaths, _ findings: inout Findings
   ) {
-    findings.violate(
-      Violation(
-        property: .leaderCompleteness, group: GroupID(UInt32(leader.candidacy.group)),
-        clash: .leaderLacksCommitted(
-          leader: leader.candidacy.server, leader.candidacy.term, leader.log.end, committed: commit.index,
-          entryTerm: commit.entryTerm, by: commit.bound),
-        witnesses: commit.support + [commit.witness, campaign, leader.election]))
+    guard !earlier.isEmpty || !older.isEmpty else { return }
+    let logs = tree.electedLogs(of: leader, in: branch)
+    let inherited = branch[leader.server].inherited
+    for log in logs {
+      for committed in earlier + older where tree.holds(log, committed.entry) == false {
+        let reachesEntry =
+          inherited.map { $0.index >= committed.index && $0.term >= committed.term ?? .zero } ?? false
+        let isUnderstated = reachesEntry && !log.reaches(committed.entry)
+        guard !isUnderstated,
+          !tree.mayBeLearned(committed.entry, since: branch.term, basis: committed.commit.sort.basis)
+        else { continue }
+        findings.tested()
+        // A proof can be as long as the tree is deep.
+        guard findings.violationCount < Self.proofMaximum || !findings.hasViolation(in: tree.group) else {
+          return findings.countAnother()
+        }
+        return findings.violate(violation(by: leader, of: branch.term, with: log, lacking: committed, tree))
+      }
+    }
+    guard let highest = earlier.map(\.index).max() else { return }
+    let hasTerm = earlier.contains { $0.term != nil }
+    if logs.contains(where: { $0.end.index.isKnown || hasTerm }) { findings.tested() }
+    let isConfirmed = earlier.contains { committed in
+      committed.index == highest && logs.contains { tree.holds($0, committed.entry) == true }
+    }
+    if !isConfirmed { findings.partlyCheckedGroups.insert(tree.group) }
+  }
+
+  private static func violation(
+    by leader: Branch.Leader, of term: Term, with log: ElectedLog, lacking committed: TreePaths.Committed,
+    _ tree: TreePaths
+  ) -> Violation {
+    let commit = committed.commit
+    let isShort = log.end.index.value.map { $0 < commit.index } ?? false
+    // A log that is too short lacks the entry, whichever it is.
+    let needsEntry = !isShort || commit.sort.bound == term && commit.ownTerm != nil
+    var proof = [commit.office].compactMap(\.self) + (needsEntry ? tree.proof(of: committed) : [commit.line])
+    if log.reaches(committed.entry),
+      let end = LogPosition.observed(term: log.end.term, index: log.end.index).value
+    {
+      proof += tree.proof(ofEntryAt: commit.index, inLogEnding: end)
+    }
+    proof +=
+      (isShort ? log.indexProof : log.termProof) + [leader.candidacy, leader.witness].compactMap(\.self)
+    return Violation(
+      property: .leaderCompleteness, group: tree.group,
+      clash: .leaderLacksCommitted(
+        leader: leader.server, term, log.isExact ? log.end : LogEnd(index: .unknown, term: .unknown),
+        committed: commit.index, entryTerm: Observed(needsEntry ? committed.term : commit.ownTerm),
+        by: commit.sort.bound ?? term),
+      witnesses: proof.uniqued)
+  }
+}
+
+extension ElectedLog {
+  /// Whether the end alone leaves room for an entry.
+  fileprivate func reaches(_ entry: LogEntry) -> Bool {
+    end.index.value ?? entry.index >= entry.index && end.term.value ?? Term(.max) >= entry.term.value ?? .zero
   }
 }

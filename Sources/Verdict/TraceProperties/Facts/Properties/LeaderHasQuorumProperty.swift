@@ -75,7 +75,7 @@ struct LeaderHasQuorumProperty: FactProperty {
   private mutating func evaluate(_ event: TraceEvent, _ context: EventContext) {
     let candidate = candidates[context.slot]
     // A repeated report of the leadership may show a later configuration.
-    guard context.incarnationState.role != .leader, let term = event.termAfter,
+    guard context.state.before.role != .leader, let term = event.termAfter,
       !candidate.mayHaveEarlierVotes(in: term),
       let configuration = context.configuration(of: event)
     else { return }

@@ -14,12 +14,12 @@ extension PropertyKind {
 ///
 /// Raft §5.3 and Figure 3.
 ///
-/// By induction it is enough that an entry's index and term determine its payload and the term of the entry before it; both are
-/// compared whenever a line shows them. In a complete trace, earlier lines give the predecessor of an append. Old entries are
-/// forgotten, so memory does not grow with the log.
-///
-/// A request's prevLogTerm shows a log only if the request is accepted. Some leaders send term 0 for an entry that they have compacted.
+/// By induction it is enough that an entry's index and term determine its payload and the term of the entry before it. In the tree,
+/// a branch has one start, which decides the terms at any distance. A window of recent entries has their payloads, and the two lines
+/// that make the shortest proof.
 struct LogMatchingProperty: FactProperty {
+  static let readsCarriedState = true
+
   private struct Key: MixedKey {
     var group: Int
     var position: LogPosition
@@ -35,6 +35,8 @@ struct LogMatchingProperty: FactProperty {
     var payloadLine = Line()
     var previousTerm: Term?
     var previousLine = Line()
+    /// The line that shows the predecessor, if it is another.
+    var predecessorLine: Cited<HeldEntry.Source>?
   }
 
   /// A line, kept small; it becomes a witness when it is needed.
@@ -50,78 +52,53 @@ struct LogMatchingProperty: FactProperty {
     }
   }
 
-  /// A request that a server has received and not answered yet.
-  private struct Request {
-    var first: LogEntry?
-    var previousTerm: Term?
-    var leader: ServerID
-    var rpc: UInt64?
-    var position: SourcePosition
-    /// Whether an earlier request may still be unanswered.
-    var overlaps: Bool
-  }
-
-  private var latestRequests = SlotArray<Request?>(nil)
   private var entries = BoundedTable<Key, Known>(capacity: 1 << 17)
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
-    switch event.kind {
-    case .entriesAppended(let batch):
-      note(batch, after: context.end(before: batch, of: event), event, context, &findings)
-    case .applied(let entry): note(entry, previous: nil, event, context, &findings)
-    case .start: latestRequests[context.slot] = nil
-    default: if let message = event.message { note(message, event, context, &findings) }
+    context.forEachEntry(of: event) { note($0, event, context, &findings) }
+  }
+
+  func judge(_ tree: TreePaths, _ names: ServerNames, _ findings: inout Findings) {
+    Self.judge(tree, &findings)
+  }
+
+  /// Finds a start of a branch at an entry that has another predecessor elsewhere.
+  static func judge(_ tree: TreePaths, _ findings: inout Findings) {
+    for branch in tree.branches where !findings.hasViolation(in: tree.group) {
+      for start in branch.starts.reversed() {
+        guard let own = start.parent?.term, let (other, proof) = rivalPredecessor(of: start, in: branch)
+        else { continue }
+        let entry = LogPosition(term: branch.term, index: start.entry.index)
+        return findings.violate(
+          Violation(
+            property: .logMatching, group: tree.group, clash: .predecessorsDiffer(entry, other, own),
+            witnesses: proof + start.proofOfParent))
+      }
     }
   }
 
-  private mutating func note(
-    _ message: Message, _ event: TraceEvent, _ context: EventContext, _ findings: inout Findings
-  ) {
-    switch message.body {
-    case .appendEntriesRequest(let request):
-      let previous = request.prevLog.value.flatMap { $0.term > .zero || $0.index == .zero ? $0 : nil }
-      // Where responses have no lines, a request is all that shows its leader's log.
-      let awaitsResponse = context.dialect.showsMessages
-      note(request.entries, after: awaitsResponse ? nil : previous, event, context, &findings)
-      guard awaitsResponse, event.kind.name == .messageReceived else { return }
-      let first = request.entries.entries.first
-      latestRequests[context.slot] = Request(
-        first: first?.index == previous?.index.next ? first : nil, previousTerm: previous?.term,
-        leader: message.source, rpc: event.rpc, position: event.position,
-        overlaps: latestRequests[context.slot] != nil)
-    case .appendEntriesResponse(let response) where event.kind.name == .messageSent:
-      guard let request = latestRequests[context.slot].take(), var first = request.first,
-        response.success == .known(true), response.matchIndex.value ?? first.index >= first.index,
-        message.destination == .known(request.leader), event.rpc == request.rpc,
-        request.rpc != nil || !request.overlaps
-      else { return }
-      var receipt = event
-      receipt.position = request.position
-      first.payload = .unknown
-      note(first, previous: request.previousTerm, receipt, context, &findings)
-    default: break
+  private static func rivalPredecessor(of start: ShownEntry, in branch: Branch) -> (Term, [Witness])? {
+    let index = start.entry.index
+    let links = branch.starts + [branch.highestContinuation].compactMap(\.self)
+    if let rival = links.first(where: { $0.entry.index == index && $0.parent != start.parent }),
+      let parent = rival.parent
+    {
+      return (parent.term, rival.proofOfParent)
     }
+    // The term's only leader has created every entry between these two.
+    guard branch.leaders.count <= 1, let lowest = branch.lowest, lowest.entry.index < index,
+      let highest = branch.highestContinuation, highest.entry.index > index
+    else { return nil }
+    return (branch.term, [lowest.witness, highest.witness])
   }
 
   private mutating func note(
-    _ batch: EntryBatch, after previous: LogPosition?, _ event: TraceEvent, _ context: EventContext,
-    _ findings: inout Findings
+    _ shown: ShownEntry, _ event: TraceEvent, _ context: EventContext, _ findings: inout Findings
   ) {
-    var previous = previous
-    for entry in batch.entries {
-      let isNeighbour = previous.map { $0.index.next == entry.index } ?? false
-      note(entry, previous: isNeighbour ? previous?.term : nil, event, context, &findings)
-      previous = entry.position.value
-    }
-  }
-
-  private mutating func note(
-    _ entry: LogEntry, previous: Term?, _ event: TraceEvent, _ context: EventContext,
-    _ findings: inout Findings
-  ) {
+    let (entry, previous) = (shown.entry, shown.previousTerm)
     guard let position = entry.position.value, previous != nil || entry.payload.isKnown else { return }
     let key = Key(group: context.group, position: position)
-    let line = Line(position: event.position, server: event.server, isApplied: event.showsAppliedEntry)
+    let line = Line(position: shown.line.position, server: event.server, isApplied: event.showsAppliedEntry)
     let known = entries.update(key, initial: Known()) { known in
       let earlier = known
       if known.payload == nil, let payload = entry.payload.value {
@@ -129,6 +106,7 @@ struct LogMatchingProperty: FactProperty {
       }
       if known.previousTerm == nil, let previous {
         (known.previousTerm, known.previousLine) = (previous, line)
+        known.predecessorLine = shown.predecessor?.line
       }
       return earlier
     }
@@ -145,12 +123,20 @@ struct LogMatchingProperty: FactProperty {
     if let previous, let earlier = known.previousTerm {
       findings.tested()
       if previous != earlier {
-        let first = known.previousLine.witness(.entryFollows(entry, prevTerm: earlier))
+        // The other log's entry need not have the same payload.
+        let other = LogEntry(
+          index: entry.index, term: entry.term,
+          payload: known.payload == entry.payload.value ? entry.payload : .unknown)
+        let first = ShownEntry(
+          entry: other, previousTerm: earlier,
+          line: Cited(.append, at: known.previousLine.position, of: known.previousLine.server),
+          predecessor: HeldEntry(
+            LogEntry(index: entry.index.previous, term: .known(earlier)), line: known.predecessorLine))
         findings.violate(
           Violation(
             property: .logMatching, group: event.group,
             clash: .predecessorsDiffer(position, earlier, previous),
-            witnesses: [first, line.witness(.entryFollows(entry, prevTerm: previous))]))
+            witnesses: first.proofOfParent + shown.proofOfParent))
       }
     }
   }

@@ -14,10 +14,12 @@ extension PropertyKind {
 ///
 /// Raft §5.3 and §5.4.1 · Verdi: sorted, term sanity.
 ///
-/// Checked within one event: its entries, and their predecessor if the event or a complete trace shows it. In other traces the
-/// log may change unseen between events. A server may hold the entries of term 1 with which its cluster was founded before it
+/// Checked within one event: its entries, and their predecessor if the event or the carried log shows it.
+/// A server may hold the entries of term 1 with which its cluster was founded before it
 /// enters any term.
 struct LogWellFormedProperty: FactProperty {
+  static let readsCarriedState = true
+
   private var hasEnteredTerm = SlotArray<Bool>(false)
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
@@ -28,9 +30,13 @@ struct LogWellFormedProperty: FactProperty {
         violateAhead(lastLogTerm, term, event.witness(.inTerm(term)), event, &findings)
       }
     }
+    if let log = event.observedLog {
+      evaluate(EntryBatch(log.entries), after: log.base.term.value, atMost: nil, event, &findings)
+    }
     if case .entriesAppended(let batch) = event.kind {
       evaluate(
-        batch, after: context.end(before: batch, of: event)?.term, atMost: event.termAfter, event, &findings)
+        batch, after: context.state.predecessor(of: batch, event)?.entry.term.value, atMost: event.termAfter,
+        event, &findings)
       checkGap(batch, event, &findings)
     } else if let message = event.message, case .appendEntriesRequest(let request) = message.body {
       evaluate(
@@ -93,17 +99,5 @@ struct LogWellFormedProperty: FactProperty {
     findings.violate(
       .entryTermAheadOfServer(event.server, entryTerm: entryTerm, currentTerm: term), at: event,
       witnesses: [witness])
-  }
-}
-
-extension EventContext {
-  /// The entry that precedes a batch, if the event or the earlier lines of a complete trace show it.
-  func end(before batch: EntryBatch, of event: TraceEvent) -> LogPosition? {
-    guard let index = batch.entries.first?.index.previous else { return nil }
-    if event.observation.moment == .before, event.observation.lastLogIndex == .known(index) {
-      return event.observation.lastLog.value
-    }
-    guard dialect.isComplete, batch.isWhole else { return nil }
-    return incarnationState.log.term(at: index).map { LogPosition(term: $0, index: index) }
   }
 }

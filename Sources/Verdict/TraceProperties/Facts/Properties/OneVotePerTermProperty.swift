@@ -51,7 +51,7 @@ struct OneVotePerTermProperty: FactProperty {
   ) {
     if vote.isImplied, context.dialect.divergences.contains(.asksItself) { return }
     findings.tested()
-    guard !ledger.holds(vote, incarnation: context.incarnation(of: event), slot: context.slot),
+    guard !ledger.holds(vote, incarnation: context.state.after.incarnation, slot: context.slot),
       let earlier = ledger.record(vote, by: event, context)
     else { return }
     evaluate(vote, earlier, event, context)
@@ -73,7 +73,7 @@ struct OneVotePerTermProperty: FactProperty {
     let ballot = Ballot(group: context.group, voter: event.server, term: vote.term)
     // A program that prints its vote for another server says that it has given that vote.
     let isGiven = context.dialect.isFromPrints && earlier.candidate != event.server
-    if earlier.incarnation == context.incarnation(of: event) || earlier.isDurable || isGiven {
+    if earlier.incarnation == context.state.after.incarnation || earlier.isDurable || isGiven {
       prove(violation, ballot)
     } else if context.dialect.isComplete || !context.dialect.reusesIdentities {
       suspicions.append(Suspicion(key: ballot, earlier: earlier, later: violation))

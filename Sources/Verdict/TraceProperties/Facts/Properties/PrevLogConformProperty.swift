@@ -124,7 +124,7 @@ struct PrevLogConformProperty: FactProperty {
   ) -> Mismatch? {
     guard let previous = request.prevLog.value, previous.index > .zero else { return nil }
     var witness: Witness { event.witness(.askedToAppend(after: previous)) }
-    if let own = context.incarnationState.log.term(at: previous.index) {
+    if let own = context.state.log.change.predecessor?.entry.term.value {
       return own == previous.term ? nil : Mismatch(previous: previous, own: own, witness: witness)
     }
     guard event.observation.moment == .before, let last = event.observation.lastHeldIndex,

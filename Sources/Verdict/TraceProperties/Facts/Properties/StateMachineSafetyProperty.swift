@@ -14,10 +14,11 @@ extension PropertyKind {
 ///
 /// Raft §5.4.3 and Figure 3.
 ///
-/// Commits and snapshots count as well as applies. A leader's commit of an entry that it appended itself shows the entry's term
-/// even where the trace does not print it. Old indices are forgotten, so memory does not grow with the log. Terms never decrease
-/// along a log, so no committed entry may precede one of a lower term.
+/// Commits and snapshots count as well as applies. In the tree, all committed entries lie on one path, which decides their terms at
+/// any distance. A window of recent indices has their payloads, and the two lines that make the shortest proof.
 struct StateMachineSafetyProperty: FactProperty {
+  static let readsCarriedState = true
+
   /// What was first shown of the entry at an index: its term and its payload, each with the line that showed it.
   private struct Committed {
     var term: Shown?
@@ -33,109 +34,121 @@ struct StateMachineSafetyProperty: FactProperty {
     }
   }
 
-  /// A line that shows an entry to be committed; kept small.
+  /// A line that shows an entry to be committed.
   private struct Shown {
     var entry: LogEntry
-    var position: SourcePosition
-    var server: ServerID
-    var isApplied: Bool
+    /// The index that the line commits; nil if it applies the entry.
+    var line: Cited<LogIndex?>
+    /// The line that shows the entry, if this one does not.
+    var origin: Cited<HeldEntry.Source>?
+    var statesTerm = false
 
-    init(_ entry: LogEntry, _ event: TraceEvent) {
-      self.entry = entry
-      position = event.position
-      server = event.server
-      isApplied = event.showsAppliedEntry
+    func proof(against other: LogEntry) -> [Witness] {
+      guard let index = line.value else {
+        return [origin(against: other), line.witness(.applied(entry))].compactMap(\.self)
+      }
+      let commit = line.witness(.committed(index, entryTerm: index == entry.index ? entry.term : .unknown))
+      return [origin(against: other), commit].compactMap(\.self)
     }
 
-    var witness: Witness {
-      Witness(
-        position: position, server: server,
-        statement: isApplied ? .applied(entry) : .committed(entry.index, entryTerm: entry.term))
-    }
-  }
-
-  private struct Extent {
-    var first: Shown
-    var last: Shown
-
-    mutating func add(_ shown: Shown) {
-      if shown.entry.index < first.entry.index { first = shown }
-      if shown.entry.index > last.entry.index { last = shown }
+    private func origin(against other: LogEntry) -> Witness? {
+      let isStated = statesTerm && !entry.term.agrees(with: other.term)
+      return isStated ? nil : HeldEntry(entry, line: origin).witness
     }
   }
+
+  /// The most entries of one commit whose payloads are compared.
+  private static let batchMaximum: UInt64 = 32
 
   private var committed = BoundedTable<GroupIndex, Committed>(capacity: 1 << 17)
-  /// By group and term, the first and the last entry that is shown to be committed.
-  private var extents: [Int: [Term: Extent]] = [:]
-  /// The first entry that each server appended as leader of a term; later entries are of that term too.
-  private var ownEntries = SlotArray<(term: Term, first: LogIndex)?>(nil)
-  /// The term that the current incarnation has led; no other server sends it entries of that term.
-  private var led = SlotArray<Term?>(nil)
-  /// The last entry that a server's state showed to be committed.
-  private var shownLast = SlotArray<LogEntry?>(nil)
+  /// The last entry that a server's state showed to be committed, which most lines only repeat.
+  private var latest = SlotArray<LogEntry?>(nil)
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
-    if event.isStart {
-      ownEntries[context.slot] = nil
-      led[context.slot] = nil
+    if let index = event.observation.commitIndex.value, let held = event.statedEntry(at: index),
+      held.entry != latest[context.slot]
+    {
+      latest[context.slot] = held.entry
+      let origin = held.entry.payload.isKnown ? held.line : nil
+      note(
+        Shown(entry: held.entry, line: Cited(index, by: event), origin: origin, statesTerm: true), event,
+        context, &findings)
     }
-    if event.shownRole == .leader, let term = event.termAfter { led[context.slot] = term }
-    if let entry = event.observation.committedLast, entry != shownLast[context.slot] {
-      shownLast[context.slot] = entry
-      note(entry, event, context, &findings)
-    }
-    if case .entriesAppended(let batch) = event.kind { return noteOwnEntries(batch, event, context) }
-    guard var entry = event.committedEntry else { return }
-    if case .committed = event.kind {
-      entry.term = entry.term.or(Observed(ownTerm(of: entry.index, event, context)))
-    }
-    note(entry, event, context, &findings)
+    if let entry = event.committedEntry { note(shown(entry, event, context), event, context, &findings) }
+    guard let index = event.shownCommit, index != context.state.before.commitIndex?.value else { return }
+    notePayloads(through: index, event, context, &findings)
   }
 
-  /// Finds a committed entry at or after one of a higher term, in groups without another violation.
-  mutating func finish(_ names: ServerNames, _ findings: inout Findings) {
-    let reported = Set(findings.violations.map(\.group))
-    for (number, terms) in extents.sorted(by: { $0.key < $1.key }) {
-      let group = GroupID(UInt32(number))
-      let ordered = terms.sorted { $0.key < $1.key }.map(\.value)
-      for (older, later) in zip(ordered.map(\.last), ordered.dropFirst().map(\.first))
-      where later.entry.index <= older.entry.index && !reported.contains(group) {
-        findings.violate(
-          Violation(
-            property: .stateMachineSafety, group: group,
-            clash: .differentEntriesCommitted(later.entry.index, older.entry, later.entry),
-            witnesses: [older.witness, later.witness]))
+  private func shown(_ entry: LogEntry, _ event: TraceEvent, _ context: EventContext) -> Shown {
+    let line = Cited(event.showsAppliedEntry ? nil : entry.index, by: event)
+    var shown = Shown(entry: entry, line: line, statesTerm: entry.term.isKnown)
+    guard !entry.payload.isKnown, let held = context.state.entry(at: entry.index, after: event),
+      held.entry.term.agrees(with: entry.term), held.entry.payload.isKnown || !entry.term.isKnown
+    else { return shown }
+    shown.entry = LogEntry(
+      index: entry.index, term: entry.term.or(held.entry.term), payload: held.entry.payload)
+    shown.origin = held.line
+    return shown
+  }
+
+  /// A commit covers the entries before its index too.
+  private mutating func notePayloads(
+    through last: LogIndex, _ event: TraceEvent, _ context: EventContext, _ findings: inout Findings
+  ) {
+    guard context.state.knowsLog || event.observedLog != nil else { return }
+    let known = context.state.before.commitIndex?.value ?? .zero
+    var index = event.committedEntry?.index == last ? last.previous : last
+    while index > known, last.rawValue - index.rawValue < Self.batchMaximum,
+      !findings.hasViolation(in: event.group)
+    {
+      if let held = context.state.entry(at: index, after: event), held.entry.payload.isKnown {
+        note(
+          Shown(entry: held.entry, line: Cited(last, by: event), origin: held.line), event, context, &findings
+        )
       }
+      index = index.previous
     }
   }
 
-  /// Remembers from which index on a leader's log holds entries of its own term.
-  private mutating func noteOwnEntries(_ batch: EntryBatch, _ event: TraceEvent, _ context: EventContext) {
-    // A complete trace need not repeat role and term on the line of the append.
-    let incarnationState = context.dialect.isComplete ? context.incarnationState : ServerIncarnation()
-    guard let term = event.observation.currentTerm.value ?? incarnationState.term,
-      event.shownRole ?? incarnationState.role == .leader || led[context.slot] == term,
-      let first = batch.entries.first(where: { $0.term == .known(term) })
-    else { return }
-    if ownEntries[context.slot]?.term != term { ownEntries[context.slot] = (term, first.index) }
+  func judge(_ tree: TreePaths, _ names: ServerNames, _ findings: inout Findings) {
+    Self.judge(tree, &findings)
   }
 
-  private func ownTerm(of index: LogIndex, _ event: TraceEvent, _ context: EventContext) -> Term? {
-    guard let own = ownEntries[context.slot], event.termAfter == own.term, index >= own.first,
-      event.shownRole == .leader || led[context.slot] == own.term
-    else { return nil }
-    return own.term
+  /// Finds the first committed entry that is not in the log of the next one.
+  static func judge(_ tree: TreePaths, _ findings: inout Findings) {
+    guard !findings.hasViolation(in: tree.group) else { return }
+    var byEntry: [LogPosition: TreePaths.Committed] = [:]
+    for committed in tree.commits {
+      guard let entry = committed.entry.position.value else { continue }
+      let isMoreDirect = committed.commit.ownTerm != nil && byEntry[entry]?.commit.ownTerm == nil
+      if byEntry[entry] == nil || isMoreDirect { byEntry[entry] = committed }
+    }
+    let ordered = byEntry.sorted { $0.key < $1.key }
+    for ((older, first), (later, second)) in zip(ordered, ordered.dropFirst()) where older.term != later.term
+    {
+      let rival = tree.entry(at: older.index, inLogEnding: later)
+      guard rival.index <= older.index || rival.term <= older.term else { continue }
+      if first.commit.ownTerm == nil || second.commit.ownTerm == nil { findings.tested() }
+      guard rival.term != older.term else { continue }
+      let other = LogEntry(index: rival.index, term: .known(rival.term))
+      let clash: Clash =
+        rival.index > older.index
+        ? .differentEntriesCommitted(older.index, other, first.entry)
+        : .differentEntriesCommitted(rival.index, first.entry, other)
+      let proof =
+        tree.proof(of: first) + tree.proof(ofEntryAt: older.index, inLogEnding: later)
+        + tree.proof(of: second)
+      return findings.violate(
+        Violation(property: .stateMachineSafety, group: tree.group, clash: clash, witnesses: proof.uniqued))
+    }
   }
 
   private mutating func note(
-    _ entry: LogEntry, _ event: TraceEvent, _ context: EventContext, _ findings: inout Findings
+    _ now: Shown, _ event: TraceEvent, _ context: EventContext, _ findings: inout Findings
   ) {
+    let entry = now.entry
     guard entry.term.isKnown || entry.payload.isKnown, entry.index > .zero else { return }
     findings.tested()
-    let now = Shown(entry, event)
-    if let term = entry.term.value, term > .zero {
-      extents[context.group, default: [:]][term, default: Extent(first: now, last: now)].add(now)
-    }
     let key = GroupIndex(group: context.group, index: entry.index)
     let rival: Shown? = committed.update(key, initial: Committed()) { known in
       let rival = known.rival(of: entry)
@@ -150,6 +163,6 @@ struct StateMachineSafetyProperty: FactProperty {
       Violation(
         property: .stateMachineSafety, group: event.group,
         clash: .differentEntriesCommitted(entry.index, rival.entry, entry),
-        witnesses: [rival.witness, now.witness]))
+        witnesses: rival.proof(against: entry) + now.proof(against: rival.entry)))
   }
 }

@@ -21,54 +21,44 @@ struct TermMonotonicProperty: FactProperty {
     var witness: Witness
   }
 
-  private var shown = SlotArray<Mark?>(nil)
   private var durable = SlotArray<Mark?>(nil)
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
     if context.mayBeNewServer(event) { durable[context.slot] = nil }
-    // The recovered term is at most the first term shown after the start.
-    if event.isStart { shown[context.slot] = event.isUnseen ? nil : durable[context.slot] }
-    if let term = event.observation.currentTerm.value, event.isStart || !isBeforeLoading(term, context) {
-      if term == shown[context.slot]?.term, !event.isStart {
-        findings.tested()
-      } else {
-        compare(term, with: shown[context.slot], event, context, &findings)
-      }
+    guard let term = context.state.after.term, !context.state.after.isTermProvisional else { return }
+    let isFirst = event.isStart || context.state.before.term == nil || context.state.before.isTermProvisional
+    if isFirst || term != context.state.before.term {
+      compare(term, isFirst: isFirst, event, context, &findings)
+    } else if event.observation.currentTerm.isKnown {
+      findings.tested()
     }
-    noteDurability(event, context)
+    let isWritten = if case .persisted(let write) = event.kind { write.coversTermAndVote } else { false }
+    let isAnswered = durable[context.slot]?.term ?? .zero < term && context.answeredTerm(of: event) == term
+    if isWritten || isAnswered { durable[context.slot] = mark(context.state.after) }
   }
 
-  /// Whether a server may show this term only because it has not read its disk yet.
-  private func isBeforeLoading(_ term: Term, _ context: EventContext) -> Bool {
-    term == .zero && context.incarnationState.term == nil
-  }
-
+  /// The recovered term is at most the first term shown after a start.
   @inline(never)
   private mutating func compare(
-    _ term: Term, with earlier: Mark?, _ event: TraceEvent, _ context: EventContext,
-    _ findings: inout Findings
+    _ term: Term, isFirst: Bool, _ event: TraceEvent, _ context: EventContext, _ findings: inout Findings
   ) {
-    let witness = event.witness(ofTerm: term)
-    if let earlier {
+    let followsGap = context.state.after.start?.position.line == 0
+    let recovered = followsGap ? nil : durable[context.slot]
+    if let earlier = isFirst ? recovered : mark(context.state.before) {
       findings.tested()
       if term < earlier.term {
         findings.violate(
           .termFell(event.server, from: earlier.term, to: term), at: event,
-          witnesses: [earlier.witness, witness])
+          witnesses: [earlier.witness, event.witness(ofTerm: term)])
       }
     }
-    shown[context.slot] = Mark(term: term, witness: witness)
-    let isDurable = event.isStart || context.dialect.durability == .atOnce
-    if isDurable { durable[context.slot] = shown[context.slot] }
+    if event.isStart || context.dialect.durability == .atOnce {
+      durable[context.slot] = mark(context.state.after)
+    }
   }
 
-  private mutating func noteDurability(_ event: TraceEvent, _ context: EventContext) {
-    if case .persisted(let write) = event.kind, write.coversTermAndVote, let mark = shown[context.slot] {
-      durable[context.slot] = mark
-    }
-    guard let term = context.answeredTerm(of: event), let mark = shown[context.slot], mark.term == term,
-      (durable[context.slot]?.term ?? .zero) < term
-    else { return }
-    durable[context.slot] = mark
+  private func mark(_ state: ServerIncarnation) -> Mark? {
+    guard let term = state.term, let witness = state.termWitness else { return nil }
+    return Mark(term: term, witness: witness)
   }
 }

@@ -27,7 +27,7 @@ struct VoteDurableProperty: FactProperty {
       compareObserved(event, context, &findings)
     }
     let (first, second) = event.ownVotes
-    let incarnation = context.incarnation(of: event)
+    let incarnation = context.state.after.incarnation
     if let first, !ledger.holds(first, incarnation: incarnation, slot: context.slot) {
       record(first, event, context, &findings)
     }
@@ -45,9 +45,9 @@ struct VoteDurableProperty: FactProperty {
   ) {
     if vote.isImplied, context.dialect.divergences.contains(.asksItself) { return }
     let known = ledger.vote(of: context.slot, in: vote.term)
-    if known?.incarnation != nil, known?.incarnation != context.incarnation(of: event) { findings.tested() }
+    if known?.incarnation != nil, known?.incarnation != context.state.after.incarnation { findings.tested() }
     guard let earlier = ledger.record(vote, by: event, context), earlier.isDurable,
-      earlier.incarnation != context.incarnation(of: event)
+      earlier.incarnation != context.state.after.incarnation
     else { return }
     violate(earlier, now: vote.candidate, event, context, &findings)
   }
@@ -60,7 +60,7 @@ struct VoteDurableProperty: FactProperty {
       let term = event.observation.currentTerm.value,
       let earlier = ledger.vote(of: context.slot, in: term)
     else { return }
-    let isSameIncarnation = earlier.incarnation == context.incarnation(of: event)
+    let isSameIncarnation = earlier.incarnation == context.state.after.incarnation
     guard isSameIncarnation ? !earlier.isImplied : earlier.isDurable else { return }
     findings.tested()
     if votedFor == nil { violate(earlier, now: nil, event, context, &findings) }
@@ -75,7 +75,7 @@ struct VoteDurableProperty: FactProperty {
     let statement: Statement =
       if let now { .voted(candidate: now, earlier.term) } else { .votedForNobody(earlier.term) }
     // Within one incarnation, a vote must be kept even if it is not on disk.
-    let storage = earlier.incarnation == context.incarnation(of: event) ? nil : earlier.storage
+    let storage = earlier.incarnation == context.state.after.incarnation ? nil : earlier.storage
     findings.violate(
       .voteForgotten(voter: event.server, given: earlier.candidate, now: now, earlier.term), at: event,
       witnesses: [earlier.witness, storage, event.witness(statement)].compactMap { $0 })

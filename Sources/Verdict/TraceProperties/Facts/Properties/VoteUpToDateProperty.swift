@@ -19,6 +19,8 @@ extension PropertyKind {
 /// so the log shown with it counts only in a complete trace with no change in between. In such a trace, earlier lines may also
 /// give the term of the last entry. If voters compare their last committable entries, the commit index serves as a lower bound.
 struct VoteUpToDateProperty: FactProperty {
+  static let readsCarriedState = true
+
   /// A request and the end of its receiver's log, for sources that show the request and the answer on two lines.
   private struct Request {
     var log: CandidateLog
@@ -64,7 +66,7 @@ struct VoteUpToDateProperty: FactProperty {
     }
     let commit = event.observation.commitIndex
     return LogEnd(
-      index: commit, term: Observed(commit.value.flatMap { context.incarnationState.log.term(at: $0) }))
+      index: commit, term: Observed(commit.value.flatMap { context.state.log.term(at: $0) }))
   }
 
   private func evaluate(
@@ -77,7 +79,15 @@ struct VoteUpToDateProperty: FactProperty {
       voterLog.term = voterLog.term.or(event.observation.lastLogTerm)
     }
     if context.dialect.isComplete, !voterLog.term.isKnown, let last = voterLog.index.value {
-      voterLog.term = Observed(context.incarnationState.log.term(at: last))
+      voterLog.term = Observed(context.state.log.term(at: last))
+    }
+    var origin: Witness?
+    let comparesEnds = !context.dialect.divergences.contains(.comparesCommittableLogs)
+    if case .voteDecided = event.kind, !voterLog.index.isKnown, comparesEnds, context.state.knowsLog,
+      let last = context.state.log.last, last.isExact
+    {
+      voterLog = LogEnd(index: .known(last.entry.index), term: last.entry.term)
+      origin = last.proof.first
     }
     // An entry of the vote's term, or a later current term, shows that an earlier vote is only being repeated.
     if let term = voterLog.term.value, term >= request.term { return }
@@ -95,9 +105,10 @@ struct VoteUpToDateProperty: FactProperty {
         Witness(
           position: asked.position, server: event.server,
           statement: .candidateLog(candidate: request.candidate, request.term, request.end)),
-        Witness(
-          position: asked.voterLog == voterLog ? asked.position : event.position, server: event.server,
-          statement: .logEnd(voterLog)),
+        origin
+          ?? Witness(
+            position: asked.voterLog == voterLog ? asked.position : event.position, server: event.server,
+            statement: .logEnd(voterLog)),
         event.witness(.voted(candidate: request.candidate, request.term)),
       ])
   }

@@ -23,7 +23,7 @@ package struct ShownLog: Hashable, Sendable {
   package private(set) var end: Observed<LogIndex> = .unknown
   /// The last index that a snapshot covers.
   package private(set) var snapshotIndex: Observed<LogIndex> = .unknown
-  private let keepsAll: Bool
+  let keepsAll: Bool
 
   /// - Parameter keepsAll: whether memory may grow with the log, so that `allEntries` can list it.
   package init(keepsAll: Bool = false) { self.keepsAll = keepsAll }
@@ -31,7 +31,25 @@ package struct ShownLog: Hashable, Sendable {
   package subscript(index: LogIndex) -> LogEntry {
     LogEntry(
       index: index, term: term(at: index),
-      payload: entriesWithPayloads.last { $0.index == index }?.payload ?? .unknown)
+      payload: payload(at: index))
+  }
+
+  private func payload(at index: LogIndex) -> Observed<PayloadHash> {
+    guard let nearest = entriesWithPayloads.last(where: { $0.index <= index }) else { return .unknown }
+    return nearest.index == index ? nearest.payload : .unknown
+  }
+
+  /// Whether the log is known to have an entry of that index and term.
+  func holds(_ entry: LogEntry) -> Bool { entry.term.isKnown && term(at: entry.index) == entry.term }
+
+  /// Whether the log is known to have another entry at that index.
+  func contradicts(_ entry: LogEntry) -> Bool {
+    contradicts(entry.term, at: entry.index) || !payload(at: entry.index).agrees(with: entry.payload)
+  }
+
+  /// Whether it would add nothing to say that the log ends in this entry.
+  func ends(in last: LogEntry) -> Bool {
+    end == .known(last.index) && (last.index == .zero || !last.term.isKnown || holds(last))
   }
 
   /// Whether the end of the log and the term of every entry are known.
@@ -66,10 +84,14 @@ package struct ShownLog: Hashable, Sendable {
 
   /// Follows an event of this log's server.
   package mutating func follow(_ event: TraceEvent) {
-    let observation = event.observation
-    if event.isStart { return restart(observation) }
-    if observation.moment == .before { observe(observation) }
-    let showsEnd = observation.lastLogIndex.isKnown
+    if event.isStart { return restart(event) }
+    if event.observation.moment == .before { observe(event) }
+    apply(event)
+    if event.observation.moment == .after { observe(event) }
+  }
+
+  mutating func apply(_ event: TraceEvent) {
+    let showsEnd = event.observation.lastLogIndex.isKnown
     switch event.kind {
     case .entriesAppended(let batch): append(batch)
     case .logTruncated(let index): truncate(from: index)
@@ -82,15 +104,12 @@ package struct ShownLog: Hashable, Sendable {
     case .messageSent(let message): if !showsEnd { observe(message) }
     default: break
     }
-    if observation.moment == .after { observe(observation) }
   }
 
   /// Notes that the log has an entry, wherever it lies; it replaces a different one together with all that follow.
   package mutating func hold(_ entry: LogEntry) {
     guard entry.index > .zero else { return }
-    if contradicts(entry.term, at: entry.index) || !self[entry.index].payload.agrees(with: entry.payload) {
-      truncate(from: entry.index)
-    }
+    if contradicts(entry) { truncate(from: entry.index) }
     if let last = end.value, last < entry.index { end = .known(entry.index) }
     if let term = entry.term.value { insert(Run(indices: entry.index...entry.index, term: term)) }
     guard entry.payload.isKnown, !self[entry.index].payload.isKnown else { return }
@@ -122,7 +141,8 @@ package struct ShownLog: Hashable, Sendable {
   }
 
   private func term(at index: LogIndex) -> Observed<Term> {
-    Observed(runs.last { $0.indices.contains(index) }?.term)
+    guard let nearest = runs.last(where: { $0.indices.lowerBound <= index }) else { return .unknown }
+    return index <= nearest.indices.upperBound ? .known(nearest.term) : .unknown
   }
 
   private func contradicts(_ shown: Observed<Term>, at index: LogIndex) -> Bool {
@@ -130,11 +150,11 @@ package struct ShownLog: Hashable, Sendable {
   }
 
   /// A restart may lose anything, so the entries are kept only if the recovered log ends in one of them.
-  private mutating func restart(_ recovered: Observation) {
-    let last = recovered.lastLog.value
+  private mutating func restart(_ start: TraceEvent) {
+    let last = start.observation.lastLog.value
     if last.map({ term(at: $0.index) != .known($0.term) }) ?? true { self = ShownLog(keepsAll: keepsAll) }
     snapshotIndex = .unknown
-    observe(recovered)
+    observe(start)
   }
 
   private mutating func append(_ batch: EntryBatch) {
@@ -175,14 +195,25 @@ package struct ShownLog: Hashable, Sendable {
     snapshotIndex = .known(last.index)
   }
 
-  private mutating func observe(_ observation: Observation) {
-    if let index = observation.lastLogIndex.value {
+  /// - Parameter keepsEntries: whether an end without a term leaves the entries before it as they are.
+  mutating func observe(_ event: TraceEvent, keepsEntries: Bool = false) {
+    let observation = event.observation
+    if let listed = event.observedLog {
+      forget()
+      for entry in [listed.base] + listed.entries { add(entry) }
+      end = .known(listed.entries.last?.index ?? listed.base.index)
+    } else if let index = observation.lastLogIndex.value {
+      if keepsEntries, !observation.lastLogTerm.isKnown { end = .known(index) }
       observeEnd(index, observation.lastLogTerm)
     } else if let end = end.value, contradicts(observation.lastLogTerm, at: end) {
       forget()
     } else if let commitIndex = observation.commitIndex.value {
       require(commitIndex, .unknown)
     }
+    observeSnapshot(observation)
+  }
+
+  mutating func observeSnapshot(_ observation: Observation) {
     if let index = observation.snapshotIndex.value {
       snapshotIndex = .known(index)
       if !observation.lastLogIndex.isKnown { require(index, .unknown) }
@@ -215,8 +246,24 @@ package struct ShownLog: Hashable, Sendable {
     end = .known(index)
   }
 
-  private mutating func forget() {
-    remove(from: .zero)
+  /// The log with the end of a longer one, and with its later entries if they follow this log's last.
+  func extended(by longer: ShownLog) -> ShownLog {
+    var log = self
+    log.end = longer.end
+    let last = self[lastKnownIndex]
+    guard longer.holds(last) else { return log }
+    for run in longer.runs where run.indices.upperBound > last.index {
+      log.insert(
+        Run(indices: max(run.indices.lowerBound, last.index)...run.indices.upperBound, term: run.term))
+    }
+    log.entriesWithPayloads += longer.entriesWithPayloads.filter { $0.index > last.index }
+    if !keepsAll { log.entriesWithPayloads = log.entriesWithPayloads.suffix(Self.payloadMaximum) }
+    return log
+  }
+
+  /// Makes the entries from an index on, and the end, unknown.
+  mutating func forget(from index: LogIndex = .zero) {
+    remove(from: index)
     end = .unknown
   }
 

@@ -8,6 +8,8 @@ package struct PendingRequests<Value> {
     fileprivate let rpc: UInt64?
     /// Whether the server has answered another request since.
     fileprivate var isPassed = false
+    /// For an answered request, whether the reply can belong to no other.
+    package fileprivate(set) var isCertain = false
   }
 
   /// Older requests are forgotten, because a server need not answer.
@@ -30,6 +32,10 @@ package struct PendingRequests<Value> {
       guard let fit = fit(ofRequestAt: offset, reply, rpc), fit >= best?.fit ?? 0 else { continue }
       best = (offset, fit)
     }
+    if let offset = best?.offset {
+      let isAlone = !all[offset].isPassed && all.indices.count { !all[$0].isPassed } == 1
+      all[offset].isCertain = all[offset].rpc == rpc && (rpc != nil || isAlone)
+    }
     for offset in all.indices { all[offset].isPassed = true }
     return best.map { all.remove(at: $0.offset) }
   }
@@ -48,6 +54,9 @@ package struct PendingRequests<Value> {
     return (hasTerm ? 2 : 0) + (hasIndex ? 1 : 0)
   }
 }
+
+extension PendingRequests: Sendable where Value: Sendable {}
+extension PendingRequests.Request: Sendable where Value: Sendable {}
 
 extension MessageBody {
   /// The type of the message that answers this one, if it is a request.

@@ -1,0 +1,95 @@
+package import TraceCore
+
+/// One server's state, carried from event to event, with what its latest event changed.
+///
+/// Raft Figure 2 (State). It does not assume that the server follows Raft, so a proof may rest on it.
+package struct CarriedState {
+  /// What may be assumed about the time between two lines.
+  package struct Reading {
+    /// Whether each kind of change that the trace records has a line every time.
+    package var isWhole: Bool
+    /// Whether appends are such a kind.
+    package var recordsAppends: Bool
+
+    package init(isWhole: Bool, recordsAppends: Bool) {
+      self.isWhole = isWhole
+      self.recordsAppends = recordsAppends
+    }
+  }
+
+  package private(set) var before = ServerIncarnation()
+  package private(set) var after = ServerIncarnation()
+  package var log = CarriedLog()
+  package private(set) var reading = Reading(isWhole: false, recordsAppends: false)
+  /// The campaign that the event wins, if only an earlier line shows its term.
+  package private(set) var wonCandidacy: Cited<Term>?
+  package private(set) var requests = PendingRequests<SourcePosition>()
+  /// The request that the event answers.
+  package private(set) var answered: PendingRequests<SourcePosition>.Request?
+
+  package init() {}
+
+  package mutating func follow(_ event: TraceEvent, dialect: SourceDialect, reading: Reading) {
+    if self.reading.isWhole, !reading.isWhole { log.forget() }
+    self.reading = reading
+    before = after
+    wonCandidacy = reading.isWhole ? before.candidacy(wonBy: event) : nil
+    after.advance(past: event, wonTerm: wonCandidacy?.value, dialect)
+    followRequests(event)
+    guard reading.isWhole else { return }
+    log.follow(event, dialect: dialect, isWhole: true)
+    if answered != nil, let request = acceptedRequest(by: event) {
+      log.learn(fromAccepted: request.value, by: event)
+    }
+  }
+
+  /// Ends the latest event, so that the state shows no change.
+  package mutating func rest() {
+    before = after
+    (wonCandidacy, answered) = (nil, nil)
+    log.change = CarriedLog.Change()
+  }
+
+  private mutating func followRequests(_ event: TraceEvent) {
+    if answered != nil { answered = nil }
+    switch event.kind {
+    case .start: requests = PendingRequests()
+    case .messageReceived(let message) where message.body.replyType != nil:
+      requests.add(message, rpc: event.rpc, event.position)
+    case .messageSent(let message) where message.body.isResponse:
+      answered = requests.answer(with: message, rpc: event.rpc)
+    default: break
+    }
+  }
+
+  /// Whether the log cannot have changed without a line.
+  package var knowsLog: Bool { reading.isWhole && reading.recordsAppends }
+
+  /// The AppendEntries request that the event certainly accepts, with the line of its arrival.
+  package func acceptedRequest(by event: TraceEvent) -> Cited<AppendEntriesRequest>? {
+    guard let answered, answered.isCertain, case .appendEntriesRequest(let request) = answered.message.body,
+      event.message?.body.isPositive == true
+    else { return nil }
+    return Cited(request, at: answered.value, of: event.server)
+  }
+
+  /// The entry at an index after the event, as its line or earlier ones show it.
+  package func entry(at index: LogIndex, after event: TraceEvent) -> HeldEntry? {
+    if knowsLog, let carried = log.entry(at: index) { return carried }
+    return event.observation.moment == .after ? event.statedEntry(at: index) : nil
+  }
+
+  /// The entry after which the event appends a batch.
+  package func predecessor(of batch: EntryBatch, _ event: TraceEvent) -> HeldEntry? {
+    guard let index = batch.entries.first?.index.previous else { return nil }
+    if event.observation.moment == .before, let stated = event.statedEntry(at: index) { return stated }
+    return batch.isWhole ? log.change.predecessor : nil
+  }
+
+  /// The term that the server has led and is still in after the event.
+  package func ledTerm(after event: TraceEvent) -> Term? {
+    guard let term = after.office?.term, event.observation.moment == .after else { return nil }
+    let isCarried = reading.isWhole && after.office?.isHeld == true
+    return event.termAfter == term || isCarried ? term : nil
+  }
+}

@@ -1,0 +1,122 @@
+package import TraceCore
+
+/// The term, role, commit index and configuration that a server's lines have shown since its last start.
+///
+/// If lines are missing, the server may have advanced since, but never gone back.
+package struct ServerIncarnation {
+  /// 0 for the incarnation whose start is not shown; each start increments it.
+  package private(set) var incarnation: UInt32
+  package private(set) var start: Cited<Recovered>?
+  /// Whether a line shows its end, so that later lines belong to another incarnation.
+  package private(set) var hasEnded = false
+  /// The latest term, with the first line that showed it.
+  package private(set) var shownTerm: Cited<Term>?
+  /// Whether that term is 0 and may only mean that the server has not read its disk yet.
+  package private(set) var isTermProvisional = false
+  package private(set) var role: Role?
+  /// The last role that the server is known to have assumed.
+  ///
+  /// Being *seen* as a follower does not count, because the server may be about to become a candidate in that term.
+  package private(set) var assumedRole: Cited<(role: Role, term: Term)>?
+  /// The shortest log that the server has shown in its latest campaign.
+  package private(set) var campaign: Cited<CandidateLog>?
+  /// Nil unless the server has led the latest term that it showed.
+  package private(set) var office: Office?
+  package private(set) var commitIndex: Cited<LogIndex>?
+  package private(set) var highestCommit: Cited<LogIndex>?
+  /// The configuration shown last to be in use.
+  private(set) var configuration: ConfigurationID?
+  /// The last configuration that any line showed; it applies as long as the membership does not change.
+  private(set) var lastingConfiguration: ConfigurationID?
+  /// The term in which the server is a candidate, until a line suggests another.
+  private var candidacy: Cited<Term>?
+
+  package init(incarnation: UInt32 = 0) { self.incarnation = incarnation }
+
+  package var term: Term? { shownTerm?.value }
+
+  /// The line that shows the term, which at a start is part of the recovered state.
+  package var termWitness: Witness? {
+    guard let shownTerm else { return nil }
+    guard let start, start.position == shownTerm.position, start.value.term.isKnown else {
+      return shownTerm.witness(.inTerm(shownTerm.value))
+    }
+    return start.witness(.started(start.value))
+  }
+
+  /// The campaign that an election without a term has won, provided that no line is missing.
+  func candidacy(wonBy event: TraceEvent) -> Cited<Term>? {
+    event.isElection && !event.observation.currentTerm.isKnown ? candidacy : nil
+  }
+
+  /// - Parameter wonTerm: the term of an election whose line shows none.
+  mutating func advance(past event: TraceEvent, wonTerm: Term?, _ dialect: SourceDialect) {
+    followProcess(event)
+    followTerm(event)
+    followRole(event)
+    followCampaign(event)
+    followOffice(event, wonTerm: wonTerm, dialect)
+    guard let commit = event.shownCommit, commit != commitIndex?.value else { return }
+    commitIndex = Cited(commit, by: event)
+    if highestCommit.map({ commit > $0.value }) ?? true { highestCommit = commitIndex }
+  }
+
+  private mutating func followProcess(_ event: TraceEvent) {
+    switch event.kind {
+    case .start:
+      self = ServerIncarnation(incarnation: incarnation + 1)
+      start = Cited(Recovered(event.observation), by: event)
+    case .stop, .crash: hasEnded = true
+    case .configurationInUse(let change): configuration = change.configuration
+    case .snapshotInstalled(let snapshot):
+      // A source that has not shown a membership come into use may not show the next one either.
+      if configuration != nil { configuration = snapshot.configuration.value }
+    default: break
+    }
+    if let shown = event.observation.configuration.value { lastingConfiguration = shown }
+  }
+
+  private mutating func followTerm(_ event: TraceEvent) {
+    guard let shown = event.observation.currentTerm.value, shown != term || isTermProvisional else { return }
+    if let term, shown > term { role = nil }
+    isTermProvisional = term == nil && shown == .zero && !event.isStart
+    shownTerm = Cited(shown, by: event)
+  }
+
+  private mutating func followRole(_ event: TraceEvent) {
+    let isChange = if case .roleChanged = event.kind { true } else { false }
+    let showsOldRole = isChange && event.observation.moment == .before
+    role = showsOldRole ? nil : event.shownRole ?? role
+    guard let shown = event.shownRole, shown == .candidate || isChange && !showsOldRole,
+      let term = event.observation.currentTerm.value
+    else { return }
+    let isNew = assumedRole.map { $0.value != (shown, term) } ?? true
+    if isNew { assumedRole = Cited((shown, term), by: event) }
+  }
+
+  private mutating func followCampaign(_ event: TraceEvent) {
+    if let term = candidacy?.value, role != .candidate || event.mayLeave(term) { candidacy = nil }
+    if candidacy == nil, event.shownRole == .candidate {
+      candidacy = event.termAfter.map { Cited($0, by: event) }
+    }
+    guard let log = event.candidateLog, log.candidate == event.server, let last = log.end.index.value else {
+      return
+    }
+    let known = campaign?.value.term == log.term ? campaign?.value.end.index.value : nil
+    if known.map({ last < $0 }) ?? true { campaign = Cited(log, by: event) }
+  }
+
+  private mutating func followOffice(_ event: TraceEvent, wonTerm: Term?, _ dialect: SourceDialect) {
+    if let term = event.observation.currentTerm.value ?? wonTerm, term != office?.term {
+      if event.shownRole == .leader {
+        office = Office(term, shownBy: event)
+      } else if let led = office?.term, term > led {
+        office = nil
+      }
+    }
+    if case .roleChanged(.follower) = event.kind, dialect.divergences.contains(.rollsBackAtStepDown) {
+      office = nil
+    }
+    office?.follow(event, wonTerm: wonTerm)
+  }
+}

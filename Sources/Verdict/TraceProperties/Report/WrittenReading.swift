@@ -1,0 +1,39 @@
+package import TraceCore
+
+/// What became of reading a native trace as written.
+package struct WrittenReading: Sendable {
+  /// Whether any source that changes roles or logs says nothing about its completeness.
+  package var applies = false
+  /// The line which shows that the trace omits others, so that nothing was carried forward.
+  package var omission: UnusedEvidence?
+  /// The properties that are violated only if no line is missing.
+  package var dependentProperties: Set<PropertyKind> = []
+  /// The violations whose proofs assume that.
+  var dependentViolations: Set<Violation> = []
+  /// The first violation that was set aside, and that no omitted line is shown to explain.
+  var openViolation: Violation?
+  /// Those of the groups that record appends.
+  var habits: [GroupID: RecordingHabits] = [:]
+
+  package init() {}
+
+  package var recordsAppends: Bool { !habits.isEmpty }
+
+  /// Whether a log without a line before this event is empty.
+  package func followsFirstEntry(_ event: TraceEvent) -> Bool {
+    habits[event.group]?.followsFirstEntry(event) ?? false
+  }
+
+  /// Whether the log of a source's server changes only at its lines.
+  package func carriesLogs(of group: GroupID, _ dialect: SourceDialect) -> Bool {
+    habits[group] != nil && (dialect.isComplete || dialect.isReadAsWritten && omission == nil)
+  }
+}
+
+extension CheckReport {
+  /// Whether a restart may be named as a probable cause without a line that shows a loss, as in server logs.
+  package var suspectsRestarts: Bool { conformance?.completeEvents ?? 0 == 0 && !writtenReading.applies }
+
+  /// Whether a violation assumes that no line is missing, although the trace does not declare it.
+  package var restsOnWriting: Bool { violations.contains(where: writtenReading.dependentViolations.contains) }
+}

@@ -1,0 +1,76 @@
+import TraceCore
+
+/// Carries each server's state, grows each group's tree of entries, and lets the properties judge both.
+struct StateCheck {
+  /// Whether a source that is read as written is taken to show every change.
+  private var trustsWriting = true
+  private var states = SlotArray(CarriedState())
+  private var branchReaders = SlotArray(BranchReader())
+  private var commitReaders = SlotArray(CommitReader())
+  private var trees = SlotArray(EntryTree())
+  private var groupCount = 0
+  /// Nil if the properties were not requested.
+  var properties: PropertySet?
+
+  init(_ catalogue: [PropertyKind]?) { properties = catalogue.map(PropertySet.init) }
+
+  /// A copy that allows for missing lines from here on, with the properties to which that matters.
+  var cautious: StateCheck {
+    var copy = self
+    copy.trustsWriting = false
+    copy.properties = properties?.readingCarriedState
+    return copy
+  }
+
+  /// The first line which shows that the trace cannot be read as written.
+  var omission: UnusedEvidence? { (0..<groupCount).lazy.compactMap { trees[$0].habits.omission }.first }
+
+  /// Those of the groups that record appends.
+  var habits: [GroupID: RecordingHabits] {
+    let groups = (0..<groupCount).filter { trees[$0].habits.recordsAppends }
+    return Dictionary(uniqueKeysWithValues: groups.map { (GroupID(UInt32($0)), trees[$0].habits) })
+  }
+
+  func hasEnded(slot: Int) -> Bool { states[slot].after.hasEnded }
+
+  /// - Parameters:
+  ///   - vote: an earlier line's vote whose term this event confirms.
+  ///   - observe: gets the context that the properties get.
+  mutating func consider(
+    _ event: TraceEvent, vote: VoteTerms.Vote?, slot: Int, dialect: SourceDialect, symbols: TraceSymbols,
+    observe: (EventContext) -> Void = { _ in }
+  ) {
+    let group = Int(event.group.rawValue)
+    groupCount = max(groupCount, group + 1)
+    let isWhole = dialect.isComplete || trustsWriting && dialect.isReadAsWritten
+    let reading = CarriedState.Reading(isWhole: isWhole, recordsAppends: trees[group].habits.recordsAppends)
+    if let vote { judge(vote.event, isNew: false, slot: slot, dialect, symbols) { _ in } }
+    if isWhole, trees[group].habits.followsFirstEntry(event) { states[slot].log.beginEmpty() }
+    states[slot].follow(event, dialect: dialect, reading: reading)
+    judge(event, isNew: true, slot: slot, dialect, symbols, observe)
+  }
+
+  private mutating func judge(
+    _ event: TraceEvent, isNew: Bool, slot: Int, _ dialect: SourceDialect, _ symbols: TraceSymbols,
+    _ observe: (EventContext) -> Void
+  ) {
+    let group = Int(event.group.rawValue)
+    if !isNew { states[slot].rest() }
+    withUnsafeMutablePointer(to: &states[slot]) { state in
+      let context = EventContext(slot: slot, state: state, dialect: dialect, group: group, symbols: symbols)
+      observe(context)
+      trees[group].habits.consider(event, context)
+      branchReaders[slot].read(event, context, into: &trees[group])
+      commitReaders[slot].read(event, context, into: &trees[group])
+      properties?.consider(event, context)
+    }
+  }
+
+  mutating func finish(_ names: ServerNames) -> [Findings] {
+    for group in 0..<groupCount {
+      let paths = TreePaths(trees[group], of: GroupID(UInt32(group)))
+      properties?.judge(paths, names)
+    }
+    return properties?.finish(names) ?? []
+  }
+}

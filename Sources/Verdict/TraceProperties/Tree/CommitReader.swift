@@ -1,0 +1,152 @@
+import TraceCore
+
+/// Adds the commits of one server's lines to the tree, and bounds the term in which each happened.
+///
+/// A leader commits in its own term, and any server that learns of the commit is in that term or a later one. So the term that a
+/// server shows together with a commit, or else the next that it shows, is such a bound. If no line is missing, so is
+/// its carried term, unless the tree has a later leader from which it may have learned of the commit.
+struct CommitReader {
+  /// The commits that wait for a bound: the highest, and the highest whose entry is known.
+  private var unbounded: (highest: Commit?, known: Commit?)
+  private var highestTerm = Term.zero
+  /// The term that the server has lost, and its last index then; it may know such a commit from that term.
+  private var lostTerm: (term: Term, through: LogIndex)?
+  /// The latest term of a snapshot that the server was given; a faulty server may keep older entries behind it.
+  private var snapshotTerm = Term.zero
+  // What was added last, which most lines only repeat.
+  private var latestState: (index: LogIndex, lastTerm: Observed<Term>, isLast: Bool)?
+  private var latestAnnounced = LogPosition.zero
+
+  mutating func read(_ event: TraceEvent, _ context: EventContext, into tree: inout EntryTree) {
+    if event.isStart {
+      restart(event)
+    } else if context.state.after.term ?? .zero < context.state.before.term ?? .zero {
+      noteLostTerm(event)
+    }
+    if case .snapshotInstalled(let snapshot) = event.kind { note(snapshot) }
+    let isBefore = event.observation.moment == .before
+    if !isBefore { addEffect(of: event, context, &tree) }
+    addState(of: event, context, &tree)
+    if let term = event.observation.currentTerm.value { bound(by: term, &tree) }
+    // What the event does comes after the state that it shows, and may happen in a later term.
+    if isBefore { addEffect(of: event, context, &tree) }
+    if let message = event.message { add(message, event, &tree) }
+  }
+
+  private mutating func restart(_ event: TraceEvent) {
+    unbounded = (nil, nil)
+    latestState = nil
+    noteLostTerm(event)
+  }
+
+  private mutating func noteLostTerm(_ event: TraceEvent) {
+    guard let shown = event.observation.currentTerm.value, shown < highestTerm else { return }
+    lostTerm = (highestTerm, event.observation.lastHeldIndex ?? event.observation.commitIndex.value ?? .zero)
+  }
+
+  private mutating func note(_ snapshot: Snapshot) {
+    snapshotTerm = max(snapshotTerm, snapshot.lastIncludedTerm.value ?? .zero)
+  }
+
+  private mutating func addState(of event: TraceEvent, _ context: EventContext, _ tree: inout EntryTree) {
+    guard let index = event.observation.commitIndex.value, index > .zero else { return }
+    let state = (index, event.observation.lastLogTerm, event.observation.lastLogIndex == .known(index))
+    guard latestState.map({ $0 != state }) ?? true || event.observedLog != nil else { return }
+    latestState = state
+    let isAfter = event.observation.moment == .after
+    guard !isAfter || event.committedEntry?.index != index else { return }
+    let held = isAfter ? context.state.entry(at: index, after: event) : event.statedEntry(at: index)
+    let commit = commit(
+      of: LogEntry(index: index, term: .unknown), isApplied: false, held: held, showsEnd: true, event)
+    if !event.observation.currentTerm.isKnown { addInCarriedTerm(commit, event, context, &tree) }
+    add(commit, shownIn: event.observation.currentTerm.value, &tree)
+  }
+
+  private mutating func addEffect(of event: TraceEvent, _ context: EventContext, _ tree: inout EntryTree) {
+    guard let entry = event.committedEntry, entry.index > .zero else { return }
+    var commit = commit(
+      of: entry, isApplied: event.showsAppliedEntry,
+      held: entry.term.isKnown ? nil : context.state.entry(at: entry.index, after: event),
+      showsEnd: event.observation.moment == .after, event)
+    if event.termAfter == nil {
+      addInCarriedTerm(commit, event, context, &tree)
+    } else if case .committed = event.kind, commit.sort.place == .unknown,
+      let led = context.state.ledTerm(after: event)
+    {
+      let isBeyondLog = event.observation.lastLogIndex.value.map { $0 < entry.index } ?? false
+      if !isBeyondLog { commit.sort.place = .inLeadersLog(led) }
+    }
+    add(commit, shownIn: event.termAfter, &tree)
+  }
+
+  private mutating func addInCarriedTerm(
+    _ commit: Commit, _ event: TraceEvent, _ context: EventContext, _ tree: inout EntryTree
+  ) {
+    guard context.state.knowsLog || context.state.reading.isWhole && event.kind.name == .committed else {
+      return
+    }
+    var commit = commit
+    if let office = context.state.after.office, office.isHeld {
+      commit.sort.basis = .office
+      commit.office = office.witness
+      add(commit, shownIn: office.term, &tree)
+    } else if context.state.knowsLog, let own = commit.ownTerm {
+      commit.sort.basis = .earlierTerm
+      let stored = context.state.log.shown.runs.last?.term ?? own
+      add(commit, shownIn: max(highestTerm, own, stored), &tree)
+    }
+  }
+
+  /// A server's own log outranks the tree, because a faulty run is the one in which they differ.
+  private func commit(
+    of entry: LogEntry, isApplied: Bool, held: HeldEntry?, showsEnd: Bool, _ event: TraceEvent
+  ) -> Commit {
+    var entry = entry
+    entry.term = entry.term.or(held?.entry.term ?? .unknown)
+    let line = event.witness(isApplied ? .applied(entry) : .committed(entry.index, entryTerm: entry.term))
+    var commit = Commit(index: entry.index, sort: Commit.Sort(place: .unknown), line: line)
+    if let term = entry.term.value, term > .zero {
+      commit.sort.place = .onBranch(term)
+      if !showsEnd || event.statedEntry(at: entry.index) == nil { commit.origin = held }
+    } else if showsEnd, let end = event.observation.lastLog.value, end.index >= entry.index, end.term > .zero,
+      end.term >= snapshotTerm
+    {
+      commit.sort.place = .belowEnd(end.term)
+      commit.origin = event.statedEntry(at: end.index)
+    } else {
+      commit.origin = held
+    }
+    return commit
+  }
+
+  private mutating func add(_ commit: Commit, shownIn term: Term?, _ tree: inout EntryTree) {
+    guard let term else {
+      if commit.sort.place != .unknown { tree.add(commit) }
+      if commit.index > unbounded.highest?.index ?? .zero { unbounded.highest = commit }
+      if commit.ownTerm != nil, commit.index > unbounded.known?.index ?? .zero { unbounded.known = commit }
+      return
+    }
+    var commit = commit
+    commit.sort.bound = lostTerm.map { commit.index <= $0.through ? max($0.term, term) : term } ?? term
+    tree.add(commit)
+  }
+
+  private mutating func bound(by term: Term, _ tree: inout EntryTree) {
+    highestTerm = max(highestTerm, term)
+    guard unbounded.highest != nil else { return }
+    if let commit = unbounded.highest.take() { add(commit, shownIn: term, &tree) }
+    if let commit = unbounded.known.take() { add(commit, shownIn: term, &tree) }
+  }
+
+  /// The leaderCommit of a request was committed in the request's term at the latest.
+  private mutating func add(_ message: Message, _ event: TraceEvent, _ tree: inout EntryTree) {
+    if case .installSnapshotRequest(let request) = message.body { return note(request.snapshot) }
+    guard case .appendEntriesRequest(let request) = message.body, let index = request.leaderCommit.value,
+      index > .zero,
+      let term = message.term.value, term != latestAnnounced.term || index > latestAnnounced.index
+    else { return }
+    latestAnnounced = LogPosition(term: term, index: index)
+    let line = event.witness(message.source == event.server ? .sent(message) : .received(message))
+    tree.add(Commit(index: index, sort: Commit.Sort(place: .inLeadersLog(term), bound: term), line: line))
+  }
+}
