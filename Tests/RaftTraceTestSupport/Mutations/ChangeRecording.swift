@@ -1,0 +1,54 @@
+public import RaftModel
+public import RaftTraceChecker
+import TraceFormat
+
+/// A run in which each line says only what changed; only a start shows a state.
+public struct ChangeRecording {
+  public var events: [TraceEvent] = []
+  private let symbols = TraceSymbols()
+
+  public init(_ steps: [Step], of model: RaftModel) {
+    var trace = BehaviorTrace(of: model, symbols: symbols)
+    trace.begin(model.initialState)
+    for step in steps { trace.record(step) }
+    var terms: [ServerID: Term] = [:]
+    for whole in trace.events {
+      let term = whole.termAfter
+      let hasNewTerm = term.map { terms.updateValue($0, forKey: whole.server) != $0 } ?? false
+      guard let kind = Self.change(in: whole.kind) ?? (hasNewTerm ? .observed : nil) else { continue }
+      let line = SourcePosition(file: whole.position.file, line: UInt32(events.count + 1))
+      var event = TraceEvent(server: whole.server, position: line, kind: kind)
+      if hasNewTerm || kind.name == .roleChanged { event.observation.currentTerm = Observed(term) }
+      // A role belongs to a term, so a new term states it anew.
+      if hasNewTerm { event.observation.role = whole.observation.role }
+      if kind == .start { event.observation = whole.observation }
+      events.append(event)
+    }
+  }
+
+  private static func change(in kind: EventKind) -> EventKind? {
+    switch kind {
+    case .start, .crash, .roleChanged, .voteDecided, .entriesAppended, .logTruncated, .snapshotTaken,
+      .snapshotInstalled:
+      kind
+    case .committed(let commit): .committed(CommitAdvance(index: commit.index))
+    default: nil
+    }
+  }
+
+  public var text: String {
+    var writer = NativeTraceWriter(symbols: symbols, dialect: .undeclared, fileName: BehaviorTrace.fileName)
+    for var event in events {
+      event.position.line = 0
+      writer.write(event)
+    }
+    return String(decoding: writer.takeBytes(), as: UTF8.self)
+  }
+
+  /// Checks the lines as written, unless they are declared to be complete.
+  public func check(isDeclared: Bool = false) -> CheckReport {
+    var dialect = SourceDialect.undeclared
+    if isDeclared { dialect.isComplete = true }
+    return TraceBuilder.check(events, dialect, symbols)
+  }
+}
