@@ -44,6 +44,9 @@ let compact = tuned("-Osize")
 /// TraceDiagrams is none of them, because it sees every event.
 let runsOnce = compact + tuned("-Xfrontend", "-disable-sil-perf-optzns")
 
+/// For targets that only format what others have computed.
+let unoptimized = tuned("-Onone")
+
 // `inlinable` lets other targets inline and specialize the functions that run once for each line or event.
 #if os(Linux) && compiler(>=6.3) && !compiler(>=6.4)
   let inlinable = tuned("-enable-cmo-everything")
@@ -174,7 +177,7 @@ let package = Package(
     library("RaftTraceChecker", analyses, settings: runsOnce),
 
     library("Output/TraceWording", checker, settings: runsOnce),
-    library("Output/TraceReports", checker + ["TraceWording"], settings: runsOnce),
+    library("Output/TraceReports", checker + ["TraceWording"], settings: unoptimized),
     library("Output/TraceDiagrams", checker + ["TraceWording"], settings: compact),
     library("Output/TraceRendering", rendering + ["ViewerAssets"], settings: compact),
     library(
@@ -182,7 +185,7 @@ let package = Package(
       rendering + [
         "TraceRendering", "WhiteboardAssets",
         .product(name: "FlyingSocks", package: "FlyingFox"),
-      ], settings: runsOnce),
+      ], settings: unoptimized),
     library("Output/GraphvizLayout", [.target(name: "CGraphviz", condition: graphviz)], settings: runsOnce),
     .executableTarget(
       name: "raft-trace",
@@ -191,7 +194,7 @@ let package = Package(
         .target(name: "GraphvizLayout", condition: graphviz),
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ],
-      swiftSettings: strict + optimized + runsOnce, linkerSettings: standalone),
+      swiftSettings: strict + optimized + unoptimized, linkerSettings: standalone),
 
     .target(
       name: "RaftTraceTestSupport",
