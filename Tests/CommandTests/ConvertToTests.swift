@@ -54,7 +54,13 @@ struct ConvertToTests {
   }
 
   private static let wholeTraces = Samples.traces.filter {
-    $0.hasSuffix(".ndjson") && !$0.contains("minimized")
+    $0.hasSuffix(".ndjson") && !$0.contains("minimized") && !$0.contains("figure-8")
+  }
+
+  @Test("A sample that shows no initial state cannot be written as states")
+  func withoutStates() throws {
+    let outcome = try Sandbox().run("raft-trace convert --to itf samples/figure-8/trace.ndjson")
+    #expect(outcome.status != 0 && outcome.errors.contains("no states to write"))
   }
 
   @Test(

@@ -117,9 +117,10 @@ struct ConversionTests {
   @Test("The header has a later version only if the trace needs it")
   func version() throws {
     #expect(
-      try TextFiles(#"{"event":"start","server":"a"}"#).converted().files[0].text.contains(#""version":1"#))
+      try TextFiles(#"{"event":"start","server":"a"}"#).converted(header: .undeclared).files[0].text.contains(
+        #""version":1"#))
     #expect(try files("Tests/Fixtures/Gaps/n2.log").converted().files[0].text.contains(#""version":7"#))
     let gap = TextFiles(#"{"event":"start","server":"a"}"# + "\n" + #"{"directive":"gap"}"#)
-    #expect(try gap.converted().files[0].text.contains(#""version":2"#))
+    #expect(try gap.converted(header: .undeclared).files[0].text.contains(#""version":2"#))
   }
 }

@@ -15,11 +15,10 @@ public struct TextFiles {
   }
 
   /// The native trace of these files.
-  public func converted() throws -> TextFiles {
+  public func converted(header: SourceDialect = SourceDialect()) throws -> TextFiles {
     let symbols = TraceSymbols()
     var input = try TraceInput(sources: sources, options: options, symbols: symbols)
-    let isWritten = input.dialect(of: 0).isReadAsWritten
-    var writer = NativeTraceWriter(symbols: symbols, dialect: isWritten ? .undeclared : SourceDialect())
+    var writer = NativeTraceWriter(symbols: symbols, dialect: header)
     input.forEachBatch { writer.write($0, in: $1) }
     writer.finish()
     return TextFiles(String(decoding: writer.takeBytes(), as: UTF8.self), name: "converted.ndjson")
