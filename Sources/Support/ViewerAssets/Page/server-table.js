@@ -70,6 +70,6 @@ export class ServerTable {
       ? html('p', { class: 'nothing' }, 'The trace shows no server.')
       : html('table', { class: 'servers' }, html('thead', {}, html('tr', {}, ...headings)), html('tbody', {}, ...rows)),
     run.servers.some((lane) => !run.lanes[lane].isComplete)
-      && html('p', { class: 'caption' }, `The trace omits some changes. ${run.data.hasConditions ? 'The role is that of the timeline, and the rest is from the server’s' : 'Each row shows a server at its'} latest line; ≥ marks a lower bound.`));
+      && html('p', { class: 'caption' }, `The trace may omit changes. ${run.data.hasConditions ? 'The role is that of the timeline, and the rest is from the server’s' : 'Each row shows a server at its'} latest line; ≥ marks a lower bound.`));
   }
 }
