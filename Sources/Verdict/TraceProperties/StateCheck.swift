@@ -4,7 +4,10 @@ import TraceCore
 struct StateCheck {
   /// Whether a source that is read as written is taken to show every change.
   private var trustsWriting = true
-  private var states = SlotArray(CarriedState())
+  /// The state of the server in `currentSlot`, whose place in `others` is unused.
+  private var current = CarriedState()
+  private var currentSlot = 0
+  private var others = SlotArray(CarriedState.Lasting())
   private var branchReaders = SlotArray(BranchReader())
   private var commitReaders = SlotArray(CommitReader())
   private var trees = SlotArray(EntryTree())
@@ -31,7 +34,7 @@ struct StateCheck {
     return Dictionary(uniqueKeysWithValues: groups.map { (GroupID(UInt32($0)), trees[$0].habits) })
   }
 
-  func hasEnded(slot: Int) -> Bool { states[slot].after.hasEnded }
+  func hasEnded(slot: Int) -> Bool { slot == currentSlot ? current.after.hasEnded : others[slot].hasEnded }
 
   /// - Parameters:
   ///   - vote: an earlier line's vote whose term this event confirms.
@@ -41,12 +44,17 @@ struct StateCheck {
     observe: (EventContext) -> Void = { _ in }
   ) {
     let group = Int(event.group.rawValue)
+    if slot != currentSlot {
+      current.exchange(with: &others[currentSlot])
+      current.exchange(with: &others[slot])
+      currentSlot = slot
+    }
     groupCount = max(groupCount, group + 1)
     let isWhole = dialect.isComplete || trustsWriting && dialect.isReadAsWritten
     let reading = CarriedState.Reading(isWhole: isWhole, recordsAppends: trees[group].habits.recordsAppends)
     if let vote { judge(vote.event, isNew: false, slot: slot, dialect, symbols) { _ in } }
-    if isWhole, trees[group].habits.followsFirstEntry(event) { states[slot].log.beginEmpty() }
-    states[slot].follow(event, dialect: dialect, reading: reading)
+    if isWhole, trees[group].habits.followsFirstEntry(event) { current.log.beginEmpty() }
+    current.follow(event, dialect: dialect, reading: reading)
     judge(event, isNew: true, slot: slot, dialect, symbols, observe)
   }
 
@@ -55,8 +63,8 @@ struct StateCheck {
     _ observe: (EventContext) -> Void
   ) {
     let group = Int(event.group.rawValue)
-    if !isNew { states[slot].rest() }
-    withUnsafeMutablePointer(to: &states[slot]) { state in
+    if !isNew { current.rest() }
+    withUnsafeMutablePointer(to: &current) { state in
       let context = EventContext(slot: slot, state: state, dialect: dialect, group: group, symbols: symbols)
       observe(context)
       trees[group].habits.consider(event, context)

@@ -17,6 +17,18 @@ package struct CarriedState {
     }
   }
 
+  /// The part that outlasts an event; a store of many groups keeps only this for each server.
+  package struct Lasting {
+    fileprivate var incarnation = ServerIncarnation()
+    fileprivate var log = CarriedLog()
+    fileprivate var requests = PendingRequests<SourcePosition>()
+    fileprivate var isWhole = false
+
+    package init() {}
+
+    package var hasEnded: Bool { incarnation.hasEnded }
+  }
+
   package private(set) var before = ServerIncarnation()
   package private(set) var after = ServerIncarnation()
   package var log = CarriedLog()
@@ -28,6 +40,14 @@ package struct CarriedState {
   package private(set) var answered: PendingRequests<SourcePosition>.Request?
 
   package init() {}
+
+  /// Exchanges the lasting part for that of another server.
+  package mutating func exchange(with other: inout Lasting) {
+    swap(&after, &other.incarnation)
+    swap(&log, &other.log)
+    swap(&requests, &other.requests)
+    swap(&reading.isWhole, &other.isWhole)
+  }
 
   package mutating func follow(_ event: TraceEvent, dialect: SourceDialect, reading: Reading) {
     if self.reading.isWhole, !reading.isWhole { log.forget() }

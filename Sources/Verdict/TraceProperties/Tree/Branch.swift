@@ -10,19 +10,39 @@ struct Branch {
     var candidacy: Witness?
   }
 
+  private struct Entries {
+    var starts: [ShownEntry] = []
+    var lowest: ShownEntry
+    var highestContinuation: ShownEntry?
+
+    mutating func add(_ shown: ShownEntry, of term: Term) {
+      let index = shown.entry.index
+      if index < lowest.entry.index { lowest = shown }
+      guard let parent = shown.parent else { return }
+      if parent.term == term {
+        if index > highestContinuation?.entry.index ?? .zero { highestContinuation = shown }
+      } else if starts.count < 2, starts.first?.parent != parent {
+        starts.append(shown)
+      }
+    }
+  }
+
   let term: Term
   /// More than one only in a violation, or if a server has two names.
   private(set) var leaders: [Leader] = []
   private var candidates: [Candidate] = []
-  /// The entries that follow one of another term; a second one only if it differs from the first.
-  private(set) var starts: [ShownEntry] = []
-  private(set) var lowest: ShownEntry?
-  /// The last entry that follows one of this term.
-  private(set) var highestContinuation: ShownEntry?
+  /// Nil while no entry is shown, which keeps the many terms of ordinary logs small.
+  private var entries: Indirect<Entries>?
   /// The first server that appended an entry of this term.
   var appender: ServerID?
 
   init(term: Term) { self.term = term }
+
+  /// The entries that follow one of another term; a second one only if it differs from the first.
+  var starts: [ShownEntry] { entries?.wrappedValue.starts ?? [] }
+  var lowest: ShownEntry? { entries?.wrappedValue.lowest }
+  /// The last entry that follows one of this term.
+  var highestContinuation: ShownEntry? { entries?.wrappedValue.highestContinuation }
 
   subscript(server: ServerID) -> Candidate {
     get { candidates.first { $0.server == server } ?? Candidate(server: server) }
@@ -41,14 +61,8 @@ struct Branch {
   }
 
   mutating func add(_ shown: ShownEntry) {
-    let index = shown.entry.index
-    if lowest.map({ index < $0.entry.index }) ?? true { lowest = shown }
-    guard let parent = shown.parent else { return }
-    if parent.term == term {
-      if index > highestContinuation?.entry.index ?? .zero { highestContinuation = shown }
-    } else if starts.count < 2, starts.first?.parent != parent {
-      starts.append(shown)
-    }
+    if entries == nil { entries = Indirect(wrappedValue: Entries(lowest: shown)) }
+    entries?.wrappedValue.add(shown, of: term)
   }
 
   mutating func withdraw(leader server: ServerID) {

@@ -7,7 +7,7 @@ import TraceCore
 /// its carried term, unless the tree has a later leader from which it may have learned of the commit.
 struct CommitReader {
   /// The commits that wait for a bound: the highest, and the highest whose entry is known.
-  private var unbounded: (highest: Commit?, known: Commit?)
+  @Indirect private var unbounded: (highest: Commit?, known: Commit?) = (nil, nil)
   private var highestTerm = Term.zero
   /// The term that the server has lost, and its last index then; it may know such a commit from that term.
   private var lostTerm: (term: Term, through: LogIndex)?
@@ -34,7 +34,7 @@ struct CommitReader {
   }
 
   private mutating func restart(_ event: TraceEvent) {
-    unbounded = (nil, nil)
+    if unbounded.highest != nil { unbounded = (nil, nil) }
     latestState = nil
     noteLostTerm(event)
   }
