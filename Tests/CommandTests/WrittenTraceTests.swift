@@ -31,6 +31,16 @@ struct WrittenTraceTests {
     #expect(try Sandbox().run("\(check) --complete").status == 1)
   }
 
+  @Test func anAllowedDepartureConforms() throws {
+    let check = "head -34 samples/figure-8/trace.ndjson | raft-trace check --allow CommitCurrentTerm -"
+    #expect(try Sandbox().run(check).status == 0)
+  }
+
+  @Test func restartsInTermZeroBeginNoLifetime() throws {
+    let outcome = try Sandbox().run("raft-trace check Tests/Fixtures/Verdicts/restarts-in-term-zero.ndjson")
+    #expect(outcome.output.hasPrefix("VIOLATES LeaderCompleteness"))
+  }
+
   @Test func missingVotesAreNoCause() throws {
     let outcome = try Sandbox().run("raft-trace check \(Self.twoEntries)")
     #expect(outcome.status == 1 && !outcome.output.contains("quorum"))

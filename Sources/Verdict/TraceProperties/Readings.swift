@@ -26,7 +26,7 @@ struct Readings {
     if reading.omission == nil { reading.openViolation = findings.lazy.compactMap(\.openViolation).first }
     for proven in cautious?.finish(names) ?? [] {
       guard let i = findings.firstIndex(where: { $0.property == proven.property }) else { continue }
-      if findings[i].violationCount > 0, proven.violationCount == 0 {
+      if reading.omission != nil, findings[i].violationCount > 0, proven.violationCount == 0 {
         reading.dependentProperties.insert(proven.property)
         let open = findings[i].violations.first { reading.habits[$0.group]?.explains($0) != true }
         reading.openViolation = reading.openViolation ?? open

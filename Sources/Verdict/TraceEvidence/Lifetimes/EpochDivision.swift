@@ -19,7 +19,9 @@ struct EpochDivision {
     var endTime = Int64.min
 
     mutating func advance(past span: ServerSpan) {
-      hasRun = hasRun || span.hasRun
+      // A process that only started blank has nothing to lose, unless its steps may be missing.
+      let hasStayedBlank = span.dialect.isReadAsWritten && span.beginning == .blank && !span.hasSteps
+      hasRun = hasRun || span.hasRun && !hasStayedBlank
       highestTerm = max(highestTerm, span.highestTerm)
       durableTerm = max(durableTerm, span.highestLedTerm, span.recoveredTerm ?? .zero)
       if span.recoveredIndex != nil, let index = span.commit?.index {

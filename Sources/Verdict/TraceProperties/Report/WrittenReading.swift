@@ -6,9 +6,9 @@ package struct WrittenReading: Sendable {
   package var applies = false
   /// The line which shows that the trace omits others, so that nothing was carried forward.
   package var omission: UnusedEvidence?
-  /// The properties that are violated only if no line is missing.
+  /// After an omission, the properties that are violated only if no line is missing.
   package var dependentProperties: Set<PropertyKind> = []
-  /// The violations whose proofs assume that.
+  /// The violations whose proofs assume that no line is missing.
   var dependentViolations: Set<Violation> = []
   /// The first violation that was set aside, and that no omitted line is shown to explain.
   var openViolation: Violation?
