@@ -19,7 +19,7 @@ public struct ChangeRecording {
       let line = SourcePosition(file: whole.position.file, line: UInt32(events.count + 1))
       var event = TraceEvent(server: whole.server, position: line, kind: kind)
       if hasNewTerm || kind.name == .roleChanged { event.observation.currentTerm = Observed(term) }
-      // A role belongs to a term, so a new term states it anew.
+      // A role belongs to a term, so the line of a new term repeats it.
       if hasNewTerm { event.observation.role = whole.observation.role }
       if kind == .start { event.observation = whole.observation }
       events.append(event)

@@ -66,7 +66,8 @@ package struct CarriedState {
   /// Ends the latest event, so that the state shows no change.
   package mutating func rest() {
     before = after
-    (wonCandidacy, answered) = (nil, nil)
+    wonCandidacy = nil
+    answered = nil
     log.change = CarriedLog.Change()
   }
 

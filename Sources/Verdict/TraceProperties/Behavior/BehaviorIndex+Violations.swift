@@ -34,7 +34,8 @@ extension BehaviorIndex {
 
   private func addLeaders(to tree: inout EntryTree) {
     for election in elections.values.joined() {
-      let (server, term) = (election.server, election.term)
+      let server = election.server
+      let term = election.term
       tree[term].add(
         Branch.Leader(server: server, directness: .won, witness: witness(election, .becameLeader(term))))
       let log = self[election]?.log ?? []

@@ -77,7 +77,8 @@ struct BranchReader {
   private mutating func add(
     _ leadership: Leadership, _ event: TraceEvent, _ context: EventContext, _ tree: inout EntryTree
   ) {
-    let (leader, term) = (leadership.leader, leadership.term)
+    let leader = leadership.leader
+    let term = leadership.term
     if leader == event.server, !openTerms.isEmpty { openTerms.removeAll { $0 == term } }
     guard !leadership.repeats(latestLeadership) else { return }
     latestLeadership = leadership

@@ -95,7 +95,8 @@ struct LogMatchingProperty: FactProperty {
   private mutating func note(
     _ shown: ShownEntry, _ event: TraceEvent, _ context: EventContext, _ findings: inout Findings
   ) {
-    let (entry, previous) = (shown.entry, shown.previousTerm)
+    let entry = shown.entry
+    let previous = shown.previousTerm
     guard let position = entry.position.value, previous != nil || entry.payload.isKnown else { return }
     let key = Key(group: context.group, position: position)
     let line = Line(position: shown.line.position, server: event.server, isApplied: event.showsAppliedEntry)
