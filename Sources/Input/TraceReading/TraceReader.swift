@@ -43,6 +43,8 @@ public struct ReadingTally: Hashable, Sendable {
   public var linesWithoutServer = 0
   /// Lines that should be an event and could not be read.
   public var badLines = 0
+  /// Those of them that a recorder has marked as missing.
+  package var gaps = 0
   /// Lines that were skipped because a value in them may be truncated.
   public var cutLines = 0
   /// The first twenty lines at which a restart was inferred from a reset term or commit index.

@@ -94,7 +94,7 @@ package struct Headline {
     -> String
   {
     let open = diagnosis.leadingIncident == nil ? diagnosis.notableWarnings : diagnosis.unexplainedWarnings
-    let isSuspected = open.contains { $0.kind.category == .suspectedViolation }
+    let isSuspected = open.contains { $0.kind.category == .suspectedViolation } || !report.doubts.isEmpty
     let count = report.properties.count
     let chosen = count == 1 ? "the chosen property" : "the \(count) chosen properties"
     let claim =
@@ -106,6 +106,9 @@ package struct Headline {
       }
     if !report.allowed.isEmpty, context.unfinishedCount == 0 { return "\(claim) apart from what is allowed" }
     if context.unfinishedCount > 0 { return "\(claim) in the part that was read" }
-    return report.serversInParts.isEmpty ? claim : "\(claim) where the order is known"
+    if !report.serversInParts.isEmpty { return "\(claim) where the order is known" }
+    if report.isRestricted, count > 0 { return claim }
+    if context.tally.gaps > 0 { return "\(claim) as far as the trace's gaps allow a check" }
+    return claim + (count > 0 ? CheckedParts(report, context: context).extent : " in the replayed steps")
   }
 }

@@ -176,6 +176,7 @@ public struct ReportContext {
       sum.linesWithoutEvents += input.tally.linesWithoutEvents
       sum.linesWithoutServer += input.tally.linesWithoutServer
       sum.badLines += input.tally.badLines
+      sum.gaps += input.tally.gaps
       sum.cutLines += input.tally.cutLines
       sum.linesOfOtherProcesses += input.tally.linesOfOtherProcesses
     }

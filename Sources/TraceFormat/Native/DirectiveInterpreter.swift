@@ -25,7 +25,8 @@ struct DirectiveInterpreter {
     case .source: dialects[directive.source] = directive.dialect
     case .gap:
       section = TraceSection(source: directive.source, notes: [.gap(location: strings[.at])])
-      dialects[directive.source, default: headerDialect].isComplete = false
+      dialects[directive.source, default: headerDialect].noteGap(at: strings[.at])
+      if strings[.at] == nil { tally.gaps += 1 }
       tally.badLines += 1
       return
     case .assumedStart:
@@ -56,5 +57,13 @@ struct DirectiveInterpreter {
     case .unordered: symbols.doubtOrder(of: .all, in: symbols.file(strings[.file] ?? ""))
     }
     tally.linesWithoutEvents += 1
+  }
+}
+
+extension SourceDialect {
+  /// A recorder's declaration holds between its gaps, but a conversion may have lost its state at an unreadable line.
+  mutating func noteGap(at unreadableLine: String?) {
+    leavesCompletenessOpen = false
+    if unreadableLine != nil { isComplete = false }
   }
 }

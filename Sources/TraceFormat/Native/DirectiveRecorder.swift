@@ -33,7 +33,7 @@ struct DirectiveRecorder {
   mutating func directive(for note: ReadingNote, ofSource source: Int) -> NativeDirective {
     switch note {
     case .gap(let location):
-      dialects[source, default: headerDialect].isComplete = false
+      dialects[source, default: headerDialect].noteGap(at: location)
       return NativeDirective(.gap, source: source, [.at: location])
     case .assumedStart(let location): return NativeDirective(.assumedStart, source: source, [.at: location])
     case .unread(let reason): return NativeDirective(.unread, [.reason: reason])

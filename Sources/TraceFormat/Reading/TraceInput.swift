@@ -244,7 +244,10 @@ public struct TraceInput {
     if options.assumesWholeLogs, (sources[file].reader as? NativeTraceReader)?.mayBeComplete == true {
       dialect.isComplete = true
     }
-    if files[file].errorCount > 0 { dialect.isComplete = false }
+    // A native line does not depend on the one before it, so the header's declaration holds between the gaps.
+    if files[file].errorCount > 0 {
+      dialect.isComplete = dialect.isComplete && sources[file].reader is NativeTraceReader
+    }
     if sources[file].lines.unwrapping.hasSeveralSources { dialect.isOrdered = false }
     return options.overriding(dialect)
   }

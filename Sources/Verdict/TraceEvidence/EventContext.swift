@@ -37,11 +37,6 @@ package struct EventContext {
     }
   }
 
-  /// Whether the event may start a new server that reuses the ID: a start in term 0, or without a term.
-  package func mayBeNewServer(_ event: TraceEvent) -> Bool {
-    dialect.reusesIdentities && event.isStart && event.observation.currentTerm.value ?? .zero == .zero
-  }
-
   /// A term that the server has certainly persisted, because a peer granted its request in that term.
   ///
   /// Nil if IDs are reused, because the reply may be meant for an earlier server with the same ID.
@@ -49,24 +44,13 @@ package struct EventContext {
     dialect.reusesIdentities ? nil : event.answeredTerm
   }
 
-  /// The configuration that governs the server at an event, where the trace shows it.
-  package func configuration(of event: TraceEvent) -> ShownConfiguration? {
-    if let shown = event.observation.configuration.value ?? state.before.configuration {
-      return ShownConfiguration(lists: symbols[shown], isLasting: false)
-    }
-    // If messages are not logged, a new configuration may arrive unseen.
-    guard dialect.showsMessages else { return nil }
-    return state.before.lastingConfiguration.map {
-      ShownConfiguration(lists: symbols[$0], isLasting: true)
-    }
-  }
 }
 
-/// A configuration, and how it is known.
-package struct ShownConfiguration {
-  package var lists: Configuration
-  /// Whether it comes from an earlier line, and so applies only if the group's membership never changes.
-  package var isLasting: Bool
+extension SourceDialect {
+  /// Whether the event may start a new server that reuses the ID: a start in term 0, or without a term.
+  package func mayBeNewServer(_ event: TraceEvent) -> Bool {
+    reusesIdentities && event.isStart && event.observation.currentTerm.value ?? .zero == .zero
+  }
 }
 
 extension TraceEvent {

@@ -199,7 +199,7 @@ extension TraceEvent {
   /// A term that the server has certainly persisted, because a peer granted its request in that term.
   ///
   /// Raft Figure 2: persistent state is updated on stable storage before responding to RPCs.
-  var answeredTerm: Term? {
+  package var answeredTerm: Term? {
     guard case .messageReceived(let message) = kind, message.source != server else { return nil }
     switch message.body {
     case .requestVoteResponse(let response):

@@ -82,6 +82,8 @@ public struct LogEnd: Hashable, Sendable, BitwiseCopyable {
 }
 
 extension Statement {
+  package var isStart: Bool { if case .started = self { true } else { false } }
+
   package var changesLog: Bool {
     switch self {
     case .appended, .truncated: true

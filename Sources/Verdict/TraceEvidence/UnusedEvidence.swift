@@ -25,6 +25,10 @@ package struct UnusedEvidence: Hashable, Sendable {
     case omittedEntries
     /// No follower appends an entry, so the trace is not read as written.
     case omittedFollowers
+    /// After a gap, a server's steps are checked only as far as its later lines show its state.
+    case stepsAfterGap
+    /// A missing line may have been any write.
+    case operationsAfterGap
   }
 
   package let reason: Reason

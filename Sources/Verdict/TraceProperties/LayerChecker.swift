@@ -3,12 +3,10 @@ import TraceCore
 /// Passes each event to the properties and to the replay, which compare all events of one group.
 struct LayerChecker {
   private let symbols: TraceSymbols
-  /// The properties are one layer and the two replays the other; a layer is nil if it was not requested.
   private var readings: Readings
-  private var replay: Replay?
-  private var partialReplay: PartialReplay?
-  /// Serves both layers.
-  private var messages: MessageReplay
+  /// Serves both layers, because some properties take their findings from its rules.
+  private var replay: Replay
+  private let reportsConformance: Bool
   private var preCandidates = PreCandidates()
   private var joiner = StepJoiner()
   private var killedInstances = KilledInstances()
@@ -23,6 +21,7 @@ struct LayerChecker {
   private var voteTerms = VoteTerms()
   private var keySteps = KeyStepRecorder()
   private var events = 0
+  private var unusedEvidence: [UnusedEvidence] = []
   private var guessedFiles: Set<FileID> = []
   private var showsLeader = false
   /// After `findings()`, the violations that further lines could explain.
@@ -32,16 +31,16 @@ struct LayerChecker {
   init(symbols: TraceSymbols, layers: Set<CheckLayer>, catalogue: [PropertyKind]) {
     self.symbols = symbols
     slots = ServerSlots(symbols: symbols)
-    messages = MessageReplay(symbols: symbols)
     readings = Readings(layers.contains(.facts) ? catalogue : nil)
-    replay = layers.contains(.conformance) ? Replay(symbols: symbols) : nil
-    partialReplay = layers.contains(.conformance) ? PartialReplay(symbols: symbols) : nil
+    replay = Replay(symbols: symbols)
+    reportsConformance = layers.contains(.conformance)
   }
 
   /// Takes in the events of a batch, with its gaps and assumed restarts.
   mutating func consider(_ events: [TraceEvent], in batch: some EventSource) {
     let (events, dialect, input) = (events.span, batch.dialect, batch.source)
     batchNamesProcesses = batch.namesProcesses
+    replay.note(namesProcesses: batchNamesProcesses)
     for i in events.indices { consider(events[i], dialect: dialect, input: input) }
     for (source, note) in batch.notes {
       switch note {
@@ -72,15 +71,12 @@ struct LayerChecker {
     if !showsLeader { event.forEachLeadership { _ in showsLeader = true } }
     suspicions.consider(asRead: event)
     switch event.kind {
-    case .troubleReported:
-      messages.consider(diagnostic: event)
-      if event.observation.isEmpty { return takeDiagnostic(event, dialect, input) }
-      // A verdict may rest only on the state that a diagnostic shows.
-      var state = event
-      state.kind = .observed
-      evaluate(state, dialect, input)
-      // The replay gets the original event, because a diagnostic may be logged in the middle of a step.
-      if dialect.isComplete { replay?.consider(event, dialect: dialect, input: input) }
+    case .troubleReported(let report) where event.observation.isEmpty:
+      guard report.trouble == .secondVote, let slot = slots.knownSlot(of: event, input: input) else {
+        return replay.pass(diagnostic: event, dialect: dialect)
+      }
+      if let vote = judge(event, slot: slot, dialect, input) { take(event.with(vote), slot: slot, dialect) }
+    case .troubleReported: check(event, slot: slots.slot(of: event, input: input), dialect, input)
     case .clientCalled, .clientReturned:
       var event = event
       if clients.accepts(&event, dialect: dialect, input: input, symbols) {
@@ -99,7 +95,6 @@ struct LayerChecker {
   private mutating func takeStep(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
     let slot = slots.slot(of: event, input: input)
     if !batchNamesProcesses { killedInstances.consider(event, slot: slot, dialect: dialect) }
-    messages.namesProcesses = batchNamesProcesses
     separateRuns.consider(event, slot: slot, dialect: dialect)
     guard let lines = preCandidates.lines(for: event, slot: slot, dialect: dialect, input: input) else {
       return join(event, slot: slot, dialect, input)
@@ -115,16 +110,28 @@ struct LayerChecker {
   }
 
   private mutating func check(_ event: TraceEvent, slot: Int, _ dialect: SourceDialect, _ input: Int) {
-    if let corrected = messages.consider(event, slot: slot, dialect: dialect, input: input) {
-      checkLayers(corrected, dialect, input)
-    } else {
-      checkLayers(event, dialect, input)
+    // A server that logs after its end has restarted, whether or not a line says so.
+    if readings.main.hasEnded(slot: slot), !event.isStart {
+      take(
+        TraceEvent(group: event.group, server: event.server, position: event.position, kind: .start),
+        slot: slot, dialect)
+      if !dialect.isComplete { replay.noteRestart(slot: slot) }
     }
+    let corrected = judge(event, slot: slot, dialect, input)
+    // A verdict may rest only on the state that a diagnostic shows.
+    guard let kind = event.kind.name == .troubleReported ? .observed : corrected else {
+      return evaluate(event, slot: slot, dialect)
+    }
+    evaluate(event.with(kind), slot: slot, dialect)
   }
 
-  private mutating func checkLayers(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
-    evaluate(event, dialect, input)
-    if dialect.isComplete { replay?.consider(event, dialect: dialect, input: input) }
+  /// Passes an event to the replay, and returns what the properties must see if that differs from the line.
+  private mutating func judge(_ event: TraceEvent, slot: Int, _ dialect: SourceDialect, _ input: Int)
+    -> EventKind?
+  {
+    readings.main.withState(ofSlot: slot) {
+      replay.consider(event, slot: slot, carried: $0, dialect: dialect, input: input)
+    }
   }
 
   /// Checks the lines that are held back, because nothing will complete their step.
@@ -137,46 +144,26 @@ struct LayerChecker {
     }
   }
 
-  /// Passes an event of a server to everything except the replay of complete sources.
-  private mutating func evaluate(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
+  private mutating func evaluate(_ event: TraceEvent, slot: Int, _ dialect: SourceDialect) {
     suspicions.consider(ofServerOrClient: event)
-    let slot = take(event, dialect, input)
-    if !dialect.isComplete { partialReplay?.consider(event, slot: slot, dialect: dialect, input: input) }
-  }
-
-  /// Takes in a diagnostic without state; it can prove a suspected second vote if no line is missing.
-  private mutating func takeDiagnostic(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
-    guard !dialect.isComplete else { return }
-    let slot = slots.knownSlot(of: event, input: input)
-    guard let vote = partialReplay?.consider(diagnostic: event, slot: slot, dialect: dialect, input: input)
-    else { return }
-    take(vote, dialect, input)
+    take(event, slot: slot, dialect)
   }
 
   private mutating func takeClients(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
+    if clients.hasGap(input: input) { unusedEvidence.note(.operationsAfterGap, at: event) }
     EventContext.ofClient(in: event.group, dialect: dialect, symbols: symbols) {
-      readings.main.properties?.considerClients(event, $0, followsGap: clients.hasGap(input: input))
+      readings.considerClients(event, $0, followsGap: clients.hasGap(input: input))
     }
   }
 
-  /// Passes an event to the properties, and returns the slot of its server.
-  @discardableResult
-  private mutating func take(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) -> Int {
-    let slot = slots.slot(of: event, input: input)
-    // A server that logs after its end has restarted, whether or not a line says so.
-    if readings.main.hasEnded(slot: slot), !event.isStart {
-      take(
-        TraceEvent(group: event.group, server: event.server, position: event.position, kind: .start), dialect,
-        input)
-    }
+  /// Passes an event to the properties.
+  private mutating func take(_ event: TraceEvent, slot: Int, _ dialect: SourceDialect) {
     nameless.consider(event, symbols)
     let vote = voteTerms.confirmed(by: event, slot)
     readings.consider(event, vote: vote, slot: slot, dialect: dialect, symbols: symbols) { context in
       suspicions.consider(event, context)
       keySteps.consider(event, context)
     }
-    if event.isStart { partialReplay?.restart(slot: slot) }
-    return slot
   }
 
   /// Records that a line of an input could not be read, so that any of its servers may have restarted there.
@@ -185,49 +172,44 @@ struct LayerChecker {
   mutating func noteGap(dialect: SourceDialect, input: Int = 0) {
     releaseHeldLines()
     clients.noteGap(input: input)
-    messages.noteGap(input: input)
+    readings.noteGap()
+    replay.noteGap(input: input)
     for key in slots.keys(ofInput: input) {
       let unseenStart = TraceEvent(
         group: key.group, server: key.server, position: SourcePosition(file: key.file, line: 0), kind: .start)
-      take(unseenStart, dialect, input)
+      take(unseenStart, slot: slots.slot(of: unseenStart, input: input), dialect)
     }
-    replay?.noteGap(input: input)
-    partialReplay?.noteGap(input: input)
   }
 
   /// Ends the check, and returns the findings of both layers with the objections that the recording gives rise to.
   mutating func findings() -> Ruling {
     releaseHeldLines()
-    let names = ServerNames(symbols: symbols, nameless: nameless, quorums: messages.quorums)
-    let ofMessages = messages.result
+    let names = ServerNames(symbols: symbols, nameless: nameless)
+    let replayed = ReplayResult(replay)
     var (findings, reading) = readings.finish(names)
     let doubtedOperation = serverHistories.add(to: &findings, names)
     for i in findings.indices {
-      MessageProperties(ofMessages, symbols).add(to: &findings[i], of: findings[i].property)
+      findings[i].add(replayed, symbols)
       excuses.merge(findings[i].excuses) { first, _ in first }
-    }
-    let conformance = (replay?.result).map {
-      messages.adding(ofMessages, to: partialReplay?.result(with: $0) ?? $0)
     }
     var found = CheckReport(
       verdict: .inconclusive, events: events, servers: slots.servers, groups: slots.groupCount,
       properties: findings.map { PropertyResult(testsOf: $0) }, violations: findings.flatMap(\.violations),
-      conformance: conformance)
+      conformance: reportsConformance ? replayed.conformance : nil)
     found.keySteps = keySteps.finish(symbols)
     found.lineOrder = LineOrder(symbols)
     found.reservation = doubtedOperation.map { .unorderedOperations($0) }
     found.writtenReading = reading
+    found.doubts = findings.compactMap(\.doubt) + replayed.doubtedSteps.map(Doubt.init)
     found.partlyCheckedGroups = Set(findings.flatMap(\.partlyCheckedGroups))
-    for unused in ofMessages.unusedEvidence + (conformance?.unusedEvidence ?? [])
-      + serverHistories.unusedEvidence
-    {
+    for unused in replayed.conformance.unusedEvidence + serverHistories.unusedEvidence + unusedEvidence {
       found.unusedEvidence.note(unused.reason, server: unused.server, at: unused.position)
     }
     var ruling = Ruling(found, symbols: symbols)
-    ruling.mayHideFinding = ofMessages.mayHideFinding
-    ruling.isInOrder = replay?.isInOrder != false && conformance?.partial == nil
+    ruling.mayHideFinding = replayed.mayHideFinding
+    ruling.isInOrder = replay.isInOrder
     ruling.object(by: names)
-    ruling.object(by: messages.outdatedTerms)
+    ruling.object(by: replay.outdatedTerms)
     ruling.object(by: killedInstances.found)
     if let files = separateRuns.files(symbols) { ruling.object(toComparing: files) }
     return ruling
@@ -250,13 +232,21 @@ struct LayerChecker {
 extension PropertyResult {
   /// The result if no violation stands.
   fileprivate init(testsOf findings: Findings) {
-    // Conflicting lines may belong to one cluster after all, so the property cannot count as held.
-    let isHeld = findings.facts > 0 && !findings.lacking.contains(ServerNames.clusterNeed)
-    let needs = findings.lacking.isEmpty ? findings.property.text.needs : findings.lacking
+    let isHeld = findings.facts > 0 && findings.doubt == nil
+    let lacking = (findings.lacking + [findings.doubt?.need].compactMap(\.self)).uniqued
+    let needs = lacking.isEmpty ? findings.property.text.needs : lacking
     self.init(
       kind: findings.property, status: isHeld ? .held : .notObservable,
       facts: isHeld || findings.violationCount > 0 ? findings.facts : 0, violationCount: 0,
       missing: isHeld ? [] : needs)
     if !isHeld { gaveUp = findings.abandonment }
+  }
+}
+
+extension TraceEvent {
+  fileprivate func with(_ kind: EventKind) -> TraceEvent {
+    var event = self
+    event.kind = kind
+    return event
   }
 }

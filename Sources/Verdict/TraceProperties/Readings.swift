@@ -17,6 +17,16 @@ struct Readings {
     cautious?.consider(event, vote: vote, slot: slot, dialect: dialect, symbols: symbols)
   }
 
+  mutating func considerClients(_ event: TraceEvent, _ context: EventContext, followsGap: Bool) {
+    main.properties?.considerClients(event, context, followsGap: followsGap)
+    cautious?.properties?.considerClients(event, context, followsGap: followsGap)
+  }
+
+  mutating func noteGap() {
+    main.followsGap = true
+    cautious?.followsGap = true
+  }
+
   mutating func finish(_ names: ServerNames) -> (findings: [Findings], reading: WrittenReading) {
     var findings = main.finish(names)
     var reading = WrittenReading()

@@ -12,6 +12,8 @@ struct StateCheck {
   private var commitReaders = SlotArray(CommitReader())
   private var trees = SlotArray(EntryTree())
   private var groupCount = 0
+  /// Whether lines are missing, so that a log without a line need not be empty.
+  var followsGap = false
   /// Nil if the properties were not requested.
   var properties: PropertySet?
 
@@ -36,6 +38,20 @@ struct StateCheck {
 
   func hasEnded(slot: Int) -> Bool { slot == currentSlot ? current.after.hasEnded : others[slot].hasEnded }
 
+  /// Runs `body` with a server's state before its next event.
+  mutating func withState<Result>(ofSlot slot: Int, _ body: (UnsafePointer<CarriedState>) -> Result) -> Result
+  {
+    select(slot)
+    return withUnsafeMutablePointer(to: &current) { body($0) }
+  }
+
+  private mutating func select(_ slot: Int) {
+    guard slot != currentSlot else { return }
+    current.exchange(with: &others[currentSlot])
+    current.exchange(with: &others[slot])
+    currentSlot = slot
+  }
+
   /// - Parameters:
   ///   - vote: an earlier line's vote whose term this event confirms.
   ///   - observe: gets the context that the properties get.
@@ -44,16 +60,12 @@ struct StateCheck {
     observe: (EventContext) -> Void = { _ in }
   ) {
     let group = Int(event.group.rawValue)
-    if slot != currentSlot {
-      current.exchange(with: &others[currentSlot])
-      current.exchange(with: &others[slot])
-      currentSlot = slot
-    }
+    select(slot)
     groupCount = max(groupCount, group + 1)
     let isWhole = dialect.isComplete || trustsWriting && dialect.isReadAsWritten
     let reading = CarriedState.Reading(isWhole: isWhole, recordsAppends: trees[group].habits.recordsAppends)
     if let vote { judge(vote.event, isNew: false, slot: slot, dialect, symbols) { _ in } }
-    if isWhole, trees[group].habits.followsFirstEntry(event) { current.log.beginEmpty() }
+    if isWhole, !followsGap, trees[group].habits.followsFirstEntry(event) { current.log.beginEmpty() }
     current.follow(event, dialect: dialect, reading: reading)
     judge(event, isNew: true, slot: slot, dialect, symbols, observe)
   }

@@ -59,12 +59,10 @@ struct ExplainTopicTests {
 
   @Test("A requirement names the files that check it", arguments: ReplayRule.all)
   func requirementSource(_ rule: ReplayRule) throws {
-    for file in rule.sourceFiles { #expect(try PackageFile.text(file).contains(".\(rule.name)")) }
-    let partialFiles = try ["Terms", "Votes", "Roles"].map {
-      "Sources/Verdict/TraceReplay/Partial/Partial\($0).swift"
+    let files = try Set(ReplayRule.all.map(\.sourceFile)).filter {
+      try PackageFile.text($0).replacing("credit(.", with: "").contains(".\(rule.name)")
     }
-    .filter { try PackageFile.text($0).contains(".\(rule.name)") }
-    #expect(partialFiles.first == rule.partialSourceFile)
+    #expect(files == [rule.sourceFile])
     #expect(try PackageFile.text(rule.stepFile).contains(" func "))
     if let shared = rule.sharedCondition {
       #expect(try PackageFile.text(shared.file).contains(" func \(shared.function)"))

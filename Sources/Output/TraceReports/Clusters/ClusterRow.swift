@@ -138,7 +138,7 @@ package struct ClusterRow: Sendable {
     parts += omissions(of: result, context).asList
     if result.verdict != .violates {
       let input = InputAccount(result.report, context: context)
-      parts += input.unusedEvidence.map(input.sentence)
+      parts += input.doubts.map(input.sentence) + input.unusedEvidence.map(input.sentence)
     }
     parts += headline.cluster?.remarks ?? []
     if headline.cluster?.needsMore == false, let past = headline.cluster?.earlier(atMost: 1).first {

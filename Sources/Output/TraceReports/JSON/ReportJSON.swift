@@ -106,6 +106,12 @@ public struct ReportJSON {
     }
     let input = InputAccount(report, context: context)
     if let assumption = report.assumption { writer.member("assumption", assumption) }
+    if !input.doubts.isEmpty {
+      writer.objects("doubts", input.doubts) { writer, doubt in
+        writer.member("says", input.sentence(doubt))
+        writer.evidence(doubt.witnesses.map(\.position), context.symbols)
+      }
+    }
     guard !input.unusedEvidence.isEmpty else { return }
     writer.objects("unusedEvidence", input.unusedEvidence) { writer, unused in
       writer.member("reason", unused.reason.rawValue)

@@ -28,12 +28,7 @@ extension ExplainText {
     page.blank()
     writeConsequences(of: rule, to: &page)
     page.blank()
-    for file in rule.sourceFiles {
-      page.flow([TextSpan("Checked in", .heading), TextSpan(file, .location)])
-    }
-    if let file = rule.partialSourceFile {
-      page.flow([TextSpan("For server logs, in", .heading), TextSpan(file, .location)])
-    }
+    page.flow([TextSpan("Checked in", .heading), TextSpan(rule.sourceFile, .location)])
     if let shared = rule.sharedCondition {
       page.flow(
         [

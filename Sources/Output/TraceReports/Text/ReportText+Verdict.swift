@@ -19,8 +19,11 @@ extension ReportText {
       page.paragraph(
         "Some properties could not be checked. They are listed below as not observable.", indent: 2)
     }
-    if context.tally.badLines > 0 {
-      let lines = Numerals.count(context.tally.badLines, "line")
+    if context.tally.gaps > 0 {
+      page.paragraph("Lines are missing in \(Numerals.count(context.tally.gaps, "place")).", indent: 2)
+    }
+    if context.tally.badLines > context.tally.gaps {
+      let lines = Numerals.count(context.tally.badLines - context.tally.gaps, "line")
       page.paragraph("The check omits \(lines) that could not be parsed.", indent: 2)
     }
     if cut > 0 {

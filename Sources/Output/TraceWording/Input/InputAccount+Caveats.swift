@@ -90,13 +90,16 @@ extension InputAccount {
       return ["State \(refused.number) could not be read as Raft's, and is not checked."]
     }
     return context.inputs.compactMap { input in
-      let lines = Numerals.count(input.tally.badLines, "line")
-      switch (input.tally.badLines > 0, input.wasReadToEnd) {
+      let count = input.tally.badLines - input.tally.gaps
+      let lines = Numerals.count(count, "line")
+      switch (count > 0, input.wasReadToEnd) {
       case (true, true): return "\(name(input.file)): \(lines) could not be parsed."
       case (true, false):
         return "\(name(input.file)): \(lines) could not be parsed, and reading stopped early."
       case (false, false): return "\(name(input.file)): reading stopped early."
-      case (false, true): return nil
+      case (false, true):
+        return input.tally.gaps > 0
+          ? "\(name(input.file)): lines are missing in \(Numerals.count(input.tally.gaps, "place"))." : nil
       }
     }
   }

@@ -8,7 +8,19 @@ extension InputAccount {
 
   /// The remarks that no screen omits.
   package var exceptions: [String] {
-    allowance.asList + report.assumption.asList + unusedEvidence.map(sentence)
+    allowance.asList + report.assumption.asList + doubts.map(sentence) + unusedEvidence.map(sentence)
+  }
+
+  /// The first contradiction that was set aside, unless the verdict or its reason says more.
+  package var doubts: [Doubt] {
+    let isExplained = report.findsViolation || report.reservation != nil || report.decisiveDoubt != nil
+    return isExplained ? [] : report.doubts.first.asList
+  }
+
+  package func sentence(_ doubt: Doubt) -> String {
+    let places = doubt.lines(context.symbols).map(location).joined(separator: ", ")
+    return
+      "It seems that \(doubt.claim(by: Sentences(symbols: context.symbols))) (\(places)). \(doubt.remedy)"
   }
 
   private var allowance: String? {
@@ -21,59 +33,76 @@ extension InputAccount {
   }
 
   /// Only the author of a native trace can change what it records.
+  private var isNative: Bool {
+    context.inputs.allSatisfy { $0.format == InputFormat.native.name } && context.symbols.run.kind != .model
+  }
+
   package var unusedEvidence: [UnusedEvidence] {
-    let isNative = context.inputs.allSatisfy { $0.format == InputFormat.native.name }
-    guard isNative, !report.isGuess, context.symbols.run.kind != .model else { return [] }
+    guard !report.isGuess, isNative || report.verdict != .violates else { return [] }
     return report.unusedEvidence.filter { unused in
       switch (unused.reason, report.reservation) {
       case (.unorderedOperations, .unorderedOperations?): report.verdict == .violates
       // A cluster's logs, the excerpt of a run and a damaged trace cannot show every line.
       case (.undeclaredMessages, _), (.undeclaredOperations, _), (.missingStart, _):
-        context.symbols.run.kind != .cluster && report.verdict != .violates && context.tally.badLines == 0
+        context.symbols.run.kind != .cluster && !context.isFromLogs && report.verdict != .violates
+          && context.tally.badLines == context.tally.gaps
       case (.omittedEntries, _), (.omittedFollowers, _): report.damage.isEmpty
+      case (.stepsAfterGap, _), (.operationsAfterGap, _): report.verdict != .violates
       default: true
       }
     }
   }
 
   package func sentence(_ unused: UnusedEvidence) -> String {
+    ([omission(unused)] + (isNative ? Self.remedy(for: unused.reason).asList : [])).joined(separator: " ")
+  }
+
+  private func omission(_ unused: UnusedEvidence) -> String {
     let place = location(unused.position)
     let server = unused.server.map { Sentences(symbols: context.symbols).name($0) }
     let who = server ?? "a server"
-    switch unused.reason {
+    let sign = server.map { "\($0) is in no configuration" } ?? "the membership changes"
+    return switch unused.reason {
     case .unknownConfiguration:
-      return "Quorums were not checked where a configuration is unknown, first \(who)'s at \(place). "
-        + "Record `configuration` at each start and when it changes."
-    case .unrecordedChange:
-      let sign = server.map { "\($0) is in no configuration" } ?? "the membership changes"
-      return "Not all quorums were checked, because \(sign) (\(place)). "
-        + "Record `configurationInUse` whenever a server's configuration changes."
+      "Quorums were not checked where a configuration is unknown, first \(who)'s at \(place)."
+    case .unrecordedChange: "Not all quorums were checked, because \(sign) (\(place))."
     case .unknownChangeIndex:
-      return "A change of voters was not fully checked, because its entry is unknown (\(place)). "
-        + "Record `configurationProposed` with its `index`."
+      "A change of voters was not fully checked, because its entry is unknown (\(place))."
     case .unknownChangeTerm:
-      return "A change of membership was not checked, because \(who)'s term is unknown (\(place)). "
-        + "Record its state when it becomes leader."
+      "A change of membership was not checked, because \(who)'s term is unknown (\(place))."
     case .omittedEntries:
-      return
-        "The logs were not followed from line to line, because \(who) has an entry that no line appended (\(place)). "
-        + "If no line is missing, pass --complete."
+      "The logs were not followed from line to line, because \(who) has an entry that no line appended (\(place))."
     case .omittedFollowers:
-      return "The logs were not followed from line to line, because only leaders append entries (\(place)). "
-        + "If no line is missing, pass --complete."
+      "The logs were not followed from line to line, because only leaders append entries (\(place))."
     case .undeclaredMessages:
-      return "The messages were not replayed. If all are recorded, add "
-        + #""coverage":"whole" and "showsMessages":true to the header's dialect."#
-    case .missingStart:
-      return "\(who)'s messages were not replayed (\(place)). Record its `start` as a follower before them."
-    case .incompleteMessage:
-      return "\(who)'s messages were not replayed from \(place) on. Record `to` and `term` in each message."
-    case .undeclaredOperations:
-      return "The clients' operations were not checked. If all are recorded, add "
-        + #""coverage":"whole" to the header's dialect."#
+      isNative
+        ? "The messages were not replayed." : "The messages were not replayed, because some may be missing."
+    case .missingStart: "\(who)'s messages were not replayed (\(place))."
+    case .incompleteMessage: "\(who)'s messages were not replayed from \(place) on."
+    case .undeclaredOperations: "The clients' operations were not checked."
+    case .unorderedOperations: "The clients' operations were not checked across servers."
+    case .stepsAfterGap: "From \(place) on, the steps that may rest on missing lines were not checked."
+    case .operationsAfterGap:
+      "From \(place) on, the clients' reads were not checked, because a write may be missing."
+    }
+  }
+
+  private static func remedy(for reason: UnusedEvidence.Reason) -> String? {
+    switch reason {
+    case .unknownConfiguration: "Record `configuration` at each start and when it changes."
+    case .unrecordedChange: "Record `configurationInUse` whenever a server's configuration changes."
+    case .unknownChangeIndex: "Record `configurationProposed` with its `index`."
+    case .unknownChangeTerm: "Record its state when it becomes leader."
+    case .omittedEntries, .omittedFollowers: "If no line is missing, pass --complete."
+    case .undeclaredMessages:
+      #"If all are recorded, add "coverage":"whole" and "showsMessages":true to the header's dialect."#
+    case .missingStart: "Record its `start` as a follower before them."
+    case .incompleteMessage: "Record `to` and `term` in each message."
+    case .undeclaredOperations: #"If all are recorded, add "coverage":"whole" to the header's dialect."#
     case .unorderedOperations:
-      return "The clients' operations were not checked across servers. If all lines are in one order, add "
-        + #""isOrdered":true to the header's dialect."#
+      #"If all lines are in one order, add "isOrdered":true to the header's dialect."#
+    case .stepsAfterGap: "Record each server's state and `configuration` after a gap."
+    case .operationsAfterGap: nil
     }
   }
 

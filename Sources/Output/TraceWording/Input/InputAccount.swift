@@ -156,6 +156,7 @@ package struct InputAccount {
     let isReplayed = replay.map { $0.facts > 0 && $0.status != .inconclusive } ?? false
     if isReplayed, replay?.partial == nil {
       if report.verdict == .violates { return nil }
+      if context.tally.badLines > 0 { return "The steps between the gaps were checked against Raft's rules." }
       return replay?.limits.isEmpty == true
         ? "Each step was checked against Raft's rules."
         : "Some of Raft's rules could not be checked (--details)."
@@ -166,22 +167,13 @@ package struct InputAccount {
         : "They show the messages, not the servers' state."
     }
     guard !report.properties.isEmpty else { return "Only terms and elections were replayed." }
-    func shows(_ names: PropertyKind...) -> Bool {
-      report.properties.contains { names.contains($0.kind) && $0.status != .notObservable }
-    }
-    // A server's log mentions a few entries at each start, which is no view of replication.
-    let hasEntries =
-      !context.isFromLogs
-      || report.violations.contains { [.logMatching, .stateMachineSafety].contains($0.kind) }
-    let replication =
-      hasEntries && shows(.logMatching, .stateMachineSafety) || shows(.prevLogConform, .commitQuorum)
-      || report.writtenReading.recordsAppends
-    switch (shows(.electionSafety, .oneVotePerTerm, .campaignWellFormed, .voteUpToDate), replication) {
+    let parts = CheckedParts(report, context: context)
+    switch (parts.elections, parts.replication) {
     case (true, true): return "They show elections and some entries."
     case (true, false): return "They show elections, not replication."
     case (false, true): return "They show entries, but too little to check elections."
     case (false, false):
-      return shows(.linearizability, .ackedSurvives)
+      return parts.clients
         ? "They show what clients saw, not elections or replication."
         : "Votes and replication could not be checked."
     }

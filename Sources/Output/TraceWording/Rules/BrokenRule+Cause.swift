@@ -207,6 +207,11 @@ extension BrokenRule {
       limit == .zero
         ? "\(n) acknowledged entries up to index \(index), but had no entry that was known to match the leader's."
         : "\(n) acknowledged entries up to index \(index), but had none after index \(limit) that was known to match the leader's."
+    case (.acknowledgesOnlyStored, .index(let stored)?, .index(let index)?, _):
+      "\(n)'s acknowledgement of entry \(index) reached the leader while its log on disk \(end(stored))."
+    case (.acknowledgedEntryIsKept, .position(let had)?, .position(let last)?, _),
+      (.restartKeepsLog, .position(let had)?, .position(let last)?, _):
+      "\(n) had to keep entry \(had.index) of term \(had.term), but after the restart its log ended with entry \(last.index) of term \(last.term)."
     case (.acknowledgedEntryIsKept, .index(let index)?, nil, _):
       "\(n) had acknowledged entry \(index), but then rejected a request as if it lacked that entry."
     case (.acknowledgedEntryIsKept, .index(let index)?, .index(let last)?, _):
@@ -248,6 +253,8 @@ extension BrokenRule {
       "\(n) raised its commit index to \(index), but the requests allowed at most \(bound)."
     case (.appliedWithinCommit, .index(let commit)?, .index(let index)?, _):
       "\(n) applied entry \(index), but its commit index was \(commit)."
+    case (.commandIsApplied, .index(let skipped)?, .index(let index)?, _):
+      "\(n) applied entry \(index) without entry \(skipped), which holds a command."
     case (.appliedInOrder, .index(let had)?, .index(let index)?, .appliedThrough):
       index < had
         ? "\(n)'s lastApplied fell from \(had) to \(index)."

@@ -80,6 +80,8 @@ extension Sentences {
     case .transferStopsCommands: "\(n) accepted a command during a leadership transfer"
     case .transferCampaignWasAsked: "\(n) obeyed a TimeoutNow request from an earlier term"
     case .acknowledgedEntryIsKept: "\(n) lost an entry that it had acknowledged"
+    case .acknowledgesOnlyStored: "\(n) acknowledged an entry before it had stored it"
+    case .commandIsApplied: "\(n) skipped a command that another server applied"
     case .installKeepsTerm: "\(n) recorded the wrong term for a snapshot"
     case .staleRequestIsRejected: "\(n) accepted a request from a term that it had already left"
     case .responseOfRequestTerm: "\(n) replied with an outdated term"

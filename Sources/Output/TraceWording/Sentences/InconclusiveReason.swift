@@ -49,6 +49,8 @@ package struct InconclusiveReason {
       self.init("noEvents", "FizzBee wrote no counterexample, so nothing was checked")
     } else if let reservation = report.reservation {
       self.init(reservation, context.symbols)
+    } else if let doubt = report.decisiveDoubt, !report.isGuess || report.guess == .trusted {
+      self.init(doubt, context.symbols)
     } else if report.lacksGuarantees {
       self.init("tooLittleInformation", "none of Raft's five safety properties could be checked")
     } else if context.hasOnlyTestResults(report) {
@@ -124,14 +126,11 @@ package struct InconclusiveReason {
         detail: "Print each new leader, as in “S1 T3 became leader”.")
     case .omittedLines(let violation):
       let lines = violation.witnesses.map { symbols.located($0.position) }.uniqued.sorted()
-      let others = lines.dropLast().suffix(3).map {
-        $0.file == lines.last?.file ? "line \($0.line)" : VisibleText.name(symbols.describe($0))
-      }
       self.init(
         "omittedLines", "\(violation.kind.name) is violated, unless lines are missing",
         at: lines.last.map { Place(file: symbols[$0.file], line: Int($0.line)) },
         detail:
-          "contradicts \(others.isEmpty ? "earlier lines" : Numerals.list(others, "and")). If lines are missing, pass --dialect isComplete=false."
+          "\(Self.contradiction(of: lines, symbols)) If lines are missing, pass --dialect isComplete=false."
       )
     case .tooManyFindings:
       self.init(
@@ -152,6 +151,22 @@ package struct InconclusiveReason {
           "A restore or a re-creation is logged too far from the lines that it separates. Check the logs from before and after it separately."
       )
     }
+  }
+
+  private init(_ doubt: Doubt, _ symbols: TraceSymbols) {
+    let lines = doubt.lines(symbols)
+    self.init(
+      "unprovenContradiction", "it seems that \(doubt.claim(by: Sentences(symbols: symbols)))",
+      at: lines.last.map { Place(file: symbols[$0.file], line: Int($0.line)) },
+      detail: "\(Self.contradiction(of: lines, symbols)) \(doubt.remedy)")
+  }
+
+  /// Continues a sentence about the last of these lines.
+  private static func contradiction(of lines: [SourcePosition], _ symbols: TraceSymbols) -> String {
+    let others = lines.dropLast().suffix(3).map {
+      $0.file == lines.last?.file ? "line \($0.line)" : VisibleText.name(symbols.describe($0))
+    }
+    return "contradicts \(others.isEmpty ? "earlier lines" : Numerals.list(others, "and"))."
   }
 
   /// Gives both readings of restarts without the earlier state, and asks for the log that decides between them.

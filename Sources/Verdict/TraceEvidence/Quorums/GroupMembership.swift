@@ -7,6 +7,8 @@ package struct GroupMembership {
     package let configuration: ConfigurationID
     package let index: LogIndex?
     package let term: Term?
+    /// False if it is known to affect only learners.
+    package let changesVoters: Bool
 
     /// Whether a log with this last entry may hold it.
     package func mayBe(inLogEndingWith last: LogPosition) -> Bool {
@@ -37,7 +39,7 @@ package struct GroupMembership {
   /// Whether that line is a leader's proposal in an ordered input, so that no server knew of the change earlier.
   var isChangeInOrder = false
   package private(set) var entries: [Entry] = []
-  private(set) var hasForgottenEntries = false
+  package private(set) var hasForgottenEntries = false
   /// Whether some server has a line for a configuration that comes into use.
   package internal(set) var isAnnounced = false
   /// Whether a state other than that of a start shows a configuration.

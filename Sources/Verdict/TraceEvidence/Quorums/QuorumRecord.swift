@@ -139,7 +139,13 @@ package struct QuorumRecord {
     let group = Int(event.group.rawValue)
     if case .configurationProposed(let change) = event.kind {
       let term = event.observation.currentTerm.value ?? ledTerm
-      groups[group].add(.init(configuration: change.configuration, index: report.index, term: term))
+      let keepsVoters = servers[slot].possible.last.map {
+        symbols[$0].hasVoters(of: symbols[change.configuration])
+      }
+      groups[group].add(
+        .init(
+          configuration: change.configuration, index: report.index, term: term,
+          changesVoters: keepsVoters != true))
       servers[slot].proposal = change
       servers[slot].proposingTerm = term ?? Term(.max)
       servers[slot].derivedTerm = max(servers[slot].derivedTerm, term ?? .zero)

@@ -1,6 +1,6 @@
 package import TraceCore
 
-/// The term, role, commit index and configuration that a server's lines have shown since its last start.
+/// The term, role and commit index that a server's lines have shown since its last start.
 ///
 /// If lines are missing, the server may have advanced since, but never gone back.
 package struct ServerIncarnation {
@@ -24,10 +24,6 @@ package struct ServerIncarnation {
   package private(set) var office: Office?
   package private(set) var commitIndex: Cited<LogIndex>?
   package private(set) var highestCommit: Cited<LogIndex>?
-  /// The configuration shown last to be in use.
-  private(set) var configuration: ConfigurationID?
-  /// The last configuration that any line showed; it applies as long as the membership does not change.
-  private(set) var lastingConfiguration: ConfigurationID?
   /// The term in which the server is a candidate, until a line suggests another.
   private var candidacy: Cited<Term>?
 
@@ -67,13 +63,8 @@ package struct ServerIncarnation {
       self = ServerIncarnation(incarnation: incarnation + 1)
       start = Cited(Recovered(event.observation), by: event)
     case .stop, .crash: hasEnded = true
-    case .configurationInUse(let change): configuration = change.configuration
-    case .snapshotInstalled(let snapshot):
-      // A source that has not shown a membership come into use may not show the next one either.
-      if configuration != nil { configuration = snapshot.configuration.value }
     default: break
     }
-    if let shown = event.observation.configuration.value { lastingConfiguration = shown }
   }
 
   private mutating func followTerm(_ event: TraceEvent) {

@@ -140,7 +140,7 @@ package struct ShownLog: Hashable, Sendable {
     if !keepsAll, runs.count > Self.runMaximum { runs.removeFirst() }
   }
 
-  private func term(at index: LogIndex) -> Observed<Term> {
+  func term(at index: LogIndex) -> Observed<Term> {
     guard let nearest = runs.last(where: { $0.indices.lowerBound <= index }) else { return .unknown }
     return index <= nearest.indices.upperBound ? .known(nearest.term) : .unknown
   }
@@ -303,5 +303,41 @@ extension ShownLog {
     for entry in entries { add(entry) }
     end = .known(entries.last?.index ?? snapshotIndex)
     self.snapshotIndex = .known(snapshotIndex)
+  }
+}
+
+/// Changes that the replay derives from Raft's rules.
+extension ShownLog {
+  package mutating func forget(after index: LogIndex) { forget(from: index.next) }
+
+  /// Sets the end of the log; any entries beyond its old end are unknown.
+  package mutating func setEnd(_ index: LogIndex, term: Term? = nil) {
+    if end != .known(index) { remove(from: index.next) }
+    end = .known(index)
+    learn(term, at: index)
+  }
+
+  /// Adds entries of one term, or of unknown terms, in place of all after an index.
+  package mutating func append(_ count: UInt64, of term: Term?, after index: LogIndex) {
+    guard count > 0, index < LogIndex(.max) else { return }
+    add(LogEntry(index: index.next, term: Observed(term)))
+    end = .known(index.adding(count))
+    if term != nil {
+      runs[runs.count - 1].indices = runs[runs.count - 1].indices.lowerBound...index.adding(count)
+    }
+  }
+
+  /// Learns the term of an entry, unless that is known.
+  package mutating func learn(_ term: Term?, at index: LogIndex) {
+    guard let term, index > .zero, index <= last ?? index, knownTerm(at: index) == nil else { return }
+    insert(Run(indices: index...index, term: term))
+  }
+
+  /// Keeps what is known of a log that may be either of two of the same length.
+  package mutating func keepEntries(sharedWith other: ShownLog) {
+    runs = runs.compactMap { run in
+      let shared = other.runs.first { $0.term == run.term && $0.indices.overlaps(run.indices) }
+      return shared.map { Run(indices: run.indices.clamped(to: $0.indices), term: run.term) }
+    }
   }
 }

@@ -24,6 +24,13 @@ struct Findings {
   /// A violation that a missing line would explain, although nothing shows that one is missing.
   var openViolation: Violation?
 
+  /// The first violation that the input cannot prove.
+  private(set) var doubt: Doubt?
+
+  mutating func doubt(_ violation: @autoclosure () -> Violation, need: String) {
+    doubt = doubt ?? Doubt(violation(), need: need)
+  }
+
   func hasViolation(in group: GroupID) -> Bool { violatedGroups.contains(group) }
 
   /// The distinct reasons why something could not be checked.
@@ -65,6 +72,7 @@ struct Findings {
   mutating func add(_ other: Findings) {
     facts += other.facts
     abandonment = abandonment ?? other.abandonment
+    doubt = doubt ?? other.doubt
     for need in other.lacking { lacks(need) }
     for violation in other.violations { violate(violation) }
   }

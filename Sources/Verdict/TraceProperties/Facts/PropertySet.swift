@@ -12,7 +12,9 @@ struct PropertySet {
 
     init(_ checks: [Check]) {
       self.checks = checks
-      ofServers = checks.filter { !$0.kind.isAboutClients }.map { .passUnretained($0) }
+      ofServers = checks.filter { !$0.kind.isAboutClients && $0.kind.checker != nil }.map {
+        .passUnretained($0)
+      }
       ofClients = checks.filter(\.kind.isAboutClients).map { .passUnretained($0) }
     }
   }
@@ -23,13 +25,17 @@ struct PropertySet {
     func check<Property: FactProperty>(_: Property.Type, _ kind: PropertyKind) -> Check {
       Checked(Property(), Findings(of: kind))
     }
-    storage = Storage(catalogue.map { kind -> Check in check(kind.checker, kind) })
+    storage = Storage(
+      catalogue.map { kind -> Check in
+        if let checker = kind.checker { check(checker, kind) } else { Check(Findings(of: kind)) }
+      })
   }
 
   /// A copy with only the properties that read carried state.
   var readingCarriedState: PropertySet {
     var copy = self
-    copy.storage = Storage(storage.checks.filter { $0.kind.checker.readsCarriedState }.map { $0.copy() })
+    copy.storage = Storage(
+      storage.checks.filter { $0.kind.checker?.readsCarriedState == true }.map { $0.copy() })
     return copy
   }
 

@@ -1,10 +1,9 @@
 import TraceCore
 
-/// What the whole trace shows about which servers the names denote, and which of them are voters.
+/// What the whole trace shows about which servers the names denote.
 struct ServerNames {
   let symbols: TraceSymbols
   let nameless: NamelessServers
-  let quorums: QuorumRecord
 
   /// The missing evidence if lines contradict each other but may come from two clusters.
   static let clusterNeed = "whether conflicting lines belong to the same cluster"

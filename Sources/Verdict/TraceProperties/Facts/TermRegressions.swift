@@ -20,7 +20,7 @@ struct TermRegressions {
       // A member that is re-created under its old name was stopped first, and starts with an empty log.
       let isOld =
         event.observation.lastLogIndex.value.map { $0 > .zero || !context.state.before.hasEnded } ?? false
-      if !event.isUnseen, isOld || !context.mayBeNewServer(event), let from = shown[slot] {
+      if !event.isUnseen, isOld || !context.dialect.mayBeNewServer(event), let from = shown[slot] {
         starts[slot] = (event.position, from.term, from.scope, !event.observation.isEmpty)
       }
       shown[slot] = nil

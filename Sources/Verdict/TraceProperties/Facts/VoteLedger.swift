@@ -35,7 +35,7 @@ struct VoteLedger {
 
   /// Forgets the votes of an identity that an operator has given to a new server: it starts with nothing on disk.
   mutating func forgetReusedIdentity(_ event: TraceEvent, _ context: EventContext) {
-    guard context.mayBeNewServer(event) else { return }
+    guard context.dialect.mayBeNewServer(event) else { return }
     current[context.slot] = nil
     identities[context.slot] += 1
   }

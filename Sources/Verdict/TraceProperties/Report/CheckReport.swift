@@ -42,6 +42,8 @@ public struct CheckReport: Sendable {
   public var conformance: ConformanceResult?
   /// Why the verdict cannot be `conforms`, whatever the properties say.
   @Indirect package internal(set) var reservation: Reservation?
+  /// The contradictions that were set aside.
+  package internal(set) var doubts: [Doubt] = []
   /// The departures from Raft that the user has accepted, and the properties that only they violate.
   package internal(set) var allowed: [AllowedDeparture] = []
   var allowedProperties: Set<PropertyKind> = []
@@ -93,6 +95,7 @@ public struct CheckReport: Sendable {
     report.properties.removeAll { !kinds.contains($0.kind) }
     report.violations.removeAll { !kinds.contains($0.kind) }
     report.isRestricted = true
+    report.doubts.removeAll { $0.property.map(kinds.contains) == false }
     report.decide()
     if !kinds.contains(.electionSafety) { report.rivals = [] }
     if !kinds.contains(.leaderCompleteness) { report.possibleLosses = [] }
@@ -108,11 +111,15 @@ public struct CheckReport: Sendable {
     decide()
   }
 
+  /// The first doubt that rules out the verdict `conforms`.
+  package var decisiveDoubt: Doubt? { doubts.first(where: \.withholdsVerdict) }
+
   /// Derives the verdict from the results; nothing else assigns it.
   mutating func decide() {
     let found = isConditional ? .inconclusive : Verdict(properties, conformance)
     let isUntrusted = isGuess && guess != .trusted
-    let lacksEvidence = reservation != nil || isUntrusted || lacksVariables || lacksGuarantees
+    let lacksEvidence =
+      reservation != nil || decisiveDoubt != nil || isUntrusted || lacksVariables || lacksGuarantees
     verdict = found == .conforms && lacksEvidence ? .inconclusive : found
   }
 

@@ -17,6 +17,7 @@ public struct PropertyDescription: Sendable {
 
   /// The file that holds the property, from the package's root.
   public var sourceFile: String {
-    "Sources/Verdict/TraceProperties/Facts/Properties/\(kind.name)Property.swift"
+    if kind.checker == nil, let rule = kind.rule { return ReplayRule(of: rule).sourceFile }
+    return "Sources/Verdict/TraceProperties/Facts/Properties/\(kind.name)Property.swift"
   }
 }

@@ -1,33 +1,24 @@
+import TraceCore
 import RaftModel
 
 /// A safety property: its name, its description and its check.
 ///
 /// ``all`` lists the properties. Later releases may add some.
 public struct PropertyKind: Hashable, Sendable, CustomStringConvertible {
-  /// Keeps the large value out of line, because each violation holds one.
-  private final class Definition: Sendable {
+  private struct Definition: Sendable {
     let name: String
-    let checker: any FactProperty.Type
+    let checker: (any FactProperty.Type)?
+    let rule: RuleTable?
     let text: Text
     let isAboutClients: Bool
     let quotesPayloads: Bool
     let releasedAs: EarlyPropertyName
-
-    init(
-      _ name: String, _ checker: any FactProperty.Type, _ text: Text, isAboutClients: Bool,
-      quotesPayloads: Bool,
-      releasedAs: EarlyPropertyName
-    ) {
-      (self.name, self.checker, self.text) = (name, checker, text)
-      (self.isAboutClients, self.quotesPayloads, self.releasedAs) = (
-        isAboutClients, quotesPayloads, releasedAs
-      )
-    }
   }
 
   typealias Text = (sentence: String, reference: String, why: String, needs: [String])
 
-  private let definition: Definition
+  /// Keeps the large value out of line, because each violation holds one.
+  @Indirect private var definition: Definition
 
   /// The word in a report, and the argument of `--only` and `explain`; that of the Raft paper where it has one.
   public var name: String { definition.name }
@@ -38,14 +29,17 @@ public struct PropertyKind: Hashable, Sendable, CustomStringConvertible {
   package var releasedAs: EarlyPropertyName { definition.releasedAs }
   /// Whether the report of a violation prints the payloads of entries or states, which must then be kept.
   var quotesPayloads: Bool { definition.quotesPayloads }
-  var checker: any FactProperty.Type { definition.checker }
+  var checker: (any FactProperty.Type)? { definition.checker }
+  /// The rule of the replay whose findings count for it.
+  var rule: RuleTable? { definition.rule }
   var text: Text { definition.text }
 
   /// Defines a property; `PropertyDescription` says how to word it.
   ///
   /// A property whose name is not a case of `EarlyPropertyName` needs `releasedAs`.
   init(
-    name: String, checkedBy checker: any FactProperty.Type, sentence: String, reference: String, why: String,
+    name: String, checkedBy checker: (any FactProperty.Type)?, repeating rule: RuleTable? = nil,
+    sentence: String, reference: String, why: String,
     needs: [String], isAboutClients: Bool = false, quotesPayloads: Bool = false,
     releasedAs: EarlyPropertyName? = nil
   ) {
@@ -53,20 +47,23 @@ public struct PropertyKind: Hashable, Sendable, CustomStringConvertible {
       preconditionFailure("the property \(name) lacks releasedAs")
     }
     definition = Definition(
-      name, checker, (sentence, reference, why, needs), isAboutClients: isAboutClients,
+      name: name, checker: checker, rule: rule, text: (sentence, reference, why, needs),
+      isAboutClients: isAboutClients,
       quotesPayloads: quotesPayloads, releasedAs: releasedAs)
   }
 
   /// Defines a property that is also an invariant of the model, which states its sentence and its reference.
   init(
-    invariant name: String, checkedBy checker: any FactProperty.Type, why: String, needs: [String],
+    invariant name: String, checkedBy checker: (any FactProperty.Type)? = nil,
+    repeating rule: RuleTable? = nil, why: String, needs: [String],
     quotesPayloads: Bool = false, releasedAs: EarlyPropertyName? = nil
   ) {
     guard let invariant = Self.invariants[name] else {
       preconditionFailure("the model has no invariant \(name)")
     }
     self.init(
-      name: name, checkedBy: checker, sentence: invariant.sentence, reference: invariant.reference, why: why,
+      name: name, checkedBy: checker, repeating: rule, sentence: invariant.sentence,
+      reference: invariant.reference, why: why,
       needs: needs, quotesPayloads: quotesPayloads, releasedAs: releasedAs)
   }
 

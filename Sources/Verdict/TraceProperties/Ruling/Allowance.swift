@@ -26,6 +26,13 @@ struct Allowance {
     return ([miss.rule.name] + twins.map(\.name)).first(where: names.contains)
   }
 
+  func covers(_ doubt: Doubt) -> Bool {
+    switch doubt.subject {
+    case .violation(let violation): name(of: violation) != nil
+    case .step(let step): remainder(of: step) == nil
+    }
+  }
+
   /// The step with only those broken rules that are not allowed; nil if all are.
   func remainder(of step: Refutation) -> Refutation? {
     var rest = step
@@ -68,9 +75,7 @@ extension PropertyKind {
 extension Violation {
   /// The rules whose departure it is; state that is lost in a restart breaks another rule than state that a handler changes.
   var twinRules: [RuleTable] {
-    let hasRestart = witnesses.dropFirst().contains {
-      if case .started = $0.statement { true } else { false }
-    }
+    let hasRestart = witnesses.dropFirst().contains(where: \.statement.isStart)
     switch clash {
     case .voteForgotten: return [hasRestart ? .restartKeepsVote : .voteIsKept]
     case .termFell: return [hasRestart ? .restartKeepsTerm : .termDoesNotFall]

@@ -87,6 +87,10 @@ struct Ruling {
     if report.reservation == nil, mayHideFinding || hasUntestedFindings {
       report.reservation = .tooManyFindings
     }
+    report.doubts += violations.compactMap { violation, objection in
+      objection?.need.map { Doubt(violation, need: $0) }
+    }
+    report.doubts.removeAll(where: allowance.covers)
     report.decide()
     return report
   }

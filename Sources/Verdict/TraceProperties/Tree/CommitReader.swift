@@ -13,6 +13,8 @@ struct CommitReader {
   private var lostTerm: (term: Term, through: LogIndex)?
   /// The latest term of a snapshot that the server was given; a faulty server may keep older entries behind it.
   private var snapshotTerm = Term.zero
+  /// The highest term in its messages, and whether it has led that term.
+  private var messageTerm = (term: Term.zero, isLed: false)
   // What was added last, which most lines only repeat.
   private var latestState: (index: LogIndex, lastTerm: Observed<Term>, isLast: Bool)?
   private var latestAnnounced = LogPosition.zero
@@ -31,11 +33,25 @@ struct CommitReader {
     // What the event does comes after the state that it shows, and may happen in a later term.
     if isBefore { addEffect(of: event, context, &tree) }
     if let message = event.message { add(message, event, &tree) }
+    if case .clientReturned(let answer) = event.kind { add(answer, event, context, &tree) }
+  }
+
+  private func add(
+    _ answer: ClientOperation, _ event: TraceEvent, _ context: EventContext, _ tree: inout EntryTree
+  ) {
+    let showsEachMessage = context.dialect.showsMessages && context.dialect.showsEveryOperation
+    let led =
+      context.state.ledTerm(after: event) ?? (showsEachMessage && messageTerm.isLed ? messageTerm.term : nil)
+    guard let led, answer.outcome == .known(.succeeded), answer.action == .known(.write) || answer.isAppend,
+      answer.index.value ?? .zero > tree.answers[led]?.value.index.value ?? .zero
+    else { return }
+    tree.answers[led] = Cited(answer, by: event)
   }
 
   private mutating func restart(_ event: TraceEvent) {
     if unbounded.highest != nil { unbounded = (nil, nil) }
     latestState = nil
+    messageTerm.isLed = false
     noteLostTerm(event)
   }
 
@@ -140,6 +156,10 @@ struct CommitReader {
 
   /// The leaderCommit of a request was committed in the request's term at the latest.
   private mutating func add(_ message: Message, _ event: TraceEvent, _ tree: inout EntryTree) {
+    if let term = message.term.value, term >= messageTerm.term {
+      let leads = message.source == event.server && message.body.comesFromLeader
+      messageTerm = (term, leads || term == messageTerm.term && messageTerm.isLed)
+    }
     if case .installSnapshotRequest(let request) = message.body { return note(request.snapshot) }
     guard case .appendEntriesRequest(let request) = message.body, let index = request.leaderCommit.value,
       index > .zero,

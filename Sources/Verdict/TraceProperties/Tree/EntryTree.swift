@@ -9,6 +9,8 @@ struct EntryTree {
   /// The lowest and the highest commit of each sort; they imply those in between.
   private var commits: [Commit.Sort: (lowest: Commit, highest: Commit)] = [:]
   var habits = RecordingHabits()
+  /// For each term, the write with the highest index that its leader has acknowledged to a client.
+  var answers: [Term: Cited<ClientOperation>] = [:]
 
   subscript(term: Term) -> Branch {
     get { branches[term] ?? Branch(term: term) }

@@ -35,6 +35,7 @@ final class TreePaths {
 
   let group: GroupID
   let habits: RecordingHabits
+  var answers: [Term: Cited<ClientOperation>] { tree.answers }
   /// By term.
   let branches: [Branch]
   /// In the order of their lines.

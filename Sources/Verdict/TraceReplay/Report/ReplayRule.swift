@@ -51,17 +51,8 @@ public struct ReplayRule: Hashable, Sendable {
   /// The file with the model's version of the step, from the package's root.
   package var stepFile: String { entry.row.step.file }
 
-  /// The files of the replay that test the requirement, from the package's root.
-  package var sourceFiles: [String] {
-    (entry.row.files.map { "Rules/\($0)" }
-      + [entry.row.messageFile].compactMap { $0.map { "Messages/\($0)" } })
-      .map { "Sources/Verdict/TraceReplay/\($0).swift" }
-  }
-
-  /// The file that tests the requirement in server logs, if they are checked for it.
-  package var partialSourceFile: String? {
-    entry.row.partialFile.map { "Sources/Verdict/TraceReplay/Partial/\($0).swift" }
-  }
+  /// The file of the replay that states the requirement, from the package's root.
+  package var sourceFile: String { "Sources/Verdict/TraceReplay/Rules/\(entry.row.file).swift" }
 
   /// The function that both the replay and the model call to evaluate the requirement, if there is one.
   package var sharedCondition: (function: String, file: String)? {

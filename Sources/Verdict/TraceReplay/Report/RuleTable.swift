@@ -73,6 +73,8 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
   case responseOfRequestTerm
   case requestOfOneTerm
   case installKeepsTerm
+  case acknowledgesOnlyStored
+  case commandIsApplied
 
   /// A step of Raft, by the name of its file in the model.
   struct Step {
@@ -112,12 +114,8 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
     var harmlessness: String?
     /// The dialect parameter that accepts the harmless form in a complete trace if it is true.
     var dialectParameter: String?
-    /// The files in Rules that test it.
-    var files: [String] = []
-    /// The file in Messages that tests it by other means than those files.
-    var messageFile: String?
-    /// The file in Partial that tests it in server logs.
-    var partialFile: String?
+    /// The file in Rules that states it.
+    var file: String
     /// The function that both the replay and the model call.
     var sharedCondition: String?
     var progressVariable: String?
@@ -133,8 +131,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         step: Step(.updateTerm), sentence: "a server's term never decreases",
         formula: "currentTerm(i)′ ≥ currentTerm(i)",
         reference: "Raft §5.1", relation: .atLeast,
-        harm: "The server can vote again in an earlier term, or follow a deposed leader.",
-        files: ["ReplayTerms"], messageFile: "ReplyTerms", partialFile: "PartialTerms")
+        harm: "The server can vote again in an earlier term, or follow a deposed leader.", file: "Terms")
     case .termIsExplained:
       Row(
         step: Step(.updateTerm),
@@ -142,7 +139,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         formula: "currentTerm(i)′ = m.term for a message m that i received", reference: "Raft §5.1, Figure 2",
         harm: "A leader or candidate that enters a term without a campaign can lead it without votes.",
         harmlessness: "A follower that raises its own term at worst causes an election, as a timeout would.",
-        dialectParameter: "untracedMessages", files: ["ReplayTerms"], partialFile: "PartialTerms")
+        dialectParameter: "untracedMessages", file: "Terms")
     case .higherTermIsAdopted:
       Row(
         step: Step(.updateTerm),
@@ -153,7 +150,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
           "A server that keeps its role can lead a term without votes, and one that keeps its term can follow a deposed leader.",
         harmlessness:
           "Ignoring the term of a response or of TimeoutNow has the same effect as losing the message.",
-        dialectParameter: "mayIgnoreAnswers", files: ["ReplayTerms"], messageFile: "ReplyTerms")
+        dialectParameter: "mayIgnoreAnswers", file: "Terms")
     case .campaignerIsFollowerOrCandidate:
       Row(
         step: Step(.electionTimeout), sentence: "a leader does not campaign",
@@ -161,13 +158,13 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         reference: "Raft §5.2, Figure 4",
         harmlessness:
           "A leader that campaigns has the same effect as one that steps down and then times out.",
-        files: ["ReplayRoles", "ReplayTerms"], partialFile: "PartialRoles")
+        file: "Roles")
     case .campaignerIsVoter:
       Row(
         step: Step(.electionTimeout), sentence: "only a voter campaigns",
         formula: "i ∈ voters(i)",
         reference: "dissertation §4.2",
-        harmlessness: "The candidate still needs the votes of a quorum of voters.", files: ["ReplayTerms"])
+        harmlessness: "The candidate still needs the votes of a quorum of voters.", file: "Handovers")
     case .candidateRaisesTerm:
       Row(
         step: Step(.startElection), sentence: "a campaign raises the candidate's term by one",
@@ -175,22 +172,21 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         harm: "A server that campaigns in its current term can be elected again in it, with another log.",
         harmlessness:
           "A candidate that skips terms has the same effect as one whose earlier elections failed.",
-        dialectParameter: "untracedMessages", files: ["ReplayRoles", "ReplayTerms"],
-        partialFile: "PartialTerms")
+        dialectParameter: "untracedMessages", file: "Roles")
     case .ownVoteInCampaign:
       Row(
         step: Step(.startElection), sentence: "a server votes for itself only when it campaigns",
         formula: "votedFor(i)′ = i",
         reference: "Raft §5.2, Figure 2",
         harmlessness: "A follower that votes for itself only wastes its vote.",
-        dialectParameter: "asksItself", files: ["ReplayVotes"])
+        dialectParameter: "asksItself", file: "Votes")
     case .senderIsCandidate:
       Row(
         step: Step(.startElection), sentence: "only a candidate asks for votes",
         formula: "role(i) = candidate",
         reference: "Raft §5.2, Figure 2",
         harmlessness: "Only a candidate can become leader, so the requested votes are only wasted.",
-        files: ["ReplaySending"], partialFile: "PartialRoles")
+        file: "Roles")
     case .requestShowsOwnLog:
       Row(
         step: Step(.startElection), sentence: "a candidate's vote request reports its own last log entry",
@@ -198,7 +194,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         reference: "Raft §5.4.1, Figure 2",
         harm: "A candidate that overstates its log can be elected without a committed entry.",
         harmlessness: "A candidate that understates its log can only lose votes.",
-        dialectParameter: "comparesCommittableLogs", files: ["ReplaySending"])
+        dialectParameter: "comparesCommittableLogs", file: "Elections")
     case .voteIsAsked:
       Row(
         step: Step(.handleRequestVoteRequest),
@@ -208,74 +204,72 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         reference: "Raft §5.2, Figure 2",
         harm:
           "Without a request the voter cannot compare logs, so it can elect a server that lacks a committed entry.",
-        files: ["ReplayVotes"], partialFile: "PartialVotes")
+        file: "Votes")
     case .voteIsKept:
       Row(
         step: Step(.handleRequestVoteRequest), sentence: "a server casts at most one vote per term",
         formula: "votedFor(i)′ = votedFor(i) unless that is none", reference: "Raft §5.2, Figure 2",
         harm: "Two candidates can win the same term.",
-        harmlessness: "A candidate that gives up its election no longer uses its own vote.",
-        files: ["ReplayVotes"], partialFile: "PartialVotes",
+        harmlessness: "A candidate that gives up its election no longer uses its own vote.", file: "Votes",
         sharedCondition: "mayVote")
     case .voteLogUpToDate:
       Row(
         step: Step(.handleRequestVoteRequest),
         sentence: "a server votes only for a candidate whose log is at least as up-to-date as its own",
         formula: "request.lastLog ≥ lastLog(i)", reference: "Raft §5.4.1, Figure 2", relation: .atLeast,
-        harm: "The new leader can lack a committed entry.", files: ["ReplayVotes"],
+        harm: "The new leader can lack a committed entry.", file: "Votes",
         sharedCondition: "isUpToDate")
     case .grantNeedsVote:
       Row(
         step: Step(.handleRequestVoteRequest),
         sentence: "a server grants its vote to at most one candidate per term",
         formula: "votedFor(i)′ = request.candidateId", reference: "Raft §5.2, Figure 2",
-        harm: "Two candidates can win the same term.", files: ["ReplaySending"], sharedCondition: "mayVote")
+        harm: "Two candidates can win the same term.", file: "Votes", sharedCondition: "mayVote")
     case .leaderWasCandidate:
       Row(
         step: Step(.becomeLeader), sentence: "only a candidate becomes leader",
         formula: "role(i) = candidate",
         reference: "Raft §5.2, Figure 2", harm: "A term can have a second leader, which nobody elected.",
-        files: ["ReplayRoles"], partialFile: "PartialRoles")
+        file: "Roles")
     case .leaderHasVotes:
       Row(
         step: Step(.becomeLeader),
         sentence: "a candidate needs the votes of a quorum to become leader",
         formula: "votesGranted(i) is a quorum of voters(i)", reference: "Raft §5.2, Figure 2",
-        relation: .atLeast, harm: "Two candidates can win the same term.", files: ["ReplayRoles"],
-        partialFile: "PartialRoles", sharedCondition: "majority")
+        relation: .atLeast, harm: "Two candidates can win the same term.", file: "Elections",
+        sharedCondition: "majority")
     case .candidateYieldsToLeader:
       Row(
         step: Step(.handleAppendEntriesRequest),
         sentence: "a candidate that hears from the leader of its term becomes follower",
         formula: "role(i)′ = follower if request.term = currentTerm(i)", reference: "Raft §5.2, Figure 2",
         harmlessness: "A quorum has voted for the leader, so the candidate cannot win this term.",
-        files: ["ReplayRoles"], partialFile: "PartialRoles")
+        file: "Roles")
     case .onlyLeaderAppends:
       Row(
         step: Step(.clientAppend), sentence: "only a leader creates new entries",
         formula: "role(i) = leader",
         reference: "Raft §5.3, Figure 2", harm: "Two different entries can have the same index and term.",
-        files: ["ReplayEntries", "ReplayLog", "ReplayMembership"])
+        file: "LeaderLog")
     case .entryOfCurrentTerm:
       Row(
         step: Step(.clientAppend), sentence: "a leader creates entries with its current term",
         formula: "entry.term = currentTerm(i)",
         reference: "Raft §5.3, Figure 2", harm: "Two different entries can have the same index and term.",
-        files: ["ReplayEntries", "ReplayLog"])
+        file: "LeaderLog")
     case .leaderKeepsLog:
       Row(
         step: Step(.clientAppend), sentence: "a leader only appends to its log",
         formula: "log(i) is a prefix of log(i)′",
         reference: "Raft §5.3, Figure 3", harm: "The leader can replace an entry that followers have stored.",
-        files: ["ReplayEntries", "ReplayLog"], partialFile: "PartialRoles")
+        file: "LeaderLog")
     case .senderIsLeader:
       Row(
         step: Step(.sendAppendEntries), sentence: "only a leader sends entries, heartbeats and snapshots",
         formula: "role(i) = leader",
         reference: "Raft §5.3, Figure 2",
         harm: "Followers can replace committed entries with those of a server that was not elected.",
-        harmlessness: "A snapshot that a follower passes on has only committed entries.",
-        files: ["ReplaySending"], messageFile: "RelayedSnapshots", partialFile: "PartialRoles")
+        harmlessness: "A snapshot that a follower passes on has only committed entries.", file: "Roles")
     case .messageOfCurrentTerm:
       Row(
         step: Step(.send), sentence: "a server's messages and votes carry its current term",
@@ -283,7 +277,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         reference: "Raft §5.1, Figure 2",
         harm: "A vote, an entry or an acknowledgement can count in a term in which it was not given.",
         harmlessness: "A vote request for a term that its sender has left elects nobody.",
-        files: ["ReplaySending", "ReplayVotes"])
+        file: "MessageTerms")
     case .entriesSentAreOwn:
       Row(
         step: Step(.sendAppendEntries),
@@ -291,13 +285,13 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         formula: "prevLog and entries ∈ log(i)",
         reference: "Raft §5.3, Figure 2",
         harm: "Followers can store other entries than the leader under the same index and term.",
-        files: ["ReplaySending"])
+        file: "LeaderLog")
     case .leaderCommitIsOwn:
       Row(
         step: Step(.sendAppendEntries), sentence: "a leader never sends a commit index greater than its own",
         formula: "leaderCommit ≤ commitIndex(i)",
         reference: "Raft §5.3, Figure 2", relation: .atMost,
-        harm: "Followers can apply entries that are later replaced.", files: ["ReplaySending"])
+        harm: "Followers can apply entries that are later replaced.", file: "LeaderLog")
     case .entriesWereSent:
       Row(
         step: Step(.handleAppendEntriesRequest),
@@ -305,27 +299,26 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         formula: "log(i)′ = log(i) unless i's leader sent it entries or a snapshot",
         reference: "Raft §5.3, Figure 2",
         harm: "The follower's log can differ from the leader's in entries that it has acknowledged.",
-        files: ["ReplayEntries", "ReplayLog"])
+        file: "LogChanges")
     case .acceptNeedsPrevious:
       Row(
         step: Step(.handleAppendEntriesRequest),
         sentence: "a follower accepts entries only if its log contains the preceding entry",
         formula: "prevLog ∈ log(i)",
         reference: "Raft §5.3, Figure 2", harm: "Two logs can agree on an entry and differ before it.",
-        files: ["ReplayEntries", "ReplayLog", "ReplaySending"], sharedCondition: "previousEntryMatches")
+        file: "Acknowledgements", sharedCondition: "previousEntryMatches")
     case .entriesContiguous:
       Row(
         step: Step(.handleAppendEntriesRequest), sentence: "a new entry directly follows the last entry",
         formula: "entry.index = index of lastLog(i) + 1",
         reference: "Raft §5.3, Figure 2", harm: "A log can lack an entry that it counts as stored.",
-        files: ["ReplayEntries"])
+        file: "LogChanges")
     case .logAfterAccept:
       Row(
         step: Step(.handleAppendEntriesRequest),
         sentence: "a follower that accepts a request stores its entries after prevLogIndex",
         formula: "log(i)′ = log(i) through prevLog, then entries", reference: "Raft §5.3, Figure 2",
-        harm: "The leader can commit an entry that the follower does not have.",
-        files: ["ReplayEntries", "ReplayLog", "ReplaySending"])
+        harm: "The leader can commit an entry that the follower does not have.", file: "LogChanges")
     case .truncateOnlyOnConflict:
       Row(
         step: Step(.handleAppendEntriesRequest),
@@ -334,48 +327,47 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         harm: "A late request can remove entries that the leader has counted as stored.",
         harmlessness:
           "An entry that conflicts with prevLogTerm is not committed, and neither are the entries after it.",
-        files: ["ReplayEntries", "ReplayLog"])
+        file: "LogChanges")
     case .committedNotTruncated:
       Row(
         step: Step(.handleAppendEntriesRequest),
         sentence: "no server removes an entry that it knows to be committed",
         formula: "first index removed > commitIndex(i)",
         reference: "Raft §5.3, §5.4", relation: .above, harm: "A committed entry can be lost.",
-        files: ["ReplayEntries"])
+        file: "LogChanges")
     case .acknowledgesOnlyVerified:
       Row(
         step: Step(.handleAppendEntriesRequest),
         sentence: "a follower acknowledges only entries that a request from its leader verified or contained",
         formula: "matchIndex ≤ last index that a request verified", reference: "Raft §5.3, Figure 2",
         relation: .atMost, harm: "The leader can commit an entry that the follower does not have.",
-        files: ["ReplaySending"])
+        file: "Acknowledgements")
     case .commitDoesNotFall:
       Row(
         step: Step(.advanceCommitIndex), sentence: "a server's commit index never decreases while it runs",
         formula: "commitIndex(i)′ ≥ commitIndex(i)",
         reference: "Raft Figure 2", relation: .atLeast,
         harm: "A read, or a state machine that is reset to an older snapshot, can miss a committed entry.",
-        files: ["ReplayCommit", "ReplaySnapshots"])
+        file: "CommitIndex")
     case .commitWithinLog:
       Row(
         step: Step(.advanceCommitIndex), sentence: "a server commits only entries that are in its log",
         formula: "commitIndex(i)′ ≤ index of lastLog(i)",
         reference: "Raft Figure 2", relation: .atMost,
-        harm: "An entry that arrives later can be applied although it is not committed.",
-        files: ["ReplayCommit"])
+        harm: "An entry that arrives later can be applied although it is not committed.", file: "CommitIndex")
     case .commitNeedsQuorum:
       Row(
         step: Step(.advanceCommitIndex),
         sentence: "a leader commits only entries that a quorum of its configuration has acknowledged",
         formula: "{j : matchIndex(i)(j) ≥ commitIndex(i)′} is a quorum", reference: "Raft §5.3, Figure 2",
-        relation: .atLeast, harm: "The next leader can lack the committed entry.", files: ["ReplayCommit"],
+        relation: .atLeast, harm: "The next leader can lack the committed entry.", file: "LeaderCommits",
         sharedCondition: "majority")
     case .commitNeedsCurrentTerm:
       Row(
         step: Step(.advanceCommitIndex),
         sentence: "a leader advances its commit index only to an entry of its own term",
         formula: "term of log(i) at commitIndex(i)′ = currentTerm(i)", reference: "Raft §5.4.2, Figure 2",
-        harm: "A later leader can replace the committed entry, as in Figure 8.", files: ["ReplayCommit"],
+        harm: "A later leader can replace the committed entry, as in Figure 8.", file: "LeaderCommits",
         sharedCondition: "isOfCurrentTerm")
     case .commitNeedsCause:
       Row(
@@ -383,7 +375,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         sentence: "a follower commits only entries that its leader reports as committed",
         formula: "commitIndex(i)′ ≤ leaderCommit of a request that reached i",
         reference: "Raft §5.3, Figure 2", relation: .atMost,
-        harm: "The follower can apply an entry that is later replaced.", files: ["ReplayCommit"],
+        harm: "The follower can apply an entry that is later replaced.", file: "CommitIndex",
         sharedCondition: "followerCommitBound")
     case .followerCommitBound:
       Row(
@@ -391,14 +383,14 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         sentence: "a follower commits no further than leaderCommit and the request's last entry",
         formula: "commitIndex(i)′ ≤ min(leaderCommit, index of last new entry)",
         reference: "Raft §5.3, Figure 2", relation: .atMost,
-        harm: "The follower can apply an entry that differs from the leader's.", files: ["ReplayCommit"],
+        harm: "The follower can apply an entry that differs from the leader's.", file: "CommitIndex",
         sharedCondition: "followerCommitBound")
     case .appliedWithinCommit:
       Row(
         step: Step(.apply), sentence: "a server applies only entries that it knows to be committed",
         formula: "lastApplied(i)′ ≤ commitIndex(i)",
         reference: "Raft §5.3, Figure 2", relation: .atMost,
-        harm: "The server can apply an entry that is later replaced.", files: ["ReplayCommit"])
+        harm: "The server can apply an entry that is later replaced.", file: "Applying")
     case .appliedInOrder:
       Row(
         step: Step(.apply), sentence: "a server applies entries one by one in log order",
@@ -406,28 +398,26 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         reference: "Raft §5.3, Figure 2", harm: "The state machines can differ.",
         harmlessness:
           "A state machine that ignores an entry or a snapshot that it has passed stays in order.",
-        files: ["ReplayCommit"], messageFile: "ApplyOrder")
+        file: "Applying")
     case .snapshotIsCommitted:
       Row(
         step: Step(.takeSnapshot), sentence: "a snapshot covers only committed entries",
         formula: "lastIncludedIndex ≤ commitIndex(i)",
         reference: "Raft §7", relation: .atMost,
-        harm: "A snapshot can preserve an entry that is later replaced.",
-        files: ["ReplaySending", "ReplaySnapshots"])
+        harm: "A snapshot can preserve an entry that is later replaced.", file: "Snapshots")
     case .snapshotIsOwn:
       Row(
         step: Step(.sendInstallSnapshot),
         sentence: "a snapshot ends with the index and term of an entry in its server's log",
         formula: "request.lastIncluded = that of i's snapshot", reference: "Raft §7, Figure 13",
         harm: "A log can pass the consistency check, or win a vote, with a term that it never held.",
-        files: ["ReplaySending", "ReplaySnapshots"])
+        file: "Snapshots")
     case .installIsExplained:
       Row(
         step: Step(.handleInstallSnapshotRequest),
         sentence: "a server installs only a snapshot that its leader sent it",
         formula: "an InstallSnapshot with this lastIncludedIndex reached i", reference: "Raft §7, Figure 13",
-        harm: "The server can replace its state with one that was never committed.",
-        files: ["ReplaySnapshots"])
+        harm: "The server can replace its state with one that was never committed.", file: "Snapshots")
     case .installKeepsWhatFollows:
       Row(
         step: Step(.handleInstallSnapshotRequest),
@@ -435,7 +425,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         formula:
           "log(i)′ = log(i) after lastIncludedIndex, if log(i) holds (lastIncludedTerm, lastIncludedIndex)",
         reference: "Raft §7, Figure 13",
-        harm: "The follower can lose entries that the leader has counted as stored.", files: ["ReplayLog"])
+        harm: "The follower can lose entries that the leader has counted as stored.", file: "Snapshots")
     case .restartKeepsTerm:
       Row(
         step: Step(.restart),
@@ -445,29 +435,28 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         harm: "A server that restarts in an earlier term can vote again in it, or follow a deposed leader.",
         harmlessness:
           "A server that restarts in a later term at worst causes an election, as a timeout would.",
-        dialectParameter: "untracedMessages", files: ["ReplayAnswers", "ReplayRestart"])
+        dialectParameter: "untracedMessages", file: "Persistence")
     case .restartKeepsVote:
       Row(
         step: Step(.restart),
         sentence: "a server stores its vote before it answers, and keeps it across restarts",
         formula: "votedFor(i)′ = votedFor(i)",
         reference: "Raft Figure 2, persistent state", harm: "The server can vote twice in one term.",
-        files: ["ReplayAnswers", "ReplayRestart"])
+        file: "Persistence")
     case .restartKeepsLog:
       Row(
         step: Step(.restart),
         sentence: "a server stores entries before it acknowledges them, and keeps them across restarts",
         formula: "log(i)′ = log(i)",
         reference: "Raft Figure 2, persistent state",
-        harm: "The server can lose entries that a leader has counted as stored.",
-        files: ["ReplayAnswers", "ReplayRestart"])
+        harm: "The server can lose entries that a leader has counted as stored.", file: "Persistence")
     case .changeIsOneStep:
       Row(
         step: Step(.changeMembership),
         sentence: "a membership change adds or removes one voter, or goes through a joint configuration",
         formula: "one voter is added or removed, or C_old,new with C_old = configuration(i)",
         reference: "Raft §6, dissertation §4.1",
-        harm: "The old and the new configuration can have disjoint quorums.", files: ["ReplayMembership"],
+        harm: "The old and the new configuration can have disjoint quorums.", file: "MembershipChanges",
         sharedCondition: "isSingleServerChange")
     case .changeWaitsForCommit:
       Row(
@@ -475,20 +464,20 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         sentence: "a leader starts a membership change only after the previous one is committed",
         formula: "commitIndex(i) ≥ index of configuration(i)", reference: "Raft §6, dissertation §4.1",
         relation: .atLeast, harm: "Two configurations in use can have disjoint quorums.",
-        harmlessness: "A change that affects only learners changes no quorum.", files: ["ReplayMembership"])
+        harmlessness: "A change that affects only learners changes no quorum.", file: "MembershipChanges")
     case .changeNeedsOwnCommit:
       Row(
         step: Step(.changeMembership),
         sentence: "a leader starts a membership change only after it has committed an entry in its term",
         formula: "term of log(i) at commitIndex(i) = currentTerm(i)",
         reference: "dissertation §4.1, corrected in 2015",
-        harm: "Changes by two leaders can have disjoint quorums.", files: ["ReplayMembership"],
+        harm: "Changes by two leaders can have disjoint quorums.", file: "MembershipChanges",
         sharedCondition: "isOfCurrentTerm")
     case .configurationIsLatest:
       Row(
         step: Step(.membershipInUse), sentence: "a server uses the latest configuration in its log",
         formula: "configuration(i) = the latest in log(i)", reference: "Raft §6, dissertation §4.1",
-        harm: "Two configurations in use can have disjoint quorums.", files: ["ReplayMembership"])
+        harm: "Two configurations in use can have disjoint quorums.", file: "MembershipInUse")
     case .transferTargetIsCaughtUp:
       Row(
         step: Step(.transferLeadership),
@@ -496,30 +485,29 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         formula: "matchIndex(i)(j) ≥ last index of log(i)", reference: "dissertation §3.10",
         relation: .atLeast,
         harmlessness: "The voters still compare logs, so at worst the target loses the election.",
-        dialectParameter: "untracedMessages", files: ["ReplaySending"])
+        dialectParameter: "untracedMessages", file: "Handovers")
     case .messageWasSent:
       Row(
         step: Step(.receive),
         sentence: "the network may lose, delay or duplicate a message, but never creates or changes one",
         formula: "m ∈ messages sent to i",
         reference: "Raft §2, §5.1",
-        harm: "A vote or an acknowledgement that nobody gave can complete a quorum.",
-        files: ["ReplayReceiving"])
+        harm: "A vote or an acknowledgement that nobody gave can complete a quorum.", file: "MessageTerms")
     case .matchWasAcknowledged:
       Row(
         step: .handleAppendEntriesResponse,
         sentence: "a leader's matchIndex covers only entries that the follower acknowledged in this term",
         formula: "matchIndex(i)(j)′ ≤ highest index that j acknowledged in currentTerm(i)",
         reference: "Raft §5.3, Figure 2", relation: .atMost,
-        harm: "The leader can commit an entry that no quorum has stored.", files: ["ReplayProgress"],
+        harm: "The leader can commit an entry that no quorum has stored.", file: "Progress",
         progressVariable: "matchIndex", needsVolatileState: true, releasedAs: .acknowledgesOnlyVerified)
     case .matchWithinLog:
       Row(
         step: .handleAppendEntriesResponse,
         sentence: "a leader's matchIndex never exceeds its own last log index",
         formula: "matchIndex(i)(j)′ ≤ index of lastLog(i)", reference: "Raft Figure 2", relation: .atMost,
-        harm: "The leader can commit its next entries before the follower has them.",
-        files: ["ReplayProgress"], progressVariable: "matchIndex", needsVolatileState: true,
+        harm: "The leader can commit its next entries before the follower has them.", file: "Progress",
+        progressVariable: "matchIndex", needsVolatileState: true,
         releasedAs: .acknowledgesOnlyVerified)
     case .matchDoesNotFall:
       Row(
@@ -528,7 +516,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         formula: "matchIndex(i)(j)′ ≥ matchIndex(i)(j)",
         reference: "Raft Figure 2", relation: .atLeast,
         harmlessness: "A lower matchIndex only delays commits. A late response can cause it in raft.tla.",
-        dialectParameter: "reusesIdentities", files: ["ReplayProgress"], progressVariable: "matchIndex",
+        dialectParameter: "reusesIdentities", file: "Progress", progressVariable: "matchIndex",
         needsVolatileState: true, releasedAs: .commitDoesNotFall)
     case .nextAboveMatch:
       Row(
@@ -537,35 +525,35 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         formula: "nextIndex(i)(j)′ > matchIndex(i)(j)′", reference: "Raft §5.3, Figure 2", relation: .above,
         harmlessness:
           "The leader only sends entries again. Either a success did not advance nextIndex, or a late rejection lowered it, which Figure 2 allows.",
-        files: ["ReplayProgress"], progressVariable: "nextIndex", needsVolatileState: true,
+        file: "Progress", progressVariable: "nextIndex", needsVolatileState: true,
         releasedAs: .entriesSentAreOwn)
     case .heartbeatCommitWithinMatch:
       Row(
         step: .sendHeartbeat,
         sentence: "a heartbeat that verifies no entry commits only what the follower has acknowledged",
         formula: "leaderCommit ≤ matchIndex(i)(j)", reference: "Raft §5.3, Figure 2", relation: .atMost,
-        harm: "The follower can apply an entry that differs from the leader's.", files: ["ReplayProgress"],
+        harm: "The follower can apply an entry that differs from the leader's.", file: "Progress",
         needsVolatileState: true, releasedAs: .leaderCommitIsOwn)
     case .countedVotesArrived:
       Row(
         step: .handleRequestVoteResponse,
         sentence: "a candidate counts only votes that it received in its current term",
         formula: "votesGranted(i)′ ⊆ servers whose vote for currentTerm(i) reached i",
-        reference: "Raft §5.2, Figure 2", harm: "Two candidates can win the same term.",
-        files: ["ReplayVolatileState"], needsVolatileState: true, releasedAs: .leaderHasVotes)
+        reference: "Raft §5.2, Figure 2", harm: "Two candidates can win the same term.", file: "Elections",
+        needsVolatileState: true, releasedAs: .leaderHasVotes)
     case .readNeedsOwnCommit:
       Row(
         step: .requestRead,
         sentence: "a leader chooses a read index only after it has committed an entry in its term",
         formula: "term of log(i) at readIndex = currentTerm(i)", reference: "dissertation §6.4",
-        harm: "The read can miss an entry that an earlier leader committed.", files: ["ReplayReads"],
+        harm: "The read can miss an entry that an earlier leader committed.", file: "Reads",
         sharedCondition: "isOfCurrentTerm", needsVolatileState: true, releasedAs: .commitNeedsCurrentTerm)
     case .readIndexCoversCommit:
       Row(
         step: .requestRead,
         sentence: "a read index covers every entry that was committed when the read arrived",
         formula: "readIndex ≥ commitIndex(i) when the read arrived", reference: "dissertation §6.4",
-        relation: .atLeast, harm: "The read can miss a committed entry.", files: ["ReplayReads"],
+        relation: .atLeast, harm: "The read can miss a committed entry.", file: "Reads",
         needsVolatileState: true, releasedAs: .commitDoesNotFall)
     case .readNeedsQuorum:
       Row(
@@ -574,7 +562,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
           "after a read arrives, the leader sends heartbeats, and serves the read only once a quorum has answered",
         formula: "a quorum of voters(i) answered a request sent after the read arrived",
         reference: "dissertation §6.4", relation: .atLeast, harm: "A deposed leader can serve a stale read.",
-        files: ["ReplayReads"], messageFile: "ConfirmedReads", sharedCondition: "majority",
+        file: "Reads", sharedCondition: "majority",
         needsVolatileState: true,
         releasedAs: .commitNeedsQuorum)
     case .readWaitsForApply:
@@ -582,7 +570,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         step: .requestRead, sentence: "a leader serves a read only after it has applied the read index",
         formula: "lastApplied(i) ≥ readIndex",
         reference: "dissertation §6.4", relation: .atLeast, harm: "The read can miss a committed entry.",
-        files: ["ReplayReads"], needsVolatileState: true, releasedAs: .appliedInOrder)
+        file: "Reads", needsVolatileState: true, releasedAs: .appliedInOrder)
     case .removedLeaderStepsDown:
       Row(
         step: Step(.advanceCommitIndex),
@@ -590,21 +578,21 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         formula: "role(i)′ ≠ leader if i ∉ configuration(i) and that is committed",
         reference: "Raft §6, dissertation §4.2.2",
         harmlessness: "The leader still needs a quorum of the new configuration, without itself.",
-        files: ["ReplayHandover"], needsVolatileState: true, releasedAs: .configurationIsLatest)
+        file: "Handovers", needsVolatileState: true, releasedAs: .configurationIsLatest)
     case .transferStopsCommands:
       Row(
         step: Step(.clientAppend), sentence: "a leader accepts no commands while it transfers its leadership",
         formula: "transferTarget(i) = none",
         reference: "dissertation §3.10",
-        harmlessness: "At worst the target lacks the new entry and loses the election.",
-        files: ["ReplayHandover"], needsVolatileState: true, releasedAs: .transferTargetIsCaughtUp)
+        harmlessness: "At worst the target lacks the new entry and loses the election.", file: "Handovers",
+        needsVolatileState: true, releasedAs: .transferTargetIsCaughtUp)
     case .transferCampaignWasAsked:
       Row(
         step: .handleTimeoutNow, sentence: "a server ignores a TimeoutNow request from an earlier term",
         formula: "request.term = currentTerm(i)",
         reference: "Raft §5.1, dissertation §3.10",
         harmlessness: "The request at worst causes an election, as a timeout would.",
-        dialectParameter: "untracedMessages", files: ["ReplayHandover"], needsVolatileState: true,
+        dialectParameter: "untracedMessages", file: "Handovers", needsVolatileState: true,
         releasedAs: .messageOfCurrentTerm)
     case .acknowledgedEntryIsKept:
       Row(
@@ -612,7 +600,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         sentence: "a follower keeps an entry that it has acknowledged, unless a later leader replaces it",
         formula: "log(i) holds every entry that i acknowledged", reference: "Raft §5.3, Figure 2",
         relation: .atLeast, harm: "The leader can commit an entry that no quorum has stored.",
-        messageFile: "FollowerMessages", releasedAs: .truncateOnlyOnConflict)
+        file: "Persistence", releasedAs: .truncateOnlyOnConflict)
     case .installKeepsTerm:
       Row(
         step: Step(.handleInstallSnapshotRequest),
@@ -621,13 +609,26 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         reference: "Raft §7, Figure 13",
         harm:
           "The server can vote for a candidate that lacks committed entries, or win an election without them.",
-        messageFile: "FollowerCommits", releasedAs: .installIsExplained)
+        file: "Snapshots", releasedAs: .installIsExplained)
+    case .acknowledgesOnlyStored:
+      Row(
+        step: Step(.handleAppendEntriesRequest),
+        sentence: "a follower acknowledges entries only once they are on stable storage",
+        formula: "matchIndex ≤ last index on i's disk", reference: "Raft Figure 2, persistent state",
+        relation: .atMost,
+        harm: "The leader can commit an entry that a crash then removes.", file: "UnwrittenCommits",
+        releasedAs: .restartKeepsLog)
+    case .commandIsApplied:
+      Row(
+        step: Step(.apply), sentence: "a server skips no command that another server applies",
+        formula: "i applies each command up to lastApplied(i)′", reference: "Raft §5.3, Figure 2",
+        harm: "The state machines differ.", file: "Applying", releasedAs: .appliedInOrder)
     case .staleRequestIsRejected:
       Row(
         step: Step(.receive), sentence: "a server rejects a request whose term is lower than its own",
         formula: "request.term ≥ currentTerm(i) if i consents", reference: "Raft §5.1, Figure 2",
         relation: .atLeast, harm: "A deposed leader can commit, or a term can have two leaders.",
-        messageFile: "FollowerMessages", releasedAs: .termDoesNotFall)
+        file: "MessageTerms", releasedAs: .termDoesNotFall)
     case .responseOfRequestTerm:
       Row(
         step: Step(.send),
@@ -635,7 +636,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         formula: "response.term = request.term", reference: "Raft §5.1, Figure 2",
         harmlessness:
           "The handler probably fills in the term before it adopts the request's term. The response is checked as one of the request's term.",
-        messageFile: "OutdatedTerms", releasedAs: .messageOfCurrentTerm)
+        file: "OutdatedTerms", releasedAs: .messageOfCurrentTerm)
     case .requestOfOneTerm:
       Row(
         step: Step(.sendAppendEntries),
@@ -644,7 +645,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         reference: "Raft §5.1, Figure 2",
         harmlessness:
           "A former leader sent its old term with a later term's entries, snapshot or commit index, which are valid in every term.",
-        messageFile: "OutdatedTerms", releasedAs: .messageOfCurrentTerm)
+        file: "OutdatedTerms", releasedAs: .messageOfCurrentTerm)
     }
   }
 }

@@ -53,6 +53,17 @@ package struct Register {
     return calls.prefix { $0.called < firstReturn }.filter { $0.found != nil }
   }
 
+  /// The answers with a value that no operation wrote, apart from one that may be the initial value.
+  var foreignFinders: [Int] {
+    let known = Set(calls.compactMap(\.written)).union(Self.emptyValues)
+    let initial = earliestFinders.first?.found.map { origins.bases(of: $0)[0] }
+    return calls.indices.filter { place in
+      let bases = calls[place].found.map(origins.bases(of:)) ?? []
+      return !calls[place].isIndefinite && !bases.isEmpty
+        && !bases.contains { known.contains($0) || $0 == initial }
+    }
+  }
+
   /// Whether a client found a value that no operation wrote and that cannot be the initial value.
   ///
   /// Someone outside the history then writes to the key, and may have written anything at any time.

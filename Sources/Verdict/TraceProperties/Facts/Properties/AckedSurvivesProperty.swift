@@ -7,7 +7,7 @@ extension PropertyKind {
     reference: "Raft §8; dissertation §6.3",
     why: """
       An acknowledgement promises that a write is committed and will be in the log of every later leader. If a later \
-      write is assigned the log index of an acknowledged write, the acknowledged write was lost.
+      write or a later leader's entry gets the log index of an acknowledged write, the acknowledged write was lost.
       """,
     needs: ["a client response with the log index of its write"], isAboutClients: true)
 }
@@ -22,6 +22,8 @@ extension PropertyKind {
 /// Equal indices count only for different writes, because a retry may return the index of the original. Each history is checked
 /// in its own order.
 struct AckedSurvivesProperty: FactProperty {
+  static let readsCarriedState = true
+
   private struct Log: Hashable {
     var file: FileID
     var group: GroupID
@@ -45,6 +47,25 @@ struct AckedSurvivesProperty: FactProperty {
   private var highest: [Log: Acknowledged] = [:]
   /// What was acknowledged before a call that has not returned yet.
   private var before: [ClientRequest: Acknowledged] = [:]
+
+  /// The entries of a later leader begin after every write that an earlier one has acknowledged.
+  func judge(_ tree: TreePaths, _ names: ServerNames, _ findings: inout Findings) {
+    var highest: Cited<ClientOperation>?
+    for branch in tree.branches where !findings.hasViolation(in: tree.group) {
+      let index = highest?.value.index.value ?? .zero
+      if let answer = highest, let first = branch.lowest {
+        findings.tested()
+        var violation = Violation(
+          property: .ackedSurvives, group: tree.group,
+          clash: .acknowledgedWriteLost(index, answer.value.key.value, laterIndex: first.entry.index),
+          witnesses: [answer.witness(.clientAnswered(answer.value)), first.witness])
+        violation.words =
+          "term \(branch.term) overwrote the write that \(answer.server) had acknowledged at index \(index)"
+        if first.entry.index <= index { findings.violate(violation) }
+      }
+      if tree.answers[branch.term]?.value.index.value ?? .zero > index { highest = tree.answers[branch.term] }
+    }
+  }
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext, _ findings: inout Findings) {
     let log = Log(file: event.position.file, group: event.group)

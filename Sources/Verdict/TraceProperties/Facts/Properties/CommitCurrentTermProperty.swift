@@ -3,6 +3,7 @@ import TraceCore
 extension PropertyKind {
   public static let commitCurrentTerm = PropertyKind(
     invariant: "CommitCurrentTerm", checkedBy: CommitCurrentTermProperty.self,
+    repeating: .commitNeedsCurrentTerm,
     why: """
       An entry of an older term may be on a majority and still be overwritten by a later leader that never saw it \
       (Figure 8). It is committed only when a later entry from the leader's current term is committed.

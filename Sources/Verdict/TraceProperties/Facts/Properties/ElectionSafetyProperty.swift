@@ -24,25 +24,26 @@ struct ElectionSafetyProperty: FactProperty {
       findings.tested(branch.leaders.count)
       guard branch.leaders.count > 1 else { continue }
       let all = branch.leaders.sorted { $0.witness.position < $1.witness.position }
+      func violation(_ rivals: [Branch.Leader]) -> Violation {
+        Violation(
+          property: .electionSafety, group: tree.group,
+          clash: .twoLeaders(rivals[0].server, rivals[1].server, branch.term),
+          witnesses: rivals.compactMap(\.candidacy) + rivals.map(\.witness))
+      }
       // If a named and a guessed server each report a win in separate files, they are not merged into one.
       let own = all.filter { $0.witness.server == $0.server }
       if all.count == 2, Set(own.map { names.symbols[$0.witness.position.file] }).count == 2,
         own.count(where: { names.symbols.isNamedByGuess($0.server) }) == 1,
         own.contains(where: { !names.symbols.isNamedByFile($0.server) })
       {
-        findings.lacks(ServerNames.clusterNeed)
+        findings.doubt(violation(all), need: ServerNames.clusterNeed)
         continue
       }
       names.nameless.identify(leaders: all.map(\.server), names.symbols)
       // Later lines may have shown that two names denote one server.
       var seen: Set<ServerID> = []
       let rivals = all.filter { seen.insert(names.symbols.canonical($0.server)).inserted }
-      guard rivals.count > 1 else { continue }
-      findings.violate(
-        Violation(
-          property: .electionSafety, group: tree.group,
-          clash: .twoLeaders(rivals[0].server, rivals[1].server, branch.term),
-          witnesses: rivals.compactMap(\.candidacy) + rivals.map(\.witness)))
+      if rivals.count > 1 { findings.violate(violation(rivals)) }
     }
   }
 }

@@ -27,6 +27,7 @@ package struct LinearizabilityProperty: FactProperty {
     case hasUnseenWriter
   }
 
+  private static let writerNeed = "the write of every value that is read"
   /// The most operations that a report lists.
   private static let witnessMaximum = 12
   /// The total size of the candidates that are tried to make the proof of a report short.
@@ -35,6 +36,8 @@ package struct LinearizabilityProperty: FactProperty {
   private var histories = KeyHistories()
   /// Whether the next event follows a line of its history that could not be read.
   private var followsGap = false
+  /// Whether the servers themselves have recorded every operation.
+  private var showsEveryWriter = true
 
   mutating func prepare(followsGap: Bool) { self.followsGap = followsGap }
 
@@ -42,6 +45,7 @@ package struct LinearizabilityProperty: FactProperty {
     // Unordered lines of servers come only from `ServerHistories`, which has arranged them.
     histories.joinsFiles = !context.dialect.isOrdered && !context.symbols.areClients(event.server)
     histories.consider(event, followsGap: followsGap)
+    if context.symbols.areClients(event.server) { showsEveryWriter = false }
   }
 
   mutating func finish(_ names: ServerNames, _ findings: inout Findings) {
@@ -54,7 +58,9 @@ package struct LinearizabilityProperty: FactProperty {
       case .violated(let proof):
         findings.tested(register.factCount)
         findings.violate(Self.violation(proof, of: partition, symbols))
-      case .hasUnseenWriter: findings.lacks("the write of every value that is read")
+      case .hasUnseenWriter:
+        findings.lacks(Self.writerNeed)
+        if showsEveryWriter { Self.judgeForeignValues(in: partition, symbols, &findings) }
       case .gaveUp:
         let key = partition.key.map { "key \(ReadingError.quote(symbols[$0]))" } ?? "the register"
         findings.giveUp(
@@ -71,6 +77,29 @@ package struct LinearizabilityProperty: FactProperty {
     if findings.violationCount == 0, let need = findings.lacking.first {
       findings.retract(findings.facts, forWantOf: need)
     }
+  }
+
+  /// A read of a value that nobody wrote does not excuse the other reads.
+  private static func judgeForeignValues(
+    in partition: KeyHistories.Partition, _ symbols: TraceSymbols, _ findings: inout Findings
+  ) {
+    let calls = partition.register.calls
+    let foreign = Set(partition.register.foreignFinders.filter { calls[$0].written == nil })
+    if case .violated(let proof) = evaluate(
+      partition.register.part(calls.indices.filter { !foreign.contains($0) }))
+    {
+      return findings.violate(violation(proof, of: partition, symbols))
+    }
+    guard let read = foreign.min().map({ calls[$0] }) else { return }
+    let line = Witness(
+      position: read.position, server: symbols.server(TraceSymbols.clientsName),
+      statement: .clientAnswered(read.operation))
+    var violation = Violation(
+      property: .linearizability, group: partition.group,
+      clash: .notLinearizable(partition.key, operations: 1), witnesses: [line])
+    violation.words = "a client read a value that nobody wrote"
+    // A write from before the trace may still have been in a log.
+    findings.doubt(violation, need: writerNeed)
   }
 
   /// Searches the whole register.

@@ -106,6 +106,11 @@ struct OneVotePerTermProperty: FactProperty {
   mutating func finish(_ names: ServerNames, _ findings: inout Findings) {
     for suspicion in suspicions {
       guard let proof = counted[suspicion.key], proof.candidate == suspicion.earlier.candidate else {
+        guard !suspicion.later.clash.isVoid(names.symbols), !names.isAmbiguous(suspicion.later) else {
+          continue
+        }
+        findings.doubt(
+          suspicion.later, need: "whether the first vote was stored or received before the restart")
         continue
       }
       var violation = suspicion.later

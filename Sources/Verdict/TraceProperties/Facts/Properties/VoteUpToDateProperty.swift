@@ -2,7 +2,7 @@ import TraceCore
 
 extension PropertyKind {
   public static let voteUpToDate = PropertyKind(
-    invariant: "VoteUpToDate", checkedBy: VoteUpToDateProperty.self,
+    invariant: "VoteUpToDate", checkedBy: VoteUpToDateProperty.self, repeating: .voteLogUpToDate,
     why: """
       A committed entry is on a majority, and a candidate needs a majority, so some voter of every leader has the entry. \
       That voter rejects a candidate with an older last term, or with the same last term and a shorter log. Every later \

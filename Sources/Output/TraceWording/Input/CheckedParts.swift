@@ -1,0 +1,36 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The parts of Raft about which a check has decided something.
+struct CheckedParts {
+  let elections: Bool
+  let replication: Bool
+  let clients: Bool
+
+  init(_ report: CheckReport, context: ReportContext) {
+    func shows(_ names: PropertyKind...) -> Bool {
+      report.properties.contains { names.contains($0.kind) && $0.status != .notObservable }
+    }
+    // A server's log mentions a few entries at each start, which is no view of replication.
+    let hasEntries =
+      !context.isFromLogs
+      || report.violations.contains { [.logMatching, .stateMachineSafety].contains($0.kind) }
+    elections = shows(.electionSafety, .oneVotePerTerm, .campaignWellFormed, .voteUpToDate)
+    replication =
+      hasEntries && shows(.logMatching, .stateMachineSafety) || shows(.prevLogConform, .commitQuorum)
+      || report.writtenReading.recordsAppends
+    clients = shows(.linearizability, .ackedSurvives)
+  }
+
+  /// What the verdict CONFORMS covers, as words that follow "no safety violation".
+  var extent: String {
+    switch (elections, replication, clients) {
+    case (true, true, true): " in elections, replication or clients' results"
+    case (true, true, false): " in elections or replication"
+    case (true, false, _): " in elections; replication was not checked"
+    case (false, true, _): " in replication; elections were not checked"
+    case (false, false, true): " in clients' results; servers were not checked"
+    case (false, false, false): ", but elections and replication were not checked"
+    }
+  }
+}

@@ -1,0 +1,85 @@
+import TraceCore
+
+/// The properties that only repeat a rule of the replay, which finds their violations.
+extension PropertyKind {
+  public static let termMonotonic = PropertyKind(
+    invariant: "TermMonotonic", repeating: .termDoesNotFall,
+    why: """
+      Terms are Raft's logical clock. A server that returns to an earlier term can vote in it a second time and accept \
+      entries from a deposed leader.
+      """,
+    needs: ["a server's term at two events"])
+
+  public static let commitMonotonic = PropertyKind(
+    invariant: "CommitMonotonic", repeating: .commitDoesNotFall,
+    why: """
+      A committed entry stays committed. If the commit index decreases, a server can apply entries again or apply different \
+      entries in their place. A restart may reset the commit index, and the server must then learn it again.
+      """,
+    needs: ["a server's commit index at two events"])
+
+  public static let commitLeLast = PropertyKind(
+    invariant: "CommitLeLast", repeating: .commitWithinLog,
+    why: """
+      A server can commit only entries that are in its log. A commit index beyond the log means that the server lost entries \
+      that it had acknowledged, or that it adopted a commit index without checking its log.
+      """,
+    needs: ["commit index and last log index together"])
+
+  public static let appliedLeCommit = PropertyKind(
+    invariant: "AppliedLeCommit", repeating: .appliedWithinCommit,
+    why: """
+      Only a committed entry is safe to show to clients. An entry applied too early can still be replaced by a later \
+      leader's, and the state machine then reflects a command that was never committed.
+      """,
+    needs: ["applied and commit index of the same process"])
+
+  public static let applyInOrder = PropertyKind(
+    invariant: "ApplyInOrder", repeating: .appliedInOrder,
+    why: """
+      State machines agree only if they apply the same commands in the same order. An entry that is applied twice or out of \
+      order makes a replica diverge even though its log is correct.
+      """,
+    needs: ["every applied entry, in a trace of every step"])
+
+  public static let prevLogConform = PropertyKind(
+    invariant: "PrevLogConform", repeating: .acceptNeedsPrevious,
+    why: """
+      An acknowledgement means that the follower's log matches the leader's up to that index. If a follower accepts entries \
+      after a gap or after an entry from a different term, the logs do not match. The leader may then commit an entry that \
+      no majority stores.
+      """,
+    needs: ["a request, its response and the follower's log, in a trace of every step"])
+
+  public static let followerCommitBound = PropertyKind(
+    invariant: "FollowerCommitBound", repeating: .followerCommitBound,
+    why: """
+      After the last entry that the leader has verified, a follower's log may hold uncommitted entries from an earlier leader. \
+      A follower that adopts the leader's commit index without this bound applies those entries.
+      """,
+    needs: ["a follower's requests and commits, in a trace of every step"])
+
+  public static let leaderHasQuorum = PropertyKind(
+    invariant: "LeaderHasQuorum", repeating: .leaderHasVotes,
+    why: """
+      Any two majorities share a server, and that server votes only once, so a term has at most one leader. A joint \
+      configuration requires majorities of both the old and the new voters.
+      """,
+    needs: ["votes and members, in a trace of every step"])
+
+  public static let commitQuorum = PropertyKind(
+    invariant: "CommitQuorum", repeating: .commitNeedsQuorum,
+    why: """
+      An entry is safe when a majority stores it, because every later leader needs a vote from that majority. A leader that \
+      commits earlier acknowledges writes that the next leader may not have.
+      """,
+    needs: ["acknowledgements and members, in a trace of every step"])
+
+  public static let identityStable = PropertyKind(
+    invariant: "IdentityStable", repeating: .restartKeepsTerm,
+    why: """
+      A server whose disk was wiped or restored from a backup has forgotten votes and acknowledged entries. If it keeps its \
+      identity, it can help elect a leader that lacks committed entries. It must rejoin as a new member.
+      """,
+    needs: ["a restart with the recovered state"])
+}

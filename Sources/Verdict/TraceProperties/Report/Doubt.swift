@@ -1,0 +1,34 @@
+/// Lines that contradict Raft unless something happened that the input does not show.
+package struct Doubt: Sendable {
+  package enum Subject: Sendable {
+    case violation(Violation)
+    case step(Refutation)
+  }
+
+  package let subject: Subject
+  /// What would decide, as a phrase that follows "no event shows".
+  package let need: String
+  /// Whether the check is inconclusive because of it; other doubts are only cited.
+  let withholdsVerdict: Bool
+
+  init(_ violation: Violation, need: String) {
+    subject = .violation(violation.alone)
+    self.need = need
+    withholdsVerdict = Damage(violation) != nil
+  }
+
+  init(_ doubted: DoubtedStep) {
+    subject = .step(doubted.step)
+    need = doubted.reason.rawValue
+    withholdsVerdict = doubted.reason != .undeliveredResponse
+  }
+
+  var property: PropertyKind? { if case .violation(let violation) = subject { violation.kind } else { nil } }
+
+  package var witnesses: [Witness] {
+    switch subject {
+    case .violation(let violation): violation.witnesses
+    case .step(let step): step.causes + [step.witness]
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package import TraceCore
+
+/// A line that breaks a rule of Raft, provided that its conditions hold when the trace ends.
+struct Finding {
+  /// What must also be true, which only later lines or those of other servers can show.
+  enum Condition {
+    /// The server's acknowledgement reached the leader, and so was on disk before the server restarted.
+    case acknowledgementDelivered(Term, LogIndex)
+    /// The server's vote reached this candidate.
+    case voteDelivered(Term, ServerID)
+    /// No leader up to this term can have committed the index.
+    case neverCommitted(LogIndex, through: Term)
+    /// Responses of this type have lines, although the header does not say so.
+    case isRecorded(MessageType)
+    /// The server in this slot has a line for each write.
+    case logsEveryWrite(slot: Int)
+    /// The trace cannot show it.
+    case inDoubt(DoubtedStep.Reason)
+  }
+
+  /// A backing that is no quorum by the lines so far; the finding is void if other lines make it one.
+  struct Shortfall {
+    let backing: Backing
+    let slot: Int
+    let dialect: SourceDialect
+    /// The end of a log that may hold a configuration which the server has not reported.
+    var lastLog: LogPosition?
+    /// The followers whose replies may have reported the entry, which only their own lines can show.
+    var possibleSupporters: [ServerID] = []
+    /// Whether the server may report the configuration that it used after the line.
+    var awaitsReports = true
+    /// Whether the finding only assumes that its server is no sole voter, who leads and commits without messages.
+    var rulesOutSolitude = false
+    /// Whether the configuration may have changed in a gap.
+    var followsGap = false
+  }
+
+  var refutation: Refutation
+  /// The same fault in the terms of the property that repeats the rule.
+  var contradiction: PropertyFinding?
+  /// Whether it rests on the state at its own line; such a finding explains the line better than one from bounds.
+  var isDirect = false
+  var input = 0
+  var shortfall: Shortfall?
+  var condition: Condition?
+
+  /// Adds the message on which the server probably acted.
+  func triggered(by message: Witness?) -> Finding {
+    var finding = self
+    finding.refutation.add(trigger: message)
+    return finding
+  }
+
+  func provided(_ condition: Condition?) -> Finding {
+    var finding = self
+    finding.condition = condition
+    return finding
+  }
+
+  /// - Parameter witnesses: the proof, if it is not that of the refutation.
+  func violating(_ clash: Clash, witnesses: [Witness?] = []) -> Finding {
+    var finding = self
+    finding.contradiction = PropertyFinding(
+      group: refutation.group, clash: clash, witnesses: witnesses.compactMap(\.self),
+      blamed: refutation.position)
+    return finding
+  }
+}
+
+extension Finding: SampledFinding {
+  var sort: FindingSort {
+    let traits = "\(condition != nil && shortfall == nil) \(contradiction != nil) \(input)"
+    return FindingSort(
+      rules: refutation.nearMisses.map(\.rule.name) + [traits], group: refutation.group,
+      servers: [refutation.server] + refutation.distinctServers)
+  }
+
+  var unlistedCount: Int {
+    get { refutation.unlistedCount }
+    set { refutation.unlistedCount = newValue }
+  }
+}
+
+/// What a rule has found for the property that repeats it.
+package struct PropertyFinding: SampledFinding {
+  package let group: GroupID
+  package let clash: Clash
+  package var witnesses: [Witness]
+  package var blamed: SourcePosition?
+  package var excuse: PossibleExcuse?
+  package var unlistedCount = 0
+
+  package var sort: FindingSort {
+    let name = Mirror(reflecting: clash).children.first?.label ?? ""
+    let endsInStart = witnesses.last?.statement.isStart == true
+    return FindingSort(
+      rules: [name, "\(endsInStart)"], group: group, servers: witnesses.map(\.server).uniqued)
+  }
+}
+
+/// A line that breaks a rule unless something happened that the trace cannot show.
+package struct DoubtedStep: Sendable {
+  /// Each says what would decide, as a phrase that follows "no event shows".
+  package enum Reason: String, Sendable {
+    /// A crash may have come between the line of a response and its write.
+    case undeliveredResponse = "whether the earlier response was stored or received before the restart"
+    case configurationInGap = "the server's configuration after the gap"
+    case unrecordedApply = "that no applied entry and no snapshot is missing (--complete)"
+  }
+
+  package let step: Refutation
+  package let reason: Reason
+}

@@ -1,0 +1,114 @@
+import TraceCore
+
+/// What the replay has proven when the trace ends.
+package struct ReplayResult {
+  /// For some rules, the deviation that the same defect causes.
+  private static let milderForms: [RuleTable: RuleTable] = [
+    .requestShowsOwnLog: .requestShowsOwnLog, .appliedInOrder: .appliedInOrder, .voteIsKept: .voteIsKept,
+    .termDoesNotFall: .responseOfRequestTerm, .higherTermIsAdopted: .responseOfRequestTerm,
+  ]
+
+  package private(set) var conformance: ConformanceResult
+  package private(set) var contradictions: [PropertyFinding]
+  package private(set) var doubtedSteps: [DoubtedStep] = []
+  /// Whether a finding that was only counted may hold, although the listed ones of its sort do not.
+  package private(set) var mayHideFinding = false
+  private let testCounts: [Int]
+  private var proven: [Finding] = []
+  private var unexplained: [Refutation]
+
+  package func testCount(of rule: RuleTable) -> Int { testCounts[rule.number] }
+
+  package init(_ replay: Replay) {
+    let found = replay.shared.findings
+    conformance = found.result
+    contradictions = found.contradictions.findings
+    testCounts = found.testCounts
+    unexplained = found.unexplained.findings
+    for sign in replay.shared.quorums.groups.compactMap(\.unrecordedChange)
+    where conformance.checkedMessages > 0 {
+      conformance.unusedEvidence.note(.unrecordedChange, server: sign.stranger, at: sign.position)
+    }
+    for finding in found.sample.findings { judge(finding, replay) }
+    contradictions += replay.groups.flatMap { $0.unwritten.contradictions(replay) }
+    listRefutations()
+
+    conformance.deviations = found.deviations.deviations {
+      replay.symbols.isDoubtful($0) || found.serversWithMissingLines.contains($0)
+    }
+    // A deviation is not called harmless once one like it has done harm.
+    let harmful = Set(proven.filter { !$0.isDirect }.compactMap { Self.milderForms[$0.refutation.firstRule] })
+    conformance.removeDeviations { harmful.contains($0.firstRule) }
+    conformance.suspects = RuleTable.allCases.compactMap { found.suspects[$0] }
+    if found.partial.events > 0 {
+      let open = unexplained.filter { $0.hasDistinctServers(replay.symbols) }
+      conformance.partial = found.partial
+      conformance.partial?.unexplained = Array(open.prefix(ConformanceResult.refutationMaximum))
+      conformance.partial?.unexplainedCount = open.totalCount
+    }
+    conformance.settleStatus()
+  }
+
+  private mutating func judge(_ finding: Finding, _ replay: Replay) {
+    let line = finding.refutation
+    if line.missingStep != nil {
+      if replay.shared.findings.inputsWithMissingLines.contains(finding.input) {
+        return unexplained.append(line)
+      }
+      guard line.hasDistinctServers(replay.symbols) else { return }
+    }
+    let judge = FindingJudge(
+      group: replay.groups[Int(line.group.rawValue)], quorums: replay.shared.quorums, servers: replay.servers)
+    switch judge.outcome(of: finding) {
+    case .proven(let finding):
+      proven.append(finding)
+      guard var contradiction = finding.contradiction else { return }
+      if contradiction.witnesses.isEmpty {
+        contradiction.witnesses = finding.refutation.causes + [line.witness]
+      }
+      contradiction.unlistedCount = line.unlistedCount
+      contradictions.append(contradiction)
+    case .doubted(let reason):
+      doubtedSteps.append(DoubtedStep(step: line, reason: reason))
+      if reason == .undeliveredResponse, line.unlistedCount > 0 { mayHideFinding = true }
+    case .void: if line.unlistedCount > 0 { mayHideFinding = true }
+    case .unknownConfiguration where judge.quorums[line.group].unrecordedChange == nil:
+      conformance.unusedEvidence.note(.unknownConfiguration, server: line.server, at: line.position)
+    case .unknownConfiguration, .unrecorded: break
+    }
+  }
+
+  /// The direct findings about one line become one refutation, which replaces those from bounds.
+  private mutating func listRefutations() {
+    let direct = Set(proven.filter(\.isDirect).map(\.refutation.position))
+    proven.removeAll { !$0.isDirect && direct.contains($0.refutation.position) }
+    if proven.contains(where: { $0.refutation.missingStep != nil }) { proven.sort { $0.input < $1.input } }
+    var all: [Refutation] = []
+    for finding in proven {
+      let line = finding.refutation
+      guard finding.isDirect, let last = all.last, last.position == line.position, last.server == line.server
+      else {
+        all.append(line)
+        continue
+      }
+      let isRepeated = last.nearMisses.contains { $0.rule.entry == line.firstRule }
+      if !isRepeated { all[all.count - 1].nearMisses += line.nearMisses }
+    }
+    // A bound may blame an earlier line than the one that exposes it.
+    let isOneFile = all.allSatisfy { $0.position.file == all[0].position.file }
+    if isOneFile, !proven.allSatisfy(\.isDirect) { all.sort { $0.position < $1.position } }
+    conformance.refutations = all
+  }
+}
+
+extension Refutation {
+  var firstRule: RuleTable { nearMisses[0].rule.entry }
+
+  /// Whether its server has a name of its own, and the two servers that it tells apart are two.
+  ///
+  /// A server's ID may appear after the rejected line, or never, if only its file names it.
+  fileprivate func hasDistinctServers(_ symbols: TraceSymbols) -> Bool {
+    !symbols.isDoubtful(server) && Set(distinctServers.map(symbols.canonical)).count == distinctServers.count
+      && !distinctServers.contains(where: symbols.isNamedByFile)
+  }
+}

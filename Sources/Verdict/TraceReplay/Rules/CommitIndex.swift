@@ -1,0 +1,199 @@
+import TraceCore
+
+/// The commit index: it only rises, within the log, and a follower's only as far as its leader's requests allow.
+///
+/// Raft §5.3 and Figure 2 (AppendEntries RPC, receiver implementation 5).
+extension Step {
+  /// The line that first showed the commit index from before the event.
+  var commitLine: Witness? { carried.after.commitIndex.map { $0.witness(.commitIs($0.value)) } }
+
+  /// The server's commit index at the event; nil if it may have risen since it was last shown.
+  var currentCommit: LogIndex? {
+    guard isComplete else { return nil }
+    return state.commitIndex.value ?? (kinds.showsCommits || !isAfter ? process.commitIndex : nil)
+  }
+
+  /// The highest index that the server may have committed as leader, and so compacted.
+  var ownCommit: LogIndex { max(server.ownCommit, membership.soleCommit) }
+
+  /// Whether the server can know that an index is committed without having committed it itself.
+  func mayHaveLearned(_ commit: LogIndex) -> Bool {
+    commit <= server.learnedCommit || commit < server.firstNewIndex
+  }
+
+  /// Tests what two lines of one process, or one line, show in any trace; a restart may reset the commit index.
+  func checkShownCommit() {
+    guard let commit = event.shownCommit else { return }
+    server.highestCommit = max(server.highestCommit, commit)
+    if let shown = state.commitIndex.value ?? event.commitInShownTerm, let last = state.lastHeldIndex {
+      credit(.commitWithinLog)
+      if shown > last {
+        let clash = Clash.commitBeyondLog(event.server, commitIndex: shown, lastLogIndex: last)
+        violate(clash, event.witness(ofCommit: shown), event.logEndWitness)
+      }
+    }
+    guard !event.isStart, let earlier = carried.after.commitIndex else { return }
+    credit(.commitDoesNotFall)
+    guard commit < earlier.value else { return }
+    violate(
+      .commitFell(event.server, from: earlier.value, to: commit), earlier.commitWitness,
+      event.witness(ofCommit: commit))
+    let miss = missOfFall(from: earlier.value, to: commit)
+    if isComplete { return refuteCommit(commit, miss) }
+    let request = process.inputs.request { $0.leaderCommit.value == commit || $0.reach == commit }
+    if server.hasEveryMessage {
+      record(finding(.commitIs(commit), miss, because: [commitLine]).triggered(by: request))
+    }
+  }
+
+  func missOfFall(from earlier: LogIndex, to commit: LogIndex) -> NearMiss {
+    NearMiss(of: .commitDoesNotFall, expected: .index(earlier), found: .index(commit))
+  }
+
+  private func refuteCommit(_ commit: LogIndex, _ miss: NearMiss) {
+    let isCause = process.role != .leader || process.cause?.value.body.type == .appendEntriesResponse
+    refute(.commitIs(commit), miss, because: process.lines.role, commitLine, isCause ? causeWitness : nil)
+  }
+
+  /// - Parameter isAdvance: whether the event is the commit itself, and not only a state that shows it.
+  func settleCommit(_ shown: LogIndex?, isAdvance: Bool) {
+    if process.commitIndex == nil, roleBefore != process.role { process.commitMayBeOld = true }
+    guard let shown else {
+      if !isContinued { process.commitIndex = nil }
+      return
+    }
+    tested()
+    if shown > process.commitFloor { checkRise(to: shown, isAdvance: isAdvance) }
+    process.commitIndex = shown
+    process.commitFloor = shown
+    process.commitTerm = process.term
+    process.commitMayBeOld = false
+  }
+
+  private func checkRise(to commit: LogIndex, isAdvance: Bool) {
+    // An earlier snapshot explains the rise, or a faulty heartbeat for which the leader was blamed.
+    if commit <= process.lateSnapshotIndex || commit <= process.misreportedCommit && process.role != .leader {
+      return
+    }
+    let ledTerm = isAdvance ? termOfOwnCommit(commit) : nil
+    // Without commit events, the rise may have happened in the previous term or role.
+    let keepsRole = kinds.showsCommits || termBefore == process.term && roleBefore == process.role
+    let hasRisen = ledTerm != nil || keepsRole && (process.commitIndex != nil || process.commitFloor > .zero)
+    let last = hasRisen ? process.log.last : nil
+    if let last, commit > last {
+      refuteCommit(commit, NearMiss(of: .commitWithinLog, expected: .index(last), found: .index(commit)))
+    }
+    let risesHere = hasRisen && !process.commitMayBeOld
+    if let term = ledTerm ?? (risesHere && process.role == .leader ? process.term : nil) {
+      return checkLeaderCommit(commit, in: term)
+    }
+    guard let term = process.term, process.role != .leader else { return }
+    let isFollower = server.following.term == term || isAdvance && process.role?.isPassive == true
+    let isNewInTerm = (isAdvance || process.commitTerm == term) && commit > server.highestCommit
+    if risesHere, process.role != nil, dialect.showsMessages, let requests = acceptable(in: term) {
+      checkFollowerCommit(commit, in: term, requests)
+    } else if isFollower, isNewInTerm, term >= server.firstFollowedTerm ?? Term(.max),
+      server.following.term > .zero,
+      var requests = acceptable(in: term)
+    {
+      // The commit may rest on any request of the term, or on a snapshot, even in an earlier process.
+      requests.reach = max(
+        server.following.term == term ? server.following.reach : .zero, process.restoredIndex)
+      requests.leaderCommit =
+        has(.commitsByOwnLog) ? max(server.following.leaderCommit, requests.reach) : LogIndex(.max)
+      checkFollowerCommit(commit, in: term, requests)
+    }
+  }
+
+  /// The term in which the event advances a leader's commit index, rather than reporting one that it had at its election.
+  private func termOfOwnCommit(_ commit: LogIndex) -> Term? {
+    guard process.lastRole?.value == .leader, let term = process.lastTerm?.value else { return nil }
+    if event.committedEntry?.term.value ?? process.log.knownTerm(at: commit) == term { return term }
+    let earlier = carried.after.commitIndex?.value ?? carried.after.start?.value.lastLog.index.value
+    let isNew = earlier.map { commit > max($0, process.restoredIndex) } ?? false
+    return isNew && event.termAfter == term && carried.after.role == .leader ? term : nil
+  }
+
+  private func checkFollowerCommit(_ commit: LogIndex, in term: Term, _ requests: Following.Acceptable) {
+    tested(.followerCommitBound)
+    let bound = RaftCondition.followerCommitBound(
+      leaderCommit: requests.leaderCommit, verified: requests.reach)
+    let isByOwnLog = has(.commitsByOwnLog) && commit <= requests.leaderCommit
+    guard commit > max(bound, requests.heartbeatCommit), !isByOwnLog else { return }
+    server.settledCommit = max(server.settledCommit, commit)
+    server.checkedCommit = max(server.checkedCommit, commit)
+    if commit <= process.log.last ?? commit {
+      refuteCommit(commit, missOfBound(bound, commit, isAnnounced: bound > .zero))
+    }
+    guard commit > requests.reach else { return }
+    let farthest = server.following.farthest.flatMap {
+      $0.value == requests.reach ? $0.witness(.verified($0.value)) : nil
+    }
+    violate(
+      .committedBeyondVerified(event.server, commit, term, verified: requests.reach), farthest,
+      event.witness(ofCommit: commit))
+  }
+
+  /// - Parameter isAnnounced: whether the leader has reported a commit.
+  func missOfBound(_ bound: LogIndex, _ commit: LogIndex, isAnnounced: Bool) -> NearMiss {
+    NearMiss(
+      of: isAnnounced ? .followerCommitBound : .commitNeedsCause, expected: .index(bound),
+      found: .index(commit))
+  }
+
+  /// The highest index that the server may have committed as a follower, by the requests that it has not rejected.
+  var answeredCommitBound: LogIndex {
+    var matched = server.following.matched
+    for link in process.open.links where !link.isAboutVotes {
+      for request in link.requests {
+        matched = max(matched, request.append.map { $0.reach ?? LogIndex(.max) } ?? .zero)
+      }
+    }
+    let bound = RaftCondition.followerCommitBound(
+      leaderCommit: server.following.leaderCommit, verified: matched)
+    return max(server.settledCommit, bound)
+  }
+
+  /// A commit index in a state was learned from a request that matched the log, or has a quorum.
+  func checkCause(ofCommit commit: LogIndex, _ term: Term) {
+    guard commit > carried.after.commitIndex?.value ?? .zero || commit > server.checkedCommit else { return }
+    if commit <= server.learnedCommit { return checkMatched(commit, term) }
+    if let k = server.knownCampaign(term), server.campaigns[k].leads != nil {
+      checkCommitSoFar(commit, k, .commitIs(commit))
+    } else if commit > server.checkedCommit, !mayHaveLearned(commit) {
+      tested()
+      let found = finding(.commitIs(commit), missOfBound(server.learnedCommit, commit, isAnnounced: false))
+      if commit > ownCommit {
+        recordUnlessAlone(found.provided(.neverCommitted(commit, through: term)), in: term)
+      }
+    }
+    if !mayHaveLearned(commit) { server.checkedCommit = max(server.checkedCommit, commit) }
+  }
+
+  /// Tests the line of a commit that shows no state.
+  func checkCommitOfUnknownTerm() {
+    guard case .committed(let commit) = event.kind, let k = leadership, server.campaigns[k].leads != nil
+    else { return }
+    checkCommitSoFar(commit.index, k, .commitIs(commit.index))
+  }
+
+  private func checkMatched(_ commit: LogIndex, _ term: Term) {
+    // With an entry of the leader's term, the whole log matches the leader's.
+    guard state.lastLogTerm.value ?? term < term, commit <= state.lastLogIndex.value ?? .zero,
+      commit > max(carried.after.commitIndex?.value ?? .zero, ownCommit), term == server.following.term,
+      commit >= server.firstNewIndex
+    else { return }
+    tested(.followerCommitBound)
+    let bound = answeredCommitBound
+    guard commit > bound else { return }
+    server.settledCommit = commit
+    if let unfounded = server.following.unfounded, unfounded.previous.index >= commit {
+      return recordUnlessAlone(
+        unfounded.finding(for: commit, effect: event.witness(.commitIs(commit))), in: term)
+    }
+    let found = finding(.commitIs(commit), missOfBound(bound, commit, isAnnounced: true))
+      .triggered(by: process.inputs.request { $0.leaderCommit.value ?? commit >= commit })
+    recordUnlessAlone(
+      found.violating(.committedBeyondVerified(event.server, commit, term, verified: bound)), in: term)
+  }
+}

@@ -1,0 +1,182 @@
+import TraceCore
+
+/// A leader commits an entry of its own term once a quorum has acknowledged it.
+///
+/// Raft §5.3, §5.4.2 and Figure 2 (Leaders).
+extension Step {
+  /// Tests a commit at the step that makes it.
+  func checkLeaderCommit(_ commit: LogIndex, in term: Term) {
+    guard let k = server.campaign(term) else { return }
+    let shown = Statement.commitIs(commit)
+    // A leader commits on acknowledgements, so any other last message is not a cause.
+    var causes: [Witness?] {
+      let reply = process.cause?.value.body.type == .appendEntriesResponse ? causeWitness : nil
+      return [process.lines.role, commitLine, reply] + acknowledgementLines(k)
+    }
+    let entryTerm = process.log.knownTerm(at: commit)
+    if entryTerm != nil, !RaftCondition.isOfCurrentTerm(entryTerm: entryTerm, currentTerm: term) {
+      refute(shown, [missOfEntryTerm(entryTerm, term)], because: causes)
+    }
+    let known = [configurationBefore ?? process.configuration, state.configuration.value].compactMap(\.self)
+    let needsBounds = known.isEmpty || server.campaigns[k].hasBareReplies
+    if server.hasEveryMessage, needsBounds { return checkCommitSoFar(commit, k, shown) }
+    let showsPeersLogs = !dialect.showsMessages && dialect.isOrdered && kinds.showsLogs
+    let showsArrivals = server.campaigns[k].counts(commit) && (dialect.showsMessages || showsConfiguration)
+    guard showsPeersLogs || showsArrivals else { return }
+
+    let holders = server.campaigns[k].acknowledgements.filter { $0.index >= commit }
+    let backing = backing(.commit(commit), in: term, by: holders, under: known)
+    let isRecorded = showsArrivals && (dialect.showsMessages || group.showsAcknowledgements)
+    if showsPeersLogs || isRecorded { shared.findings.result.backings.add(backing) }
+    guard !known.isEmpty else { return note(.unknownConfiguration) }
+    guard kinds.showsCommits || known.first == known.last else { return }
+    server.campaigns[k].checkedCommit = max(server.campaigns[k].checkedCommit, commit)
+    if server.hasEveryMessage { noteMayHaveCommitted(commit, in: term) }
+    if showsPeersLogs || isRecorded { tested(.commitNeedsQuorum) }
+
+    var found =
+      showsPeersLogs ? lackOfQuorum(backing, commit, shown, causes) { mayStore($0, commit, in: term) } : nil
+    if found == nil, showsArrivals {
+      found = lackOfQuorum(backing, commit, shown, causes, holds: backing.includes)
+      if !dialect.showsMessages { found?.condition = .isRecorded(.appendEntriesResponse) }
+    }
+    guard var found else { return showsArrivals ? rely(on: backing, commit, k, shown) : () }
+    found.isDirect = true
+    found.contradiction?.witnesses = [server.campaigns[k].leads, event.witness(ofCommit: commit)].compactMap(
+      \.self)
+    if !showsConfiguration { found.contradiction?.excuse = .membershipChanged }
+    record(found)
+  }
+
+  /// Without messages a peer's log decides, unless a later leader may have replaced the entry.
+  private func mayStore(_ server: ServerID, _ index: LogIndex, in term: Term) -> Bool {
+    guard server != event.server, let peer = peer(server), let reached = peer.term else { return true }
+    return reached > term || peer.log.contains(process.log.knownTerm(at: index), at: index) != false
+  }
+
+  /// Tests a commit index at a later line, by any configuration that the leader may have used.
+  func checkCommitSoFar(_ commit: LogIndex, _ k: Int, _ shown: @autoclosure () -> Statement) {
+    guard commit > server.campaigns[k].checkedCommit, server.campaigns[k].counts(commit) else { return }
+    // After a gap, only a state shows that the entry is the leader's own.
+    let isOwn = !server.campaigns[k].isWhole && commit > server.learnedCommit && event.shownRole == .leader
+    let wasChecked = server.campaigns.contains { $0.checkedCommit >= commit }
+    guard isOwn || !mayHaveLearned(commit), !wasChecked else { return }
+    server.campaigns[k].checkedCommit = commit
+    let campaign = server.campaigns[k]
+    let hadQuorum = commit <= campaign.committable
+    let backing = backing(
+      .commit(commit), in: campaign.term, by: campaign.holders(of: commit),
+      under: hadQuorum ? campaign.committingConfigurations : nil)
+    shared.findings.result.backings.add(backing)
+    guard !backing.configurations.isEmpty else { return note(.unknownConfiguration) }
+    tested(.commitNeedsQuorum)
+    tested(.commitNeedsCurrentTerm)
+    if commit <= membership.soleCommit {
+      let isUnbounded = membership.soleCommit == LogIndex(.max) && !membership.isAlone
+      if isUnbounded, !hadQuorum { note(.unknownChangeIndex) }
+      return noteMayHaveCommitted(commit, in: campaign.term)
+    }
+    if hadQuorum { return rely(on: backing, commit, k, shown()) }
+
+    let causes = [campaign.request, configurationLine] + acknowledgementLines(k)
+    // Some implementations pass on the commit index in other messages too.
+    let isNew =
+      campaign.term > .zero ? Finding.Condition.neverCommitted(commit, through: campaign.term.previous) : nil
+    if var found = lackOfQuorum(backing, commit, shown(), causes, holds: backing.includes) {
+      found.shortfall = shortfall(of: backing, k)
+      record(found.triggered(by: uncountedReply(for: commit, k)).provided(isNew))
+    } else if isFromEarlierTerm(commit, k) {
+      let entryTerm = campaign.lastOlder.flatMap { $0.index == commit ? $0.term : nil }
+      let found = finding(shown(), missOfEntryTerm(entryTerm, campaign.term), because: causes)
+        .violating(
+          .commitsOldTerm(leader: event.server, campaign.term, commit, entryTerm: Observed(entryTerm)))
+      recordUnlessAlone(found.triggered(by: lastReply?.receipt).provided(isNew), in: campaign.term)
+    }
+  }
+
+  private func missOfEntryTerm(_ entryTerm: Term?, _ term: Term) -> NearMiss {
+    NearMiss(of: .commitNeedsCurrentTerm, expected: .term(term), found: entryTerm.map { .term($0) })
+  }
+
+  private func lackOfQuorum(
+    _ backing: Backing, _ commit: LogIndex, _ shown: Statement, _ causes: @autoclosure () -> [Witness?],
+    holds: (ServerID) -> Bool
+  ) -> Finding? {
+    guard case .missed(let voters) = QuorumCount(in: backing.configurations, symbols, by: holds) else {
+      return nil
+    }
+    let clash = Clash.committedWithoutQuorum(
+      event.server, commit, backing.term, acknowledgements: voters.count(where: holds), voters: voters.count)
+    return finding(shown, NearMiss(of: .commitNeedsQuorum, voters: voters, agrees: holds), because: causes())
+      .violating(clash)
+  }
+
+  private func acknowledgementLines(_ k: Int) -> [Witness?] {
+    server.campaigns[k].acknowledgements.map { $0.acknowledgement(to: event.server) }
+  }
+
+  /// The latest reply, unless it rightly counts toward a commit or a state since then shows that it changed nothing.
+  private func uncountedReply(for commit: LogIndex, _ k: Int) -> Witness? {
+    guard let reply = lastReply else { return nil }
+    if isFromEarlierTerm(commit, k) { return reply.receipt }
+    let isPassed = process.shown.map { reply.position < $0.position && $0.value.commitIndex.isKnown } ?? false
+    let isVoter = possibleConfigurations.contains { symbols[$0].hasVoter(reply.value.source) }
+    return isPassed || isVoter && server.campaigns[k].isHeld(commit, by: reply.value.source)
+      ? nil : reply.receipt
+  }
+
+  /// Takes in a commit that has enough acknowledgements, each of which must be true.
+  private func rely(on backing: Backing, _ commit: LogIndex, _ k: Int, _ shown: Statement) {
+    if isComplete, !storesAtOnce, event.kind.name == .committed { watchWrites(for: backing, commit, k) }
+    guard server.hasEveryMessage else { return }
+    checkMatchesAreFounded(for: backing, commit, shown)
+    guard let last = server.campaigns[k].lastLog, commit > last.index else { return }
+    let ofFollowers = QuorumCount(in: backing.configurations + possibleConfigurations, symbols) {
+      $0 != event.server && backing.includes($0)
+    }
+    guard ofFollowers != .reached else { return }
+    server.promises.counted = Promises.Entry(
+      term: backing.term, index: commit, entryTerm: backing.term, witness: event.witness(shown), kind: .stored
+    )
+  }
+
+  /// Raises the index that a leader may have committed; a line may show the commit much later.
+  ///
+  /// - Parameter known: the configurations to count by, if not the current ones; empty if they are unknown.
+  func countAcknowledgements(_ k: Int, under known: [ConfigurationID]? = nil) {
+    let configurations = known ?? possibleConfigurations
+    let mayBeOutdated =
+      !membership.isAnnounced && groupMembership.hasChanged || server.mayHaveUnseenConfiguration
+    for supporter in server.campaigns[k].acknowledgements + server.campaigns[k].reportedEnds {
+      let index = supporter.index
+      guard index > server.campaigns[k].committable, !isFromEarlierTerm(index, k) else { continue }
+      let mayBeQuorum =
+        QuorumCount(in: configurations, symbols) { holds($0, index, k) }.votersWithoutMajority == nil
+      if mayBeQuorum {
+        server.campaigns[k].committable = index
+        server.campaigns[k].committingConfigurations = configurations
+      }
+      if mayBeQuorum || mayBeOutdated {
+        noteMayHaveCommitted(index, in: server.campaigns[k].term)
+      } else if !membership.isAnnounced, membership.isInStates {
+        server.ownCommit = max(server.ownCommit, index)
+      }
+    }
+  }
+
+  private func holds(_ voter: ServerID, _ index: LogIndex, _ k: Int) -> Bool {
+    voter == event.server || server.campaigns[k].isHeld(index, by: voter)
+  }
+
+  private func noteMayHaveCommitted(_ index: LogIndex, in term: Term) {
+    group[term].commitLimit = max(group[term].commitLimit, index)
+    server.ownCommit = max(server.ownCommit, index)
+  }
+
+  /// Whether an entry is from an earlier term and not on every voter, so that counting replicas does not commit it.
+  private func isFromEarlierTerm(_ index: LogIndex, _ k: Int) -> Bool {
+    guard index <= server.campaigns[k].lastOlder?.index ?? .zero else { return false }
+    let known = possibleConfigurations
+    return !known.isEmpty && !known.contains { symbols[$0].voters.allSatisfy { holds($0, index, k) } }
+  }
+}

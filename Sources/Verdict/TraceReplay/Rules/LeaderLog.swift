@@ -1,0 +1,130 @@
+import TraceCore
+
+/// A leader's log: only a leader creates entries, it only appends, and it sends what it holds.
+///
+/// Raft §5.3, Figure 2 (Leaders) and Figure 3.
+extension Step {
+  /// The failed requirement if a server that does not lead creates an entry.
+  var missOfNonLeader: NearMiss {
+    NearMiss(of: .onlyLeaderAppends, expected: .role(.leader), found: process.role.map { .role($0) })
+  }
+
+  func missOfRemoval(expected: ReplayValue?, found: ReplayValue?) -> NearMiss {
+    NearMiss(of: .leaderKeepsLog, expected: expected, found: found)
+  }
+
+  func missOfNewEntry(_ entryTerm: Term?, in term: Term?) -> NearMiss? {
+    guard let entryTerm, let term, entryTerm != term else { return nil }
+    return NearMiss(of: .entryOfCurrentTerm, expected: .term(term), found: .term(entryTerm))
+  }
+
+  /// Compares a leader's state with its previous one, whatever steps lie between them.
+  func missSincePreviousState(_ last: LogPosition, _ term: Term) -> NearMiss? {
+    guard let previous = process.shown?.value, previous.currentTerm == .known(term),
+      previous.role.value?.isActive == true, let before = previous.lastLog.value
+    else { return nil }
+    if state.lastHeldIndex ?? before.index < before.index {
+      return missOfRemoval(expected: .position(before), found: .position(last))
+    }
+    let hasGrown = last.index > before.index && previous.lastHeldIndex == before.index
+    return hasGrown && last.term < term ? missOfNewEntry(last.term, in: term) : nil
+  }
+
+  /// Compares a request with its sender's state at that step.
+  func checkAgainstOwnLog(_ request: AppendEntriesRequest, _ message: Message) {
+    if let commit = process.commitIndex, let sent = request.leaderCommit.value, sent > commit {
+      return refuteSent(NearMiss(of: .leaderCommitIsOwn, expected: .index(commit), found: .index(sent)))
+    }
+    guard let miss = missOfSentEntries(request) else { return checkHeartbeat(request, message) }
+    refuteSent(miss)
+  }
+
+  private func missOfSentEntries(_ request: AppendEntriesRequest) -> NearMiss? {
+    guard let previous = request.prevLogIndex.value else { return nil }
+    if let miss = missOfSent(LogEntry(index: previous, term: request.prevLogTerm)) { return miss }
+    var expected = previous.next
+    for entry in request.entries.entries where request.entries.isWhole {
+      if entry.index != expected { return missOfSent(.index(entry.index), holding: .index(expected)) }
+      if let miss = missOfSent(entry) { return miss }
+      expected = expected.next
+    }
+    guard let reach = request.reach, let last = process.log.last, reach > last else { return nil }
+    return missOfSent(.index(reach), holding: .index(last))
+  }
+
+  private func missOfSent(_ entry: LogEntry) -> NearMiss? {
+    let sent: ReplayValue = entry.position.value.map { .position($0) } ?? .index(entry.index)
+    if process.log.contains(entry.term.value, at: entry.index) == false {
+      let own =
+        process.log.position(at: entry.index)
+        ?? process.log.neighbour(contradicting: entry.term.value, at: entry.index)
+      return missOfSent(sent, holding: own.map { .position($0) } ?? process.log.last.map { .index($0) })
+    }
+    guard entry.payload.isKnown, case let own = carried.log.shown[entry.index] else { return nil }
+    return own.term == entry.term && !own.payload.agrees(with: entry.payload)
+      ? missOfSent(sent, holding: nil) : nil
+  }
+
+  private func missOfSent(_ sent: ReplayValue, holding own: ReplayValue?) -> NearMiss {
+    NearMiss(of: .entriesSentAreOwn, expected: own, found: sent)
+  }
+
+  /// Compares a leader's request with its other messages.
+  func replicate(_ message: Message, to peer: ServerID, _ k: Int) {
+    let term = server.campaigns[k].term
+    // A server whose state shows that it does not lead is reported for that.
+    if process.term == term, process.role ?? .leader != .leader, server.campaigns[k].leads == nil { return }
+    lead(k, sentStatement)
+    let request = message.body.append
+    noteSent((request.map(\.reach) ?? message.body.commit) ?? LogIndex(.max), to: peer, k)
+    // A server that has heard of a later leader may have read its log after that.
+    if let request, process.sender.leaderTerm <= term { checkEntries(request, message, k) }
+    // The entries of a term that this process has won did not exist when it started.
+    if server.campaigns[k].request != nil, server.campaigns[k].isWhole,
+      let own = request?.entries.entries.first(where: { $0.term == .known(term) })
+    {
+      server.firstNewIndex = min(server.firstNewIndex, own.index)
+    }
+    // A leader that was elected again may have read the index in its latest term.
+    guard let commit = written.pointee.message?.body.commit, commit > server.campaigns[k].checkedCommit else {
+      return
+    }
+    checkCommitSoFar(commit, server.latestLeadership(since: k), sentStatement)
+  }
+
+  /// A leader sends only entries that it was elected with, and after them only entries of its own term.
+  private func checkEntries(_ request: AppendEntriesRequest, _ message: Message, _ k: Int) {
+    let term = server.campaigns[k].term
+    noteNewEntries(of: request)
+    let entries = request.entries.entries
+    // It is enough to check the last entry of an earlier term and the first entry of the leader's own term.
+    let previous = request.prevLog.value
+    let older =
+      entries.last { $0.term.value ?? term < term }?.position.value
+      ?? previous.flatMap { $0.term < term && $0.term > .zero ? $0 : nil }
+    let own = previous?.term == term ? previous : entries.first { $0.term == .known(term) }?.position.value
+    if older != nil || own != nil { tested() }
+    var miss: NearMiss?
+    if let older, !mayHold(older) {
+      miss = missOfSent(.position(older), holding: nil)
+    } else if let own, let last = server.campaigns[k].lastOlder, own.index <= last.index {
+      // A wrong prevLogTerm does not show that the log has changed.
+      miss =
+        own == previous
+        ? missOfSent(.position(own), holding: .position(last))
+        : missOfRemoval(expected: .position(last), found: .position(own))
+    }
+    if let miss, !server.campaigns[k].hasWrongEntry {
+      recordUnlessAlone(finding(sentStatement, miss, because: [server.campaigns[k].request]), in: term)
+      server.campaigns[k].hasWrongEntry = true
+    }
+    server.offered.add(message)
+    guard let last = entries.last?.position.value, last != server.promises.held?.position,
+      server.campaigns[k].isWhole
+    else { return }
+    hold(
+      Promises.Entry(
+        term: term, index: last.index, entryTerm: last.term, witness: event.witness(sentStatement),
+        kind: .sent))
+  }
+}

@@ -1,0 +1,95 @@
+import TraceCore
+
+/// Messages carry their sender's term, and a request of an earlier term is rejected.
+///
+/// Raft §5.1 and Figure 2.
+extension Step {
+  /// - Returns: whether the message can be compared with its sender's state.
+  func checkTermOfMessage(_ message: Message) -> Bool {
+    guard let own = process.term, !isLeftOver(message, own) else { return false }
+    let isGrant = message.body.type == .requestVoteResponse && message.body.isConsent
+    let isAcknowledgement = message.body.isPositive == true && message.body.reachedIndex != nil
+    let isVoteRequest = message.body.type == .requestVoteRequest
+    guard isGrant || isAcknowledgement || isVoteRequest || message.body.comesFromLeader else { return false }
+    tested()
+    guard let term = message.term.value, term != own else { return true }
+    // An acknowledgement may wait for a write while the term rises.
+    if isAcknowledgement, term < own { return false }
+    let miss = missOfTerm(term, own).harmless(if: isVoteRequest && term < own)
+    if isGrant {
+      refute(sentStatement, miss, because: causeWitness, process.lines.role)
+    } else {
+      refuteSent(miss)
+    }
+    return false
+  }
+
+  func missOfTerm(_ term: Term, _ own: Term) -> NearMiss {
+    NearMiss(of: .messageOfCurrentTerm, expected: .term(own), found: .term(term))
+  }
+
+  /// Whether the message may come from a task that is left over from a term that the server has led.
+  private func isLeftOver(_ message: Message, _ own: Term) -> Bool {
+    guard message.body.comesFromLeader, let term = message.term.value else { return false }
+    let hasEnded = term < own || term == own && process.role ?? .leader != .leader
+    guard hasEnded else { return false }
+    let hasLed = server.knownCampaign(term).map { server.campaigns[$0].leads != nil } ?? false
+    return hasLed || term < process.firstShownTerm || term <= server.forgottenTerm ?? .zero
+  }
+
+  /// The highest term that the server's messages prove it to have reached.
+  var enteredTerm: EnteredTerm? {
+    guard server.hasEveryMessage, server.restart != nil, let delivered = deliveredTerm,
+      delivered.value > process.entered?.term ?? .zero
+    else { return process.entered }
+    return EnteredTerm(term: delivered.value, witness: delivered.witness, isFromEarlierProcess: true)
+  }
+
+  /// The latest term in which an earlier line shows a vote or an acknowledgement of the server arriving.
+  var deliveredTerm: (value: Term, witness: Witness)? {
+    guard dialect.isOrdered, let delivery = group.deliveredTerms[event.server] else { return nil }
+    return delivery.input == input ? (delivery.term, delivery.witness) : nil
+  }
+
+  /// Takes in the term of a message that the server sends; a line that carries it replaces one that only consents to it.
+  func noteEntered(_ term: Term) {
+    let known = process.entered?.term ?? .zero
+    guard term > known || term == known && process.entered?.isShown == false else { return }
+    let isShown = written.pointee.message?.term == .known(term)
+    process.entered = EnteredTerm(term: term, witness: event.witness(sentStatement), isShown: isShown)
+  }
+
+  /// A server consents only to a request whose term is not below its own.
+  func checkRequestIsCurrent(answeredBy response: Message) {
+    guard response.body.isConsent, response.body.type != .installSnapshotResponse,
+      let request = answered.last,
+      let entered = request.entered
+    else { return }
+    if response.body.type == .appendEntriesResponse {
+      let isMeant = response.term == answered.first?.message.term || answered.allSatisfy(\.hasEntries)
+      // etcd answers a deposed leader with an acknowledgement of nothing.
+      guard isMeant, response.body.reachedIndex != .zero else { return }
+    }
+    tested()
+    guard answered.allSatisfy({ $0.term < $0.entered?.term ?? .zero }) else { return }
+    let restart = entered.isFromEarlierProcess ? server.restart : nil
+    let miss = NearMiss(
+      of: .staleRequestIsRejected, expected: .term(entered.term), found: .term(request.term))
+    record(finding(sentStatement, miss, because: [entered.witness, restart, request.line.receipt]))
+  }
+
+  /// A received message was sent, if the trace covers its sender in that term.
+  func checkWasSent(_ message: Message) {
+    let isUntraced =
+      has(.untracedVoteAnswers)
+      && [.requestVoteResponse, .preVoteResponse, .timeoutNow].contains(message.body.type)
+    guard dialect.showsMessages, !isUntraced, let sender = slot(of: message.source),
+      let since = places.servers[sender].seenSince, message.term.value ?? since > since,
+      let wasSent = shared.sent.contains(message)
+    else { return }
+    tested()
+    if !wasSent {
+      refute(.received(message), NearMiss(of: .messageWasSent, expected: .server(message.source)))
+    }
+  }
+}

@@ -1,0 +1,264 @@
+import TraceCore
+
+/// Roles: a campaign begins a term, only a candidate becomes leader, and only a leader acts as one.
+///
+/// Raft §5.2, Figure 2 (Candidates) and Figure 4 · dissertation §9.6.
+extension Step {
+  /// Takes in the role that a line shows as its server's state.
+  func settleRole() {
+    guard let shown = event.shownRole else {
+      // Within a term a candidate may win or yield and a leader may step down, but no server begins a campaign.
+      guard !isContinued, !kinds.showsRoles, process.role?.isPassive == false else { return }
+      leaveLeadership(mayContinue: true)
+      return process.lastRole = nil
+    }
+    if isComplete, shown != process.role { return change(to: shown, in: process.term) }
+    guard shown != process.lastRole?.value else {
+      process.lastRole = known(shown)
+      guard isComplete, shown == .candidate, let term = process.term else { return }
+      if isContinued { beginElection(term) }
+      return checkYields(in: term)
+    }
+    let statement = Statement.roleIs(shown, state.currentTerm)
+    if shown == .leader {
+      checkIsLeader(statement, in: state.currentTerm.value)
+      process.hasNeverLed = false
+    }
+    // Another thread may log the state late, unless role changes are logged before their effects.
+    process.lastRole = process.logged.contains(.termChange) ? known(shown) : nil
+    process.lines.role = event.witness(statement)
+  }
+
+  /// Takes in the line of a change of role.
+  func announce(_ role: Role) {
+    if isComplete {
+      guard !isAfter, role != process.role else { return }
+      if role != .candidate { return change(to: role, in: process.term) }
+      // A campaign changes the term too, so a new candidate is checked at the next line that shows its term.
+      leaveLeadership()
+      return process.lastRole = nil
+    }
+    // The application may announce the library's change again, from another thread and after the next change.
+    let isEcho = event.alwaysLogs.isEmpty && event.termAfter == nil && process.declaredRoles.contains(role)
+    if !event.alwaysLogs.isEmpty, !process.declaredRoles.contains(role) { process.declaredRoles.append(role) }
+    if !isEcho {
+      change(to: role, in: event.termAfter)
+    } else if process.lastRole?.value != role {
+      process.lastRole = nil
+      process.election = nil
+    }
+    // The step may have changed the term without showing it.
+    if event.termAfter == nil { process.lastTerm?.logged = [] }
+  }
+
+  private func change(to role: Role, in term: Term?) {
+    var statement = Statement.roleIs(role, Observed(term))
+    if isComplete { tested() }
+    switch role {
+    case .leader:
+      statement = term.map { .becameLeader($0) } ?? statement
+      becomeLeader(statement, in: term)
+    case .candidate:
+      let begins = event.isRoleChange || event.kind == .campaignStarted
+      if let term, begins { statement = .becameCandidate(term) }
+      if let term, process.role != nil {
+        let miss = NearMiss(of: .candidateRaisesTerm, expected: .term(term.next), found: .term(term))
+        refute(.becameCandidate(term), miss, because: process.lines.role)
+      } else {
+        checkIsNoLeader(statement)
+      }
+    case .preCandidate: checkIsNoLeader(statement)
+    case .follower, .learner: break
+    }
+    // A missing role explains a new term too, so it is tested first.
+    if !isComplete, isAfter { settleTerm() }
+    leaveLeadership()
+    process.lastRole = known(role)
+    process.lines.role = event.witness(statement)
+    process.election = nil
+    if role == .candidate, let term { beginElection(term) }
+  }
+
+  /// Notes that a campaign begins here, so that the trace shows all of its votes.
+  private func beginElection(_ term: Term) {
+    guard event.isRoleChange, isAfter else { return }
+    if state.votedFor != .known(nil), !has(.asksItself), !isComplete || !state.votedFor.isKnown {
+      cast(Ballot(term: term, candidate: event.server), .becameCandidate(term))
+    }
+    guard isComplete || process.logged.contains(.voteResponse) else { return }
+    if !isComplete, !server.hasEveryMessage { server.campaigns = [] }
+    process.election = known(term)
+    if let k = server.campaign(term) { server.campaigns[k].isWhole = true }
+  }
+
+  /// Whether the first line of a new term shows that its server campaigned in it.
+  var showsCampaign: Bool {
+    let isAnnounced = isAfter && (event.kind == .roleChanged(.candidate) || event.kind == .campaignStarted)
+    return isComplete
+      ? event.shownRole?.isActive == true || state.votedFor == .known(event.server) : isAnnounced
+  }
+
+  func campaign(from term: Term, to shown: Term) {
+    // The campaign may also follow the term of the last message, which can be any term if it is not shown.
+    let followsMessage = process.cause.map { $0.value.term.value?.next ?? shown == shown } ?? false
+    let showsEachTerm =
+      showsEveryCause && kinds.showsRoles || process.lastTerm?.logged.contains(.termChange) == true
+    if shown != term.next, !followsMessage, showsEachTerm {
+      let miss = NearMiss(of: .candidateRaisesTerm, expected: .term(term.next), found: .term(shown))
+      reject(
+        .becameCandidate(shown), miss.harmless(if: event.shownRole != .leader),
+        lacking: MissingStep(.termChange, term: shown.previous), because: [process.lines.term, causeWitness])
+    }
+    let isCandidate = isComplete && event.shownRole == .candidate
+    if isCandidate { checkIsNoLeader(.becameCandidate(shown)) }
+    if isComplete {
+      checkIsVoter(of: process.configuration, .becameCandidate(shown), because: process.lines.role)
+    }
+    enter(shown, hasNoVote: process.term != nil, role: isCandidate ? .candidate : nil)
+    if isComplete, let k = server.campaign(shown) { server.campaigns[k].isWhole = true }
+    guard isCandidate else { return }
+    process.lines.role = event.witness(.becameCandidate(shown))
+    beginElection(shown)
+  }
+
+  /// Takes in an election timeout, which is all that some programs log when they become a candidate.
+  func timeOut() {
+    guard !isComplete else { return }
+    checkIsNoLeader(.roleIs(.candidate, .unknown))
+    process.election = nil
+    if !process.logged.contains(.termChange) { process.lastRole = nil }
+  }
+
+  private func checkIsNoLeader(_ shown: Statement) {
+    guard let role = process.lastRole,
+      role.isCurrent && kinds.showsRoles || role.logged.contains(.becomeFollower)
+    else { return }
+    tested()
+    guard role.value == .leader else { return }
+    let miss = NearMiss(
+      of: .campaignerIsFollowerOrCandidate, expected: .role(.follower), found: .role(.leader))
+    reject(shown, miss, lacking: MissingStep(.becomeFollower), because: [process.lines.role, causeWitness])
+  }
+
+  private func becomeLeader(_ shown: Statement, in term: Term?) {
+    if process.logged.contains(.becomeCandidate) { tested() }
+    let before = process.role
+    if let role = process.lastRole, role.rulesOut(.becomeCandidate),
+      role.isCurrent || !has(.firstLeaderUnelected),
+      term != nil || !isComplete
+    {
+      var leadsAgain = false
+      if case .becameLeader(let led)? = process.lines.role?.statement, role.value == .leader {
+        leadsAgain = term ?? led > led
+      }
+      if leadsAgain || role.isOutsideElection {
+        let miss = NearMiss(of: .leaderWasCandidate, expected: .role(.candidate), found: .role(role.value))
+        reject(shown, miss, lacking: missingCampaign(in: term), because: [process.lines.role])
+      }
+    }
+    process.hasNeverLed = false
+    guard let term, isComplete || process.election?.value == term, let k = server.campaign(term) else {
+      return
+    }
+    if before != nil { server.campaigns[k].firstCountedIndex = .zero }
+    lead(k, shown, winsHere: before != nil || event.isRoleChange || termBefore != nil && kinds.showsRoles)
+    if isComplete { beginLeadership(of: term) }
+  }
+
+  /// An election for a term that the server was already in needs a restart that lost the term.
+  private func missingCampaign(in term: Term?) -> MissingStep {
+    term != nil && term == process.term ? MissingStep(.restart) : MissingStep(.becomeCandidate, term: term)
+  }
+
+  func checkSenderIsCandidate(_ message: Message) {
+    guard let role = process.lastRole, role.rulesOut(.becomeCandidate) else { return }
+    if !isComplete { tested() }
+    // A server that voted for itself has campaigned in this term, and may send the request late.
+    let mayBeLate = isComplete && process.vote == .known(event.server)
+    guard role.isOutsideElection, !mayBeLate else { return }
+    let miss = NearMiss(of: .senderIsCandidate, expected: .role(.candidate), found: .role(role.value))
+    reject(
+      sentStatement, miss, lacking: missingCampaign(in: message.term.value), because: [process.lines.role])
+  }
+
+  /// The role, if a step-down would have been logged before any of its effects.
+  var roleBeforeEffects: Role? {
+    process.lastRole.flatMap { $0.rulesOut(.becomeFollower) && $0.rulesOut(.termChange) ? $0.value : nil }
+  }
+
+  /// Takes in a line in which the server names its leader.
+  func follow(_ leader: ServerID) {
+    guard let term = event.termAfter, !process.logged.isEmpty else { return }
+    if areOne(leader, event.server) { return checkIsLeader(.leads(term), in: term) }
+    guard let role = roleBeforeEffects, term == process.term else { return }
+    tested()
+    if role == .candidate { refuseCandidate(.followsLeader(leader, term), in: term) }
+  }
+
+  private func checkYields(in term: Term) {
+    let mayPrecedeHandling = process.causeIsFresh && (!isAfter || event.isBackground)
+    guard !mayPrecedeHandling, let message = process.cause?.value, message.body.isReplication,
+      message.source != event.server, message.term == .known(term)
+    else { return }
+    tested()
+    refuseCandidate(.roleIs(.candidate, .known(term)), in: term)
+    process.cause = nil
+  }
+
+  /// A candidate that hears of the term's leader becomes a follower.
+  private func refuseCandidate(_ shown: Statement, in term: Term) {
+    let miss = NearMiss(of: .candidateYieldsToLeader, expected: .role(.follower), found: .role(.candidate))
+    reject(
+      shown, miss, lacking: MissingStep(.becomeFollower, term: term),
+      because: [process.lines.role, causeWitness])
+  }
+
+  /// A former leader may still send what it queued, so without the state at the line only a process that never led is wrong.
+  ///
+  /// - Returns: whether the message can be compared with its sender's state as leader.
+  func checkSenderIsLeader(_ message: Message, hasOwnTerm: Bool) -> Bool {
+    if hasOwnTerm, process.role ?? .leader == .leader { return true }
+    guard hasOwnTerm || process.hasNeverLed else { return false }
+    tested()
+    refuseNonLeader(
+      sentStatement, in: message.term.value, because: hasOwnTerm ? process.lines.role : process.lines.start)
+    return false
+  }
+
+  private func checkIsLeader(_ shown: Statement, in term: Term?) {
+    guard let role = process.lastRole, role.logged.contains(.becomeLeader) else { return }
+    tested()
+    if role.value != .leader { refuseNonLeader(shown, in: term, because: process.lines.role) }
+  }
+
+  private func refuseNonLeader(_ shown: Statement, in term: Term?, because cause: Witness?) {
+    let miss = NearMiss(
+      of: .senderIsLeader, expected: .role(.leader), found: process.lastRole.map { .role($0.value) })
+    reject(shown, miss, lacking: MissingStep(.becomeLeader, term: term), because: [cause])
+  }
+
+  /// Whether a follower passes on a committed snapshot, as some do to relieve the leader; that is a deviation from Raft §7.
+  func isRelayedSnapshot(_ message: Message) -> Bool {
+    guard message.body.type == .installSnapshotRequest, server.hasEveryMessage, !isComplete,
+      let term = message.term.value, let index = message.body.commit,
+      mayHaveLearned(index) || index <= server.ownCommit
+    else { return false }
+    let campaign = server.knownCampaign(term).map { server.campaigns[$0] }
+    // A server may ask a peer for a chunk before that peer has heard from the leader.
+    let last = process.inputs.last?.value
+    let wasAsked =
+      campaign == nil && last?.body.type == .installSnapshotResponse && last?.term == message.term
+    guard campaign?.leads == nil, server.following.term == term || wasAsked else { return false }
+    refute(
+      sentStatement,
+      NearMiss(of: .senderIsLeader, expected: .role(.leader), found: .role(.follower)).harmless())
+    return true
+  }
+}
+
+extension Known<Role> {
+  /// A program that does not log its terms may not distinguish a pre-vote from an election either.
+  fileprivate var isOutsideElection: Bool {
+    value.isPassive || value == .preCandidate && rulesOut(.termChange)
+  }
+}

@@ -1,0 +1,280 @@
+import TraceCore
+
+/// Votes: one per term, for a candidate that asked and whose log is at least as up-to-date as the voter's.
+///
+/// Raft §5.2, §5.4.1 and Figure 2 (RequestVote RPC).
+extension Step {
+  func noteVoteRequest(_ message: Message) {
+    server.askedTerm = max(server.askedTerm, message.term.value ?? .zero)
+    guard process.logged.contains(.voteRequest) else { return }
+    process.voteRequest = message.term.value.map { known(Ballot(term: $0, candidate: message.source)) }
+    process.lines.voteRequest = event.witness(.received(message))
+  }
+
+  /// Takes in the vote that a line shows as its server's state.
+  func settleVote() {
+    guard case .known(let shown) = state.votedFor else {
+      // A vote that is not shown may have been given.
+      if !isContinued { process.lastVote?.isCurrent = false }
+      return
+    }
+    var asked: Term?
+    if case .voteDecided(let decision) = event.kind, !decision.isPreVote { asked = decision.term.value }
+    if let asked, let term = loggedTerm, asked > term { observe(term: asked) }
+    guard let term = state.currentTerm.value ?? process.term, shown != nil || process.term != nil else {
+      return
+    }
+    let earlier = process.lastVote.flatMap { $0.value.term == term ? $0 : nil }
+    if let earlier, earlier.value.candidate == shown, shown != nil || isComplete {
+      process.lastVote?.isCurrent = isComplete
+      return tested()
+    }
+    var statement = Statement.votedForIs(shown, .known(term))
+    if isComplete { statement = shown.map { .voted(candidate: $0, term) } ?? .votedForNobody(term) }
+    if let shown, let earlier, earlier.value.candidate == nil, earlier.logged.contains(.vote),
+      process.term != nil,
+      !areOne(shown, event.server)
+    {
+      let miss = NearMiss(of: .voteIsAsked, expected: .server(nil), found: .server(shown))
+      reject(
+        statement, miss, lacking: MissingStep(.vote, term: term, candidate: shown),
+        because: [process.lines.vote])
+    }
+    let isOfThisTerm = state.currentTerm.isKnown || asked == term
+    cast(Ballot(term: term, candidate: shown), statement, unless: isOfThisTerm ? .restart : .termChange)
+  }
+
+  /// The current term, if the program logs each change of it before any other line shows it.
+  var loggedTerm: Term? { process.lastTerm?.logged.contains(.termChange) == true ? process.term : nil }
+
+  func decide(_ decision: VoteDecision) {
+    guard !decision.isPreVote else { return }
+    guard let asked = decision.term.value else {
+      if decision.isGranted { answerLastRequest(of: decision.candidate) }
+      return
+    }
+    if let term = loggedTerm, asked > term || asked < term && decision.isGranted { observe(term: asked) }
+    guard decision.isGranted else { return }
+    let statement = Statement.voted(candidate: decision.candidate, asked)
+    if isComplete, let term = process.term, asked != term {
+      if asked < term {
+        refute(statement, missOfTerm(asked, term), because: process.lines.role, causeWitness)
+      }
+      return
+    }
+    if let request = process.voteRequest?.value, !areOne(decision.candidate, event.server) {
+      tested()
+      let step = MissingStep(.voteRequest, term: asked, candidate: decision.candidate)
+      if let miss = missOfRequest(request, for: decision.candidate, in: asked) {
+        reject(statement, miss, lacking: step, because: [process.lines.voteRequest])
+      }
+    }
+    cast(Ballot(term: asked, candidate: decision.candidate), statement)
+  }
+
+  /// The vote that a diagnostic suspects, if no line is missing so that its term is certain.
+  func provenVote(in report: TroubleReport) -> EventKind? {
+    guard let candidate = report.peer.value, let term = answerLastRequest(of: candidate),
+      dialect.coverage == .whole
+    else { return nil }
+    return .voteDecided(VoteDecision(candidate: candidate, term: .known(term), isGranted: true))
+  }
+
+  /// A vote whose line does not show its term answers the last request, if every request is logged.
+  @discardableResult
+  private func answerLastRequest(of candidate: ServerID) -> Term? {
+    guard let request = process.voteRequest?.value, request.candidate.map({ areOne($0, candidate) }) == true
+    else {
+      if process.lastVote?.value.candidate == nil, !isComplete { process.lastVote = nil }
+      return nil
+    }
+    checkKept(
+      request, .voted(candidate: candidate, request.term),
+      unless: MissingStep(.voteRequest, candidate: candidate),
+      request: process.lines.voteRequest)
+    return request.term
+  }
+
+  /// Takes in a response that grants the vote of the server's current term.
+  func grant(to candidate: ServerID) {
+    guard case .known(let vote) = process.vote, let term = process.term, vote != candidate else { return }
+    guard vote != nil else {
+      return cast(Ballot(term: term, candidate: candidate), .voted(candidate: candidate, term))
+    }
+    let miss = NearMiss(of: .grantNeedsVote, expected: .server(vote), found: .server(candidate))
+    refute(sentStatement, miss, because: process.lines.vote, causeWitness)
+    process.lastVote = known(Ballot(term: term, candidate: candidate))
+  }
+
+  func cast(_ ballot: Ballot, _ statement: Statement, unless step: LoggedStep = .restart) {
+    if process.vote == .known(nil), let candidate = ballot.candidate {
+      refute(
+        statement, missOfFirstVote(for: candidate, in: ballot.term), because: causeWitness, process.lines.log,
+        process.lines.role)
+    }
+    checkKept(ballot, statement, unless: MissingStep(step), request: causeWitness)
+    process.lastVote = known(ballot)
+    process.lines.vote = event.witness(statement)
+  }
+
+  /// Rejects a ballot that differs from the term's known vote; `step` would explain it if it had a line.
+  private func checkKept(
+    _ ballot: Ballot, _ statement: Statement, unless step: MissingStep, request: Witness?
+  ) {
+    guard let known = process.lastVote?.value else { return }
+    tested()
+    guard known.term == ballot.term, let given = known.candidate else { return }
+    let isAvailable = ballot.candidate.map {
+      RaftCondition.mayVote(for: symbols.canonical($0), votedFor: symbols.canonical(given))
+    }
+    guard isAvailable != true else { return }
+    reject(
+      statement, missOfChange(from: given, to: ballot.candidate), lacking: step,
+      because: [process.lines.vote, request])
+    if isComplete { server.promises.forgetVote(in: ballot.term) }
+  }
+
+  private func missOfChange(from given: ServerID, to other: ServerID?) -> NearMiss {
+    NearMiss(of: .voteIsKept, expected: .server(given), found: .server(other))
+  }
+
+  /// Tests a server's first vote in its term, at the step that casts it.
+  private func missOfFirstVote(for candidate: ServerID, in term: Term) -> NearMiss? {
+    if candidate == event.server {
+      guard kinds.showsRoles, let role = process.role, role.isPassive, !has(.asksItself) else { return nil }
+      return NearMiss(of: .ownVoteInCampaign, expected: .role(.candidate), found: .role(role))
+    }
+    let own = process.log.lastEntry
+    if dialect.showsMessages {
+      if process.mayFollowUnseenCause { return nil }
+      let cause = process.cause?.value
+      let asker = cause?.body.type == .requestVoteRequest ? cause?.source : nil
+      return missOfRequest(
+        Ballot(term: cause?.term.value ?? term, candidate: asker), for: candidate, in: term)
+        ?? missOfLog(cause?.body.candidateLog, own)
+    }
+    if case .voteDecided(let decision) = event.kind, let miss = missOfLog(decision.lastLog.value, own) {
+      return miss
+    }
+    // Without messages, the candidate's own lines must show a campaign in the term.
+    guard let peer = peer(candidate), let reached = peer.term else { return nil }
+    if reached < term, kinds.showsRoles { return missOfRequest(Ballot(term: term), for: candidate, in: term) }
+    return reached == term && peer.role == .candidate ? missOfLog(peer.log.lastEntry, own) : nil
+  }
+
+  /// The request that arrived last must be the candidate's, in the term of the vote.
+  private func missOfRequest(_ request: Ballot, for candidate: ServerID, in term: Term) -> NearMiss? {
+    guard let asker = request.candidate, areOne(asker, candidate) else {
+      return NearMiss(of: .voteIsAsked, expected: .server(candidate), found: .server(request.candidate))
+    }
+    return request.term == term
+      ? nil : NearMiss(of: .voteIsAsked, expected: .term(term), found: .term(request.term))
+  }
+
+  /// - Parameter own: the voter's last entry, or any other that it holds.
+  private func missOfLog(_ candidate: LogPosition?, _ own: LogPosition?) -> NearMiss? {
+    guard let candidate, let own, !has(.comparesCommittableLogs),
+      !RaftCondition.isUpToDate(candidate, comparedWith: own)
+    else { return nil }
+    return NearMiss(of: .voteLogUpToDate, expected: .position(own), found: .position(candidate))
+  }
+}
+
+/// The votes in a server's responses, against its other messages and the states between them.
+extension Step {
+  func promiseVote(to candidate: ServerID, in term: Term) {
+    let requests = answered.filter { $0.term == term }
+    guard let request = requests.last?.line.receipt else { return }
+    // A vote that a step has cast was tested there.
+    let wasTested = process.vote == .known(candidate) && isComplete
+    if let k = server.campaign(term), case let own = server.campaigns[k], own.needsOwnVote, !wasTested {
+      let miss = missOfChange(from: event.server, to: candidate)
+      if own.leads != nil {
+        record(finding(sentStatement, miss, because: [own.request, own.leads, request]))
+      } else if let asked = own.request, server.restart.map({ $0.position < asked.position }) ?? true {
+        refute(sentStatement, miss.harmless(), because: asked)
+      }
+    }
+    // The delivery of this vote would pass for that of an earlier one.
+    withdrawFindings { if case .voteDelivered(term, candidate)? = $0.condition { true } else { false } }
+    let earlier = server.promises.vote(in: term)
+    if earlier?.candidate != candidate || earlier?.isStored == false {
+      // A response that was filled in early shows another term than that of its vote.
+      let witness = event.witness(isCorrected ? .voted(candidate: candidate, term) : sentStatement)
+      promise(Promises.Vote(term: term, candidate: candidate, witness: witness, isStored: storesAtOnce))
+    }
+    let logs = requests.compactMap(\.message.body.candidateLog)
+    guard logs.count == requests.count, let best = logs.max() else { return }
+    let wasCompared = wasTested && process.log.lastEntry != nil
+    if !wasCompared { checkHeldEntry(against: best, of: candidate, in: term, request) }
+  }
+
+  private func checkHeldEntry(
+    against end: LogPosition, of candidate: ServerID, in term: Term, _ request: Witness
+  ) {
+    guard let held = server.promises.held, held.term < term, held.entryTerm != nil else { return }
+    tested(.voteLogUpToDate)
+    guard let miss = missOfLog(end, held.position) else { return }
+    let condition = storage(of: held, through: held.index)
+    let understatement = condition == nil ? blameUnderstatement(of: candidate, in: term) : nil
+    // Messages show an entry that the voter has, but not where its log ends.
+    let clash = Clash.voteForStaleLog(
+      voter: event.server, candidate: candidate,
+      candidateLog: LogEnd(index: .known(end.index), term: .known(end.term)),
+      voterLog: LogEnd(index: .unknown, term: .unknown))
+    let found = finding(sentStatement, miss, because: [held.witness, understatement, held.restart, request])
+    record(found.provided(condition).violating(clash))
+  }
+
+  /// A leader has not given the vote of its term to another server.
+  func checkOwnVote(_ k: Int, _ shown: Statement) {
+    guard server.campaigns[k].needsOwnVote, let vote = server.promises.vote(in: server.campaigns[k].term),
+      vote.candidate != event.server
+    else { return }
+    let miss = missOfChange(from: vote.candidate, to: event.server)
+    record(finding(shown, miss, because: [vote.witness, vote.restart]).provided(storage(of: vote)))
+  }
+
+  /// A server that has voted for another keeps that vote, and is no candidate of the term.
+  func checkShownVote(_ term: Term) {
+    // A recorder that does not know the vote may show none on every line.
+    if state.votedFor != .known(nil), state.lastLogIndex.isKnown { group.showsVotes = true }
+    checkChangeOfShownVote(term)
+    let isCleared = state.votedFor == .known(nil) && group.showsVotes
+    guard isCleared || state.role == .known(.candidate), let given = server.promises.vote(in: term),
+      given.restart == nil, given.candidate != event.server
+    else { return }
+    if state.role == .known(.candidate),
+      let request = server.knownCampaign(term).flatMap({ server.campaigns[$0].request })
+    {
+      let miss = missOfChange(from: given.candidate, to: event.server)
+      record(finding(.roleIs(.candidate, .known(term)), miss, because: [request, given.witness]))
+    } else {
+      guard isCleared else { return }
+      record(
+        finding(
+          .votedForIs(nil, .known(term)), missOfChange(from: given.candidate, to: nil),
+          because: [given.witness]))
+    }
+    server.promises.forgetVote(in: term)
+  }
+
+  /// A server votes only on request, and keeps its vote; some also note their leader as their vote.
+  private func checkChangeOfShownVote(_ term: Term) {
+    guard case .known(let vote) = state.votedFor, case .known(let earlier)? = process.shown?.value.votedFor,
+      vote != earlier
+    else { return }
+    let statement = Statement.votedForIs(vote, .known(term))
+    let isUnasked = term == .zero || max(server.askedTerm, server.following.term) < term && !server.followsGap
+    if let earlier, vote == nil, process.shown?.value.currentTerm == .known(term) {
+      let cause = process.shown?.witness(.votedForIs(earlier, .known(term)))
+      record(
+        finding(statement, missOfChange(from: earlier, to: nil), because: [cause]).triggered(
+          by: process.inputs.last?.receipt))
+    } else if earlier == nil, vote != event.server, isUnasked {
+      record(
+        finding(statement, NearMiss(of: .voteIsAsked, found: .server(vote))).triggered(
+          by: process.inputs.last?.receipt))
+    }
+  }
+}

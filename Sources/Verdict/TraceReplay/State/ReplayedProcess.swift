@@ -1,0 +1,146 @@
+import TraceCore
+
+/// A value that a line showed, and what is known about the steps since.
+struct Known<Value> {
+  var value: Value
+  /// Whether every step since has had a line.
+  var isCurrent: Bool
+  /// The kinds of steps that have had a line, without exception, since the value was shown.
+  var logged: LoggedSteps
+
+  /// Whether no step of this kind can have happened without a line.
+  func rulesOut(_ step: LoggedStep) -> Bool { isCurrent || logged.contains(step) }
+}
+
+/// A vote, or a request for one.
+struct Ballot {
+  var term: Term
+  /// Nil if the server has not voted.
+  var candidate: ServerID?
+}
+
+/// Figure 2's state of one incarnation of a server, with each part exact, a bound or unknown.
+struct ReplayedProcess {
+  /// The lines that showed a part of the state last.
+  struct Lines {
+    var term: Witness?
+    var vote: Witness?
+    var role: Witness?
+    var voteRequest: Witness?
+    var configuration: Witness?
+    var start: Witness?
+    var logEnd: Cited<LogEnd>?
+
+    /// The line that showed the end of the log, or else the start.
+    var log: Witness? { logEnd.map { $0.witness(.logEnd($0.value)) } ?? start }
+  }
+
+  var lines = Lines()
+  /// The steps that the process is known to log.
+  var logged = LoggedSteps()
+  /// The roles that it has entered in a line that declares logged steps.
+  var declaredRoles: [Role] = []
+
+  /// The current term is not lower.
+  var lastTerm: Known<Term>?
+  var lastRole: Known<Role>?
+  var lastVote: Known<Ballot>?
+  var voteRequest: Known<Ballot>?
+  var lastConfiguration: Known<ConfigurationID>?
+  /// The term of the election that it has started.
+  var election: Known<Term>?
+  /// The highest term in a message that it has sent.
+  var entered: EnteredTerm?
+  /// The first term that a running process showed; it may have led any earlier one.
+  var firstShownTerm = Term.zero
+  /// Whether it would have logged a leadership since its start, and has not.
+  var hasNeverLed = false
+
+  /// The log that its steps imply; unlike the carried log, it has the terms that only its leader's lines show.
+  var log = ShownLog()
+  var commitIndex: LogIndex?
+  /// Whether the commit index may have risen without a line before the current term or role began.
+  var commitMayBeOld = false
+  /// The commit index that a step showed last, and the term in which one did.
+  var commitFloor = LogIndex.zero
+  var commitTerm: Term?
+  /// The highest commit index in a heartbeat for which its sender was blamed.
+  var misreportedCommit = LogIndex.zero
+  /// The last index that a snapshot which it took or installed covers.
+  var snapshotFloor = LogIndex.zero
+  /// The last index of the state that it recovered, or got in a leader's snapshot.
+  ///
+  /// It is committed even if the commit index is lower. hashicorp/raft restores a snapshot without raising its commit index.
+  var restoredIndex = LogIndex.zero
+  var applied = AppliedEntries()
+
+  /// The last message that it received, if that must explain its next steps.
+  var cause: Cited<Message>?
+  /// Whether only background events have been logged since `cause`.
+  var causeIsFresh = false
+  /// The highest term that it received since a line showed its own; it may or may not have adopted it.
+  var highestReceivedTerm = Term.zero
+  var adopted: Adoption?
+  /// The expected effect of `cause`.
+  var pending: PendingAppend?
+  var pendingSnapshot: Snapshot?
+  /// Whether the last message's effect on the log is unknown: it shows too little, or it has no line.
+  var hasUnknownEffect = true
+  /// The latest snapshots that leaders have sent; the application may install one after further messages.
+  var receivedSnapshots: [Snapshot] = []
+  /// The highest index of a snapshot that was installed after further messages had arrived.
+  var lateSnapshotIndex = LogIndex.zero
+
+  var open = OpenRequests()
+  var inputs = RecentInputs()
+  var sender = OutdatedTerms.Sender()
+  var reads: [OpenRead] = []
+  var changes = OpenChanges()
+  /// The latest state with a term, in a trace of every message.
+  var shown: Cited<Observation>?
+  /// The latest step, in a trace of every step, and whether its line shows the state after it.
+  var position: SourcePosition?
+  var isUpToDate = true
+
+  var term: Term? { lastTerm?.rulesOut(.termChange) == true ? lastTerm?.value : nil }
+  var role: Role? { lastRole?.isCurrent == true ? lastRole?.value : nil }
+
+  var vote: Observed<ServerID?> {
+    guard let ballot = lastVote?.value, ballot.term == term else { return .unknown }
+    return ballot.candidate != nil || lastVote?.isCurrent == true ? .known(ballot.candidate) : .unknown
+  }
+
+  var configuration: ConfigurationID? {
+    lastConfiguration?.rulesOut(.configuration) == true ? lastConfiguration?.value : nil
+  }
+
+  /// Whether its steps may result from a message that it received before its first line.
+  var mayFollowUnseenCause: Bool { cause == nil && hasUnknownEffect }
+
+  mutating func restore(through index: LogIndex) { restoredIndex = max(restoredIndex, index) }
+
+  /// Notes that the term may have risen, and with it changed the role and the vote.
+  mutating func loseTerm() {
+    lastTerm?.isCurrent = false
+    lastRole?.isCurrent = false
+    lastVote?.isCurrent = false
+    adopted?.role = nil
+  }
+
+  /// Notes that the last message may have done anything to the uncommitted entries.
+  mutating func loseEffect() {
+    hasUnknownEffect = true
+    log.forget(after: commitFloor)
+  }
+
+  /// Keeps only what its messages have shown.
+  mutating func forgetSteps() {
+    self = ReplayedProcess(entered: entered, open: open, inputs: inputs, sender: sender)
+  }
+}
+
+extension Step {
+  func known<Value>(_ value: Value) -> Known<Value> {
+    Known(value: value, isCurrent: isComplete, logged: process.logged)
+  }
+}

@@ -1,0 +1,255 @@
+import TraceCore
+
+/// One event with all that is known about its server; the rules are its extensions.
+///
+/// A rule runs wherever its inputs are known. Three kinds of evidence add to what any trace shows:
+///
+/// - If the trace has every step (`isComplete`), a shown value is exact until the next line.
+/// - If it has every message (`hasEveryMessage`), the log and the commit index lie between bounds. Such a recorder does not
+///   hold the server's lock. A request may be logged arbitrarily late. It is handled between the lines of its receipt and of
+///   its response. The state on a line was read after all earlier responses of the server were built.
+/// - If the program always logs some steps (`alwaysLogs`), a value lasts until one of those. A line that needs such a step is
+///   rejected if no line is missing, and otherwise only listed as unexplained.
+///
+/// A `settle` method checks a value that a line shows and then stores it. A parameter `k` is an index into `campaigns`.
+struct Step {
+  /// A copy for each event would be costly, so a step must not outlive the call that creates it.
+  struct Places {
+    var event: UnsafePointer<TraceEvent>
+    let carried: UnsafePointer<CarriedState>
+    let servers: UnsafeMutableBufferPointer<ReplayedServer>
+    let group: UnsafeMutablePointer<ReplayedGroup>
+    let shared: UnsafeMutablePointer<Replay.Shared>
+  }
+
+  private static let processOffset = MemoryLayout<ReplayedServer>.offset(of: \.process).unsafelyUnwrapped
+
+private(set) var places: Places
+  private let own: UnsafeMutablePointer<ReplayedServer>
+  private let running: UnsafeMutablePointer<ReplayedProcess>
+let slot: Int
+  let dialect: SourceDialect
+  let kinds: ShownKinds
+  let symbols: TraceSymbols
+  /// Whether an earlier event of the server comes from the same line, so that nothing happened between the two.
+  let isContinued: Bool
+  /// What was known before the line.
+  let termBefore: Term?
+  let roleBefore: Role?
+  let configurationBefore: ConfigurationID?
+  /// The event as its line has it; `event` lacks the fields of a message that would mislead.
+  let written: UnsafePointer<TraceEvent>
+  /// The requests that the event may answer; empty if they are unknown.
+  var answered: [OpenRequest] = []
+
+  init(_ places: Places, slot: Int, dialect: SourceDialect, kinds: ShownKinds, symbols: TraceSymbols) {
+    self.places = places
+    self.slot = slot
+    self.dialect = dialect
+    self.kinds = dialect.isComplete ? kinds : ShownKinds()
+    self.symbols = symbols
+    own = places.servers.baseAddress.unsafelyUnwrapped + slot
+    running = (UnsafeMutableRawPointer(own) + Self.processOffset).assumingMemoryBound(to: ReplayedProcess.self)
+written = places.event
+    isContinued = running.pointee.position == written.pointee.position
+    termBefore = running.pointee.term
+    roleBefore = running.pointee.role
+    configurationBefore = running.pointee.configuration
+  }
+
+  var event: TraceEvent { unsafeAddress { places.event } }
+  var state: Observation { event.observation }
+  /// What the server's lines have shown before the event.
+  var carried: CarriedState { unsafeAddress { places.carried } }
+
+  var server: ReplayedServer {
+    unsafeAddress { UnsafePointer(own) }
+    nonmutating unsafeMutableAddress { own }
+  }
+
+  var process: ReplayedProcess {
+    unsafeAddress { UnsafePointer(running) }
+nonmutating unsafeMutableAddress { running }
+  }
+
+  var group: ReplayedGroup {
+    unsafeAddress { UnsafePointer(places.group) }
+    nonmutating unsafeMutableAddress { places.group }
+  }
+
+  var shared: Replay.Shared {
+    unsafeAddress { UnsafePointer(places.shared) }
+    nonmutating unsafeMutableAddress { places.shared }
+  }
+
+  var input: Int { server.key?.input ?? 0 }
+  var isComplete: Bool { dialect.isComplete }
+  var isAfter: Bool { event.observation.moment == .after }
+  var isCorrected: Bool { places.event != written }
+
+  /// Whether every message that a server receives has a line before its effects.
+  var showsEveryCause: Bool { isComplete && dialect.showsMessages && !has(.untracedMessages) }
+
+  /// Whether a server may drop its uncommitted entries at an election or a step-down.
+  var rollsBack: Bool { has(.rollsBackAtElection) || has(.rollsBackAtStepDown) }
+
+  func has(_ divergence: Divergence) -> Bool { dialect.divergences.contains(divergence) }
+
+  func areOne(_ a: ServerID, _ b: ServerID) -> Bool { a == b || symbols.canonical(a) == symbols.canonical(b) }
+
+  /// - Returns: what the properties must see, if that differs from the line.
+  mutating func run() -> EventKind? {
+    if case .troubleReported(let report) = event.kind {
+      shared.quorums.consider(diagnostic: event)
+      if state.isEmpty { return provenVote(in: report) }
+    }
+    followRecording()
+    guard let kind = correctedMessage() else {
+      judge()
+      return withoutMisleadingFields(event.kind)
+    }
+    var corrected = event
+    corrected.kind = kind
+    withUnsafePointer(to: corrected) {
+      places.event = $0
+      judge()
+    }
+    places.event = written
+    return withoutMisleadingFields(kind) ?? kind
+  }
+
+  private func judge() {
+    if event.kind.name != .configurationProposed { followMembership() }
+    checkRecovery()
+    if event.isStart { restart() }
+    process.logged.formUnion(event.alwaysLogs)
+    if !process.receivedSnapshots.isEmpty { resumeSnapshot() }
+    if event.kind == .stop || event.kind == .crash { withdrawAdoption() }
+
+    let isOutdated = showsOutdatedState
+    if isOutdated || event.isStart {
+      carryOut()
+      checkStateAgainstMessages()
+    } else if isAfter {
+      carryOutThenSettle()
+    } else {
+      settleThenCarryOut()
+    }
+    checkShownCommit()
+    checkAppliedWithinCommit()
+    followReads()
+    followTransfer()
+    noteStored()
+    if isComplete, !isOutdated { end() }
+  }
+
+  private func settleThenCarryOut() {
+    let isEnd = event.kind == .stop || event.kind == .crash
+    if event.isReceipt || !precedesAdoption, !isEnd || !state.isEmpty {
+      settleTermAndRole()
+      settleRest()
+    }
+    checkStateAgainstMessages()
+    if isComplete { allowForEarlierEffects() }
+    carryOut()
+  }
+
+  /// A step enters its term and role before it acts, and sends its messages last.
+  private func carryOutThenSettle() {
+    if event.kind == .stop || event.kind == .crash, state.isEmpty { return }
+    let entersFirst = isComplete && !event.isReceipt
+    let actsLast = isComplete && event.kind.name == .messageSent
+    if entersFirst { settleTermAndRole() }
+    if !actsLast { carryOut() }
+    if !entersFirst, !event.isRoleChange { settleTermAndRole() }
+    settleRest()
+    if actsLast { carryOut() }
+    checkStateAgainstMessages()
+  }
+
+  /// Applies the effect of an event itself, apart from its observation.
+  private func carryOut() {
+    switch event.kind {
+    case .messageReceived(let message): receive(message)
+    case .messageSent(let message): send(message)
+    case .roleChanged(let role): announce(role)
+    case .campaignStarted: timeOut()
+    case .voteDecided(let vote): decide(vote)
+    case .leaderObserved(let leader): follow(leader)
+    case .entriesAppended(let batch): append(batch)
+    case .logTruncated(let index): truncate(from: index)
+    case .snapshotInstalled(let snapshot): install(snapshot)
+    case .snapshotTaken(let snapshot): take(snapshot)
+    case .configurationProposed: followMembership()
+    case .configurationInUse(let change): use(change.configuration)
+    case .applied(let entry): apply(entry)
+    case .committed(let commit): if isComplete, !isAfter { settleCommit(commit.index, isAdvance: true) }
+    default: break
+    }
+  }
+
+  private func settleTermAndRole() {
+    settleTerm()
+    settleRole()
+  }
+
+  private func settleRest() {
+    settleVote()
+    if isComplete { settleLog() }
+    settleConfiguration()
+    guard isComplete else { return }
+    settleCommit(event.commitInShownTerm, isAdvance: isAfter && event.kind.name == .committed)
+    settleApplied()
+  }
+
+  /// Compares the state on a line with the bounds that the server's messages give.
+  private func checkStateAgainstMessages() {
+    guard server.hasEveryMessage, event.kind.name != .troubleReported else { return }
+    guard let term = state.currentTerm.value else { return checkCommitOfUnknownTerm() }
+    process.inputs.show(term)
+    let precedesElections = term == .zero || event.isStart && term == Term(1)
+    if server.restart == nil, precedesElections { noteFounding(state.lastLog.value) }
+    if !event.isStart {
+      if !isComplete { shared.findings.result.showsStates = true }
+      if event.shownRole == .leader, let k = server.campaign(term) { lead(k, .leads(term)) }
+      checkShownMembership(term)
+      checkRoleOfNonVoter(term)
+      checkShownLog(term)
+      checkShownVote(term)
+      if let commit = event.commitInShownTerm { checkCause(ofCommit: commit, term) }
+      checkPromisedEntry()
+    }
+    checkShownSnapshot(term)
+    process.shown = Cited(state, by: event)
+  }
+
+  private func end() {
+    followConfiguration()
+    followVolatileState()
+    process.position = event.position
+    if !event.isBackground { process.causeIsFresh = event.isReceipt }
+    process.isUpToDate = event.isReceipt || isAfter
+  }
+}
+
+extension TraceEvent {
+  var isRoleChange: Bool { kind.name == .roleChanged }
+  var isReceipt: Bool { kind.name == .messageReceived }
+
+  /// Whether the event changes no term, vote, role or log entry, and so can happen while a message is being handled.
+  var isBackground: Bool {
+    switch kind {
+    case .persisted, .observed, .applied, .snapshotTaken: true
+    default: changesNoServer
+    }
+  }
+
+  var changesNoServer: Bool {
+    switch kind {
+    case .serverNamed, .clientCalled, .clientReturned, .leaseHeld, .troubleReported, .messageDropped,
+      .messageDuplicated:
+      true
+    default: false
+    }
+  }
+}
