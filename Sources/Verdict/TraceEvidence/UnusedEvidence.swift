@@ -25,6 +25,8 @@ package struct UnusedEvidence: Hashable, Sendable {
     case omittedEntries
     /// No follower appends an entry, so the trace is not read as written.
     case omittedFollowers
+    /// Neither acknowledgements nor the order of the servers' lines show who held an entry at its commit.
+    case unorderedReplicas
     /// After a gap, a server's steps are checked only as far as its later lines show its state.
     case stepsAfterGap
     /// A missing line may have been any write.

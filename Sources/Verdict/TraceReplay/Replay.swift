@@ -83,6 +83,7 @@ package struct Replay {
   /// Forgets all that missing lines may have changed in the servers of an input.
   package mutating func noteGap(input: Int) {
     inputsWithGaps.insert(input)
+    shared.findings.noteGap(input: input)
     for slot in servers.indices where servers[slot].key?.input == input {
       servers[slot] = servers[slot].afterGap
     }

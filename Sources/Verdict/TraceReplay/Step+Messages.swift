@@ -6,7 +6,7 @@ extension Step {
     if isComplete { takeAsCause(message) }
     if case .requestVoteRequest = message.body { noteVoteRequest(message) }
     if message.body.isResponse { return receiveResponse(message) }
-    guard isComplete || server.hasEveryMessage, message.body.isReplication, message.source != event.server
+    guard showsEachPromise || keepsPromises, message.body.isReplication, message.source != event.server
     else { return }
     follow(written.pointee.message ?? message, correctedTo: message)
   }
@@ -43,14 +43,18 @@ extension Step {
       noteReply(body, in: response.term.value)
     }
     guard let term = response.term.value else { return }
-    guard server.hasEveryMessage else { return response.body.isConsent ? noteEntered(term) : () }
+    if response.body.isConsent { promise(term, in: response) }
+    guard server.hasEveryMessage || response.body.isConsent else { return }
+    guard server.hasEveryMessage || keepsPromises else { return noteEntered(term) }
     // Such a response may come from the killed process, or answer a request that arrived in a gap.
     if answered.isEmpty, server.restart != nil || server.mayHaveUnseenRequest { return }
 
-    checkRequestIsCurrent(answeredBy: response)
+    let isPaired = server.hasEveryMessage || event.rpc != nil
+    if isPaired { checkRequestIsCurrent(answeredBy: response) }
     switch response.body {
     case .requestVoteResponse where response.body.isConsent: promiseVote(to: peer, in: term)
-    case .appendEntriesResponse(let body) where body.success == .known(true): acknowledge(body, in: term)
+    case .appendEntriesResponse(let body) where body.success == .known(true):
+      if isPaired || body.matchIndex.isKnown { acknowledge(body, in: term) }
     case .appendEntriesResponse(let body) where body.success == .known(false): checkRejection(body, in: term)
     default: break
     }

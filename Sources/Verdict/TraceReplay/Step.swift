@@ -24,10 +24,10 @@ struct Step {
 
   private static let processOffset = MemoryLayout<ReplayedServer>.offset(of: \.process).unsafelyUnwrapped
 
-private(set) var places: Places
+  private(set) var places: Places
   private let own: UnsafeMutablePointer<ReplayedServer>
   private let running: UnsafeMutablePointer<ReplayedProcess>
-let slot: Int
+  let slot: Int
   let dialect: SourceDialect
   let kinds: ShownKinds
   let symbols: TraceSymbols
@@ -49,8 +49,9 @@ let slot: Int
     self.kinds = dialect.isComplete ? kinds : ShownKinds()
     self.symbols = symbols
     own = places.servers.baseAddress.unsafelyUnwrapped + slot
-    running = (UnsafeMutableRawPointer(own) + Self.processOffset).assumingMemoryBound(to: ReplayedProcess.self)
-written = places.event
+    running = (UnsafeMutableRawPointer(own) + Self.processOffset).assumingMemoryBound(
+      to: ReplayedProcess.self)
+    written = places.event
     isContinued = running.pointee.position == written.pointee.position
     termBefore = running.pointee.term
     roleBefore = running.pointee.role
@@ -69,7 +70,7 @@ written = places.event
 
   var process: ReplayedProcess {
     unsafeAddress { UnsafePointer(running) }
-nonmutating unsafeMutableAddress { running }
+    nonmutating unsafeMutableAddress { running }
   }
 
   var group: ReplayedGroup {
@@ -204,7 +205,12 @@ nonmutating unsafeMutableAddress { running }
 
   /// Compares the state on a line with the bounds that the server's messages give.
   private func checkStateAgainstMessages() {
-    guard server.hasEveryMessage, event.kind.name != .troubleReported else { return }
+    guard event.kind.name != .troubleReported else { return }
+    // A step that writes entries again passes through a shorter log.
+    let hasWholeLog =
+      !event.isStart && event.kind.name != .logTruncated && event.kind.name != .entriesAppended
+    defer { if hasWholeLog, keepsPromises { checkPromisedEntry() } }
+    guard server.hasEveryMessage else { return }
     guard let term = state.currentTerm.value else { return checkCommitOfUnknownTerm() }
     process.inputs.show(term)
     let precedesElections = term == .zero || event.isStart && term == Term(1)
@@ -217,7 +223,6 @@ nonmutating unsafeMutableAddress { running }
       checkShownLog(term)
       checkShownVote(term)
       if let commit = event.commitInShownTerm { checkCause(ofCommit: commit, term) }
-      checkPromisedEntry()
     }
     checkShownSnapshot(term)
     process.shown = Cited(state, by: event)

@@ -44,10 +44,11 @@ extension InputAccount {
       case (.unorderedOperations, .unorderedOperations?): report.verdict == .violates
       // A cluster's logs, the excerpt of a run and a damaged trace cannot show every line.
       case (.undeclaredMessages, _), (.undeclaredOperations, _), (.missingStart, _):
-        context.symbols.run.kind != .cluster && !context.isFromLogs && report.verdict != .violates
+        !context.symbols.hasServerLogs && !context.isFromLogs && context.symbols.run.kind != .model
+          && report.verdict != .violates
           && context.tally.badLines == context.tally.gaps
       case (.omittedEntries, _), (.omittedFollowers, _): report.damage.isEmpty
-      case (.stepsAfterGap, _), (.operationsAfterGap, _): report.verdict != .violates
+      case (.stepsAfterGap, _), (.unorderedReplicas, _), (.operationsAfterGap, _): report.verdict != .violates
       default: true
       }
     }
@@ -74,9 +75,8 @@ extension InputAccount {
       "The logs were not followed from line to line, because \(who) has an entry that no line appended (\(place))."
     case .omittedFollowers:
       "The logs were not followed from line to line, because only leaders append entries (\(place))."
-    case .undeclaredMessages:
-      isNative
-        ? "The messages were not replayed." : "The messages were not replayed, because some may be missing."
+    case .undeclaredMessages: "The messages were not replayed in full."
+    case .unorderedReplicas: "The quorums of commits were not checked, first \(who)'s at \(place)."
     case .missingStart: "\(who)'s messages were not replayed (\(place))."
     case .incompleteMessage: "\(who)'s messages were not replayed from \(place) on."
     case .undeclaredOperations: "The clients' operations were not checked."
@@ -99,7 +99,7 @@ extension InputAccount {
     case .missingStart: "Record its `start` as a follower before them."
     case .incompleteMessage: "Record `to` and `term` in each message."
     case .undeclaredOperations: #"If all are recorded, add "coverage":"whole" to the header's dialect."#
-    case .unorderedOperations:
+    case .unorderedOperations, .unorderedReplicas:
       #"If all lines are in one order, add "isOrdered":true to the header's dialect."#
     case .stepsAfterGap: "Record each server's state and `configuration` after a gap."
     case .operationsAfterGap: nil

@@ -8,6 +8,8 @@ struct Finding {
     case acknowledgementDelivered(Term, LogIndex)
     /// The server's vote reached this candidate.
     case voteDelivered(Term, ServerID)
+    /// A vote or an acknowledgement of the server in this term was delivered.
+    case consentDelivered(Term)
     /// No leader up to this term can have committed the index.
     case neverCommitted(LogIndex, through: Term)
     /// Responses of this type have lines, although the header does not say so.
@@ -16,6 +18,24 @@ struct Finding {
     case logsEveryWrite(slot: Int)
     /// The trace cannot show it.
     case inDoubt(DoubtedStep.Reason)
+
+    var awaitsDelivery: Bool {
+      switch self {
+      case .acknowledgementDelivered, .voteDelivered, .consentDelivered: true
+      default: false
+      }
+    }
+
+    /// Whether the delivery of a vote or an acknowledgement would meet it.
+    func isMet(by response: Message, in term: Term) -> Bool {
+      let isVote = response.body.type == .requestVoteResponse
+      return switch self {
+      case .acknowledgementDelivered(term, let index): !isVote && index <= response.body.reachedIndex ?? index
+      case .voteDelivered(term, let candidate): isVote && response.destination == .known(candidate)
+      case .consentDelivered(term): true
+      default: false
+      }
+    }
   }
 
   /// A backing that is no quorum by the lines so far; the finding is void if other lines make it one.
@@ -49,6 +69,11 @@ struct Finding {
     var finding = self
     finding.refutation.add(trigger: message)
     return finding
+  }
+
+  /// Where lines may be missing, a delivery may be that of a later response.
+  var withoutDelivery: Finding {
+    condition?.awaitsDelivery == true ? provided(.inDoubt(.undeliveredResponse)) : self
   }
 
   func provided(_ condition: Condition?) -> Finding {

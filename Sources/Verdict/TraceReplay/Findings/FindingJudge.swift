@@ -49,6 +49,7 @@ struct FindingJudge {
         ? .proven(finding) : .unrecorded
     case .acknowledgementDelivered(let term, let index):
       delivery = group[server, term].deliveredEntry.flatMap { $0.index >= index ? $0.witness : nil }
+    case .consentDelivered(let term): delivery = group[server, term].deliveredConsent
     case .voteDelivered(let term, let candidate):
       delivery = group[server, term].deliveredVote.flatMap { $0.server == candidate ? $0 : nil }
     }

@@ -41,6 +41,13 @@ struct ReplayFindings {
     serversWithMissingLines.insert(server)
   }
 
+  mutating func noteGap(input: Int) {
+    guard sample.findings.contains(where: { $0.condition?.awaitsDelivery == true }) else { return }
+    let earlier = sample.findings
+    sample = Self().sample
+    for finding in earlier { sample.add(finding.input == input ? finding.withoutDelivery : finding) }
+  }
+
   func hasFinding(at position: SourcePosition) -> Bool {
     sample.findings.contains { $0.refutation.position == position }
   }
@@ -135,7 +142,7 @@ extension Step {
     // In an ordered input, no later line can take the proof back.
     case .proven(let proven) where dialect.isOrdered: finding = proven
     case .doubted where dialect.isOrdered && shared.findings.sample.isFull(for: finding.sort): return
-    default: break
+    default: if !showsEachPromise { finding = finding.withoutDelivery }
     }
     if shared.findings.sample.isFull(for: finding.sort) { removeVoidFindings(of: finding.sort, judge) }
     guard shared.findings.sample.add(finding), let shortfall = finding.shortfall, shortfall.awaitsReports

@@ -15,6 +15,12 @@ extension Step {
       && !dialect.mixesClusters
   }
 
+  /// Whether a response binds its sender; that needs no other message to have a line.
+  var keepsPromises: Bool { messagesGiveBounds && !dialect.isFromPrints }
+
+  /// Whether no message that concerns a promise can be missing.
+  var showsEachPromise: Bool { isComplete || server.hasEveryMessage }
+
   /// The place of the line, if the order of its input can be trusted.
   var moment: Moment? { dialect.isOrdered ? Moment(input: input, count: shared.lineCount) : nil }
 
@@ -53,7 +59,9 @@ extension Step {
     let needsTerm = message.body.type == .requestVoteRequest || message.body.comesFromLeader
     if !server.hasEveryMessage {
       // A divergence and missing lines have remarks of their own.
-      guard !isComplete, !server.hadEveryMessage, dialect.coverage != .partial, messagesGiveBounds else {
+      guard !(isComplete && dialect.showsMessages), !server.hadEveryMessage, dialect.coverage != .partial,
+        messagesGiveBounds
+      else {
         return
       }
       note(declaresEveryMessage ? .missingStart : .undeclaredMessages)

@@ -81,7 +81,6 @@ extension Step {
       if process.log.last == index { process.log = pending.accepted }
     }
     guard index > server.promises.held?.index ?? .zero || server.promises.held?.restart != nil else { return }
-    withdrawLosses(through: index, in: term)
     hold(
       Promises.Entry(
         term: term, index: index, entryTerm: process.log.knownTerm(at: index),
@@ -91,12 +90,12 @@ extension Step {
   /// Compares an acknowledgement with the requests that it may answer.
   func acknowledge(_ response: AppendEntriesResponse, in term: Term) {
     let match = has(.acknowledgesLastIndex) ? nil : response.matchIndex.value
-    withdrawLosses(through: match ?? LogIndex(.max), in: term)
     guard let latest = answered.last else { return }
     // Some followers acknowledge a heartbeat without a look at their log, so only entries make a promise.
     let acceptsEntries = answered.allSatisfy { $0.term == term && $0.hasEntries }
-    if acceptsEntries { checkPreviousWasOffered(latest) }
-    if let match, term == server.following.term { checkWithinRequests(match, latest) }
+    checkTruncation(during: latest, in: term)
+    if server.hasEveryMessage, acceptsEntries { checkPreviousWasOffered(latest) }
+    if server.hasEveryMessage, let match, term == server.following.term { checkWithinRequests(match, latest) }
     guard acceptsEntries,
       let request = answered.lazy.compactMap(\.append).min(by: { $0.reach ?? .zero < $1.reach ?? .zero }),
       let reach = request.reach, match ?? reach >= reach

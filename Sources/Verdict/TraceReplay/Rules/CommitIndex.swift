@@ -111,7 +111,9 @@ extension Step {
     if event.committedEntry?.term.value ?? process.log.knownTerm(at: commit) == term { return term }
     let earlier = carried.after.commitIndex?.value ?? carried.after.start?.value.lastLog.index.value
     let isNew = earlier.map { commit > max($0, process.restoredIndex) } ?? false
-    return isNew && event.termAfter == term && carried.after.role == .leader ? term : nil
+    let isInOffice = carried.after.office?.isHeld == true && !state.currentTerm.isKnown
+    let isLeading = carried.after.role == .leader && (event.termAfter == term || isInOffice)
+    return isNew && isLeading ? term : nil
   }
 
   private func checkFollowerCommit(_ commit: LogIndex, in term: Term, _ requests: Following.Acceptable) {

@@ -145,7 +145,7 @@ extension Step {
       if let found { return record(found) }
     }
     let showsArrivals = dialect.showsMessages || process.election?.logged.contains(.voteResponse) == true
-    guard server.campaigns[k].isWhole, showsArrivals || showsConfiguration else { return }
+    guard server.campaigns[k].isWhole, showsArrivals || keepsConfiguration else { return }
     if showsArrivals || group.showsVoteResponses { isComplete ? tested(.leaderHasVotes) : tested() }
     let hasOwnVote = process.vote.value.flatMap(\.self).map { areOne($0, event.server) } ?? true
     let found = lackOfVotes(votes, shown, because: causes) { voter in

@@ -21,14 +21,15 @@ extension Step {
     let needsBounds = known.isEmpty || server.campaigns[k].hasBareReplies
     if server.hasEveryMessage, needsBounds { return checkCommitSoFar(commit, k, shown) }
     let showsPeersLogs = !dialect.showsMessages && dialect.isOrdered && kinds.showsLogs
-    let showsArrivals = server.campaigns[k].counts(commit) && (dialect.showsMessages || showsConfiguration)
+    let showsArrivals = server.campaigns[k].counts(commit) && keepsConfiguration
     guard showsPeersLogs || showsArrivals else { return }
 
     let holders = server.campaigns[k].acknowledgements.filter { $0.index >= commit }
     let backing = backing(.commit(commit), in: term, by: holders, under: known)
     let isRecorded = showsArrivals && (dialect.showsMessages || group.showsAcknowledgements)
     if showsPeersLogs || isRecorded { shared.findings.result.backings.add(backing) }
-    guard !known.isEmpty else { return note(.unknownConfiguration) }
+    guard !known.isEmpty else { return showsPeersLogs || isRecorded ? note(.unknownConfiguration) : () }
+    if !isRecorded, !dialect.isOrdered, count(backing) != .reached { note(.unorderedReplicas) }
     guard kinds.showsCommits || known.first == known.last else { return }
     server.campaigns[k].checkedCommit = max(server.campaigns[k].checkedCommit, commit)
     if server.hasEveryMessage { noteMayHaveCommitted(commit, in: term) }

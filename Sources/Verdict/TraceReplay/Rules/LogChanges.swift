@@ -6,6 +6,9 @@ import TraceCore
 extension Step {
   func append(_ batch: EntryBatch) {
     server.hasOwnLogLines = true
+    if batch.entries.last?.index ?? LogIndex(.max) >= server.promises.held?.index ?? .zero {
+      process.truncation = nil
+    }
     guard isComplete else { return }
     guard let first = batch.entries.first, batch.isWhole else {
       if process.role == .leader, let count = batch.count.value, let last = process.log.last {
@@ -109,6 +112,7 @@ extension Step {
   }
 
   func truncate(from index: LogIndex) {
+    process.truncation = Cited(index, by: event)
     let isRollback = rollsBack && index > process.commitFloor
     if isComplete || roleBeforeEffects != nil { tested() }
     if !isRollback, roleBeforeEffects == .leader {

@@ -33,7 +33,7 @@ struct OpenChanges {
 extension Step {
   /// Passes a line to the record of configurations, and counts the quorums again if the configuration has changed.
   func followMembership() {
-    guard isComplete || server.hasEveryMessage else { return }
+    guard isComplete || server.hasEveryMessage else { return checkAgainstOwnChange() }
     let shown = QuorumRecord.Report(event)
     let isNew =
       shown.map { $0.kind == .proposal || !possibleConfigurations.contains($0.configuration) } ?? false
@@ -64,7 +64,9 @@ extension Step {
   }
 
   private func missOfEarlyChange(after index: LogIndex) -> NearMiss {
-    NearMiss(of: .changeWaitsForCommit, expected: .index(index), found: currentCommit.map { .index($0) })
+    NearMiss(
+      of: .changeWaitsForCommit, expected: .index(index),
+      found: (currentCommit ?? state.commitIndex.value).map { .index($0) })
   }
 
   /// Nil if the change goes through a joint configuration, which needs no commit in the leader's term.
@@ -100,6 +102,23 @@ extension Step {
     refute(
       .configurationIs(report.configuration), misses.compactMap(\.self),
       because: [process.lines.role, commitLine])
+  }
+
+  /// Compares the state on a proposal's line with the leader's previous proposal, in a trace that is read as written.
+  private func checkAgainstOwnChange() {
+    guard event.kind.name == .configurationProposed, dialect.isReadAsWritten,
+      let report = QuorumRecord.Report(event)
+    else { return }
+    let term = state.role == .known(.leader) ? state.currentTerm.value : nil
+    guard let k = term.flatMap({ server.campaign($0) }) else { return }
+    let old = server.campaigns[k].lastChange?.configuration ?? process.lastConfiguration?.value
+    server.campaigns[k].lastChange = change(report)
+    guard let old, !symbols[old].hasVoters(of: symbols[report.configuration]) else { return }
+    let previous = server.campaigns[k].lastChangeOfVoters
+    server.campaigns[k].lastChangeOfVoters = change(report)
+    guard isAfter, let index = previous?.index, state.commitIndex.value ?? index < index else { return }
+    refute(
+      .configurationIs(report.configuration), missOfEarlyChange(after: index), because: previous?.witness)
   }
 
   private func change(_ report: QuorumRecord.Report) -> OpenChanges.Change {

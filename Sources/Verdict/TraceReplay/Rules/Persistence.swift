@@ -12,7 +12,13 @@ extension Step {
     let followsGap = !event.isStart && carried.after.start?.position.line == 0
     if isFirst, !isTermProvisional, !followsGap { checkRecovered(term) }
     guard server.restart != nil, !dialect.reusesIdentities else { return }
-    checkRecoveredVote(in: term, isFirst: isFirst && !isTermProvisional)
+    if isFirst, !isTermProvisional, let consent = server.promises.consent.take(), term < consent.term {
+      let found = finding(
+        event.witness(ofTerm: term).statement, missOfRecovered(term, consent.term),
+        because: [consent.witness, server.restart])
+      record(found.provided(storesAtOnce ? nil : .consentDelivered(consent.term)))
+    }
+    checkRecoveredVote(in: term)
   }
 
   private func outlastProcess() {
@@ -24,9 +30,12 @@ extension Step {
           .durableEntriesLost(event.server, had: had.value, now: now), had.commitWitness, event.startWitness)
       }
     }
-    let isRestart = server.hasStarted || process.position != nil || server.followsGap
+    let isRestart =
+      server.hasStarted || process.position != nil || process.entered != nil || server.followsGap
     server.hasStarted = true
-    guard isRestart, isComplete || server.hasEveryMessage else { return }
+    guard isRestart, showsEachPromise || server.promises.consent != nil || server.restart != nil else {
+      return
+    }
     server.restart = event.startWitness
     server.promises.outlast(event.startWitness)
     if storesAtOnce, let sent = process.entered, sent.term > server.promises.term?.value ?? .zero {
@@ -52,7 +61,8 @@ extension Step {
     if event.isStart, term == .zero {
       violate(.durableTermLost(event.server, had: stored.value, now: term), stored.witness, line)
     }
-    guard server.restart != nil, !dialect.reusesIdentities else { return }
+    server.promises.consent = nil
+    guard server.restart != nil, showsEachPromise, !dialect.reusesIdentities else { return }
     refute(line.statement, missOfRecovered(term, stored.value), because: stored.witness, server.restart)
     process.entered = nil
     server.promises.term = nil
@@ -63,14 +73,8 @@ extension Step {
     NearMiss(of: .restartKeepsTerm, expected: .term(stored), found: .term(term))
   }
 
-  private func checkRecoveredVote(in term: Term, isFirst: Bool) {
+  private func checkRecoveredVote(in term: Term) {
     guard server.promises.votes.last?.term ?? .zero >= term else { return }
-    if isFirst, let lost = server.promises.votes.last, lost.term > term, lost.restart != nil {
-      let found = finding(
-        event.witness(ofTerm: term).statement, missOfRecovered(term, lost.term),
-        because: [lost.witness, lost.restart])
-      return record(found.provided(storage(of: lost)))
-    }
     guard case .known(let vote) = state.votedFor, let given = server.promises.vote(in: term),
       given.restart != nil,
       vote != given.candidate
@@ -209,6 +213,8 @@ extension Step {
   func checkPromisedEntry() {
     guard let last = state.lastHeldIndex, server.promises.held?.kind != .sent, let held = server.promises.held
     else { return }
+    // The request of a later leader may have no line.
+    guard showsEachPromise || state.currentTerm == .known(held.term) else { return }
     tested()
     var shown: Statement {
       isComplete && event.isStart ? event.startWitness.statement : .logEnd(state.logEnd)
@@ -244,12 +250,19 @@ extension Step {
     }
   }
 
-  /// Takes back the losses that wait for an old acknowledgement's delivery, if this new one would pass for it.
-  func withdrawLosses(through index: LogIndex, in term: Term) {
-    guard server.restart != nil else { return }
-    withdrawFindings {
-      if case .acknowledgementDelivered(term, let needed)? = $0.condition { needed <= index } else { false }
-    }
+  /// A request that ends before an acknowledged entry cannot have brought it back after a truncation.
+  func checkTruncation(during request: OpenRequest, in term: Term) {
+    guard let cut = process.truncation.take(), let held = server.promises.held, held.kind == .acknowledged,
+      held.restart == nil
+    else { return }
+    let isShort = answered.allSatisfy { $0.term == term && $0.append?.reach ?? held.index < held.index }
+    let isInHandler = request.line.position < cut.position && held.witness.position < request.line.position
+    guard isShort, isInHandler, held.term == term, cut.value <= held.index else { return }
+    let refutation = Refutation(
+      group: event.group, server: event.server, position: cut.position, shown: .truncated(from: cut.value),
+      nearMisses: [missOfLoss(.index(held.index), .index(cut.value.previous))], causes: [held.witness])
+    record(Finding(refutation: refutation).triggered(by: request.line.receipt))
+    server.promises.forgetEntries()
   }
 
   /// A rejection in the request's term says that the log lacks the preceding entry.

@@ -187,7 +187,9 @@ extension Step {
     guard let request = requests.last?.line.receipt else { return }
     // A vote that a step has cast was tested there.
     let wasTested = process.vote == .known(candidate) && isComplete
-    if let k = server.campaign(term), case let own = server.campaigns[k], own.needsOwnVote, !wasTested {
+    if server.hasEveryMessage, let k = server.campaign(term), case let own = server.campaigns[k],
+      own.needsOwnVote, !wasTested
+    {
       let miss = missOfChange(from: event.server, to: candidate)
       if own.leads != nil {
         record(finding(sentStatement, miss, because: [own.request, own.leads, request]))
@@ -195,8 +197,6 @@ extension Step {
         refute(sentStatement, miss.harmless(), because: asked)
       }
     }
-    // The delivery of this vote would pass for that of an earlier one.
-    withdrawFindings { if case .voteDelivered(term, candidate)? = $0.condition { true } else { false } }
     let earlier = server.promises.vote(in: term)
     if earlier?.candidate != candidate || earlier?.isStored == false {
       // A response that was filled in early shows another term than that of its vote.
@@ -204,7 +204,7 @@ extension Step {
       promise(Promises.Vote(term: term, candidate: candidate, witness: witness, isStored: storesAtOnce))
     }
     let logs = requests.compactMap(\.message.body.candidateLog)
-    guard logs.count == requests.count, let best = logs.max() else { return }
+    guard server.hasEveryMessage, logs.count == requests.count, let best = logs.max() else { return }
     let wasCompared = wasTested && process.log.lastEntry != nil
     if !wasCompared { checkHeldEntry(against: best, of: candidate, in: term, request) }
   }

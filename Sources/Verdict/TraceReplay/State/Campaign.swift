@@ -98,9 +98,10 @@ extension Step {
   }
 
   func receiveResponse(_ message: Message) {
-    let isCounted = isComplete || server.hasEveryMessage || process.election != nil
-    guard isCounted, message.body.isChecked, message.source != event.server || !server.hasEveryMessage
-    else { return }
+    guard message.body.isChecked, message.source != event.server || !server.hasEveryMessage else { return }
+    guard showsEachPromise || process.election != nil else {
+      return noteDelivery(of: message, through: message.body.reachedIndex ?? .zero)
+    }
     if message.body.type == .requestVoteResponse { group.showsVoteResponses = true }
     if message.body.type == .appendEntriesResponse { group.showsAcknowledgements = true }
     let mayBeConsent = message.body.isPositive != false

@@ -17,6 +17,9 @@ extension Step {
   /// Whether the configuration in use is certain at this event.
   var showsConfiguration: Bool { state.configuration.isKnown || kinds.showsConfigurations }
 
+  /// Whether the configuration that was shown last still applies, as far as the lines say.
+  var keepsConfiguration: Bool { dialect.showsMessages || showsConfiguration || !groupMembership.hasChanged }
+
   /// The line that shows the server's configuration, if the group has had several.
   var configurationLine: Witness? { groupMembership.firstLines.count > 1 ? membership.line : nil }
 

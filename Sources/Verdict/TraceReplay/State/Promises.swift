@@ -40,6 +40,8 @@ struct Promises {
 
   /// The latest term that is known to be on disk.
   var term: (value: Term, witness: Witness)?
+  /// The latest term in which the running process has voted or acknowledged, or else an earlier process.
+  var consent: (term: Term, witness: Witness)?
   var votes: [Vote] = []
   /// The last entry that the log holds for certain; a request of a later term may remove it.
   var held: Entry?
@@ -73,6 +75,17 @@ struct Promises {
 /// Keeps the promises.
 extension Step {
   var storesAtOnce: Bool { dialect.durability == .atOnce }
+
+  func promise(_ term: Term, in response: Message) {
+    // The delivery of this response would pass for that of one before the restart.
+    if server.restart != nil {
+      withdrawFindings { $0.condition?.isMet(by: response, in: term) == true }
+    }
+    guard keepsPromises, !isCorrected, response.body.isPositive == true,
+      term > server.promises.consent?.term ?? .zero
+    else { return }
+    server.promises.consent = (term, event.witness(sentStatement))
+  }
 
   func promise(_ vote: Promises.Vote) {
     server.promises.forgetVote(in: vote.term)
@@ -142,12 +155,15 @@ extension Step {
 
   /// Takes in a vote or an acknowledgement that arrives, and that its sender has therefore stored.
   func noteDelivery(of message: Message, through index: LogIndex) {
-    guard isComplete || server.hasEveryMessage, message.body.isConsent, let term = message.term.value,
+    guard showsEachPromise || keepsPromises, message.body.isConsent, let term = message.term.value,
       case let sender = message.source, sender != event.server, !dialect.reusesIdentities
     else { return }
     var witness: Witness { event.witness(.received(message)) }
     if term > group.deliveredTerms[sender]?.term ?? .zero {
       group.deliveredTerms[sender] = (term, witness, input)
+    }
+    if !storesAtOnce, group[sender, term].deliveredConsent == nil {
+      group[sender, term].deliveredConsent = witness
     }
     if message.body.type == .requestVoteResponse {
       if group[sender, term].deliveredVote == nil { group[sender, term].deliveredVote = witness }

@@ -19,7 +19,8 @@ struct ReplayedGroup {
     var acknowledged = LogIndex.zero
     /// The highest index that it had acknowledged when it sent a reply that shows less.
     var implied = LogIndex.zero
-    /// The lines in which its vote and its highest acknowledgement arrive, which prove them stored.
+    /// The lines in which its first consent, its vote and its highest acknowledgement arrive, which prove them stored.
+    var deliveredConsent: Witness?
     var deliveredVote: Witness?
     var deliveredEntry: (index: LogIndex, witness: Witness)?
   }

@@ -58,6 +58,8 @@ struct ReplayedProcess {
 
   /// The log that its steps imply; unlike the carried log, it has the terms that only its leader's lines show.
   var log = ShownLog()
+  /// Its latest truncation, unless an append has restored what it had promised.
+  var truncation: Cited<LogIndex>?
   var commitIndex: LogIndex?
   /// Whether the commit index may have risen without a line before the current term or role began.
   var commitMayBeOld = false
