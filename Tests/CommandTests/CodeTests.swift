@@ -21,12 +21,17 @@ struct CodeTests {
       }
   }
 
-  @Test("A property is a file, a struct and a description of one name", arguments: PropertyKind.all)
+  @Test(
+    "A property is a struct of its name, or repeats a rule, and has a description",
+    arguments: PropertyKind.all)
   func propertyFile(_ kind: PropertyKind) throws {
     let description = PropertyDescription(kind)
     #expect(PropertyKind.all.count { $0 == kind } == 1)
     let text = try PackageFile.text(description.sourceFile)
-    #expect(text.contains("struct \(kind.name)Property: FactProperty"))
+    let repeated = try PackageFile.text(
+      "Sources/Verdict/TraceProperties/Facts/Properties/RepeatedRules.swift")
+    let rule = ReplayRule.all.first { repeated.contains("\"\(kind.name)\", repeating: .\($0.name),") }
+    #expect(text.contains(rule.map { ".\($0.name)" } ?? "struct \(kind.name)Property: FactProperty"))
     #expect(text.contains("\n/// Raft "), "names the section of the paper")
     #expect(try PackageFile.text("Documentation/Properties.md").contains("\n| `\(kind.name)`"))
   }

@@ -90,7 +90,10 @@ struct RecoveryTests {
     ])
   func split(run: String, headline: String) throws {
     let (text, status) = try check(run, "--fail-on SplitCluster *.gz")
-    #expect(text.hasPrefix("CONFORMS – no safety violation FAULT \(headline)"), "\(text)")
+    #expect(
+      text.hasPrefix(
+        "CONFORMS – no safety violation in elections; replication was not checked FAULT \(headline)"),
+      "\(text)")
     #expect(status != 0)
   }
 

@@ -108,7 +108,9 @@ package struct Headline {
     if context.unfinishedCount > 0 { return "\(claim) in the part that was read" }
     if !report.serversInParts.isEmpty { return "\(claim) where the order is known" }
     if report.isRestricted, count > 0 { return claim }
-    if context.tally.gaps > 0 { return "\(claim) as far as the trace's gaps allow a check" }
+    if context.tally.gaps > 0 || report.unusedEvidence.contains(where: { $0.reason == .stepsAfterGap }) {
+      return "\(claim) as far as the trace's gaps allow a check"
+    }
     return claim + (count > 0 ? CheckedParts(report, context: context).extent : " in the replayed steps")
   }
 }

@@ -37,13 +37,6 @@ package struct EventContext {
     }
   }
 
-  /// A term that the server has certainly persisted, because a peer granted its request in that term.
-  ///
-  /// Nil if IDs are reused, because the reply may be meant for an earlier server with the same ID.
-  package func answeredTerm(of event: TraceEvent) -> Term? {
-    dialect.reusesIdentities ? nil : event.answeredTerm
-  }
-
 }
 
 extension SourceDialect {

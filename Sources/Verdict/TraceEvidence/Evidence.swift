@@ -35,6 +35,12 @@ package struct OwnVote {
   package var term: Term
   /// True when the vote follows from being a candidate and is not shown itself.
   package var isImplied: Bool
+
+  package init(candidate: ServerID, term: Term, isImplied: Bool) {
+    self.candidate = candidate
+    self.term = term
+    self.isImplied = isImplied
+  }
 }
 
 /// Where a candidate's log ends during its campaign in a term, as any server's line shows it.

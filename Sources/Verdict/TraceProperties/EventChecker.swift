@@ -1,7 +1,7 @@
 // TraceProperties takes events and hands on the `CheckReport`, which holds the verdict. Start with
 // `EventChecker`. Its `LayerChecker` passes each event to the replay and to every `FactProperty` listed in
 // PropertyCatalogue.swift. A property looks for lines that contradict each other, and reports a `Violation`
-// that cites them. `CommitLeLastProperty` is a short example.
+// that cites them. `StateHashAgreesProperty` is a short example.
 
 package import TraceCore
 

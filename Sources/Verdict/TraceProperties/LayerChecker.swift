@@ -112,25 +112,33 @@ struct LayerChecker {
   private mutating func check(_ event: TraceEvent, slot: Int, _ dialect: SourceDialect, _ input: Int) {
     // A server that logs after its end has restarted, whether or not a line says so.
     if readings.main.hasEnded(slot: slot), !event.isStart {
-      take(
+      restart(
         TraceEvent(group: event.group, server: event.server, position: event.position, kind: .start),
         slot: slot, dialect)
-      if !dialect.isComplete { replay.noteRestart(slot: slot) }
     }
+    let vote = voteTerms.confirmed(by: event, slot)
+    if let vote { _ = judge(vote.event, slot: slot, dialect, input, isEarlierVote: true) }
     let corrected = judge(event, slot: slot, dialect, input)
     // A verdict may rest only on the state that a diagnostic shows.
     guard let kind = event.kind.name == .troubleReported ? .observed : corrected else {
-      return evaluate(event, slot: slot, dialect)
+      return evaluate(event, vote: vote, slot: slot, dialect)
     }
-    evaluate(event.with(kind), slot: slot, dialect)
+    evaluate(event.with(kind), vote: vote, slot: slot, dialect)
+  }
+
+  /// Takes in a start that has no line.
+  private mutating func restart(_ start: TraceEvent, slot: Int, _ dialect: SourceDialect) {
+    take(start, vote: voteTerms.confirmed(by: start, slot), slot: slot, dialect)
+    replay.noteRestart(slot: slot, dialect: dialect)
   }
 
   /// Passes an event to the replay, and returns what the properties must see if that differs from the line.
-  private mutating func judge(_ event: TraceEvent, slot: Int, _ dialect: SourceDialect, _ input: Int)
-    -> EventKind?
-  {
+  private mutating func judge(
+    _ event: TraceEvent, slot: Int, _ dialect: SourceDialect, _ input: Int, isEarlierVote: Bool = false
+  ) -> EventKind? {
     readings.main.withState(ofSlot: slot) {
-      replay.consider(event, slot: slot, carried: $0, dialect: dialect, input: input)
+      replay.consider(
+        event, slot: slot, carried: $0, dialect: dialect, input: input, isEarlierVote: isEarlierVote)
     }
   }
 
@@ -144,9 +152,11 @@ struct LayerChecker {
     }
   }
 
-  private mutating func evaluate(_ event: TraceEvent, slot: Int, _ dialect: SourceDialect) {
+  private mutating func evaluate(
+    _ event: TraceEvent, vote: VoteTerms.Vote?, slot: Int, _ dialect: SourceDialect
+  ) {
     suspicions.consider(ofServerOrClient: event)
-    take(event, slot: slot, dialect)
+    take(event, vote: vote, slot: slot, dialect)
   }
 
   private mutating func takeClients(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
@@ -157,9 +167,10 @@ struct LayerChecker {
   }
 
   /// Passes an event to the properties.
-  private mutating func take(_ event: TraceEvent, slot: Int, _ dialect: SourceDialect) {
+  private mutating func take(
+    _ event: TraceEvent, vote: VoteTerms.Vote? = nil, slot: Int, _ dialect: SourceDialect
+  ) {
     nameless.consider(event, symbols)
-    let vote = voteTerms.confirmed(by: event, slot)
     readings.consider(event, vote: vote, slot: slot, dialect: dialect, symbols: symbols) { context in
       suspicions.consider(event, context)
       keySteps.consider(event, context)
@@ -177,7 +188,7 @@ struct LayerChecker {
     for key in slots.keys(ofInput: input) {
       let unseenStart = TraceEvent(
         group: key.group, server: key.server, position: SourcePosition(file: key.file, line: 0), kind: .start)
-      take(unseenStart, slot: slots.slot(of: unseenStart, input: input), dialect)
+      restart(unseenStart, slot: slots.slot(of: unseenStart, input: input), dialect)
     }
   }
 
@@ -189,7 +200,7 @@ struct LayerChecker {
     var (findings, reading) = readings.finish(names)
     let doubtedOperation = serverHistories.add(to: &findings, names)
     for i in findings.indices {
-      findings[i].add(replayed, symbols)
+      findings[i].add(replayed, names)
       excuses.merge(findings[i].excuses) { first, _ in first }
     }
     var found = CheckReport(

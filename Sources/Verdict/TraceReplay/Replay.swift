@@ -48,11 +48,13 @@ package struct Replay {
   /// - Parameters:
   ///   - slot: a dense number for the server's lines in one file.
   ///   - carried: the server's state before the event.
+  ///   - isEarlierVote: whether the event only gives the term of a vote that an earlier line has shown.
   /// - Returns: what the properties must see, if that differs from the line.
   package mutating func consider(
-    _ event: TraceEvent, slot: Int, carried: UnsafePointer<CarriedState>, dialect: SourceDialect, input: Int
+    _ event: TraceEvent, slot: Int, carried: UnsafePointer<CarriedState>, dialect: SourceDialect, input: Int,
+    isEarlierVote: Bool
   ) -> EventKind? {
-    count(event, dialect)
+    if !isEarlierVote { count(event, dialect) }
     include(event, slot: slot, input: input)
     if dialect.isComplete { latestKinds.note(event.kind) }
     return withUnsafePointer(to: event) { [symbols, latestKinds] line in
@@ -62,7 +64,8 @@ package struct Replay {
             let places = Step.Places(
               event: line, carried: carried, servers: servers, group: group, shared: shared)
             var step = Step(places, slot: slot, dialect: dialect, kinds: latestKinds, symbols: symbols)
-            return step.run()
+            if isEarlierVote { step.followVotes() }
+            return isEarlierVote ? nil : step.run()
           }
         }
       }
@@ -76,8 +79,11 @@ package struct Replay {
   }
 
   /// Takes in a restart that has no line.
-  package mutating func noteRestart(slot: Int) {
-    if slot < servers.count { servers[slot].process.forgetSteps() }
+  package mutating func noteRestart(slot: Int, dialect: SourceDialect) {
+    guard slot < servers.count else { return }
+    if !dialect.isComplete { servers[slot].process.forgetSteps() }
+    if dialect.reusesIdentities { servers[slot].promises = Promises() }
+    servers[slot].promises.committed = nil
   }
 
   /// Forgets all that missing lines may have changed in the servers of an input.

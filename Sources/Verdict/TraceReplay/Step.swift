@@ -140,6 +140,7 @@ struct Step {
     checkAppliedWithinCommit()
     followReads()
     followTransfer()
+    followVotes()
     noteStored()
     if isComplete, !isOutdated { end() }
   }

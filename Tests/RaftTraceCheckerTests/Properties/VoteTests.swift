@@ -62,7 +62,9 @@ struct VoteTests {
     trace.grant("n3", to: "n1", term: 1)
     trace.start("n3", term: 0)
     trace.grant("n3", to: "n2", term: 1)
-    expectHeld(.oneVotePerTerm, trace)
+    expectNotObservable(.oneVotePerTerm, trace)
+    #expect(trace.check().verdict == .conforms)
+    #expect(trace.check().doubts.first?.witnesses.map(\.position.line) == [2, 4])
   }
 
   @Test("A stored vote must be recovered: a vote for another after a restart violates both properties")

@@ -117,10 +117,14 @@ struct LogReplayTests {
     #expect(conformance.status == .conforms && conformance.partial?.loggedSteps.isEmpty == true)
   }
 
-  @Test("After an unreadable line, a log is no longer whole")
+  @Test("An unreadable line excuses the step that it may hide, and no later one")
   func unreadableLine() throws {
-    let result = try check([Self.etcd[0], #"{"level":"info","msg":"1 bec"#] + without(9), isWhole: true)
-    #expect(result.verdict == .conforms && missingSteps(result) == [.voteResponse])
+    let cut = #"{"level":"info","msg":"1 bec"#
+    var hiding = without(9)
+    hiding.insert(cut, at: try #require(hiding.firstIndex { $0.contains("became leader") }))
+    #expect(try check(hiding, isWhole: true).verdict == .conforms)
+    let later = try check([Self.etcd[0], cut] + without(9), isWhole: true)
+    #expect(later.report.conformance?.refutations.map(\.missingStep?.step) == [.voteResponse])
   }
 
   @Test("A term that falls is a violation of a property, and no warning besides")

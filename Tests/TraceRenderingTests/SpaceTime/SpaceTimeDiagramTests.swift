@@ -87,7 +87,7 @@ struct SpaceTimeDiagramTests {
   func filteredMark() throws {
     let run = try CheckedRun.sample("vote-forgotten", ["trace.ndjson"])
     let svg = run.diagram(.all, filter: EventFilter(from: .line(12))).svg()
-    #expect(svg.contains(">(2) trace.ndjson:8: n3 votes for n1 in term 1.<"))
+    #expect(svg.contains(">(1) trace.ndjson:8: n3 votes for n1 in term 1.<"))
   }
 
   @Test("Wrapped text keeps within its width and its number of lines", arguments: HostileText.all)

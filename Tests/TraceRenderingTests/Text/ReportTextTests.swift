@@ -49,7 +49,7 @@ struct ReportTextTests {
     fixture.notObservable(.committedNeverOverwritten, missing: "commit indices", "removed entries")
     #expect(
       fixture.text() == """
-        CONFORMS – no safety violation
+        CONFORMS – no safety violation in elections; replication was not checked
 
         all.ndjson: 2 lines could not be parsed.
         Read 1 event. They show elections, not replication.

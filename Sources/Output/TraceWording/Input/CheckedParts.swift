@@ -19,7 +19,10 @@ struct CheckedParts {
     replication =
       hasEntries && shows(.logMatching, .stateMachineSafety) || shows(.prevLogConform, .commitQuorum)
       || report.writtenReading.recordsAppends
-    clients = shows(.linearizability, .ackedSurvives)
+    let skipsOperations = report.unusedEvidence.contains {
+      [.undeclaredOperations, .unorderedOperations].contains($0.reason)
+    }
+    clients = shows(.linearizability, .ackedSurvives) && !skipsOperations
   }
 
   /// What the verdict CONFORMS covers, as words that follow "no safety violation".

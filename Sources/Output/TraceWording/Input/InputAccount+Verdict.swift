@@ -20,7 +20,7 @@ extension InputAccount {
   package func sentence(_ doubt: Doubt) -> String {
     let places = doubt.lines(context.symbols).map(location).joined(separator: ", ")
     return
-      "It seems that \(doubt.claim(by: Sentences(symbols: context.symbols))) (\(places)). \(doubt.remedy)"
+      "Possibly, \(doubt.claim(by: Sentences(symbols: context.symbols))) (\(places)). \(doubt.remedy)"
   }
 
   private var allowance: String? {

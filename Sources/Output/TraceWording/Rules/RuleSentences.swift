@@ -83,6 +83,9 @@ extension Sentences {
     case .acknowledgedBehindOther(let server, _, _, _): headline(.acceptNeedsPrevious, by: server)
     case .committedBeyondVerified(let server, _, _, _): headline(.followerCommitBound, by: server)
     case .electedWithoutQuorum(let server, _, _, _): headline(.leaderHasVotes, by: server)
+    case .committedWithoutQuorum(let server, _, _, _, _)
+    where violation.witnesses.contains(where: \.statement.isAboutStorage):
+      "\(name(server)) committed an entry that no quorum had stored"
     case .committedWithoutQuorum(let server, _, _, _, _): headline(.commitNeedsQuorum, by: server)
     case .durableTermLost(let server, _, _): headline(.restartKeepsTerm, by: server)
     case .durableEntriesLost(let server, _, _): "\(name(server)) restarted without a committed entry"
@@ -107,4 +110,8 @@ extension Statement {
     default: nil
     }
   }
+}
+
+extension Statement {
+  fileprivate var isAboutStorage: Bool { if case .persisted = self { true } else { changesLog || isStart } }
 }

@@ -13,7 +13,7 @@ extension Doubt {
   /// The first and the last lines of its proof.
   func lines(_ symbols: TraceSymbols) -> [SourcePosition] {
     let all = witnesses.map { symbols.located($0.position) }.uniqued
-    return (all.prefix(1) + all.suffix(2)).uniqued
+    return (all.prefix(1) + all.suffix(2)).uniqued.sorted()
   }
 
   var remedy: String { "To decide, the input must show \(need)." }

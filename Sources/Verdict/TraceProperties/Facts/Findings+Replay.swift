@@ -2,11 +2,14 @@ import TraceCore
 
 /// Credits the checks and findings of a rule to the property that repeats it.
 extension Findings {
-  mutating func add(_ replay: ReplayResult, _ symbols: TraceSymbols) {
+  mutating func add(_ replay: ReplayResult, _ names: ServerNames) {
     guard let rule = property.rule else { return }
     tested(replay.testCount(of: rule))
-    if let need = replay.conformance.unusedEvidence.compactMap({ need(after: $0, symbols) }).first {
+    if let need = replay.conformance.unusedEvidence.compactMap({ need(after: $0, names.symbols) }).first {
       retract(facts, forWantOf: need)
+    }
+    if let doubted = replay.doubtedSteps.first(where: { $0.step.nearMisses.first?.rule.entry == rule }) {
+      retract(facts, forWantOf: doubted.reason.rawValue)
     }
     var known = Set(violations.compactMap(\.firstUnexplained))
     for found in replay.contradictions where found.clash.repeatedProperty == property {
@@ -15,7 +18,14 @@ extension Findings {
         property: property, group: found.group, clash: found.clash, witnesses: found.witnesses,
         firstUnexplained: found.blamed)
       violation.unlistedCount = found.unlistedCount
-      violate(violation, unless: found.excuse)
+      if let reason = found.doubt {
+        if !found.clash.isVoid(names.symbols), !names.isAmbiguous(violation) {
+          doubt(violation, need: reason.rawValue)
+        }
+      } else {
+        names.nameless.identify(voterOf: found.clash, names.symbols)
+        violate(violation, unless: found.excuse)
+      }
     }
   }
 
@@ -36,6 +46,8 @@ extension Findings {
 extension Clash {
   fileprivate var repeatedProperty: PropertyKind? {
     switch self {
+    case .twoVotes: .oneVotePerTerm
+    case .voteForgotten: .voteDurable
     case .termFell: .termMonotonic
     case .voteForStaleLog: .voteUpToDate
     case .commitFell: .commitMonotonic

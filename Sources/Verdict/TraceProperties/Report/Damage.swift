@@ -21,8 +21,11 @@ package enum Damage: String, CaseIterable, Sendable {
   }
 
   package init?(_ rule: ReplayRule) {
-    guard rule.entry == .committedNotTruncated else { return nil }
-    self = .lostEntry
+    switch rule.entry {
+    case .committedNotTruncated: self = .lostEntry
+    case .commandIsApplied: self = .differentStates
+    default: return nil
+    }
   }
 
   init?(_ violation: Violation) {

@@ -20,7 +20,7 @@ package struct Doubt: Sendable {
   init(_ doubted: DoubtedStep) {
     subject = .step(doubted.step)
     need = doubted.reason.rawValue
-    withholdsVerdict = doubted.reason != .undeliveredResponse
+    withholdsVerdict = [.configurationInGap, .unrecordedApply].contains(doubted.reason)
   }
 
   var property: PropertyKind? { if case .violation(let violation) = subject { violation.kind } else { nil } }

@@ -80,10 +80,10 @@ extension Ruling {
     }
     let need = "the term in which each message was built"
     raise(
-      Objection(need: need, coversSort: true),
+      Objection(need: need, coversSort: true, isShown: true),
       toViolations: { [.leaderHasQuorum, .commitQuorum].contains($0.kind) && reliesOnOutdated($0) },
       toSteps: countsOutdated)
-    raise(Objection(need: need), toViolations: reliesOnOutdated)
+    raise(Objection(need: need, isShown: true), toViolations: reliesOnOutdated)
   }
 }
 

@@ -11,6 +11,8 @@ struct Ruling {
     var need: String?
     /// Whether it holds for the findings that were only counted, if it holds for the listed ones of their sort.
     var coversSort = false
+    /// Whether other lines show what explains the findings, so that no doubt remains.
+    var isShown = false
   }
 
   let symbols: TraceSymbols
@@ -88,7 +90,7 @@ struct Ruling {
       report.reservation = .tooManyFindings
     }
     report.doubts += violations.compactMap { violation, objection in
-      objection?.need.map { Doubt(violation, need: $0) }
+      objection?.isShown == true ? nil : objection?.need.map { Doubt(violation, need: $0) }
     }
     report.doubts.removeAll(where: allowance.covers)
     report.decide()

@@ -15,6 +15,8 @@ struct CommitReader {
   private var snapshotTerm = Term.zero
   /// The highest term in its messages, and whether it has led that term.
   private var messageTerm = (term: Term.zero, isLed: false)
+  /// The last entry that it has sent as leader.
+  private var lastSent = LogIndex.zero
   // What was added last, which most lines only repeat.
   private var latestState: (index: LogIndex, lastTerm: Observed<Term>, isLast: Bool)?
   private var latestAnnounced = LogPosition.zero
@@ -45,7 +47,9 @@ struct CommitReader {
     guard let led, answer.outcome == .known(.succeeded), answer.action == .known(.write) || answer.isAppend,
       answer.index.value ?? .zero > tree.answers[led]?.value.index.value ?? .zero
     else { return }
-    tree.answers[led] = Cited(answer, by: event)
+    // A deposed leader may pass on the result of a write that it has forwarded.
+    let own = max(event.observation.lastHeldIndex ?? context.state.log.shown.lastKnownIndex, lastSent)
+    if answer.index.value ?? .zero <= own { tree.answers[led] = Cited(answer, by: event) }
   }
 
   private mutating func restart(_ event: TraceEvent) {
@@ -158,6 +162,11 @@ struct CommitReader {
   private mutating func add(_ message: Message, _ event: TraceEvent, _ tree: inout EntryTree) {
     if let term = message.term.value, term >= messageTerm.term {
       let leads = message.source == event.server && message.body.comesFromLeader
+      if leads {
+        lastSent = max(
+          term == messageTerm.term && messageTerm.isLed ? lastSent : .zero, message.body.reachedIndex ?? .zero
+        )
+      }
       messageTerm = (term, leads || term == messageTerm.term && messageTerm.isLed)
     }
     if case .installSnapshotRequest(let request) = message.body { return note(request.snapshot) }

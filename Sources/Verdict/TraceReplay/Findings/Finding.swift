@@ -13,7 +13,7 @@ struct Finding {
     /// No leader up to this term can have committed the index.
     case neverCommitted(LogIndex, through: Term)
     /// Responses of this type have lines, although the header does not say so.
-    case isRecorded(MessageType)
+    case isRecorded(MessageType, assumesConfiguration: Bool)
     /// The server in this slot has a line for each write.
     case logsEveryWrite(slot: Int)
     /// The trace cannot show it.
@@ -113,13 +113,16 @@ package struct PropertyFinding: SampledFinding {
   package var witnesses: [Witness]
   package var blamed: SourcePosition?
   package var excuse: PossibleExcuse?
+  /// Why it is no proof.
+  package var doubt: DoubtedStep.Reason?
   package var unlistedCount = 0
 
   package var sort: FindingSort {
     let name = Mirror(reflecting: clash).children.first?.label ?? ""
     let endsInStart = witnesses.last?.statement.isStart == true
     return FindingSort(
-      rules: [name, "\(endsInStart)"], group: group, servers: witnesses.map(\.server).uniqued)
+      rules: [name, "\(endsInStart)"], group: group,
+      servers: clash.distinctServers + witnesses.map(\.server).uniqued)
   }
 }
 
@@ -128,9 +131,10 @@ package struct DoubtedStep: Sendable {
   /// Each says what would decide, as a phrase that follows "no event shows".
   package enum Reason: String, Sendable {
     /// A crash may have come between the line of a response and its write.
-    case undeliveredResponse = "whether the earlier response was stored or received before the restart"
+    case undeliveredResponse = "whether its earlier reply had left the server before a restart"
+    case unrecordedConfiguration = "the server's configuration at that line, or declare showsMessages"
     case configurationInGap = "the server's configuration after the gap"
-    case unrecordedApply = "that no applied entry and no snapshot is missing (--complete)"
+    case unrecordedApply = "every apply, append and snapshot, and declare isComplete"
   }
 
   package let step: Refutation

@@ -41,9 +41,10 @@ struct FindingJudge {
     case .inDoubt(let reason): return .doubted(reason)
     case .neverCommitted(let index, let term):
       return group.mayHaveCommitted(index, through: term) ? .void : .proven(finding)
-    case .isRecorded(let type):
+    case .isRecorded(let type, let assumesConfiguration):
       let isRecorded = type == .requestVoteResponse ? group.showsVoteResponses : group.showsAcknowledgements
-      return isRecorded ? .proven(finding) : .unrecorded
+      guard isRecorded else { return .unrecorded }
+      return assumesConfiguration ? .doubted(.unrecordedConfiguration) : .proven(finding)
     case .logsEveryWrite(let slot):
       return slot < servers.count && servers[slot].promises.disk.logsEveryWrite
         ? .proven(finding) : .unrecorded

@@ -30,7 +30,9 @@ package struct ReplayResult {
       conformance.unusedEvidence.note(.unrecordedChange, server: sign.stranger, at: sign.position)
     }
     for finding in found.sample.findings { judge(finding, replay) }
-    contradictions += replay.groups.flatMap { $0.unwritten.contradictions(replay) }
+    contradictions += replay.groups.flatMap {
+      $0.unwritten.contradictions(replay) + $0.secondVotes.findings(in: $0, replay.symbols)
+    }
     listRefutations()
 
     conformance.deviations = found.deviations.deviations {
@@ -68,6 +70,10 @@ package struct ReplayResult {
       }
       contradiction.unlistedCount = line.unlistedCount
       contradictions.append(contradiction)
+    // A server that logs its writes shows that the response was still waiting for one.
+    case .doubted(.undeliveredResponse)
+    where judge.group.slots[line.server]?.contains { replay.servers[$0].promises.disk.logsWrites } == true:
+      break
     case .doubted(let reason):
       doubtedSteps.append(DoubtedStep(step: line, reason: reason))
       if reason == .undeliveredResponse, line.unlistedCount > 0 { mayHideFinding = true }

@@ -30,7 +30,7 @@ extension Step {
     if server.hasEveryMessage, server.beginning == nil { server.beginning = moment }
     if !declaresEveryMessage { server.hasEveryMessage = false }
     if dialect.coverage == .partial { shared.findings.noteMissingLines(of: event.server, input: input) }
-    if server.mayHaveUnseenRequest, isComplete || server.hasEveryMessage { note(.stepsAfterGap) }
+    if server.wasReplayed, server.mayHaveUnseenRequest || !showsEachPromise { note(.stepsAfterGap) }
     if let message = event.message { followRecording(of: message) }
     boundUnseenTerms()
   }

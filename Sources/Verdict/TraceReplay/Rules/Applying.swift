@@ -54,7 +54,7 @@ extension Step {
       shared.findings.suspects[.appliedInOrder] = step(after: earlier.last).refutation
     }
     if earlier.current != nil { tested() }
-if let current = earlier.current, index < current || index > current.next && kinds.showsLogs {
+    if let current = earlier.current, index < current || index > current.next && kinds.showsLogs {
       refute(line.witness.statement, missOfOrder(index, expected: current.next))
     }
     guard isOwn, let last = earlier.own else { return }
@@ -127,18 +127,29 @@ if let current = earlier.current, index < current || index > current.next && kin
 
   /// An entry that a peer has applied is no no-op, so a server must not skip it.
   private func noteSkip(before line: AppliedEntries.Line) {
-    guard let last = process.applied.last, last.index == process.applied.own?.index,
-      process.applied.strays?.contains(line.index) != true
-    else { return }
+    let highest = process.applied.highestCommand
+    process.applied.highestCommand = max(highest, line.index)
     // The entry comes late, which is reported as such.
-    if line.index < last.index { return withdrawSkip(of: line.index) }
-    let passed = max(last.index, process.restoredIndex, process.applied.highest?.index ?? .zero, state.snapshotIndex.value ?? .zero)
+    if line.index < highest { return withdrawSkip(of: line.index) }
+    // A restarted service may begin from its own snapshot.
+    let beganEmpty =
+      carried.after.start?.value.term == .known(.zero)
+      && carried.after.start?.value.lastLog.index == .known(.zero)
+    guard
+      let before = process.applied.own?.witness
+        ?? (beganEmpty && server.restart == nil ? process.lines.start : nil),
+      line.index != process.applied.strays?.lowerBound, showsEachPromise || dialect.isReadAsWritten
+    else { return }
+    let passed = max(
+      highest, process.applied.last?.index ?? .zero, process.restoredIndex, state.snapshotIndex.value ?? .zero
+    )
     guard line.index > passed.next else { return }
-    let showsSnapshots = server.hasEveryMessage ? !server.mayHaveUnseenRequest : isComplete && kinds.showsLogs
-    guard showsSnapshots || isComplete || dialect.isReadAsWritten else { return }
+    let showsRequests =
+      server.hasEveryMessage && (!server.mayHaveUnseenRequest || state.snapshotIndex.isKnown)
+    let isCertain = (showsRequests || kinds.showsLogs) && process.applied.strays?.contains(line.index) != true
     for offset in 1...min(Self.skipMaximum, line.index.rawValue - passed.rawValue - 1) {
       let skip = AppliedCommands.Skip(
-        index: passed.adding(offset), before: last.witness, after: line, isCertain: showsSnapshots)
+        index: passed.adding(offset), before: before, after: line, isCertain: isCertain)
       let place = AppliedCommands.place(of: skip.index)
       if let command = group.applied.commands[place], command.entry.index == skip.index {
         return report(skip, appliedAt: command.witness)
@@ -156,6 +167,7 @@ if let current = earlier.current, index < current || index > current.next && kin
 
   private func report(_ skip: AppliedCommands.Skip, appliedAt peer: Witness) {
     let line = skip.after.witness
+    guard peer.server != line.server else { return }
     let miss = NearMiss(of: .commandIsApplied, expected: .index(skip.index), found: .index(skip.after.index))
     let refutation = Refutation(
       group: event.group, server: line.server, position: line.position, shown: line.statement,

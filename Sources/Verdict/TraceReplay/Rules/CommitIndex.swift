@@ -5,7 +5,12 @@ import TraceCore
 /// Raft §5.3 and Figure 2 (AppendEntries RPC, receiver implementation 5).
 extension Step {
   /// The line that first showed the commit index from before the event.
-  var commitLine: Witness? { carried.after.commitIndex.map { $0.witness(.commitIs($0.value)) } }
+  var commitLine: Witness? {
+    guard let line = carried.after.commitIndex, line.position != carried.after.start?.position else {
+      return nil
+    }
+    return line.witness(.commitIs(line.value))
+  }
 
   /// The server's commit index at the event; nil if it may have risen since it was last shown.
   var currentCommit: LogIndex? {
@@ -42,7 +47,9 @@ extension Step {
     if isComplete { return refuteCommit(commit, miss) }
     let request = process.inputs.request { $0.leaderCommit.value == commit || $0.reach == commit }
     if server.hasEveryMessage {
-      record(finding(.commitIs(commit), miss, because: [commitLine]).triggered(by: request))
+      record(
+        finding(.commitIs(commit), miss, because: [earlier.witness(.commitIs(earlier.value))]).triggered(
+          by: request))
     }
   }
 

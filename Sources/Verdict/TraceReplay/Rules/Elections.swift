@@ -158,7 +158,10 @@ extension Step {
         shown, line.nearMisses[0], lacking: MissingStep(.voteResponse, term: term), because: line.causes)
     }
     if !showsConfiguration { found.contradiction?.excuse = .membershipChanged }
-    record(found.provided(showsArrivals ? nil : .isRecorded(.requestVoteResponse)))
+    // No leader can have changed the membership before the first term.
+    let isRecorded = Finding.Condition.isRecorded(
+      .requestVoteResponse, assumesConfiguration: !showsConfiguration && term > Term(1))
+    record(found.provided(showsArrivals ? nil : isRecorded))
   }
 
   /// Counts the votes at a later line, by any configuration that the server may have used.

@@ -39,7 +39,9 @@ extension Step {
       showsPeersLogs ? lackOfQuorum(backing, commit, shown, causes) { mayStore($0, commit, in: term) } : nil
     if found == nil, showsArrivals {
       found = lackOfQuorum(backing, commit, shown, causes, holds: backing.includes)
-      if !dialect.showsMessages { found?.condition = .isRecorded(.appendEntriesResponse) }
+      if !dialect.showsMessages {
+        found?.condition = .isRecorded(.appendEntriesResponse, assumesConfiguration: !showsConfiguration)
+      }
     }
     guard var found else { return showsArrivals ? rely(on: backing, commit, k, shown) : () }
     found.isDirect = true
@@ -128,7 +130,9 @@ extension Step {
 
   /// Takes in a commit that has enough acknowledgements, each of which must be true.
   private func rely(on backing: Backing, _ commit: LogIndex, _ k: Int, _ shown: Statement) {
-    if isComplete, !storesAtOnce, event.kind.name == .committed { watchWrites(for: backing, commit, k) }
+    if isComplete, !storesAtOnce, event.kind.name == .committed, dialect.showsMessages || showsConfiguration {
+      watchWrites(for: backing, commit, k)
+    }
     guard server.hasEveryMessage else { return }
     checkMatchesAreFounded(for: backing, commit, shown)
     guard let last = server.campaigns[k].lastLog, commit > last.index else { return }

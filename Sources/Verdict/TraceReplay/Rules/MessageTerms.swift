@@ -13,8 +13,10 @@ extension Step {
     guard isGrant || isAcknowledgement || isVoteRequest || message.body.comesFromLeader else { return false }
     tested()
     guard let term = message.term.value, term != own else { return true }
-    // An acknowledgement may wait for a write while the term rises.
-    if isAcknowledgement, term < own { return false }
+    // A response may wait for a write while the term rises.
+    let answersStaleRequest =
+      answered.count == 1 && process.lines.term.map { $0.position < answered[0].line.position } == true
+    if term < own, isAcknowledgement || isGrant && !answersStaleRequest { return false }
     let miss = missOfTerm(term, own).harmless(if: isVoteRequest && term < own)
     if isGrant {
       refute(sentStatement, miss, because: causeWitness, process.lines.role)

@@ -66,7 +66,7 @@ extension Step {
     refute(line.statement, missOfRecovered(term, stored.value), because: stored.witness, server.restart)
     process.entered = nil
     server.promises.term = nil
-    server.promises.votes.removeAll { $0.term > term }
+    for vote in server.promises.votes where vote.term > term { server.promises[vote.term]?.isBroken = true }
   }
 
   private func missOfRecovered(_ term: Term, _ stored: Term) -> NearMiss {
@@ -74,19 +74,18 @@ extension Step {
   }
 
   private func checkRecoveredVote(in term: Term) {
-    guard server.promises.votes.last?.term ?? .zero >= term else { return }
-    guard case .known(let vote) = state.votedFor, let given = server.promises.vote(in: term),
-      given.restart != nil,
+    guard case .known(let vote) = state.votedFor,
+      case (let given, let line, let restart?)? = bindingVote(in: term),
       vote != given.candidate
     else { return }
     let shown = event.isStart && isComplete ? event.startWitness.statement : .votedForIs(vote, .known(term))
     var found = finding(
-      shown, missOfRecovered(vote, given.candidate), because: [given.witness, given.restart])
+      shown, missOfRecovered(vote, given.candidate), because: [line, restart])
     found.isDirect = isComplete
     // A handler since the restart may have cleared a vote that was restored.
     record(
       found.provided(storage(of: given)).triggered(by: event.isStart ? nil : process.inputs.last?.receipt))
-    server.promises.forgetVote(in: term)
+    server.promises[term]?.isBroken = true
   }
 
   private func missOfRecovered(_ vote: ServerID?, _ given: ServerID?) -> NearMiss {
@@ -190,7 +189,12 @@ extension Step {
   /// Whether the last step may have changed the log so that it ends at an index.
   private func mayHaveStored(through index: LogIndex) -> Bool {
     if process.role == .leader { return process.log.last.map { index > $0 } ?? storesAtOnce }
-    // The write that replaces entries may precede its lines.
+    if !storesAtOnce, process.log.lastEntry.map({ state.currentTerm == .known($0.term) }) == true,
+      process.pendingSnapshot == nil
+    {
+      return false
+    }
+    // The write that replaces entries for a later leader may precede its lines.
     if !storesAtOnce, !dialect.showsMessages || process.hasUnknownEffect {
       return index >= process.commitFloor
     }

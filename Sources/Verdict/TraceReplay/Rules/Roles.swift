@@ -56,7 +56,8 @@ extension Step {
     if isComplete { tested() }
     switch role {
     case .leader:
-      statement = term.map { .becameLeader($0) } ?? statement
+      let wins = event.isRoleChange || roleBefore != nil
+      statement = term.map { wins ? .becameLeader($0) : .leads($0) } ?? statement
       becomeLeader(statement, in: term)
     case .candidate:
       let begins = event.isRoleChange || event.kind == .campaignStarted

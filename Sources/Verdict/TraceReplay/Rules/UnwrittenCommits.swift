@@ -81,13 +81,14 @@ extension Step {
       limit.index < index, let promise = places.servers[slot].promises.held
     else { return }
     let isStanding = promise.term == term && promise.kind == .acknowledged && promise.restart == nil
-    guard isStanding, promise.index == index, places.servers[slot].following.term == term,
+    guard isStanding, promise.index >= index, places.servers[slot].following.term == term,
       !places.servers[slot].promises.disk.hasUnloggedWrite
     else { return }
     let miss = NearMiss(of: .acknowledgesOnlyStored, expected: .index(limit.index), found: .index(index))
+    let accepted = places.servers[slot].process.applied.accepted
+    let response = accepted.last { $0.request.value.body.reachedIndex == index }?.response ?? promise.witness
     let refutation = Refutation(
-      group: event.group, server: follower, position: promise.witness.position,
-      shown: promise.witness.statement,
+      group: event.group, server: follower, position: response.position, shown: response.statement,
       nearMisses: [miss], causes: [limit.witness, delivery])
     record(Finding(refutation: refutation).provided(.logsEveryWrite(slot: slot)))
   }

@@ -77,6 +77,7 @@ extension Step {
     guard let candidate = report.peer.value, let term = answerLastRequest(of: candidate),
       dialect.coverage == .whole
     else { return nil }
+    enter(OwnVote(candidate: candidate, term: term, isImplied: false))
     return .voteDecided(VoteDecision(candidate: candidate, term: .known(term), isGranted: true))
   }
 
@@ -131,7 +132,7 @@ extension Step {
     reject(
       statement, missOfChange(from: given, to: ballot.candidate), lacking: step,
       because: [process.lines.vote, request])
-    if isComplete { server.promises.forgetVote(in: ballot.term) }
+    if isComplete { server.promises[ballot.term]?.isBroken = true }
   }
 
   private func missOfChange(from given: ServerID, to other: ServerID?) -> NearMiss {
@@ -197,12 +198,10 @@ extension Step {
         refute(sentStatement, miss.harmless(), because: asked)
       }
     }
-    let earlier = server.promises.vote(in: term)
-    if earlier?.candidate != candidate || earlier?.isStored == false {
-      // A response that was filled in early shows another term than that of its vote.
-      let witness = event.witness(isCorrected ? .voted(candidate: candidate, term) : sentStatement)
-      promise(Promises.Vote(term: term, candidate: candidate, witness: witness, isStored: storesAtOnce))
-    }
+    enter(OwnVote(candidate: candidate, term: term, isImplied: false))
+    // A response that was filled in early shows another term than that of its vote.
+    server.promises[term]?.response = event.witness(
+      isCorrected ? .voted(candidate: candidate, term) : sentStatement)
     let logs = requests.compactMap(\.message.body.candidateLog)
     guard server.hasEveryMessage, logs.count == requests.count, let best = logs.max() else { return }
     let wasCompared = wasTested && process.log.lastEntry != nil
@@ -228,11 +227,12 @@ extension Step {
 
   /// A leader has not given the vote of its term to another server.
   func checkOwnVote(_ k: Int, _ shown: Statement) {
-    guard server.campaigns[k].needsOwnVote, let vote = server.promises.vote(in: server.campaigns[k].term),
+    guard server.campaigns[k].needsOwnVote,
+      let (vote, line, restart) = bindingVote(in: server.campaigns[k].term),
       vote.candidate != event.server
     else { return }
     let miss = missOfChange(from: vote.candidate, to: event.server)
-    record(finding(shown, miss, because: [vote.witness, vote.restart]).provided(storage(of: vote)))
+    record(finding(shown, miss, because: [line, restart]).provided(storage(of: vote)))
   }
 
   /// A server that has voted for another keeps that vote, and is no candidate of the term.
@@ -241,22 +241,22 @@ extension Step {
     if state.votedFor != .known(nil), state.lastLogIndex.isKnown { group.showsVotes = true }
     checkChangeOfShownVote(term)
     let isCleared = state.votedFor == .known(nil) && group.showsVotes
-    guard isCleared || state.role == .known(.candidate), let given = server.promises.vote(in: term),
-      given.restart == nil, given.candidate != event.server
+    guard isCleared || state.role == .known(.candidate),
+      case (let given, let line, nil)? = bindingVote(in: term), given.candidate != event.server
     else { return }
     if state.role == .known(.candidate),
       let request = server.knownCampaign(term).flatMap({ server.campaigns[$0].request })
     {
       let miss = missOfChange(from: given.candidate, to: event.server)
-      record(finding(.roleIs(.candidate, .known(term)), miss, because: [request, given.witness]))
+      record(finding(.roleIs(.candidate, .known(term)), miss, because: [request, line]))
     } else {
       guard isCleared else { return }
       record(
         finding(
           .votedForIs(nil, .known(term)), missOfChange(from: given.candidate, to: nil),
-          because: [given.witness]))
+          because: [line]))
     }
-    server.promises.forgetVote(in: term)
+    server.promises[term]?.isBroken = true
   }
 
   /// A server votes only on request, and keeps its vote; some also note their leader as their vote.

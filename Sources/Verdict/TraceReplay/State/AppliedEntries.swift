@@ -12,6 +12,8 @@ struct AppliedEntries {
   var isShown = false
   /// The highest entry that the process itself has applied.
   var highest: Line?
+  /// The highest index of an `applied` event with a command.
+  var highestCommand = LogIndex.zero
   /// The latest line at which it applied an entry or a snapshot.
   var last: Line?
   /// The latest such line that cannot be the killed process's.

@@ -14,7 +14,7 @@ struct DiskState {
   /// The last index up to which the process has replaced no entry, so that a late write cannot be of other entries.
   private var unchanged = LogIndex(.max)
   /// Whether the server has a `persisted` event of any kind.
-  private(set) var logsWrites = false
+  var logsWrites = false
   /// Whether `durableIndex` rose without an event that explains it.
   private(set) var hasUnloggedWrite = false
   /// Whether any line has shown how far the log on disk reaches.
@@ -65,7 +65,6 @@ struct DiskState {
   }
 
   private mutating func note(_ write: Persistence, _ event: TraceEvent) {
-    logsWrites = true
     hasOpenWrite = !write.lastLogIndex.isKnown && !write.coversTermAndVote
     guard let index = write.lastLogIndex.value else { return limit = nil }
     showsLogOnDisk = true

@@ -9,9 +9,16 @@ struct Promises {
     var term: Term
     var candidate: ServerID
     var witness: Witness
+    var incarnation: UInt32
     var isStored: Bool
-    /// The restart since then.
-    var restart: Witness?
+    /// Whether it only follows from the server becoming a candidate.
+    var isImplied: Bool
+    /// The line that proves it stored, if that is not its own.
+    var storage: Witness?
+    /// The response that promises it.
+    var response: Witness?
+    /// Whether a step against it was already reported.
+    var isBroken = false
   }
 
   /// A claim that the server's log matches the log of a term's leader up to an index.
@@ -36,13 +43,14 @@ struct Promises {
     var position: LogPosition? { entryTerm.map { LogPosition(term: $0, index: index) } }
   }
 
-  fileprivate static let voteMaximum = 16
-
   /// The latest term that is known to be on disk.
   var term: (value: Term, witness: Witness)?
   /// The latest term in which the running process has voted or acknowledged, or else an earlier process.
   var consent: (term: Term, witness: Witness)?
+  /// By ascending term.
   var votes: [Vote] = []
+  /// The latest term whose vote was reported as forgotten.
+  var forgottenVote: Term?
   /// The last entry that the log holds for certain; a request of a later term may remove it.
   var held: Entry?
   /// The highest acknowledgement in the latest term that has one.
@@ -53,9 +61,17 @@ struct Promises {
   var committed: Cited<LogIndex>?
   var disk = DiskState()
 
-  func vote(in term: Term?) -> Vote? { votes.last { $0.term == term } }
+  subscript(term: Term) -> Vote? {
+    get { votes.dropFirst(place(of: term)).first.flatMap { $0.term == term ? $0 : nil } }
+    set {
+      let place = place(of: term)
+      votes.replaceSubrange(place..<place + (self[term] == nil ? 0 : 1), with: newValue.map { [$0] } ?? [])
+    }
+  }
 
-  mutating func forgetVote(in term: Term) { votes.removeAll { $0.term == term } }
+  private func place(of term: Term) -> Int {
+    votes.last?.term == term ? votes.count - 1 : votes.partitioningIndex { $0.term >= term }
+  }
 
   mutating func forgetEntries() {
     held = nil
@@ -68,7 +84,6 @@ struct Promises {
     if let own = counted.take(), own.term >= held?.term ?? .zero { held = own }
     held?.restart = restart
     acknowledged?.restart = restart
-    for i in votes.indices { votes[i].restart = restart }
   }
 }
 
@@ -87,10 +102,14 @@ extension Step {
     server.promises.consent = (term, event.witness(sentStatement))
   }
 
-  func promise(_ vote: Promises.Vote) {
-    server.promises.forgetVote(in: vote.term)
-    if server.promises.votes.count == Promises.voteMaximum { server.promises.votes.removeFirst() }
-    server.promises.votes.append(vote)
+  /// The vote of a term by which a step is judged, with its line and the restart since then.
+  func bindingVote(in term: Term) -> (vote: Promises.Vote, line: Witness, restart: Witness?)? {
+    guard let vote = server.promises[term], !vote.isBroken else { return nil }
+    let isOfThisProcess = vote.incarnation == incarnation
+    guard let line = vote.isStored && isComplete ? vote.witness : vote.response,
+      isOfThisProcess || server.restart != nil
+    else { return nil }
+    return (vote, line, isOfThisProcess ? nil : server.restart)
   }
 
   /// Raises the entry that the log holds for certain, unless a leader of a later term may have removed it since.
@@ -120,6 +139,7 @@ extension Step {
   func noteStored() {
     if isComplete, !storesAtOnce { followDisk() }
     let write: Persistence? = if case .persisted(let write) = event.kind { write } else { nil }
+    if write != nil { server.promises.disk.logsWrites = true }
     let isStored = event.isStart || storesAtOnce
     let earlier = event.isStart ? nil : carried.after.term
     if let term = state.currentTerm.value ?? earlier {
@@ -129,7 +149,6 @@ extension Step {
         let witness = term == earlier ? carried.after.termWitness : nil
         server.promises.term = (term, witness ?? event.witness(ofTerm: term))
       }
-      if isWritten, isComplete { noteStoredVote(in: term) }
     }
     guard isStored || write != nil else { return }
     var commit = event.isStart ? nil : carried.after.highestCommit
@@ -145,14 +164,6 @@ extension Step {
       ?? carried.after.isTermProvisional
   }
 
-  private func noteStoredVote(in term: Term) {
-    guard process.lastVote?.value.term == term, let candidate = process.lastVote?.value.candidate,
-      server.promises.votes.last?.term != term || server.promises.votes.last?.isStored == false,
-      let witness = process.lines.vote
-    else { return }
-    promise(Promises.Vote(term: term, candidate: candidate, witness: witness, isStored: true))
-  }
-
   /// Takes in a vote or an acknowledgement that arrives, and that its sender has therefore stored.
   func noteDelivery(of message: Message, through index: LogIndex) {
     guard showsEachPromise || keepsPromises, message.body.isConsent, let term = message.term.value,
@@ -166,7 +177,6 @@ extension Step {
       group[sender, term].deliveredConsent = witness
     }
     if message.body.type == .requestVoteResponse {
-      if group[sender, term].deliveredVote == nil { group[sender, term].deliveredVote = witness }
       if term == Term(1) { group.hasVoteInFirstTerm = true }
     } else if !storesAtOnce, index > group[sender, term].deliveredEntry?.index ?? .zero {
       group[sender, term].deliveredEntry = (index, witness)
@@ -181,6 +191,6 @@ extension Step {
   }
 
   func storage(of vote: Promises.Vote) -> Finding.Condition? {
-    vote.restart == nil || vote.isStored ? nil : .voteDelivered(vote.term, vote.candidate)
+    vote.incarnation == incarnation || vote.isStored ? nil : .voteDelivered(vote.term, vote.candidate)
   }
 }

@@ -49,6 +49,7 @@ struct ReplayedGroup {
   var hasVoteInFirstTerm = false
   /// Each server's latest vote request that understates its log.
   var understated: [ServerID: (term: Term, refutation: Refutation)] = [:]
+  var secondVotes = SecondVotes()
   var applied = AppliedCommands()
   var unwritten = UnwrittenCommits()
   /// Whether some state shows that a server may have voted.

@@ -45,6 +45,8 @@ struct ReplayedProcess {
   var lastTerm: Known<Term>?
   var lastRole: Known<Role>?
   var lastVote: Known<Ballot>?
+  /// The latest term in which it has voted.
+  var votedTerm: Term?
   var voteRequest: Known<Ballot>?
   var lastConfiguration: Known<ConfigurationID>?
   /// The term of the election that it has started.

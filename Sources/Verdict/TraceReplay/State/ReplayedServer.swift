@@ -30,6 +30,8 @@ struct ReplayedServer {
   var firstCountedTerm: Term?
   var firstFollowedTerm: Term?
   private(set) var followsGap = false
+  /// Whether its steps or messages were followed before that gap.
+  private(set) var wasReplayed = false
   /// Whether the running process may still handle a request that arrived in a gap.
   var mayHaveUnseenRequest = false
   /// Whether its configuration was last shown before a gap.
@@ -61,11 +63,13 @@ struct ReplayedServer {
   /// The latest term below which a response was reported.
   var refutedTerm: Term?
 
-  /// Only a stored term outlasts a gap; the later lines give new bounds.
+  /// Only the stored term and the votes outlast a gap; the later lines give new bounds.
   var afterGap: ReplayedServer {
     var server = ReplayedServer()
     server.key = key
     server.promises.term = promises.term
+    server.promises.votes = promises.votes
+    server.wasReplayed = wasReplayed || hasEveryMessage || process.position != nil
     server.promises.disk = promises.disk
     server.promises.disk.forgetProcess()
     server.hasEveryMessage = hasEveryMessage

@@ -2,6 +2,22 @@ import TraceCore
 
 /// The properties that only repeat a rule of the replay, which finds their violations.
 extension PropertyKind {
+  public static let oneVotePerTerm = PropertyKind(
+    invariant: "OneVotePerTerm", repeating: .voteIsKept,
+    why: """
+      Majorities overlap, so one vote per server makes the leader unique. A server that votes twice can let two \
+      candidates win the same term. A candidate's vote for itself counts; a repeated vote for the same candidate does not.
+      """,
+    needs: ["the candidate and term of a granted vote"])
+
+  public static let voteDurable = PropertyKind(
+    invariant: "VoteDurable", repeating: .restartKeepsVote,
+    why: """
+      A voter that forgets its vote in a term can vote again in it, for another candidate, and then the term can have two \
+      leaders. The vote must be on disk before the server responds. Stepping down within a term does not clear it.
+      """,
+    needs: ["a server's vote in one term at two events"])
+
   public static let termMonotonic = PropertyKind(
     invariant: "TermMonotonic", repeating: .termDoesNotFall,
     why: """
