@@ -5,7 +5,6 @@ import (
 	"path/filepath"
 	"reflect"
 	"runtime"
-	"strings"
 	"time"
 )
 
@@ -61,22 +60,18 @@ func Index(index int) *uint64 {
 }
 
 func (s State) fields() map[string]interface{} {
-	fields := map[string]interface{}{
-		"currentTerm": s.Term, "lastLogIndex": s.LastLogIndex, "lastLogTerm": s.LastLogTerm, "commitIndex": s.CommitIndex,
+	known := PartialState{
+		Term:        s.Term,
+		Role:        s.Role,
+		LastLog:     &Position{Index: s.LastLogIndex, Term: s.LastLogTerm},
+		CommitIndex: &s.CommitIndex,
 	}
+	fields := known.fields()
 	if !s.HasVoted {
 		fields["votedFor"] = nil
 	}
-	if s.LastLogIndex == 0 {
-		fields["snapshotIndex"] = 0
-	}
 	if s.LastApplied != nil {
 		fields["lastApplied"] = *s.LastApplied
-	}
-	for _, role := range []Role{Follower, PreCandidate, Candidate, Leader, Learner} {
-		if strings.EqualFold(string(s.Role), string(role)) {
-			fields["role"] = role
-		}
 	}
 	return fields
 }
@@ -173,6 +168,10 @@ func (p *Process) apply(e event) {
 // Observe records the state that read returns. read takes the server's lock, so the caller must not hold it.
 // The state is dropped if it is unchanged, or if a sent message overtook it.
 func (p *Process) Observe(read func() State) {
+	p.observe(func() map[string]interface{} { return read().fields() })
+}
+
+func (p *Process) observe(read func() map[string]interface{}) {
 	r := p.recorder
 	r.mu.Lock()
 	version, isStopped := p.version, p.isStopped
@@ -180,7 +179,10 @@ func (p *Process) Observe(read func() State) {
 	if isStopped {
 		return
 	}
-	state := read().fields()
+	state := read()
+	if len(state) == 0 {
+		return
+	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if version == p.version && !reflect.DeepEqual(p.lastState, state) {
@@ -261,6 +263,7 @@ func (p *Process) record(name, from, to string, message Message, x *Exchange) {
 	defer p.recorder.mu.Unlock()
 	if from == p.server {
 		p.version++
+		p.recorder.noteCampaign(from, message)
 	}
 	p.write(event{Event: name, Message: fields, RPC: x.rpc, Caller: x.caller})
 }

@@ -29,6 +29,7 @@ type Recorder struct {
 	clock     func() time.Time
 	processes int
 	latest    map[string]*Process
+	campaigns map[string]uint64
 	isPartial bool
 	// configurationUse is empty for the default.
 	configurationUse string
@@ -47,7 +48,14 @@ type dialect struct {
 
 // New begins a trace. Each line is one call of out.Write, so a test that exits abruptly leaves a readable trace.
 func New(out io.Writer) *Recorder {
-	r := &Recorder{out: out, clock: time.Now, latest: map[string]*Process{}, unrecorded: map[string]bool{}, downLinks: map[[2]string]bool{}}
+	r := &Recorder{
+		out:        out,
+		clock:      time.Now,
+		latest:     map[string]*Process{},
+		campaigns:  map[string]uint64{},
+		unrecorded: map[string]bool{},
+		downLinks:  map[[2]string]bool{},
+	}
 	r.write(struct {
 		Format   string  `json:"format"`
 		Version  int     `json:"version"`
@@ -104,15 +112,15 @@ func (r *Recorder) writeDialect() {
 // Start records that a process of a server starts or restarts. It stops the server's previous process.
 // voters are all voting members of the cluster; without them, quorums are not checked.
 func (r *Recorder) Start(server string, voters []string) *Process {
-	return r.start(server, &Configuration{Voters: voters})
+	return r.start(server, &Configuration{Voters: voters}, nil)
 }
 
 // StartWithConfiguration is Start with the configuration that the server has recovered, which is empty if it waits to be added.
 func (r *Recorder) StartWithConfiguration(server string, recovered Configuration) *Process {
-	return r.start(server, recovered.sorted())
+	return r.start(server, recovered.sorted(), nil)
 }
 
-func (r *Recorder) start(server string, recovered *Configuration) *Process {
+func (r *Recorder) start(server string, recovered *Configuration, state *PartialState) *Process {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.processes++
@@ -121,9 +129,9 @@ func (r *Recorder) start(server string, recovered *Configuration) *Process {
 		previous.stop()
 	}
 	r.latest[server] = p
-	start := event{Event: "start"}
+	start := event{Event: "start", After: state.fields()}
 	if len(recovered.Voters) > 0 {
-		start.After = map[string]interface{}{"configuration": recovered}
+		start.After["configuration"] = recovered
 	}
 	p.write(start)
 	return p
