@@ -4,7 +4,7 @@
 //	trace.Ready(rd)    // for each Ready, after its state is stored and before its messages are sent
 //	trace.Step(m)      // for each message from the network, before node.Step
 //
-// If the membership changes, use StartWithConfState and AppliedConfChange.
+// If the membership changes, use StartWithConfState and AppliedConfChange. StartWithConfig also records the recovered state.
 //
 // It reads raft.Ready and raftpb.Message by their field names, so it does not depend on a version or an import path.
 package etcd
@@ -23,6 +23,7 @@ type Node struct {
 	recorder   *rafttrace.Recorder
 	process    *rafttrace.Process
 	voterCount uint64
+	state      state
 	// membership is nil if changes are not recorded.
 	membership *membership
 }
@@ -44,7 +45,7 @@ func (n *Node) Step(message interface{}) {
 	}
 }
 
-// Ready records the messages and configurations of a raft.Ready. Call it before the committed entries are applied.
+// Ready records the messages, configurations and state of a raft.Ready. Call it before the committed entries are applied.
 func (n *Node) Ready(ready interface{}) {
 	messages := fields.Of(reflect.ValueOf(ready)).Get("messages")
 	if messages.Kind() != reflect.Slice {
@@ -62,6 +63,7 @@ func (n *Node) Ready(ready interface{}) {
 			n.process.Sent(name(number(m, "to")), converted)
 		}
 	}
+	n.process.ObservePartial(func() *rafttrace.PartialState { return n.state.after(fields.Of(reflect.ValueOf(ready))) })
 }
 
 // convert returns nil for the messages that raft-trace does not need.

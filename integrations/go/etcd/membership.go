@@ -12,9 +12,13 @@ import (
 // StartWithConfState is Start for a cluster whose membership changes; the node must also call AppliedConfChange.
 // confState is the raftpb.ConfState of its storage's InitialState. For raft.StartNode, its voters are the peers.
 func StartWithConfState(recorder *rafttrace.Recorder, id uint64, confState interface{}) *Node {
+	return startWithMembership(recorder, id, confState, nil)
+}
+
+func startWithMembership(recorder *rafttrace.Recorder, id uint64, confState interface{}, state *rafttrace.PartialState) *Node {
 	recovered := readMembers(reflect.ValueOf(confState))
 	recorder.UseConfigurationsOnApply()
-	process := recorder.StartWithConfiguration(name(id), recovered.names())
+	process := recorder.StartWithState(name(id), recovered.names(), state)
 	m := &membership{recorder: recorder, process: process, unapplied: map[uint64]bool{}}
 	// This tells raft-trace that it need not derive the node's configuration from its log.
 	m.use(0, recovered)
