@@ -1,9 +1,8 @@
 // Package hashicorp records a node of hashicorp/raft by wrapping its transport.
 //
-//	traced := hashicorp.Wrap(rafttrace.ForTest(t), transport, voters)
-//	node, err := raft.NewRaft(config, fsm, logs, stable, snapshots, traced)
+//	node, err := hashicorp.NewRaft(rafttrace.ForTest(t), config, fsm, logs, stable, snapshots, transport)
 //
-// If the membership changes, use WrapWithStores.
+// To call raft.NewRaft yourself, use Wrap, or WrapWithStores if the membership changes, and then Watch.
 //
 // Servers are named by their addresses. The wrapper does not offer pre-votes, so a library that has them turns them off.
 package hashicorp
@@ -11,6 +10,7 @@ package hashicorp
 import (
 	"io"
 	"sync"
+	"sync/atomic"
 
 	"github.com/hashicorp/raft"
 
@@ -29,6 +29,8 @@ type Transport struct {
 	membership *membership
 	// installing counts the snapshots whose outcome is not yet recorded.
 	installing sync.WaitGroup
+	// node holds the *raft.Raft after Watch.
+	node atomic.Value
 }
 
 // Wrap records that a node starts or restarts. voters are the addresses of the cluster's voting members.
@@ -52,14 +54,18 @@ func newTransport(recorder *rafttrace.Recorder, process *rafttrace.Process, inne
 
 // Close records that the node has stopped, and closes the wrapped transport. The future of Shutdown calls it.
 func (t *Transport) Close() error {
-	t.stop.Do(func() {
-		t.process.Stop()
-		close(t.stopped)
-	})
+	t.stopRecording()
 	if inner, ok := t.Transport.(raft.WithClose); ok {
 		return inner.Close()
 	}
 	return nil
+}
+
+func (t *Transport) stopRecording() {
+	t.stop.Do(func() {
+		t.process.Stop()
+		close(t.stopped)
+	})
 }
 
 // Consumer implements raft.Transport.
@@ -123,6 +129,7 @@ func (t *Transport) call(target raft.ServerAddress, request, response interface{
 	if err == nil {
 		message, _ := t.convert(response)
 		exchange.Return(message)
+		t.observe()
 	}
 	return err
 }
@@ -169,6 +176,7 @@ func (t *Transport) receive(rpc raft.RPC) raft.RPC {
 					t.membership.answered(rpc.Command, response.Response)
 				}
 				exchange.Respond(message)
+				t.observe()
 			}
 			recorded()
 			select {
@@ -249,6 +257,7 @@ func (p *pipeline) forward() {
 			if exchange, ok := p.exchanges.LoadAndDelete(future.Request()); ok && future.Error() == nil {
 				response, _ := p.transport.convert(future.Response())
 				exchange.(*rafttrace.Exchange).Return(response)
+				p.transport.observe()
 			}
 			select {
 			case p.done <- future:

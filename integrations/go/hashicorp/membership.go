@@ -14,11 +14,18 @@ import (
 func WrapWithStores(
 	recorder *rafttrace.Recorder, inner raft.Transport, logs raft.LogStore, snapshots raft.SnapshotStore,
 ) (*Transport, raft.LogStore, error) {
+	return wrapWithState(recorder, inner, logs, snapshots, nil)
+}
+
+func wrapWithState(
+	recorder *rafttrace.Recorder, inner raft.Transport, logs raft.LogStore, snapshots raft.SnapshotStore,
+	recovered *rafttrace.PartialState,
+) (*Transport, raft.LogStore, error) {
 	m := &membership{recorder: recorder, held: []change{{}}, received: map[position]bool{}}
 	if err := m.load(logs, snapshots); err != nil {
 		return nil, nil, fmt.Errorf("rafttrace/hashicorp: cannot read the configuration: %w", err)
 	}
-	m.process = recorder.StartWithConfiguration(string(inner.LocalAddr()), m.latest().names())
+	m.process = recorder.StartWithState(string(inner.LocalAddr()), m.latest().names(), recovered)
 	// This tells raft-trace that a proposal of this server is not yet the use of a configuration.
 	m.announce()
 	return newTransport(recorder, m.process, inner, m), logStore{logs, m}, nil
@@ -136,6 +143,23 @@ func (m *membership) sending(request interface{}) {
 	}
 	if m.isSwitching && hasSwitched {
 		m.announce()
+	}
+}
+
+// observing takes in a state before it is recorded, and removes a log end that is older than the recorded configuration.
+func (m *membership) observing(state *rafttrace.PartialState) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	latest := m.latest()
+	isCommitted := state.CommitIndex != nil && *state.CommitIndex >= latest.index
+	leadsLaterTerm := state.Role == rafttrace.Leader && state.Term > latest.term
+	hasSwitched := isCommitted || leadsLaterTerm
+	if m.isSwitching && hasSwitched {
+		m.announce()
+	}
+	// The library stores entries before it updates the end of its log.
+	if state.LastLog != nil && state.LastLog.Index < latest.index {
+		state.LastLog = nil
 	}
 }
 
