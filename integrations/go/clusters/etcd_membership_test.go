@@ -15,6 +15,8 @@ const (
 	noHooks hooks = iota
 	startHookOnly
 	allHooks
+	// stateHooks adds the recovered state to allHooks.
+	stateHooks
 )
 
 func TestMembershipOfEtcd(t *testing.T) {
@@ -148,7 +150,7 @@ func (c *etcdCluster) apply(node *etcdNode, entry raftpb.Entry) {
 	}
 	c.check(change.Unmarshal(entry.Data))
 	node.members = node.raw.ApplyConfChange(change)
-	if c.hooks == allHooks {
+	if c.hooks >= allHooks {
 		node.trace.AppliedConfChange(entry.Index, node.members)
 	}
 }

@@ -34,6 +34,8 @@ type etcdCluster struct {
 	nodes       map[uint64]*etcdNode
 	isCutOff    map[uint64]bool
 	network     []raftpb.Message
+	// usesBootstrap is whether nodes begin as with raft.StartNode, rather than from a snapshot.
+	usesBootstrap bool
 }
 
 func TestEtcd(t *testing.T) {
@@ -72,18 +74,28 @@ func newEtcdCluster(t *testing.T, seed int, voters []uint64, hooks hooks) *etcdC
 func (c *etcdCluster) start(id uint64, storage *raft.MemoryStorage) {
 	snapshot, err := storage.Snapshot()
 	c.check(err)
-	raw, err := raft.NewRawNode(&raft.Config{
+	config := &raft.Config{
 		// Elections begin only when the test says so, because the library's timeouts are not seeded.
 		ID: id, ElectionTick: 1 << 20, HeartbeatTick: 1, Storage: storage, Applied: snapshot.Metadata.Index,
 		MaxSizePerMsg: 1, MaxInflightMsgs: 8, PreVote: c.preVote,
 		Logger: &raft.DefaultLogger{Logger: log.New(ioutil.Discard, "", 0)},
-	})
+	}
+	raw, err := raft.NewRawNode(config)
 	c.check(err)
 	node := &etcdNode{raw: raw, storage: storage, applied: snapshot.Metadata.Index, members: &snapshot.Metadata.ConfState}
-	if c.hooks == noHooks {
+	members := snapshot.Metadata.ConfState
+	if c.usesBootstrap && raft.IsEmptySnap(snapshot) {
+		members.Voters = c.voters
+		c.bootstrap(node)
+	}
+	switch c.hooks {
+	case noHooks:
 		node.trace = etcd.Start(c.recorder, id, c.voters)
-	} else {
-		node.trace = etcd.StartWithConfState(c.recorder, id, snapshot.Metadata.ConfState)
+	case stateHooks:
+		node.trace, err = etcd.StartWithConfig(c.recorder, config, members)
+		c.check(err)
+	default:
+		node.trace = etcd.StartWithConfState(c.recorder, id, members)
 	}
 	c.nodes[id] = node
 }

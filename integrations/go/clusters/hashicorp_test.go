@@ -31,6 +31,7 @@ type hashicorpCluster struct {
 
 	// isSteered is whether only the test begins elections.
 	isSteered bool
+	isWatched bool
 }
 
 func TestHashicorp(t *testing.T) {
@@ -101,6 +102,10 @@ func (c *hashicorpCluster) start(i int) {
 	var logs raft.LogStore = node.store
 	var err error
 	switch c.hooks {
+	case stateHooks:
+		node.raft, err = hashicorp.NewRaft(c.recorder, c.config(i), machine{}, logs, node.store, node.snapshots, transport)
+		c.check(err)
+		return
 	case noHooks:
 		transport = hashicorp.Wrap(c.recorder, transport, c.voters)
 	case startHookOnly:
@@ -111,6 +116,9 @@ func (c *hashicorpCluster) start(i int) {
 	c.check(err)
 	node.raft, err = raft.NewRaft(c.config(i), machine{}, logs, node.store, node.snapshots, transport)
 	c.check(err)
+	if c.isWatched {
+		transport.(*hashicorp.Transport).Watch(node.raft)
+	}
 }
 
 func (c *hashicorpCluster) connectAllBut(isolated int) {

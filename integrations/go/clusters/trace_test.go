@@ -103,3 +103,27 @@ func (r trace) expectCheckedQuorums() {
 		r.t.Errorf("$RAFT_TRACE check: verdict %q, CommitQuorum %q, unused evidence %v, error %v\n%s", report.Verdict, status, isUnused, err, out)
 	}
 }
+
+// expectOnlyWithState records a faulty run twice: it must break the rule with the recovered state, and conform without it.
+func expectOnlyWithState(t *testing.T, rule string, run func(*testing.T, hooks, *rafttrace.Recorder)) {
+	t.Helper()
+	for hooks, want := range map[hooks]string{allHooks: "conforms", stateHooks: "violates"} {
+		var text bytes.Buffer
+		recorder := rafttrace.New(&text)
+		run(t, hooks, recorder)
+		if err := recorder.Close(); err != nil {
+			t.Fatal(err)
+		}
+		command := exec.Command(os.Getenv("RAFT_TRACE"), "check", "--json", "-")
+		command.Stdin = &text
+		out, exit := command.Output()
+		var report struct{ Verdict string }
+		if err := json.Unmarshal(out, &report); err != nil {
+			t.Fatal(err, exit)
+		}
+		lacksRule := hooks == stateHooks && !bytes.Contains(out, []byte(rule))
+		if report.Verdict != want || lacksRule {
+			t.Errorf("%s: got %q, want %q\n%s", rule, report.Verdict, want, out)
+		}
+	}
+}
