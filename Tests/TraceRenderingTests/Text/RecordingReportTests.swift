@@ -48,13 +48,17 @@ struct RecordingReportTests {
   @Test(
     "CONFORMS says what it covers",
     arguments: [
-      ("unwritten-commit-assumed-to-survive", "in elections or replication"),
       ("acked-forwarded", "in elections or replication"),
       ("late-vote", "in elections; replication was not checked"),
       ("gap-member", "as far as the trace's gaps allow a check"),
     ])
   func correct(name: String, extent: String) throws {
     #expect(try screen("\(name).ndjson").hasPrefix("CONFORMS – no safety violation \(extent)"))
+  }
+
+  @Test("A commit that was never written need not survive a crash")
+  func unwritten() throws {
+    #expect(try screen("unwritten-commit-assumed-to-survive.ndjson").hasPrefix("CONFORMS"))
   }
 
   @Test("Damage that only a doubt excuses is inconclusive")

@@ -61,7 +61,8 @@ extension Step {
   func checkCommitSoFar(_ commit: LogIndex, _ k: Int, _ shown: @autoclosure () -> Statement) {
     guard commit > server.campaigns[k].checkedCommit, server.campaigns[k].counts(commit) else { return }
     // After a gap, only a state shows that the entry is the leader's own.
-    let isOwn = !server.campaigns[k].isWhole && commit > server.learnedCommit && event.shownRole == .leader
+    let followsShownLog = !server.campaigns[k].isWhole && server.campaigns[k].firstCountedIndex != .zero
+    let isOwn = followsShownLog && commit > server.learnedCommit && event.shownRole == .leader
     let wasChecked = server.campaigns.contains { $0.checkedCommit >= commit }
     guard isOwn || !mayHaveLearned(commit), !wasChecked else { return }
     server.campaigns[k].checkedCommit = commit

@@ -13,7 +13,12 @@ extension Step {
     defer { process.lines.logEnd = Cited(state.logEnd, by: event) }
     // A follower's uncommitted entries may change unseen if the trace has neither messages nor log events.
     let isFollowed = dialect.showsMessages || kinds.showsLogs || process.role == .leader
-    if process.hasUnknownEffect || !isFollowed { process.log.forget(after: process.commitFloor) }
+    // Without lines for roles and logs, the server may have had another role since its last line.
+    let keepsRole = termBefore == process.term && roleBefore == process.role
+    let mayHaveHadOtherRole = !kinds.showsLogs && !kinds.showsRoles && !keepsRole && shown != process.log.last
+    if process.hasUnknownEffect || !isFollowed || mayHaveHadOtherRole {
+      process.log.forget(after: process.commitFloor)
+    }
     guard let last = process.log.last else { return process.log.setEnd(shown, term: term) }
     tested()
     if shown == last { return settleSameEnd(shown, term) }

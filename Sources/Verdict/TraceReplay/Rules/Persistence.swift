@@ -173,7 +173,8 @@ extension Step {
       }
     }
     let stored = storesAtOnce ? process.log.last : server.promises.disk.floor?.index
-    if kinds.showsLogs, process.term != nil, let stored, let recovered = state.lastHeldIndex {
+    let knowsLastStep = process.term != nil || !storesAtOnce && endsInRecoveredTerm
+    if kinds.showsLogs, knowsLastStep, let stored, let recovered = state.lastHeldIndex {
       tested()
       let differs = recovered < stored || recovered > stored && storesAtOnce && showsEveryCause
       if differs, !mayHaveStored(through: recovered) {
@@ -186,10 +187,15 @@ extension Step {
     refute(event.startWitness.statement, misses, because: lines)
   }
 
+  /// Whether no later leader can have replaced the log's last entry before the restart.
+  private var endsInRecoveredTerm: Bool {
+    carried.log.shown.lastEntry.map { state.currentTerm == .known($0.term) } ?? false
+  }
+
   /// Whether the last step may have changed the log so that it ends at an index.
   private func mayHaveStored(through index: LogIndex) -> Bool {
     if process.role == .leader { return process.log.last.map { index > $0 } ?? storesAtOnce }
-    if !storesAtOnce, process.log.lastEntry.map({ state.currentTerm == .known($0.term) }) == true,
+    if !storesAtOnce, endsInRecoveredTerm,
       process.pendingSnapshot == nil
     {
       return false
