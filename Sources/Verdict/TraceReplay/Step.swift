@@ -122,6 +122,7 @@ struct Step {
   private func judge() {
     if event.kind.name != .configurationProposed { followMembership() }
     checkRecovery()
+    if showsEarlierState { checkVoteIsRemembered() }
     if event.isStart { restart() }
     process.logged.formUnion(event.alwaysLogs)
     if !process.receivedSnapshots.isEmpty { resumeSnapshot() }

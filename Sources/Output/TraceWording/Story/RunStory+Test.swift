@@ -52,7 +52,9 @@ extension RunStory {
       describe(deviation)
       told = blamed.map { Story(of: $0, as: .deviation, report) }
     } else if failed.isEmpty {
-      if report.verdict == .conforms, report.doubts.isEmpty, !report.unusedEvidence.contains(where: { $0.reason == .stepsAfterGap }) {
+      if report.verdict == .conforms, report.doubts.isEmpty,
+        !report.unusedEvidence.contains(where: { $0.reason == .stepsAfterGap })
+      {
         opening.append(
           report.allowed.isEmpty ? "The check found no wrong step." : "The check found no other wrong step.")
       }

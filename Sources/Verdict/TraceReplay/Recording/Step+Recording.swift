@@ -56,7 +56,9 @@ extension Step {
 
   private func followRecording(of message: Message) {
     if isComplete, state.currentTerm.isKnown { server.showsEachState = true }
-    let needsTerm = message.body.type == .requestVoteRequest || message.body.comesFromLeader
+    let needsTerm =
+      message.body.type == .requestVoteRequest || message.body.comesFromLeader
+      || isComplete && message.body.isChecked
     if !server.hasEveryMessage {
       // A divergence and missing lines have remarks of their own.
       guard !(isComplete && dialect.showsMessages), !server.hadEveryMessage, dialect.coverage != .partial,
@@ -79,13 +81,14 @@ extension Step {
     guard server.firstCountedTerm == nil || server.firstFollowedTerm == nil else { return }
     guard let term = state.currentTerm.value ?? termOfNewProcess else { return }
     server.firstCountedTerm = server.firstCountedTerm ?? term.next
-    let mayHaveUnshownEffect = process.causeIsFresh && event.isBackground
+    let mayHaveUnshownEffect =
+      process.causeIsFresh && event.isBackground || process.cause != nil && !isAfter && !event.isReceipt
     if !mayHaveUnshownEffect { server.firstFollowedTerm = server.firstFollowedTerm ?? term.next }
   }
 
   /// The term before the first campaign of a process whose start has a line.
   private var termOfNewProcess: Term? {
-    guard server.hasStarted, case .messageSent(let message) = event.kind,
+    guard server.hasStarted, server.followsGap, case .messageSent(let message) = event.kind,
       message.body.type == .requestVoteRequest
     else { return nil }
     return message.term.value?.previous

@@ -105,6 +105,7 @@ extension Step {
     }
     guard server.campaigns[k].leads == nil else { return }
     server.campaigns[k].leads = event.witness(shown())
+    if server.hasEveryMessage { checkOwnVote(k, shown()) }
     let configuration = process.configuration ?? state.configuration.value
     if winsHere, let configuration {
       checkVotes(k, shown(), under: configuration)
@@ -116,7 +117,6 @@ extension Step {
       if dialect.showsMessages ? server.campaigns[k].isWhole : showsPeersVotes { note(.unknownConfiguration) }
     }
     guard server.hasEveryMessage else { return }
-    checkOwnVote(k, shown())
     server.offered.noteMayLead(term)
     group[term].election = server.campaigns[k].moment
     guard let last = server.campaigns[k].lastLog else { return }
@@ -147,7 +147,8 @@ extension Step {
     let showsArrivals = dialect.showsMessages || process.election?.logged.contains(.voteResponse) == true
     guard server.campaigns[k].isWhole, showsArrivals || keepsConfiguration else { return }
     if showsArrivals || group.showsVoteResponses { isComplete ? tested(.leaderHasVotes) : tested() }
-    let hasOwnVote = process.vote.value.flatMap(\.self).map { areOne($0, event.server) } ?? true
+    let votesForOther = process.vote.value.flatMap(\.self).map { !areOne($0, event.server) } ?? false
+    let hasOwnVote = !votesForOther || process.ownVoteTerm == term
     let found = lackOfVotes(votes, shown, because: causes) { voter in
       hasOwnVote && areOne(voter, event.server) || votes.supporters.contains { areOne($0.server, voter) }
     }

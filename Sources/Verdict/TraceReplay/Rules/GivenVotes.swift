@@ -44,9 +44,10 @@ extension Step {
   /// The number of the process that the event belongs to.
   var incarnation: UInt32 { carried.after.incarnation + (event.isStart ? 1 : 0) }
 
+  /// Whether the line's state precedes any vote that its event gives.
+  var showsEarlierState: Bool { !isAfter || event.isStart }
+
   func followVotes() {
-    let showsEarlierState = !isAfter || event.isStart
-    if showsEarlierState { checkVoteIsRemembered() }
     let votes = event.ownVotes
     if let first = votes.0 { enter(first) }
     if let second = votes.1 { enter(second) }
@@ -89,7 +90,7 @@ extension Step {
     }
   }
 
-  private func checkVoteIsRemembered() {
+  func checkVoteIsRemembered() {
     guard case .known(let vote) = state.votedFor, let term = state.currentTerm.value,
       let earlier = server.promises[term],
       earlier.incarnation == incarnation ? !earlier.isImplied : earlier.isStored

@@ -115,6 +115,7 @@ extension Step {
     }
     checkKept(ballot, statement, unless: MissingStep(step), request: causeWitness)
     process.lastVote = known(ballot)
+    if ballot.candidate == event.server { process.ownVoteTerm = ballot.term }
     process.lines.vote = event.witness(statement)
   }
 

@@ -107,7 +107,8 @@ extension Step {
     let mayBeConsent = message.body.isPositive != false
     guard let term = message.term.value else {
       // The response may count for any campaign, even for one that no line has shown yet.
-      if isComplete, process.term == nil, !server.hasEveryMessage { server.firstCountedTerm = nil }
+      let knowsCampaign = process.role?.isActive == true && server.knownCampaign(process.term) != nil
+      if isComplete, !knowsCampaign, !isCorrected { server.firstCountedTerm = nil }
       for k in server.campaigns.indices where mayBeConsent { count(message, k) }
       return
     }

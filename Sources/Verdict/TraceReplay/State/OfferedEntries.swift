@@ -67,7 +67,9 @@ extension Step {
   func mayHaveUnseenRequest(of term: Term) -> Bool { server.followsGap && mayPredate(term) }
 
   func limitInitialTerm(to term: Term) {
-    if !server.mayHaveUnseenRequest { server.offered.initialTerm = min(server.offered.initialTerm, term) }
+    if server.hasEveryMessage, !server.mayHaveUnseenRequest {
+      server.offered.initialTerm = min(server.offered.initialTerm, term)
+    }
   }
 
   /// Takes in the end of a log that its server shows before term 1 can have a leader.

@@ -45,8 +45,9 @@ struct ReplayedProcess {
   var lastTerm: Known<Term>?
   var lastRole: Known<Role>?
   var lastVote: Known<Ballot>?
-  /// The latest term in which it has voted.
+  /// The latest term in which it has voted, and the latest in which it has voted for itself.
   var votedTerm: Term?
+  var ownVoteTerm: Term?
   var voteRequest: Known<Ballot>?
   var lastConfiguration: Known<ConfigurationID>?
   /// The term of the election that it has started.
