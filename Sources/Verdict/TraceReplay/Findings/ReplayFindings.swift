@@ -122,6 +122,8 @@ extension Step {
 
   /// Keeps a finding which assumes that its server got each entry and commit index by a message or from a quorum.
   func recordUnlessAlone(_ found: Finding, in term: Term) {
+    let hasHeardPeer = process.inputs.last != nil || server.following.term > .zero
+    guard hasHeardPeer || event.message != nil || !possibleConfigurations.isEmpty else { return }
     var finding = found
     finding.shortfall = Finding.Shortfall(
       backing: backing(.leadership, in: term, by: []), slot: slot, dialect: dialect,
