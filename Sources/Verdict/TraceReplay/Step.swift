@@ -15,16 +15,16 @@ import TraceCore
 struct Step {
   /// A copy for each event would be costly, so a step must not outlive the call that creates it.
   struct Places {
-    var event: UnsafePointer<TraceEvent>
+    let event: UnsafePointer<TraceEvent>
     let carried: UnsafePointer<CarriedState>
-    let servers: UnsafeMutableBufferPointer<ReplayedServer>
+    let servers: UnsafeMutablePointer<ReplayedServer>
     let group: UnsafeMutablePointer<ReplayedGroup>
     let shared: UnsafeMutablePointer<Replay.Shared>
   }
 
   private static let processOffset = MemoryLayout<ReplayedServer>.offset(of: \.process).unsafelyUnwrapped
 
-  private(set) var places: Places
+  let places: Places
   private let own: UnsafeMutablePointer<ReplayedServer>
   private let running: UnsafeMutablePointer<ReplayedProcess>
   let slot: Int
@@ -39,6 +39,9 @@ struct Step {
   let configurationBefore: ConfigurationID?
   /// The event as its line has it; `event` lacks the fields of a message that would mislead.
   let written: UnsafePointer<TraceEvent>
+  /// A copy, because the compiler would copy the line for each use through a pointer.
+  private(set) var event: TraceEvent
+  private(set) var isCorrected = false
   /// The requests that the event may answer; empty if they are unknown.
   var answered: [OpenRequest] = []
 
@@ -48,17 +51,17 @@ struct Step {
     self.dialect = dialect
     self.kinds = dialect.isComplete ? kinds : ShownKinds()
     self.symbols = symbols
-    own = places.servers.baseAddress.unsafelyUnwrapped + slot
+    own = places.servers + slot
     running = (UnsafeMutableRawPointer(own) + Self.processOffset).assumingMemoryBound(
       to: ReplayedProcess.self)
     written = places.event
+    event = places.event.pointee
     isContinued = running.pointee.position == written.pointee.position
     termBefore = running.pointee.term
     roleBefore = running.pointee.role
     configurationBefore = running.pointee.configuration
   }
 
-  var event: TraceEvent { unsafeAddress { places.event } }
   var state: Observation { event.observation }
   /// What the server's lines have shown before the event.
   var carried: CarriedState { unsafeAddress { places.carried } }
@@ -86,7 +89,6 @@ struct Step {
   var input: Int { server.key?.input ?? 0 }
   var isComplete: Bool { dialect.isComplete }
   var isAfter: Bool { event.observation.moment == .after }
-  var isCorrected: Bool { places.event != written }
 
   /// Whether every message that a server receives has a line before its effects.
   var showsEveryCause: Bool { isComplete && dialect.showsMessages && !has(.untracedMessages) }
@@ -109,13 +111,9 @@ struct Step {
       judge()
       return withoutMisleadingFields(event.kind)
     }
-    var corrected = event
-    corrected.kind = kind
-    withUnsafePointer(to: corrected) {
-      places.event = $0
-      judge()
-    }
-    places.event = written
+    event.kind = kind
+    isCorrected = true
+    judge()
     return withoutMisleadingFields(kind) ?? kind
   }
 

@@ -66,16 +66,6 @@ struct EvidenceLadderTests {
     "No rung loses a mutant's violation",
     arguments: TestScale.sample(MutationCatalogue.all.map { $0.name }, quick: 12))
   func faulty(name: String) throws {
-    try withKnownIssue(
-      "with showsMessages, a wrong prevLogTerm counts only once it is accepted", isIntermittent: true
-    ) {
-      try climb(name)
-    } when: {
-      name == "send-skips-entry"
-    }
-  }
-
-  private func climb(_ name: String) throws {
     let mutation = try #require(MutationCatalogue.named(name))
     for known in try mutation.counterexamples().counterexamples where !known.lines.isEmpty {
       let run = Run(try Scenario(known.lines, in: mutation.model).steps, of: mutation.model)

@@ -10,9 +10,11 @@ extension Step {
     guard let term = state.currentTerm.value else { return }
     let isFirst = event.isStart || carried.after.term == nil || carried.after.isTermProvisional
     let followsGap = !event.isStart && carried.after.start?.position.line == 0
-    if isFirst, !isTermProvisional, !followsGap { checkRecovered(term) }
+    // A recorder of every message records the start after the server has read its disk.
+    let isRecovered = isFirst && (!isTermProvisional || server.hasEveryMessage)
+    if isRecovered, !followsGap { checkRecovered(term) }
     guard server.restart != nil, !dialect.reusesIdentities else { return }
-    if isFirst, !isTermProvisional, let consent = server.promises.consent.take(), term < consent.term {
+    if isRecovered, let consent = server.promises.consent.take(), term < consent.term {
       let found = finding(
         event.witness(ofTerm: term).statement, missOfRecovered(term, consent.term),
         because: [consent.witness, server.restart])

@@ -62,7 +62,10 @@ struct Promises {
   var disk = DiskState()
 
   subscript(term: Term) -> Vote? {
-    get { votes.dropFirst(place(of: term)).first.flatMap { $0.term == term ? $0 : nil } }
+    get {
+      let place = place(of: term)
+      return place < votes.count && votes[place].term == term ? votes[place] : nil
+    }
     set {
       let place = place(of: term)
       votes.replaceSubrange(place..<place + (self[term] == nil ? 0 : 1), with: newValue.map { [$0] } ?? [])
@@ -70,7 +73,7 @@ struct Promises {
   }
 
   private func place(of term: Term) -> Int {
-    votes.last?.term == term ? votes.count - 1 : votes.partitioningIndex { $0.term >= term }
+    !votes.isEmpty && votes[votes.count - 1].term == term ? votes.count - 1 : votes.partitioningIndex { $0.term >= term }
   }
 
   mutating func forgetEntries() {
