@@ -184,6 +184,9 @@ extension ServerTrack {
         work.reset()
       }
     }
+    // Entries of an older term show that a crash undid the write which replaced them.
+    let hasOlderEntries = recovered.lastLogTerm.value.map { $0 < lastLog.term.value ?? $0 } ?? false
+    if hasOlderEntries { commit = recovered.commitIndex.value }
     lastLog = LogEnd(index: .unknown, term: .unknown)
     // Earlier commits count only as far as the recovered log reaches; term 0 means an empty disk.
     let held = recovered.currentTerm == .known(.zero) ? .zero : recovered.lastHeldIndex ?? LogIndex(.max)

@@ -17,11 +17,12 @@ extension Step {
   }
 
   private func open(_ message: Message) {
-    let request = OpenRequest(
-      line: Cited(message, by: event), rpc: event.rpc, entered: enteredTerm,
+    let arrival = RequestArrival(
+      server: event.server, position: event.position, entered: enteredTerm,
       acknowledged: server.promises.acknowledged)
-    guard let dropped = process.open.add(request), server.hasEveryMessage else { return }
-    server.offered.add(dropped.message)
+    let untracked = process.requests.add(message, rpc: event.rpc, arrival)
+    guard !untracked.isEmpty, server.hasEveryMessage else { return }
+    for request in untracked { server.offered.add(request) }
     server.settledCommit = max(server.settledCommit, server.learnedCommit)
   }
 
@@ -39,7 +40,8 @@ extension Step {
       if let miss { refute(sentStatement, miss) }
       return message.body == original.body ? nil : message
     }
-    let open = process.open.answer(original, to: peer, rpc: event.rpc)
+    let open = process.requests.candidates(for: original, rpc: event.rpc)
+    process.requests.answer(with: original, rpc: event.rpc)
     // Without a start, an open request may be older than the trace.
     if event.rpc != nil || server.hasStarted { answered = open }
     if server.mayHaveUnseenRequest { resume(at: original) }

@@ -153,10 +153,8 @@ extension Step {
   /// The highest index that the server may have committed as a follower, by the requests that it has not rejected.
   var answeredCommitBound: LogIndex {
     var matched = server.following.matched
-    for link in process.open.links where !link.isAboutVotes {
-      for request in link.requests {
-        matched = max(matched, request.append.map { $0.reach ?? LogIndex(.max) } ?? .zero)
-      }
+    for request in process.requests.open {
+      matched = max(matched, request.append.map { $0.reach ?? LogIndex(.max) } ?? .zero)
     }
     let bound = RaftCondition.followerCommitBound(
       leaderCommit: server.following.leaderCommit, verified: matched)

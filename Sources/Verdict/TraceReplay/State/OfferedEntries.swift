@@ -88,14 +88,13 @@ extension Step {
   /// Adds the entries of every open request that the server may accept, in any order.
   func offerOpenRequests() {
     var hasGrown = false
-    for k in process.open.links.indices where !process.open.links[k].isAboutVotes {
-      for i in process.open.links[k].requests.indices where !process.open.links[k].requests[i].isOffered {
-        let message = process.open.links[k].requests[i].message
-        if let previous = message.body.append?.prevLog.value, !mayHold(previous) { continue }
-        server.offered.add(message)
-        process.open.links[k].requests[i].isOffered = true
-        hasGrown = true
-      }
+    for i in process.requests.open.indices where !process.requests.open[i].value.isOffered {
+      let message = process.requests.open[i].message
+      if let previous = message.body.append?.prevLog.value, !mayHold(previous) { continue }
+      process.requests.open[i].value.isOffered = true
+      guard message.body.isReplication else { continue }
+      server.offered.add(message)
+      hasGrown = true
     }
     if hasGrown { offerOpenRequests() }
   }

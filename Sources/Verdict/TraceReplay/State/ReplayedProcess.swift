@@ -96,7 +96,7 @@ struct ReplayedProcess {
   /// The highest index of a snapshot that was installed after further messages had arrived.
   var lateSnapshotIndex = LogIndex.zero
 
-  var open = OpenRequests()
+  var requests = PendingRequests<RequestArrival>()
   var inputs = RecentInputs()
   var sender = OutdatedTerms.Sender()
   var reads: [OpenRead] = []
