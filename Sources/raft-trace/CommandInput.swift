@@ -48,6 +48,7 @@ struct CommandInput {
         return trace
       }
     }
+    try LineOptions.reject(unmatched: trace.unmatchedPatterns)
     if reportsErrors { Console.say(errorsOf: trace, continued: options.skipsBadLines) }
     return trace
   }
@@ -59,6 +60,8 @@ struct CommandInput {
     try ProgressMeter.reading(files.paths) {
       var trace = try open(symbols: symbols)
       trace.forEachBatch(passTo: [analysis], usesThreads: Platform.processorCount > 1)
+      try LineOptions.reject(unmatched: trace.unmatchedPatterns)
+
       return trace
     }
   }
@@ -96,8 +99,10 @@ struct CommandInput {
       pipes = trace.holdGuessedPipes()
       rereadable?.kept = KeptTrace(symbols: symbols)
       defer { rereadable?.kept?.input = trace }
-      return TraceChecker.check(
+      let result = TraceChecker.check(
         &trace, options: checking, symbols: symbols, beside: (rereadable?.kept?.add).asList)
+      try LineOptions.reject(unmatched: trace.unmatchedPatterns)
+      return result
     }
     Redaction.apply(to: result.symbols)
     withExtendedLifetime(pipes) { result.quoteGuessedLines() }

@@ -59,6 +59,7 @@ struct Conversion {
     symbols.showOriginals()
     for (events, batch) in first { try write(events, batch) }
     try trace.forEachBatch(write)
+    try LineOptions.reject(unmatched: trace.unmatchedPatterns)
     Redaction.resume(in: symbols)
     writer.finish()
     try destination.write(Redaction.report(writer.takeBytes()))

@@ -49,6 +49,9 @@ public final class LogMapping: Sendable {
   let patterns: [MappingPattern]
   /// Nil unless the mapping has `lines: auto`.
   let statedRules: StatedRules?
+  /// Its rules for parts of lines, and the options that they were compiled from.
+  let partRules: [PartRule]
+  let linePatterns: [LinePattern]
   let dispatch: RuleDispatch
   /// The leading parts that consecutive patterns share, and the same for the shapes' prefixes.
   let sharedBeginnings: SharedParts
@@ -86,6 +89,8 @@ public final class LogMapping: Sendable {
     rules = parts.rules
     patterns = parts.patterns
     statedRules = parts.statedRules
+    partRules = parts.partRules
+    linePatterns = parts.linePatterns
     dispatch = RuleDispatch(parts.patterns.map(\.template))
     sharedBeginnings = SharedParts(parts.patterns.map(\.template))
     sharedPrefixes = SharedParts(parts.shapes.map(\.prefix))
@@ -118,6 +123,8 @@ struct MappingParts {
   var rules: [MappingRule] = []
   var patterns: [MappingPattern] = []
   var statedRules: StatedRules?
+  var partRules: [PartRule] = []
+  var linePatterns: [LinePattern] = []
   var variables: [String] = []
   var errors = ErrorKnowledge()
 
@@ -130,8 +137,8 @@ struct MappingParts {
 }
 
 extension LogMapping {
-  /// Whether `GuessingLogReader` reads its logs: it is the guess, or has `lines: auto`.
-  package var findsLayout: Bool { statedRules != nil || self === LogGuess.format }
+  /// Whether `GuessingLogReader` reads its logs: it is the guess, has stated lines, or has `lines: auto`.
+  package var findsLayout: Bool { statedRules != nil || !linePatterns.isEmpty || self === LogGuess.format }
 
   /// Whether any line can show that a peer was lost; if not, the absence of errors proves nothing.
   package var mayShowLostPeer: Bool { rules.contains { $0.reports(.peerUnreachable) } }

@@ -70,8 +70,8 @@ extension LogMapping {
 
   /// The number of lines of `prefix` that match a rule; `searches` limits the attempts to find a first quoted log line.
   public func recognizedLines(in prefix: [UInt8], searches: Int = 300) -> Int {
-    if let statedRules {
-      var rules = RuleBook(style: LogStyle(), stated: statedRules)
+    if statedRules != nil {
+      var rules = RuleBook(style: LogStyle(), mapping: self)
       return LogSample(prefix.split(separator: UInt8(ascii: "\n")), names: []).lines.count {
         rules.match($0) != nil
       }

@@ -28,6 +28,11 @@ package struct TesterOutput: Hashable, Sendable {
   private static let labPhrases = [
     "(>1) leaders", "failed to reach agreement", "apply error: ", "apply out of order", "expected one leader",
   ]
+  /// Phrases with which it reports a violation of safety.
+  private static let damagePhrases = [
+    "(>1) leaders", "apply error: ", "apply out of order", "committed values do not match",
+    "committed but no majority",
+  ]
   private static let failureMaximum = 20
   private static let lengthMaximum = 300
 
@@ -42,6 +47,11 @@ package struct TesterOutput: Hashable, Sendable {
   package private(set) var currentName = ""
   /// The group of the current test, if a reader gives it another name than the test's.
   package var currentGroup = ""
+
+  /// The line of the first failure that is a violation of safety.
+  package var lineOfDamage: Int? {
+    failures.first { failure in Self.damagePhrases.contains { failure.message?.contains($0) == true } }?.line
+  }
 
   private enum Stage: Hashable {
     case idle

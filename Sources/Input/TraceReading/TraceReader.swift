@@ -72,6 +72,10 @@ public struct ReadingTally: Hashable, Sendable {
   package var ignoredDecreaseLine: Int?
   /// The fields of structured lines that were read by their names.
   package var namedFields: [NamedField] = []
+  /// How the steps that decide a verdict were read from a program's prints.
+  package var stepSamples: [StepSample.Kind: StepSample] = [:]
+  /// Nil unless the file has printed states.
+  package var printedStates: PrintedStateNotes?
 
   package static let assumedStartMaximum = 20
 

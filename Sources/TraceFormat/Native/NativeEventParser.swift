@@ -170,9 +170,12 @@ struct NativeEventParser {
       throw NativeScanner.malformed("an event without \"event\"", expected: "the event name")
     }
     if let stray = seen.first(notIn: shape.keys) {
+      let forms = ["term": #""after":{"currentTerm":1}"#, "role": #""after":{"role":"leader"}"#]
+      let hint = forms["\(stray.name)"].map { "; the server's \(stray.name) is written as \($0)" } ?? ""
       throw NativeScanner.malformed(
         "the key \"\(stray.name)\" in \"\(shape.name.rawValue)\"",
-        expected: shape.details.list(or: "a key common to all events"), column: Self.column(of: stray, line))
+        expected: shape.details.list(or: "a key common to all events") + hint,
+        column: Self.column(of: stray, line))
     }
     if seen.contains(.before), seen.contains(.after) {
       throw NativeScanner.malformed("\"before\" and \"after\"", expected: "only one of them")

@@ -6,18 +6,32 @@ extension NativeTraceReader {
   ///
   /// Many programs print `"event":"start"`, so without a header most kinds of event must look like ours.
   public static func recognizes(_ prefix: Span<UInt8>) -> Bool {
-    if text(of: "format", prefix) == "\(NativeHeader.format)" { return true }
-    guard let first = text(of: "event", prefix), NativeVocabularies.events[inAnyCase: first] != nil else {
-      return false
+    var start = 0
+    while let end = prefix.offset(of: "\n", from: start), isBlankOrComment(prefix.extracting(start..<end)) {
+      start = end + 1
     }
+    return beginsWithTrace(prefix.extracting(start...))
+  }
+
+  private static func beginsWithTrace(_ prefix: Span<UInt8>) -> Bool {
+    if text(of: "format", prefix) == "\(NativeHeader.format)" { return true }
+    guard let first = text(of: "event", prefix) else { return false }
     var kinds: Set = [first]
     var ownKinds: Set<String> = []
     for line in prefix.copied.split(separator: UInt8(ascii: "\n")).prefix(sampleCount).map(Array.init) {
       guard let name = text(of: "event", line.span) else { continue }
+      if isUnmistakable(event: name, line.span) { return true }
       kinds.insert(name)
       if mayBeOwn(event: name, line.span) { ownKinds.insert(name) }
     }
-    return 2 * ownKinds.count > kinds.count
+    return NativeVocabularies.events[inAnyCase: first] != nil && 2 * ownKinds.count > kinds.count
+  }
+
+  /// Whether a line has entries or a state in the form of this format, which a guess would drop.
+  private static func isUnmistakable(event name: String, _ line: Span<UInt8>) -> Bool {
+    guard let event = EventName(rawValue: name), let keys = try? keys(of: line) else { return false }
+    return event == .entriesAppended && keys.contains("entries")
+      || keys.contains("server") && !keys.isDisjoint(with: ["after", "before"])
   }
 
   /// Whether a line may be an event of this format, perhaps with a slip that an error should point out.

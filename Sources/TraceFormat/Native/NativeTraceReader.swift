@@ -127,7 +127,7 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
   private mutating func read(_ line: Span<UInt8>, number: Int, into events: inout [TraceEvent])
     throws(ReadingError)
   {
-    if Self.isBlank(line) { return tally.linesWithoutEvents += 1 }
+    if Self.isBlankOrComment(line) { return tally.linesWithoutEvents += 1 }
     if isAtFirstLine, try readHeader(line) { return tally.linesWithoutEvents += 1 }
     do throws(ReadingError) {
       events.append(try parser.event(line, number: number))
@@ -183,8 +183,8 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
     return error
   }
 
-  private static func isBlank(_ line: Span<UInt8>) -> Bool {
-    for i in line.indices where line[i] != 0x20 && line[i] != 0x09 && line[i] != 0x0d { return false }
-    return true
+  static func isBlankOrComment(_ line: Span<UInt8>) -> Bool {
+    let start = line.skipping(from: 0) { $0 == 0x20 || $0 == 0x09 || $0 == 0x0d }
+    return start == line.count || line[start].is("#") || line.matches("//", at: start)
   }
 }

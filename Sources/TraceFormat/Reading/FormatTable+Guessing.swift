@@ -28,6 +28,11 @@ extension FormatTable {
         return .success(format)
       }
     }
+    let hasStates = zip(readers, isOpen).map { $1 && PrintedStates.recognizes($0) }
+    let others = readers.indices.filter { isOpen[$0] && !hasStates[$0] }
+    if hasStates.contains(true), !others.contains(where: { LogGuess(readers[$0]).isRaftLog }) {
+      return zip(detected, hasStates).map { $1 ? .success(.printedStates) : $0 }
+    }
     let guesses = zip(readers, isOpen).map { $1 ? LogGuess($0) : nil }
     let kindsOfRaft = Set(
       zip(readers, guesses).filter { $1?.isRaftLog == true }.map { RotatedName($0.0.name).kind })
@@ -55,12 +60,16 @@ extension FormatTable {
   /// The files to read if none has a known format: the logs of Raft, or else those of known programs and those with errors.
   func guessable(among paths: [String]) -> [String] {
     guard !hasOwnMappings else { return [] }
+    let states = paths.filter {
+      !FileSelection.isDocument($0)
+        && (try? lines(of: ByteSource(path: $0))).map(PrintedStates.recognizes) == true
+    }
     let guesses = paths.compactMap { path in
       (try? lines(of: ByteSource(path: path))).map {
         (path, LogGuess($0), isRoutine: routineLog($0)?.mapping != nil)
       }
     }
-    let ofRaft = guesses.filter(\.1.isRaftLog)
+    let ofRaft = guesses.filter { $0.1.isRaftLog || states.contains($0.0) }
     guard ofRaft.isEmpty else {
       // The log of a follower that never voted is named like the others.
       let kinds = Set(ofRaft.map { RotatedName($0.0).kind })

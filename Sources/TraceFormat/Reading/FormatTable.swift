@@ -4,7 +4,9 @@ public struct FormatTable: Sendable {
   public static let prefixLength = LineReader.probeLength
 
   /// All formats; this loads every built-in mapping, which is slow.
-  public var formats: [InputFormat] { marked + own + (builtIn + [LogGuess.format]).map { .mapped($0) } }
+  public var formats: [InputFormat] {
+    marked + own + builtIn.map { .mapped($0) } + [.printedStates, .mapped(LogGuess.format)]
+  }
 
   /// The formats that are recognized by a signature.
   private let marked: [InputFormat]
@@ -35,7 +37,7 @@ public struct FormatTable: Sendable {
 
   /// The format of that name, as `--input-format` gives it.
   public subscript(name: String) -> InputFormat? {
-    (marked + own + [.mapped(LogGuess.format)]).first { $0.name == name }
+    (marked + own + [.printedStates, .mapped(LogGuess.format)]).first { $0.name == name }
       ?? LogMappings.mapping(named: name).map { .mapped($0) }
   }
 

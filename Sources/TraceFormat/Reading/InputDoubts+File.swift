@@ -7,6 +7,7 @@ extension InputDoubts {
     skippedLeaderLines[file.name] = file.tally.skippedLeaderLine
     hasIgnoredDecrease = file.tally.ignoredDecreaseLine != nil
     separateScopes = input.aliases.separateScopes
+    if file.format.isPrinted { considerPrints(file, in: input) }
     guard let mapping = file.format.mapping else {
       if !source.convertedOrder.doubts.isEmpty { placesOfLogs[number] = source.convertedOrder.doubts.places }
       return
@@ -22,5 +23,38 @@ extension InputDoubts {
       isWhole || $0.cause == .progressGoesBack || $0.cause == .timeGoesBack
     }
     if !places.isEmpty { placesOfLogs[source.head ?? number] = places }
+  }
+}
+
+extension InputDoubts {
+  /// Withholds CONFORMS over what a program's prints show and the reader did not check.
+  fileprivate mutating func considerPrints(_ file: TraceInput.File, in input: TraceInput) {
+    let givesVerdict = input.options.trustsGuess || file.format.mapping?.dialect.isGuess != true
+    if givesVerdict, let line = file.tally.tests.lineOfDamage {
+      note(.reportedDamage, at: line, of: file.name)
+    }
+    guard input.sources.allSatisfy(\.hasEnded), input.files.allSatisfy(\.format.isPrinted) else { return }
+    let tallies = input.files.map { (name: $0.name, tally: $0.tally) }
+    let states = tallies.compactMap(\.tally.printedStates)
+    let hasVotesInStates =
+      states.contains(where: \.hasVotes) && states.allSatisfy { $0.changedVoteLine == nil }
+    lacksVotes = !hasVotesInStates && StepSample.best(.vote, in: tallies)?.sample.isChecked != true
+    // The author of a mapping has seen the draft's question about each unread line.
+    guard givesVerdict, !input.options.table.isOwn(file.format),
+      StepSample.best(.leader, in: tallies)?.sample.isChecked == true,
+      tallies.allSatisfy({ $0.tally.unreadElectionLines.count == 0 })
+    else { return }
+    for (kind, cause) in [
+      (StepSample.Kind.vote, UnreadElectionLines.Cause.uncheckedVote), (.apply, .uncheckedApply),
+    ] {
+      guard let (name, sample) = StepSample.best(kind, in: tallies), !sample.isChecked else { continue }
+      note(cause, at: sample.line, of: name)
+    }
+  }
+
+  private mutating func note(_ cause: UnreadElectionLines.Cause, at line: Int, of file: String) {
+    var lines = UnreadElectionLines()
+    lines.add(cause, line: line)
+    if unread.isEmpty { unread = [(file, lines)] }
   }
 }

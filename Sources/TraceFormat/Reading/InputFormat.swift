@@ -62,12 +62,17 @@ public enum InputFormat: Sendable {
 
   /// The mapping through which a log is read; nil for other formats, including the placeholders.
   var mapping: LogMapping? {
-    if case .mapped(let mapping) = self, mapping !== Self.maelstromName, mapping !== Self.testerName {
+    if case .mapped(let mapping) = self, mapping !== Self.maelstromName, mapping !== Self.testerName,
+      mapping !== Self.printedStatesName
+    {
       mapping
     } else {
       nil
     }
   }
+
+  /// Whether the file has a program's own prints, whose layout no mapping describes.
+  var isPrinted: Bool { mapping?.findsLayout ?? (name == Self.printedStatesName.name) }
 
   /// Whether the file has only the results of tests.
   package var isTesterOutput: Bool { name == Self.testerName.name }
@@ -173,6 +178,8 @@ public enum InputFormat: Sendable {
     case .etcdSnapshot: EtcdSnapshotReader(lines, symbols: symbols, names: aliases)
     case .mapped(let mapping) where mapping === Self.maelstromName: MaelstromReader(lines, symbols: symbols)
     case .mapped(let mapping) where mapping === Self.testerName: TesterReader(lines)
+    case .mapped(let mapping) where mapping === Self.printedStatesName:
+      PrintedStateReader(lines, among: PrintedStates(), names: aliases)
     case .mapped(let mapping) where mapping.findsLayout:
       GuessingLogReader(lines, among: UnknownLogs(mapping: mapping), names: aliases)
     case .mapped(let mapping): TextLogReader(lines, mapping: mapping, symbols: symbols, names: aliases)

@@ -42,6 +42,7 @@ public struct TraceInput {
   let aliases: ServerAliases
   /// The logs that are read by a guess or a drafted mapping, by the name of the mapping.
   private var unknownLogs: [String: UnknownLogs] = [:]
+  private let printedStates = PrintedStates()
   /// The number of sources so far: one for each file, and one for each further source of a converted trace.
   private var sourceCount = 0
   /// Nil unless the events go to an analysis whose memory grows with groups and terms.
@@ -213,6 +214,9 @@ public struct TraceInput {
   }
 
   private mutating func reader(of lines: LineReader, _ format: InputFormat) -> any TraceReader {
+    if format.isPrinted, format.mapping == nil {
+      return PrintedStateReader(lines, among: printedStates, names: aliases)
+    }
     guard let mapping = format.mapping, mapping.findsLayout else {
       return format.reader(lines, symbols: symbols, aliases: aliases)
     }
@@ -220,6 +224,9 @@ public struct TraceInput {
     unknownLogs[mapping.name] = logs
     return GuessingLogReader(lines, among: logs, names: aliases)
   }
+
+  /// The stated lines that no line has matched so far.
+  package var unmatchedPatterns: [LinePattern] { unknownLogs.values.flatMap(\.unmatchedPatterns) }
 
   /// Whether the reading stopped at the limit on groups or terms.
   package var exceedsSizeLimit: Bool { sizeWatch?.isExceeded == true }

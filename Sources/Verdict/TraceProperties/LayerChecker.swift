@@ -23,6 +23,7 @@ struct LayerChecker {
   private var events = 0
   private var unusedEvidence: [UnusedEvidence] = []
   private var guessedFiles: Set<FileID> = []
+  private var printedFiles: Set<FileID> = []
   private var showsLeader = false
   /// After `findings()`, the violations that further lines could explain.
   private(set) var excuses: [Violation: PossibleExcuse] = [:]
@@ -68,6 +69,7 @@ struct LayerChecker {
   private mutating func consider(stamped event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
     events += 1
     if dialect.isGuess { guessedFiles.insert(event.position.file) }
+    if dialect.isFromPrints { printedFiles.insert(event.position.file) }
     if !showsLeader { event.forEachLeadership { _ in showsLeader = true } }
     suspicions.consider(asRead: event)
     switch event.kind {
@@ -234,6 +236,7 @@ struct LayerChecker {
     ruling.frame.showsLeader = showsLeader
     suspicions.complete(&ruling, lifetimes)
     ruling.object(by: doubts)
+    ruling.object(toFallingTermsIn: printedFiles)
     ruling.considerGuesses(in: guessedFiles)
     ruling.considerOmissions(doubts)
     ruling.considerWrittenReading()

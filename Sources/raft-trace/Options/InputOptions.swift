@@ -23,6 +23,8 @@ struct InputOptions: ParsableArguments {
   @Option(help: mappingHelp, completion: .file())
   var mapping: [String] = []
 
+  @OptionGroup var stated: LineOptions
+
   @Option(
     help: ArgumentHelp(
       "Override an assumption about the input, such as when its state is durable. May be repeated. See 'raft-trace help dialect'.",
@@ -89,7 +91,7 @@ struct InputOptions: ParsableArguments {
     let kind: [String] = kind.map { ["--kind", $0.rawValue] } ?? []
     let format: [String] = format.map { ["--input-format", $0] } ?? []
     return format + kind + mapping.flatMap { ["--mapping", $0] }
-      + dialect.flatMap { ["--dialect", $0] } + flags
+      + stated.arguments + dialect.flatMap { ["--dialect", $0] } + flags
   }
 
   private var flags: [String] {
@@ -126,6 +128,12 @@ struct InputOptions: ParsableArguments {
     let table = try Self.formatTable(mappings: mapping, collector: collector)
     var options = ReadingOptions(
       table: table, format: try format.map { try Self.format($0, in: table) }, skipsBadLines: keepGoing)
+    if !stated.line.isEmpty {
+      guard mapping.isEmpty, format ?? LogGuess.format.name == LogGuess.format.name else {
+        throw ValidationError("--line cannot be combined with --mapping or --input-format.")
+      }
+      options.format = .mapped(LogMapping(stating: try stated.patterns(), guessesOthers: trustGuess))
+    }
     options.kind = kind
     options.assumesWholeLogs = complete
     options.trustsGuess = trustGuess

@@ -37,10 +37,12 @@ struct Formats: Subcommand {
     completion: .file())
   var log: [String] = []
 
+  @OptionGroup var stated: LineOptions
   @OptionGroup var redaction: RedactionOptions
 
   mutating func validate() throws {
     if draft, test != nil { throw ValidationError("--draft and --test cannot be combined.") }
+    if !draft, !stated.line.isEmpty { throw ValidationError("--line needs --draft.") }
     if !draft, log.count > (test == nil ? 0 : 1) {
       throw ValidationError("Use --test MAPPING with exactly one log file, or --draft with one or more.")
     }
@@ -68,10 +70,12 @@ struct Formats: Subcommand {
     if Redaction.isActive, let result = try? TraceChecker.check(sources: files.sources()) {
       Redaction.apply(to: result.symbols)
     }
-    let draft = try MappingDraft(fileCount: log.count, judge: { DraftCheck($0) }) {
+    let draft = try MappingDraft(fileCount: log.count, stating: stated.patterns(), judge: { DraftCheck($0) })
+    {
       number throws(ReadingError) in
       LineReader(try files.source(number))
     }
+    try LineOptions.reject(unmatched: draft.unmatchedPatterns)
     try Console.write(draft.text)
     for warning in draft.warnings { Console.say(Redaction.quotation(warning)) }
     Console.say(

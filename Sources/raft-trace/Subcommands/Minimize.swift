@@ -117,6 +117,7 @@ struct Minimize: Subcommand {
     let pipes = source.holdGuessedPipes()
     defer { withExtendedLifetime(pipes) {} }
     let (trace, whole) = try read(&source, input, symbols)
+    try LineOptions.reject(unmatched: source.unmatchedPatterns)
     let wanted = try target(
       in: whole, preferring: Counterexample(trace, report: whole, symbols: symbols)?.target,
       context: ReportContext(symbols: symbols, inputs: source.files.map(ReportContext.Input.init)),

@@ -15,12 +15,19 @@ package struct InputDoubts: Sendable {
   /// Whether a reader left out a term or an index because it was below an earlier one.
   package var hasIgnoredDecrease = false
 
+  /// Whether a program's prints show no vote for another server; nil until all of them are read.
+  package var lacksVotes: Bool?
+
   package init() {}
 
   package var places: [OrderDoubts.Place] { placesOfLogs.sorted { $0.key < $1.key }.flatMap(\.value) }
 
   /// Adds the doubts about other files, and replaces those about a file that has grown.
   package mutating func add(_ other: InputDoubts) {
+    if let lacksVotes = other.lacksVotes {
+      self.lacksVotes = lacksVotes
+      unread.removeAll { [.uncheckedVote, .uncheckedApply].contains($0.lines.firstCause) }
+    }
     for entry in other.unread {
       unread.removeAll { $0.file == entry.file }
       unread.append(entry)

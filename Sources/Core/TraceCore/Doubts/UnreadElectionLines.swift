@@ -16,6 +16,16 @@ package struct UnreadElectionLines: Hashable, Sendable {
     case onlyInCopy
     /// A converted trace records that its input had such lines.
     case lostInConversion
+    /// A printed state is malformed or too long.
+    case unreadState
+    /// A printed log may be compacted, and nothing shows where it begins.
+    case unplacedLog
+    /// The line names no server, and repeats the win of a term.
+    case mergedServers
+    /// A tester reports a violation of safety.
+    case reportedDamage
+    /// The line is likely a vote or an applied command, and none was checked.
+    case uncheckedVote, uncheckedApply
   }
 
   package private(set) var count = 0

@@ -52,7 +52,7 @@ public struct SourceDialect: Hashable, Sendable {
   ///
   /// Such events are checked, but no verdict rests on them unless the user trusts the guess.
   public var isGuess = false
-  /// Whether a drafted mapping reads the lines as a guess would.
+  /// Whether the lines are a program's prints whose meaning is stated: by a drafted mapping, by `--line` or by their keys.
   package var isDrafted = false
   /// What the source's implementation does differently from Figure 2.
   public var divergences: DivergenceSet = []

@@ -220,6 +220,9 @@ extension Incident: Fact {
     set { start = newValue.first }
   }
 
+  /// Without timestamps, the evidence is not in order, and its earliest line is the one that shows the cause.
+  package var mainLine: SourcePosition? { isDated ? lines.first : lines.min() }
+
   package var subject: ServerID? { (victims + culprits).lazy.compactMap(\.server).first }
 
   package mutating func relocate(_ move: (SourcePosition) -> SourcePosition) {

@@ -57,8 +57,3 @@ extension [any Fact] {
 
   package func contains(sameAs fact: any Fact) -> Bool { contains { $0.isSame(as: fact) } }
 }
-
-extension Optional {
-  /// The value as a list with one element or none.
-  package var asList: [Wrapped] { map { [$0] } ?? [] }
-}

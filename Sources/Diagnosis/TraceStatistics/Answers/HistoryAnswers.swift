@@ -1,3 +1,4 @@
+import TraceCore
 /// The answers that are parts of the history: the outages, the ends of leaderships and the restarts.
 struct HistoryAnswers {
   let analysis: HistoryAnalysis

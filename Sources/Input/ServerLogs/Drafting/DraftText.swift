@@ -16,7 +16,10 @@ struct DraftText {
   private var templates: Set<String> = []
 
   /// - Parameter reports: the violations that a check with the mapping finds.
-  init(_ shapes: DraftShapes, style: LogStyle, paths: [String], reports: [String]) {
+  init(
+    _ shapes: DraftShapes, stating patterns: [LinePattern], style: LogStyle, paths: [String],
+    reports: [String]
+  ) {
     let names =
       paths.prefix(3).map(ReadingError.escape).joined(separator: ", ")
       + (paths.count > 3 ? " and others" : "")
@@ -33,6 +36,11 @@ struct DraftText {
     add(
       "# Times, fields, tests and the server of each file are found as in a guess.", "lines: auto", "",
       "rules:")
+    for pattern in patterns {
+      add("", "  - part: \(Self.quoted(pattern.part))")
+      ruleCount += 1
+      if !pattern.rule.events.isEmpty { addEvent(of: pattern.rule) }
+    }
     let sorted = shapes.all.sorted { ($0.weight, $1.count) < ($1.weight, $0.count) }
     for shape in sorted where shape.rule?.onlyObserves == false { addRule(shape) }
     // An answered question must precede the rule that reads only the term of its line.
@@ -77,7 +85,12 @@ struct DraftText {
       written.add(template, rule)
       lines = "[\(lines), \(Self.quoted(wider))]"
     }
-    add("  - line: \(lines)", "    event: \(rule.events[0].name.rawValue)")
+    add("  - line: \(lines)")
+    addEvent(of: rule)
+  }
+
+  private mutating func addEvent(of rule: LineRule) {
+    add("    event: \(rule.events[0].name.rawValue)")
     let settings = rule.events[0].settings.map { setting in
       let word = setting.field.kind.words?.first { $0.value == rule.constant(setting.field) }?.word
       return "\(setting.field.shortName): \(word ?? "$server")"

@@ -12,15 +12,23 @@ public struct MappingDraft {
   /// The numbers of active rules and of rules that are commented out with a question.
   public let ruleCount: Int
   public let questionCount: Int
+  package let unmatchedPatterns: [LinePattern]
 
   /// Drafts a mapping; with a `judge`, its first lines name the violations that a check with it reports.
   public init(
     fileCount: Int, judge: ((TraceSymbols) -> any DraftJudge)? = nil,
     open: @escaping (Int) throws(ReadingError) -> LineReader
   ) throws(ReadingError) {
+    try self.init(fileCount: fileCount, stating: [], judge: judge, open: open)
+  }
+
+  package init(
+    fileCount: Int, stating patterns: [LinePattern], judge: ((TraceSymbols) -> any DraftJudge)?,
+    open: @escaping (Int) throws(ReadingError) -> LineReader
+  ) throws(ReadingError) {
     let symbols = TraceSymbols()
     let names = ServerAliases(symbols: symbols)
-    let logs = UnknownLogs(mapping: LogGuess.format)
+    let logs = UnknownLogs(mapping: LogMapping(stating: patterns, guessesOthers: true))
     var readers: [(path: String, reader: GuessingLogReader)] = []
     for number in 0..<fileCount {
       let lines = try open(number)
@@ -36,8 +44,10 @@ public struct MappingDraft {
       try shapes.read(reader, path: path) { judge?.consider($0, dialect: SourceDialect(), file: number) }
     }
     let reports = Self.reports(judge?.finish() ?? [], symbols)
-    let draft = DraftText(shapes, style: logs.style, paths: readers.map(\.path), reports: reports)
+    let draft = DraftText(
+      shapes, stating: patterns, style: logs.style, paths: readers.map(\.path), reports: reports)
     text = draft.text
+    unmatchedPatterns = logs.unmatchedPatterns
     ruleCount = draft.ruleCount
     questionCount = draft.questionCount
     let omitted = shapes.omittedLineCount + draft.omittedLineCount

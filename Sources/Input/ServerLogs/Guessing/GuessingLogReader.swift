@@ -11,7 +11,11 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     var isCut = false
     var hasServer = true
     var events: [FilledEvent] = []
+    var checkedKinds: Set<StepSample.Kind> = []
   }
+
+  /// How far a log that seems to have only errors is searched for a leader.
+  private static let sampledLineMaximum = 2000
 
   package var dialect: SourceDialect { logs.mapping.dialect }
   package private(set) var tally = ReadingTally()
@@ -29,6 +33,13 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
   private lazy var owners = GuessedOwners(ofLog: number, path: lines.name, logs, names)
   private lazy var splitter = LineSplitter(names: logs.plainNames)
   private var servers: [LineOwner: GuessedServer] = [:]
+  /// The servers as the guessed lines show them, if those only tell the runs apart.
+  private var guessedServers: [LineOwner: GuessedServer] = [:]
+  /// The shapes of the lines that begin an election and show the term before it.
+  private var earlyCampaignShapes: Set<Int> = []
+  /// The latest win in a line without a server.
+  private var namelessWin: (term: UInt64, shape: Int, group: GroupID)?
+  private var sampler = StepSampler()
   private var testClusters = SuccessiveClusters()
   /// Whether a lab's test has passed; the next one starts its servers before it prints its name.
   private var isBetweenTests = false
@@ -67,6 +78,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     let hasSources = owners.authors.kind == .sources
     if tally.lines == 0 {
       isBetweenTests = owners.authors.beginsBeforeTest
+      runs.hasUnevenStarts = owners.authors.hasUnevenRuns
       if owners.authors.isNewestFirst { symbols.doubtOrder(of: .all, in: file) }
     }
     let (lines, before) = (lines, events.count)
@@ -82,6 +94,8 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
       guard isEmphasized || writers.enter(bytes, lines.origin, at: position) == .program else { return }
       if !logs.haveOnlyErrors || records != nil {
         read(bytes, isTerminated: line.isTerminated, into: &events)
+      } else if tally.lines < Self.sampledLineMaximum, RaftWords.mayShowLeader(bytes) {
+        for statement in splitter.split(bytes) { sample(Record(line: statement, rule: nil)) }
       }
       // No format is known, so any pod or host may be a server.
       let source = lines.origin.source
@@ -112,6 +126,9 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
       return try lines.next()
     } catch {
       if error.linesBehindAreReadable {
+        if let line = error.line, !logs.haveOnlyErrors {
+          tally.unreadElectionLines.add(.unparsed, line: lines.unwrapping.line(of: line))
+        }
         (tally.lines, tally.badLines) = (tally.lines + 1, tally.badLines + 1)
       }
       throw error
@@ -129,7 +146,11 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
       if records == nil, logs.rules.ignores(bytes) { return }
     }
     let endsInValue = !isTerminated && bytes.byte(bytes.count - 1).isWordByte
-    for line in splitter.split(bytes) {
+    let isTorn =
+      bytes.byte(0).isDigit
+      && TornLine.secondHeader(of: bytes, inLast: bytes.count).map { bytes[$0 - 1].isWordByte } == true
+    guard !isTorn else { return tally.noteTornLine(bytes, at: lineOfFile) }
+    for line in statements(in: bytes) {
       let match = logs.rules.match(line)
       var record = Record(line: line, rule: match?.rule)
       tally.note(line, readBy: match?.rule, at: lineOfFile)
@@ -137,8 +158,20 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
         tally.note(leaderLines.kind(of: bytes), hasRule: match != nil, at: lineOfFile)
       }
       if let match { read(match, &record, endsInValue: endsInValue, into: &events) }
+      sample(record)
       records?.append(record)
     }
+  }
+
+  /// Two threads may print into one line, which is split if both parts have a server.
+  private mutating func statements(in bytes: Span<UInt8>) -> [GuessedLine] {
+    guard let joint = TornLine.secondPrint(in: bytes) else { return splitter.split(bytes) }
+    let parts = splitter.split(bytes.extracting(first: joint)) + splitter.split(bytes.extracting(joint...))
+    return parts.allSatisfy { logs.rules.match($0)?[.event(.server)] != nil } ? parts : splitter.split(bytes)
+  }
+
+  private mutating func sample(_ record: Record) {
+    sampler.consider(record, at: lineOfFile, logs.style, &tally.stepSamples)
   }
 
   private mutating func read(
@@ -151,12 +184,21 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     }
     guard let server = owners.server(of: match, source: lines.origin.source) else {
       record.hasServer = false
+      if logs.readsOnlyParts, !match.rule.isPart { return }
       return tally.noteLineWithoutServer(match.rule, at: lineOfFile)
     }
     var owner = LineOwner(server: server, group: group(of: match))
     var context = LineContext(match, record.line, number: lineOfFile, of: server)
     context.isInTest = testClusters.latest != nil && runs.count == 1
     context.mayBeLeftOver = testClusters.latest != nil && logs.style.announcesLeaders
+    if match.rule.events[0].name == .campaignStarted
+      || match.rule.constant(.event(.role)) == UInt64(Role.candidate.rawValue)
+    {
+      if context.highestTerm == 0, earlyCampaignShapes.count < RuleBook.shapeCountMaximum {
+        earlyCampaignShapes.insert(context.shape)
+      }
+      context.showsEarlierTerm = earlyCampaignShapes.contains(context.shape)
+    }
     if endsInValue, mayBeCut(match, record.line) {
       record.isCut = true
       return tally.noteCutLine(match.rule, at: lineOfFile)
@@ -166,6 +208,13 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     for rule in match.rule.events {
       guard let stated = owners.event(rule, match, of: server) else { continue }
       if beginsRun(stated, context, owner) { owner = LineOwner(server: server, group: group(of: match)) }
+      if logs.readsOnlyParts {
+        _ = guessedServers[owner, default: GuessedServer()].interpret(stated, context)
+        // A start can only excuse a server.
+        guard match.rule.isPart || stated.name == .start else { continue }
+      }
+      if stated.name == .voteGranted { context.termOfVote = term(ofVote: stated, by: owner) }
+      if match[.event(.server)] == nil { noteNameless(stated, context, of: owner) }
       let outcome = servers[owner, default: GuessedServer()].interpret(stated, context)
       if outcome.assumesStart, tally.assumedStarts.count < ReadingTally.assumedStartMaximum {
         tally.assumedStarts.append(latestLine)
@@ -177,10 +226,33 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
         }
         guard let finished = event.finished(of: owner, at: position, time: time) else { continue }
         events.append(finished)
+        record.checkedKinds.formUnion(
+          event.checkedKind(of: context.server, isStated: match.rule.isPart).asList)
         record.events.append(
           FilledEvent(name: event.name, server: server, assignments: event.assignments, configuration: nil))
       }
     }
+  }
+
+  /// A vote without a term belongs to its candidate's campaign, or else to the term that a stated line has given the voter.
+  private func term(ofVote vote: LineEvent, by owner: LineOwner) -> UInt64? {
+    let voter = servers[owner] ?? GuessedServer()
+    let candidate = vote[.event(.candidate)].flatMap {
+      servers[LineOwner(server: ServerID(UInt32($0)), group: owner.group)]
+    }
+    let statesTerms = logs.mapping.partRules.contains { $0.rule.onlyObserves }
+    return candidate?.termOfCampaign(votedInBy: voter) ?? (statesTerms ? voter.term : nil)
+  }
+
+  /// A server wins a term once, so a log that says so twice without a name may be of several servers.
+  private mutating func noteNameless(_ event: LineEvent, _ line: LineContext, of owner: LineOwner) {
+    if event.name == .start { namelessWin = nil }
+    guard logs.count == 1, owners.authors.kind != .sources, event.role(.event(.role)) == .leader,
+      let term = line.highestTerm
+    else { return }
+    let win = (term, line.shape, owner.group)
+    if let namelessWin, namelessWin == win { tally.unreadElectionLines.add(.mergedServers, line: lineOfFile) }
+    namelessWin = win
   }
 
   /// Whether the last value of a last line without a newline may lack its end.
@@ -216,7 +288,8 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
 
   private mutating func beginsRun(_ event: LineEvent, _ line: LineContext, _ owner: LineOwner) -> Bool {
     guard !line.isInTest, owners.authors.kind == .several, logs.count == 1, !logs.style.namesGroups,
-      runs.isBegun(by: event, line, of: owner.server, in: servers[owner] ?? GuessedServer())
+      runs.isBegun(
+        by: event, line, of: owner.server, in: guessedServers[owner] ?? servers[owner] ?? GuessedServer())
     else { return false }
     testClusters.begin("run \(runs.count)", symbols)
     if servers.values.contains(where: { $0.term > 1 }) {
@@ -231,6 +304,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
       tally.unreadElectionLines.add(.noTerm, line: line)
     }
     servers = [:]
+    guessedServers = [:]
   }
 
   private func group(of match: RuleMatch) -> GroupID {

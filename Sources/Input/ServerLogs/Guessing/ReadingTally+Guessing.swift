@@ -2,7 +2,9 @@
 extension ReadingTally {
   mutating func note(_ line: GuessedLine, readBy rule: LineRule?, at number: Int) {
     if let rule { noteFields(of: line, rule) }
-    if line.fields.hasInvalidTerm { unreadElectionLines.add(.unparsed, line: number) }
+    if line.fields.hasInvalidTerm || line.hidesLeader && rule?.role != .leader {
+      unreadElectionLines.add(.unparsed, line: number)
+    }
     guard line.isUnreadStep(by: rule) else { return }
     let isAboutVote = !RaftWords.mentionsApplyOrCommit(Array(line.wording.text.utf8).span)
     unreadSteps.note(line: number, isAboutVote: isAboutVote)
@@ -24,6 +26,11 @@ extension ReadingTally {
     if rule.role == .leader { unreadElectionLines.add(.truncated, line: number) }
   }
 
+  mutating func noteTornLine(_ line: Span<UInt8>, at number: Int) {
+    cutLines += 1
+    if RaftWords.mayShowLeader(line) { unreadElectionLines.add(.truncated, line: number) }
+  }
+
   private mutating func noteFields(of line: GuessedLine, _ rule: LineRule) {
     guard !line.fields.keys.isEmpty else { return }
     for name in FieldName.allCases {
@@ -42,6 +49,14 @@ extension ReadingTally {
 }
 
 extension GuessedLine {
+  /// Whether the part of a long message that is not read may announce a leader.
+  fileprivate var hidesLeader: Bool {
+    guard !fields.isRecord, text.count > Self.lengthMaximum else { return false }
+    let rest = Phrase(text: String(decoding: text[(Self.lengthMaximum * 3 / 4)...], as: UTF8.self))
+    if case .takesRole(.leader, _)? = RaftStatement(rest) { return true }
+    return false
+  }
+
   /// Whether the line is about applying, committing or voting, and the rule does not read that.
   func isUnreadStep(by rule: LineRule?) -> Bool {
     rule?.onlyObserves != false

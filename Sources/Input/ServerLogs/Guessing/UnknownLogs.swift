@@ -20,6 +20,13 @@ package final class UnknownLogs {
 
   var count: Int { authors.count + unsampled.count }
 
+  package var unmatchedPatterns: [LinePattern] {
+    mapping.linePatterns.enumerated().filter { !rules.matchedParts.contains($0.offset) }.map(\.element)
+  }
+
+  /// Whether only stated lines may give events, so that the verdict rests on no guess.
+  var readsOnlyParts: Bool { !mapping.linePatterns.isEmpty && !mapping.dialect.isGuess }
+
   /// Registers a log before any is read, and returns its number.
   func add(_ log: LineReader) -> Int {
     unsampled.append(log)
@@ -49,11 +56,12 @@ package final class UnknownLogs {
     }
     if isFirst {
       haveOnlyErrors =
-        mapping.statedRules == nil
+        mapping.statedRules == nil && mapping.partRules.isEmpty
         && unsampled.contains { LogEvidence.hasErrors($0.prefix(LogSample.longLength)) }
         && !unsampled.contains { LogGuess($0).isRaftLog }
       style = StyleSurvey(samples).style
-      rules = RuleBook(style: style, stated: mapping.statedRules)
+      learnWholeNames(samples)
+      rules = RuleBook(style: style, mapping: mapping)
     }
     let paths = unsampled.map(\.name)
     for (path, sample) in zip(paths, samples) {
@@ -63,6 +71,19 @@ package final class UnknownLogs {
       authors.append(found)
     }
     unsampled = []
+  }
+
+  /// Finds the names of which a pattern takes only the end, as `server-{server}` does.
+  private func learnWholeNames(_ samples: [LogSample]) {
+    for line in samples.flatMap(\.lines) {
+      guard let stated = mapping.partRules.lazy.compactMap({ $0.match(line)?[.event(.server)] }).first,
+        let whole = style.server(in: line, Phrase(line.wording)).flatMap({ line.pieces[$0].value }),
+        whole.hasSuffix(stated), whole.dropLast(stated.count).last?.isNumber == false,
+        style.name(whole) != style.name(stated)
+      else { continue }
+      style.statedPrefix = String(whole.dropLast(stated.count))
+      return
+    }
   }
 
   /// The number of the server after which a log is named, unless another log has the same.

@@ -22,6 +22,25 @@ enum TornLine {
     return nil
   }
 
+  /// Where a print without a header may run into the next: its opening, up to the first number, recurs with no space before it.
+  static func secondPrint(in line: Span<UInt8>) -> Int? {
+    let number = line.skipping(from: 0) { !$0.isDigit }
+    guard (1...2 * comparedLength).contains(number), number < line.count else { return nil }
+    let end = line.endOfDigits(from: number)
+    var offset = end + comparedLength
+    while offset + number < line.count {
+      let isJoined =
+        line[offset] == line[0] && (line[offset - 1].isWordByte || line[offset - 1].isOne(of: ".!)"))
+      if isJoined, line[offset + number].isDigit, (1..<number).allSatisfy({ line[offset + $0] == line[$0] }),
+        line.byte(line.endOfDigits(from: offset + number)) == line.byte(end)
+      {
+        return offset
+      }
+      offset += 1
+    }
+    return nil
+  }
+
   @inline(__always)
   private static func form(_ byte: UInt8) -> UInt8 {
     byte.isDigit

@@ -1,7 +1,7 @@
 /// Loads the rules of a mapping with `lines: auto`, which leaves times, fields, servers and tests to the reader.
 extension MappingLoader {
   static let autoKeys = ["mapping", "title", "lines", "dialect", "tables", "rules"]
-  static let autoRuleKeys = ["line", "event", "set", "events"]
+  static let autoRuleKeys = ["line", "part", "event", "set", "events"]
 
   private static let advice = "templates under lines instead of auto"
 
@@ -16,7 +16,7 @@ extension MappingLoader {
     }
   }
 
-  mutating func addAutoRule(_ template: Template, _ events: [EventRule], at node: MappingNode)
+  mutating func addAutoRule(_ template: Template, _ events: [EventRule], isPart: Bool, at node: MappingNode)
     throws(MappingError)
   {
     let slots = template.placeholders.compactMap(slot)
@@ -28,7 +28,8 @@ extension MappingLoader {
         found: "a list, a time, an alias or a variable with lines: auto",
         expected: "fields with one value, {$term} and {$election}, or \(Self.advice)")
     }
-    let rule = LineRule(slots: slots, events: events, number: parts.rules.count)
+    let rule = LineRule(slots: slots, events: events, number: parts.rules.count, isPart: isPart)
+    if isPart { return parts.partRules.append(PartRule(template: template, rule: rule)) }
     parts.statedRules?.add(template, rule)
   }
 

@@ -1,6 +1,6 @@
 extension MappingLoader {
   private static let ruleKeys = [
-    "line", "keys", "where", "event", "set", "events", "keep", "forget", "needsLife", "ownerFollows",
+    "line", "part", "keys", "where", "event", "set", "events", "keep", "forget", "needsLife", "ownerFollows",
     "mayPrecedeStart", "beginsCluster", "beginsProcess", "showsStateBefore", "group", "membership",
     "alwaysLogs",
   ]
@@ -9,7 +9,10 @@ extension MappingLoader {
   mutating func addRule(_ node: MappingNode) throws(MappingError) {
     let fields = try node.fields(Self.ruleKeys)
     if parts.statedRules != nil { try Self.require(Self.autoRuleKeys, in: node) }
-    var lines = try templates(fields["line"], of: node)
+    if let part = fields["part"], parts.statedRules == nil || fields["line"] != nil {
+      throw part.error(found: "the key \"part\"", expected: "it only with lines: auto, and in place of line")
+    }
+    var lines = try templates(fields["line"] ?? fields["part"], of: node)
     var keys = try keyTemplates(fields["keys"])
     let events = try events(fields, of: node)
     for i in lines.indices { lines[i].1.settleFields(for: events.map(\.name)) }
@@ -37,7 +40,7 @@ extension MappingLoader {
         if parts.statedRules == nil {
           try checkThatNoneTakes(template, keys, at: line)
         } else {
-          try addAutoRule(template, events, at: line)
+          try addAutoRule(template, events, isPart: fields["part"] != nil, at: line)
         }
       }
       parts.patterns.append(

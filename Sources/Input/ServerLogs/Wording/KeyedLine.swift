@@ -48,6 +48,21 @@ struct KeyedLine {
     }
   }
 
+  /// The objects in a JSON array.
+  static func elements(of array: Span<UInt8>) throws(JSONError) -> [KeyedLine] {
+    var scanner = JSONScanner(toleratesInvalidUTF8: true)
+    var elements: [KeyedLine] = []
+    try scanner.enterArray(array)
+    while try scanner.nextElement(array) {
+      let start = scanner.position
+      try scanner.skipValue(array)
+      if let element = KeyedLine(json: array.extracting(start..<scanner.position)) {
+        elements.append(element)
+      }
+    }
+    return elements
+  }
+
   /// Parses a line that consists only of two or more `key=value` pairs; nil otherwise.
   init?(logfmt line: [UInt8]) {
     var position = 0
@@ -64,6 +79,12 @@ struct KeyedLine {
   }
 
   private static func value(_ line: [UInt8], _ position: inout Int) -> [UInt8] {
+    if line.span.byte(position).is("["), case let end = PrintedValue.end(ofPartAt: position, in: line[...]),
+      line[end - 1].is("]"), line.span.byte(end) <= 0x20
+    {
+      defer { position = end }
+      return Array(line[position..<end])
+    }
     var value: [UInt8] = []
     let isQuoted = position < line.count && line[position] == UInt8(ascii: "\"")
     if isQuoted { position += 1 }

@@ -7,6 +7,8 @@ struct LogStyle {
   var forms: Set<ServerMention.Form> = [.labelled]
   /// The most common name prefix, which is also added to bare numbers: `S` if `1` means `S1`.
   var prefix = ""
+  /// The beginning of the names that a stated pattern has as fixed text.
+  var statedPrefix = ""
   /// Whether the number directly after the server is its term.
   var tagsTerm = false
   /// Whether `t=3` is a time, and not a term.
@@ -29,7 +31,8 @@ struct LogStyle {
 
   /// The canonical spelling of a server that lines call `1`, `S1` or `node1`.
   func name(_ value: String) -> String {
-    if let name = ServerName(value), name.isUsual { return prefix + name.number }
+    if !statedPrefix.isEmpty { return value.hasPrefix(statedPrefix) ? value : statedPrefix + value }
+    if let name = ServerName(value), name.isOnlyLabel { return prefix + name.number }
     return value.utf8.count <= 3 && value.utf8.allSatisfy(\.isDigit) ? prefix + value : value
   }
 }

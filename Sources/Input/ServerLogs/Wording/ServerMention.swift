@@ -143,6 +143,8 @@ struct ServerMention {
     else { return false }
     let host = word.prefix { $0 != ":" }
     let isSource = [".go", ".c", ".cc", ".cpp", ".rs", ".py", ".java"].contains(where: host.hasSuffix)
-    return !isSource && (bytes.contains(where: \.isLetter) || host.count < word.count && host.contains("."))
+    let isAddress = host.count { $0 == "." } == 3
+    return !isSource
+      && (isAddress || bytes.contains(where: \.isLetter) || host.count < word.count && host.contains("."))
   }
 }

@@ -31,6 +31,9 @@ struct ServerName {
   /// Whether the name tells the server's role of the moment, as `Leader2` does.
   var isAfterRole: Bool { Role(word: prefix.filter(\.isLetter)) != nil }
 
+  /// Whether the prefix only says that a server follows, unlike that of `eu-node-1`.
+  var isOnlyLabel: Bool { isUsual && Phrase(text: prefix).words.allSatisfy(Self.usualPrefixes.contains) }
+
   /// Whether programs commonly name their servers like this.
   var isUsual: Bool { Phrase(text: prefix).words.last.map(Self.usualPrefixes.contains) == true }
 }

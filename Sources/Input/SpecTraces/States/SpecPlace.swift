@@ -89,8 +89,3 @@ extension [SpecPlace] {
   }
 
 }
-
-extension Array {
-  /// The only element; nil if there is none or more than one.
-  var sole: Element? { count == 1 ? self[0] : nil }
-}

@@ -62,7 +62,8 @@ final class TableEntries: EntryReader {
 
   /// Nil for an empty row, and for a repeated header.
   private func entry(of row: Span<UInt8>, line: Int, file: String) -> CollectedEntry? {
-    let cells = Self.cells(of: row, header.separator)
+    var cells = Self.cells(of: row, header.separator)
+    if cells.count > header.titles.count { cells = joiningLists(cells) }
     guard let last = cells.lastIndex(where: { !$0.isEmpty }), cells != header.titles else { return nil }
     let lacksSeparator = cells.count == 1 && !cells[0].hasPrefix("#")
     guard last < header.titles.count, !lacksSeparator else {
@@ -79,6 +80,21 @@ final class TableEntries: EntryReader {
       }
     }
     return CollectedEntry(text: json.bytes, number: line)
+  }
+
+  /// Joins the cells of each list in brackets whose separators the writer did not quote.
+  private func joiningLists(_ cells: [String]) -> [String] {
+    var joined: [String] = []
+    var depth = 0
+    for cell in cells {
+      if depth > 0 {
+        joined[joined.count - 1] += String(Unicode.Scalar(header.separator)) + cell
+      } else {
+        joined.append(cell)
+      }
+      depth = max(depth + cell.utf8.count { $0.is("[") } - cell.utf8.count { $0.is("]") }, 0)
+    }
+    return joined
   }
 
   private static func cells(of row: Span<UInt8>, _ separator: UInt8) -> [String] {

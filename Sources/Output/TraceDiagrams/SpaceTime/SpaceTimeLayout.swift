@@ -1,3 +1,4 @@
+import TraceFormat
 import RaftTraceChecker
 
 /// Gives coordinates to a scene, relative to the top of its lanes.

@@ -1,3 +1,4 @@
+import TraceFormat
 public import RaftTraceChecker
 
 /// The output of `raft-trace explain`: what a property states, why, and what a trace must show to check it.

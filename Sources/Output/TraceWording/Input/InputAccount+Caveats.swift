@@ -5,7 +5,8 @@ import TraceFormat
 extension InputAccount {
   /// The remarks that qualify the verdict.
   package var qualifications: [String] {
-    [guessRemark, separateRuns, namedFields, unreadSteps].compactMap { $0 } + exceptions
+    [guessRemark, separateRuns, namedFields, unreadSteps].compactMap { $0 } + printedStates + stepSamples
+      + exceptions
   }
 
   /// What the verdict does not cover; if there are too many sentences, the last one counts the rest.
@@ -72,7 +73,7 @@ extension InputAccount {
     guard let input = context.inputs.first(where: { $0.tally.unreadSteps.count > 0 }),
       let line = input.tally.unreadSteps.example
     else { return nil }
-    if report.isGuess {
+    if report.isGuess || input.format == LogMapping.statedLinesName {
       guard report.events > 0, !report.findsViolation else { return nil }
       return
         "Not understood: \(Numerals.count(count, "line")) about applying, committing or voting, such as \(name(input.file)):\(line)."

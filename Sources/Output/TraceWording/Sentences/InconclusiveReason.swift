@@ -80,7 +80,7 @@ package struct InconclusiveReason {
     case .unreadElectionLines(let count, let file, let lines):
       self.init(
         "unreadElectionLines",
-        "\(Numerals.count(count, lines.firstCause == .onlyInCopy ? "line" : "election line")) could not be checked",
+        Self.clause(lines.firstCause, count: count),
         at: Place(file: file, line: lines.firstLine), detail: Self.advice(lines.firstCause))
     case .unknownOrder(let file):
       self.init(
@@ -251,8 +251,27 @@ package struct InconclusiveReason {
       : "No event was found, and \(Numerals.count(badLines, "line")) could not be parsed."
   }
 
+  private static func clause(_ cause: UnreadElectionLines.Cause, count: Int) -> String {
+    switch cause {
+    case .unreadState: "not every state could be read"
+    case .unplacedLog: "the indices of some logs are unknown"
+    case .mergedServers: "several servers may have been taken for one"
+    case .reportedDamage: "the tester saw a violation that the lines do not show"
+    case .uncheckedVote: "the log seems to show votes, but none was checked"
+    case .uncheckedApply: "the log seems to show applied commands, but none was checked"
+    default: "\(Numerals.count(count, cause == .onlyInCopy ? "line" : "election line")) could not be checked"
+    }
+  }
+
   private static func advice(_ cause: UnreadElectionLines.Cause) -> String {
     switch cause {
+    case .unreadState: "is malformed or too long. Repair or remove the record."
+    case .unplacedLog:
+      "has a log that is compacted or damaged. Print lastLogIndex too, or give the entries consecutive indices."
+    case .mergedServers:
+      "repeats the win of a term, and no server's name was found in it. Say where the name is, as in --line 'any=[{server}]'."
+    case .reportedDamage: "reports it. Print each server's term, role, log and commit index to find the step."
+    case .uncheckedVote, .uncheckedApply: "is the likeliest such line."
     case .noServer:
       "names no server, and the file seems to hold several servers' logs. "
         + "Pass one file per server, or keep the pod or host name on each line."

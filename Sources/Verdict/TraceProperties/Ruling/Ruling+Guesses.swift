@@ -17,10 +17,23 @@ extension Ruling {
       toSteps: { isGuessed($0.causes + [$0.witness]) })
   }
 
+  /// A term that falls in a program's prints is mostly that of an earlier run.
+  mutating func object(toFallingTermsIn files: Set<FileID>) {
+    raise(
+      Objection(need: "that the lines are of one run", coversSort: true),
+      toViolations: {
+        $0.kind == .termMonotonic && $0.witnesses.contains { files.contains($0.position.file) }
+      },
+      toSteps: { $0.firstRule == .termDoesNotFall && files.contains($0.position.file) })
+  }
+
   /// Withholds the `held` and the `conforms` that would rest on what a reader left out.
   mutating func considerOmissions(_ doubts: InputDoubts) {
     for kind in Self.monotonic where doubts.hasIgnoredDecrease {
       doubtedProperties[kind] = "whether a lower term or index was printed late"
+    }
+    if doubts.lacksVotes == true {
+      doubtedProperties[.oneVotePerTerm] = "each vote for another server, with its term"
     }
     guard !frame.showsLeader, frame.reservation == nil, frame.events > 0 else { return }
     if let skipped = doubts.skippedLeaderLines.min(by: { $0.key < $1.key }) {

@@ -108,7 +108,7 @@ package struct ReplayResult {
 }
 
 extension Refutation {
-  var firstRule: RuleTable { nearMisses[0].rule.entry }
+  package var firstRule: RuleTable { nearMisses[0].rule.entry }
 
   /// Whether its server has a name of its own, and the two servers that it tells apart are two.
   ///

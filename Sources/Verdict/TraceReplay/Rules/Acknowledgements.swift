@@ -120,7 +120,8 @@ extension Step {
   private func checkPreviousWasOffered(_ request: OpenRequest) {
     guard let previous = request.append?.prevLog.value else { return }
     tested(.acceptNeedsPrevious)
-    guard answered.allSatisfy({ !$0.isOffered && $0.append?.prevLog.value.map(mayHold) == false }) else {
+    guard answered.allSatisfy({ !$0.value.isOffered && $0.append?.prevLog.value.map(mayHold) == false })
+    else {
       return
     }
     let index = request.append?.reach ?? previous.index
@@ -165,7 +166,7 @@ extension Step {
   }
 
   private func noteMatch(_ reach: LogIndex, by request: OpenRequest) {
-    guard !request.isOffered, let previous = request.append?.prevLog.value, previous.index == reach,
+    guard !request.value.isOffered, let previous = request.append?.prevLog.value, previous.index == reach,
       !mayHold(previous)
     else {
       if !shared.findings.suspects.isEmpty,

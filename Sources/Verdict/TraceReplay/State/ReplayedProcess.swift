@@ -140,7 +140,7 @@ struct ReplayedProcess {
 
   /// Keeps only what its messages have shown.
   mutating func forgetSteps() {
-    self = ReplayedProcess(entered: entered, open: open, inputs: inputs, sender: sender)
+    self = ReplayedProcess(entered: entered, requests: requests, inputs: inputs, sender: sender)
   }
 }
 

@@ -9,6 +9,8 @@ struct GuessedLine {
   /// The first pieces, up to the fields.
   var wording: [MessagePiece] = []
   var fields = RecordFields()
+  /// The whole line, with single spaces.
+  var text: [UInt8] = []
   /// Whether the line has a time, or a counter in its place.
   var hasTimestamp = false
   var time: Timestamp?
@@ -40,7 +42,14 @@ struct LineSplitter {
 
   /// The statements of a line; a diagram or a list of servers may have several.
   mutating func split(_ line: Span<UInt8>) -> [GuessedLine] {
-    var text = Self.plain(line.extracting(first: Self.recordLengthMaximum))
+    let text = Self.plain(line.extracting(first: Self.recordLengthMaximum))
+    var statements = statements(in: text)
+    if statements.count == 1 { statements[0].text = text }
+    return statements
+  }
+
+  private mutating func statements(in line: [UInt8]) -> [GuessedLine] {
+    var text = line
     if let calls = diagram.records(in: text) { return calls.flatMap { records.split($0, hasOwnKeys: false) } }
     if let record = Self.record(text) { return records.split(record) }
     let stamp = Self.timestamp(of: text)

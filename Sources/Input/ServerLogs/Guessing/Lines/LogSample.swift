@@ -45,7 +45,7 @@ struct LogSample {
 
   static let longLength = 16 * LineReader.probeLength
 
-  private static func lines(of log: LineReader, length: Int) -> [ArraySlice<UInt8>] {
+  static func lines(of log: LineReader, length: Int) -> [ArraySlice<UInt8>] {
     let text = log.prefix(length)
     let isCut = text.count == length && text.last != UInt8(ascii: "\n")
     return text.split(separator: UInt8(ascii: "\n")).dropLast(isCut ? 1 : 0)

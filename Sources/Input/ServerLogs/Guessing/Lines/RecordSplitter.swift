@@ -21,7 +21,7 @@ struct RecordSplitter {
 
   private static let fieldCountMaximum = 40
   private static let cachedKeyMaximum = 10_000
-  private static let absences: Set = ["down", "dead", "crashed", "killed", "stopped", "offline"]
+  static let absences: Set = ["down", "dead", "crashed", "killed", "stopped", "offline"]
   private static let directions = ["in": "received", "out": "sent"]
   static let answers = [
     "true": true, "yes": true, "ok": true, "granted": true, "success": true, "1": true,
@@ -39,26 +39,12 @@ struct RecordSplitter {
   mutating func split(_ record: KeyedLine, hasOwnKeys: Bool = true) -> [GuessedLine] {
     if meanings.count > Self.cachedKeyMaximum { meanings = [:] }
     let servers = record.pairs.first { ["nodes", "servers"].contains($0.key.lowercased()) }
-    let elements = servers.flatMap { try? Self.elements(of: $0.value.span) } ?? []
+    let elements = servers.flatMap { try? KeyedLine.elements(of: $0.value.span) } ?? []
     return (elements.isEmpty ? [record] : elements).map { record in
       var line = line(of: record)
       if !hasOwnKeys { line.fields.keys = [:] }
       return line
     }
-  }
-
-  private static func elements(of array: Span<UInt8>) throws(JSONError) -> [KeyedLine] {
-    var scanner = JSONScanner(toleratesInvalidUTF8: true)
-    var elements: [KeyedLine] = []
-    try scanner.enterArray(array)
-    while try scanner.nextElement(array) {
-      let start = scanner.position
-      try scanner.skipValue(array)
-      if let element = KeyedLine(json: array.extracting(start..<scanner.position)) {
-        elements.append(element)
-      }
-    }
-    return elements
   }
 
   private mutating func line(of record: KeyedLine) -> GuessedLine {
@@ -127,7 +113,7 @@ struct RecordSplitter {
     let isNothing = value.meansNobody
     switch name {
     case .role:
-      fields.role = Role(word: value) ?? Phrase(text: value).roleOfConstant
+      fields.role = Role(constant: value)
       return fields.role.map { _ in .text(value.lowercased()) }
     case .answer:
       fields.answer = answers[digits.lowercased()]
@@ -144,11 +130,15 @@ struct RecordSplitter {
   }
 }
 
-extension Phrase {
-  /// The role in `StateLeader` or `Role.LEADER`.
-  fileprivate var roleOfConstant: Role? {
-    let rest = words.filter { !["state", "role", "raft", "node", "mode"].contains($0) }
-    return rest.count == 1 ? Role(word: rest[0]) : nil
+extension Role {
+  /// The role in `leader`, `StateLeader` or `Role.LEADER`.
+  init?(constant: String) {
+    let words = Role(word: constant) == nil ? Phrase(text: constant).words : [constant]
+    guard
+      let word = words.filter({ !["state", "role", "raft", "node", "mode", "server", "status"].contains($0) })
+        .sole
+    else { return nil }
+    self.init(word: word)
   }
 }
 

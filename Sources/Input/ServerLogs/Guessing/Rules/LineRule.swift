@@ -24,6 +24,8 @@ struct LineRule: Sendable {
   var events: [EventRule]
   /// The index among the rules of its mapping.
   var number: Int?
+  /// Whether the user has stated it for a part of a line.
+  var isPart = false
 
   /// The constant that the first event gives to a field.
   func constant(_ field: MappingField) -> UInt64? {

@@ -7,22 +7,52 @@ struct RuleBook {
   private let stated: StatedRules?
   private var known: [String: LineRule?] = [:]
 
-  init(style: LogStyle, stated: StatedRules? = nil) {
+  private let parts: [PartRule]
+  /// The kinds of line that `--line` has taken from the guess.
+  private let statedKinds: Set<LinePattern.Kind>
+  /// The places in `parts` of the rules that have matched a line.
+  private(set) var matchedParts: Set<Int> = []
+
+  init(style: LogStyle, mapping: LogMapping? = nil) {
     self.style = style
-    self.stated = stated
+    stated = mapping?.statedRules
+    parts = mapping?.partRules ?? []
+    statedKinds = Set(mapping?.linePatterns.map(\.kind) ?? [])
   }
 
   /// Whether a line can be skipped without splitting it.
   func ignores(_ line: Span<UInt8>) -> Bool {
-    stated == nil && !style.tagsTerm && !RaftWords.mayShowStep(line) && !MermaidCalls.begins(line)
+    stated == nil && parts.isEmpty && !style.tagsTerm && !RaftWords.mayShowStep(line)
+      && !MermaidCalls.begins(line)
   }
 
+  /// A rule for a part of the line takes precedence.
   mutating func match(_ line: GuessedLine) -> RuleMatch? {
+    guard !parts.isEmpty else { return match(whole: line) }
+    let found = parts.indices.compactMap { k in parts[k].match(line).map { (number: k, match: $0) } }
+    matchedParts.formUnion(found.map(\.number))
+    let steps = found.map(\.match).filter { !$0.rule.events.isEmpty }
+    guard var match = steps.first(where: { !$0.rule.onlyObserves }) ?? steps.first ?? match(whole: line)
+    else { return nil }
+    for (_, supplier) in found where supplier.rule.events.isEmpty || supplier.rule.onlyObserves {
+      match = match.supplying(.event(.server), supplier[.event(.server)], replaces: !match.rule.isPart)
+      if !match.rule.hasTerm { match = match.supplying(.ownTerm, supplier[.ownTerm]) }
+    }
+    guard match.rule.isPart, match[.event(.server)] == nil || style.namesGroups else { return match }
+    let meaning = LineMeaning(line, style: style)
+    let group = meaning.allSlots.firstIndex(of: .field(.event(.group))).map { line.values[$0] }
+    return match.supplying(.event(.server), meaning.server.flatMap { line.pieces[$0].value }).supplying(
+      .event(.group), group)
+  }
+
+  mutating func match(whole line: GuessedLine) -> RuleMatch? {
     let shape = line.pieces.shape
     if known[shape] == nil {
       if known.count == Self.shapeCountMaximum { known.removeAll() }
       known[shape] = .some(
-        stated == nil ? LineMeaning(line, style: style).rule : stated?.rule(ofShape: line.pieces))
+        stated == nil
+          ? LineMeaning(line, style: style).rule?.yielding(to: statedKinds)
+          : stated?.rule(ofShape: line.pieces))
     }
     guard let rule = known[shape] ?? nil else { return stated?.match(text: line.pieces.text) }
     return RuleMatch(rule: rule, values: line.values)

@@ -11,9 +11,11 @@ extension GuessedServer {
       let isForItself = event[.event(.candidate)] == line.server
       if !isForItself { electionTerm = nil }
       // A candidate may print its vote before it increments its term.
-      let implied = isForItself ? electionTerm : [requested, line.highestTerm].compactMap { $0 }.max()
+      let implied =
+        isForItself ? electionTerm : [requested, line.highestTerm].compactMap { $0 }.max() ?? line.termOfVote
       vote[.event(.term)] = (event[.event(.term)] ?? implied).flatMap { $0 > 0 ? $0 : nil }
       if vote[.ownTerm] != vote[.event(.term)] { vote[.ownTerm] = nil }
+      votedTerm = max(votedTerm, vote[.event(.term)] ?? 0)
       return vote
     case .messageSent: return sent(event, line)
     case .messageReceived: return received(event, line)

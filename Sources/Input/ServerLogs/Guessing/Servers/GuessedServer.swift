@@ -23,11 +23,18 @@ struct GuessedServer {
   private(set) var role: Role?
   private(set) var term: UInt64 = 0
   /// The term of the election in progress, if a line has shown it.
-  var electionTerm: UInt64?
+  var electionTerm: UInt64? {
+    didSet {
+      guard let electionTerm, role == .candidate, electionTerm != campaignTerms.latest else { return }
+      campaignTerms = (electionTerm, max(campaignTerms.latest, campaignTerms.previous))
+    }
+  }
   /// The shape of the line that began the election; the next such line begins another.
   private var campaignShape: Int?
-  /// The shape of a line that begins an election and shows the term before it.
-  private var earlyCampaignShape: Int?
+  /// The terms of its latest campaign, 0 while that is unknown, and of the one before.
+  private var campaignTerms: (latest: UInt64, previous: UInt64) = (0, 0)
+  /// The latest term in which it has voted.
+  var votedTerm: UInt64 = 0
   /// The last term that the server led.
   private(set) var ledTerm: UInt64 = 0
   /// Whether the server became leader in a line without a term, and no line has shown the term since.
@@ -66,6 +73,13 @@ struct GuessedServer {
     return outcome
   }
 
+  /// The term of its campaign that a vote belongs to; nil if the voter may be answering an earlier one.
+  func termOfCampaign(votedInBy voter: GuessedServer) -> UInt64? {
+    let (latest, previous) = campaignTerms
+    let isPastPrevious = previous < voter.term || previous <= max(voter.votedTerm, voter.campaignTerms.latest)
+    return latest > 0 && latest >= voter.term && isPastPrevious ? latest : nil
+  }
+
   private mutating func crash(_ event: LineEvent) {
     let earlierStart = startLine
     forgetState()
@@ -102,7 +116,7 @@ struct GuessedServer {
   private mutating func assumeStart(ifBackIn stated: UInt64, campaigns: Bool, _ line: LineContext) {
     let firstTerm: UInt64 = campaigns || !line.isRecord ? 1 : 0
     let isEarly =
-      campaigns && (line.shape == earlyCampaignShape || role == .candidate) && stated + 1 == shownTerm
+      campaigns && (line.showsEarlierTerm || role == .candidate) && stated + 1 == shownTerm
     guard stated <= firstTerm, stated < shownTerm, !isEarly, !logsStarts, !line.isInTest else { return }
     assumeStart()
   }
@@ -186,12 +200,15 @@ struct GuessedServer {
 
   /// A line about a new election shows either the term before it or its own; only a higher term must be its own.
   private mutating func campaign(_ printed: UInt64?, _ line: LineContext) {
-    if printed == 0, line.shape != LineContext.shapeOfState { earlyCampaignShape = line.shape }
-    let stated = printed.map { line.shape == earlyCampaignShape ? $0 + 1 : $0 }
+    let stated = printed.map { line.showsEarlierTerm ? $0 + 1 : $0 }
     let isRepeated = stated != nil && stated == electionTerm
     let begins = role != .candidate || line.shape == campaignShape && !isRepeated
     (role, shownRole, leadsUnknownTerm) = (.candidate, .candidate, false)
-    if begins { (campaignShape, electionTerm) = (line.shape, nil) }
+    if begins {
+      campaignShape = line.shape
+      electionTerm = nil
+      campaignTerms = (0, max(campaignTerms.latest, campaignTerms.previous))
+    }
     guard let stated, stated > term || line.isRecord && stated < shownTerm else {
       if stated ?? .max < shownTerm, begins { outcome.ignoresDecrease = true }
       if begins { show(LineEvent(.campaignStarted)) }

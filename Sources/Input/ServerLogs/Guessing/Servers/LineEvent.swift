@@ -67,6 +67,10 @@ struct LineContext {
   var isInTest = false
   /// Whether a sender of AppendEntries that has not announced its win may be left from an earlier run.
   var mayBeLeftOver = false
+  /// Whether its shape begins an election and shows the term before it.
+  var showsEarlierTerm = false
+  /// The term of the campaign that its vote belongs to, if the line has none.
+  var termOfVote: UInt64?
 }
 
 extension LineContext {

@@ -20,21 +20,28 @@ struct LogAuthors {
   let beginsBeforeTest: Bool
   /// Whether its times fall more often than they rise.
   let isNewestFirst: Bool
+  /// Whether most servers start several times, but not equally often, as in tests with clusters of different sizes.
+  let hasUnevenRuns: Bool
 
   init(_ sample: LogSample, nameOfFile: String?, isAlone: Bool, _ style: LogStyle, _ rules: inout RuleBook) {
     var withRoles: Set<String> = []
-    var starting: Set<String> = []
+    var starts: [String: [String: Int]] = [:]
     var all: Set<String> = []
     var hasNamelessRoles = false
     for line in sample.lines {
       guard let match = rules.match(line) else { continue }
       let name = (match[.event(.server)] ?? match.impliedServer).map(style.name)
       if let name { all.insert(name) }
-      if let name, match.rule.events.first?.name == .start { starting.insert(name) }
+      if let name, match.rule.events.first?.name == .start {
+        starts[name, default: [:]][line.pieces.shape, default: 0] += 1
+      }
       guard match.rule.showsRole else { continue }
       if let name { withRoles.insert(name) } else { hasNamelessRoles = true }
     }
     self.nameOfFile = nameOfFile
+    let counts = starts.compactMapValues { $0.values.max() }
+    let starting = Set(counts.keys)
+    hasUnevenRuns = counts.values.count { $0 > 2 } * 2 > counts.count && Set(counts.values).count > 1
     let times = sample.lines.compactMap(\.time?.nanoseconds)
     let steps = zip(times, times.dropFirst())
     isNewestFirst = steps.count { $1 < $0 } > steps.count { $1 > $0 }

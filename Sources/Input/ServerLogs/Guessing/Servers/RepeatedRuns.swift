@@ -9,6 +9,12 @@ struct RepeatedRuns {
   /// Whether no line has shown a term since a heading.
   private var followsHeading = false
 
+  /// Whether the starts of the servers cannot tell the runs apart.
+  var hasUnevenStarts = false
+  /// Whether the run has had a leader, and whether a server has started since.
+  private var hasLeader = false
+  private var followsStart = false
+
   /// Notes a heading such as `--- Trial 2 ---`, which may also begin a further phase of the same run.
   mutating func consider(_ line: Span<UInt8>) {
     let start = line.skipping(from: 0) { !$0.isWordByte }
@@ -26,6 +32,15 @@ struct RepeatedRuns {
       event.messageType == .requestVoteRequest && event.name == .messageSent ? event[.message(.term)] : nil
     let campaigns = event.name == .campaignStarted
     let stated = campaigns || event.name == .roleChanged ? line.highestTerm : event[.ownTerm] ?? sent
+    if event.name == .start { followsStart = hasLeader }
+    let leads = event.role(.event(.role)) == .leader
+    defer {
+      if leads { hasLeader = true }
+      if leads { followsStart = false }
+    }
+    if hasUnevenStarts, followsStart, campaigns || leads, stated ?? .max <= 1, state.term == 0 {
+      return begin()
+    }
     guard let stated, !state.logsStarts else { return false }
     let opensSection = followsHeading && (campaigns || event.name == .roleChanged)
     let hasCompany = followsNewcomer
@@ -33,7 +48,7 @@ struct RepeatedRuns {
     highestTerm = max(highestTerm ?? 0, stated)
     followsHeading = false
     if opensSection, stated <= 1 { return begin() }
-    guard event.role(.event(.role)) != .leader else { return false }
+    guard !leads else { return false }
     guard stated <= 1, state.term > max(stated, 1) else {
       fallen.remove(server)
       return false
@@ -49,6 +64,8 @@ struct RepeatedRuns {
   }
 
   private mutating func begin() -> Bool {
+    hasLeader = false
+    followsStart = false
     fallen = []
     highestTerm = 1
     followsNewcomer = false

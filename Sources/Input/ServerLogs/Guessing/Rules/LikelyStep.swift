@@ -1,0 +1,161 @@
+/// Ranks a line that was not checked as a new leader, a vote or an applied command, and writes a pattern for it.
+///
+/// It decides no event: a user who agrees passes the pattern to `--line`.
+struct LikelyStep {
+  private static let stems: [StepSample.Kind: [String]] = [
+    .leader: ["lead", "elected", "won"], .vote: ["vot"], .apply: ["apply", "applie"],
+  ]
+  private static let denials = Vocabulary.refusals.union([
+    "not", "no", "already", "fail", "failed", "lost", "nothing",
+  ])
+
+  private let kind: StepSample.Kind
+  private let pieces: [MessagePiece]
+  private let words: Set<String>
+  /// The slot of each place that the pattern names.
+  private var slots: [Int: String] = [:]
+
+  /// Nil if the line is unlikely to be of the kind.
+  init?(_ kind: StepSample.Kind, _ line: GuessedLine, _ style: LogStyle) {
+    self.kind = kind
+    pieces = line.pieces
+    words = Set(Phrase(text: line.pieces.text).words)
+    guard words.contains(where: isKeyword), words.isDisjoint(with: Self.denials) else { return nil }
+    assignSlots(LineMeaning(line, style: style))
+    let named = Set(slots.values)
+    switch kind {
+    case .leader: break
+    case .vote: guard named.contains("peer"), isAffirmed || !isAboutMessage else { return nil }
+    case .apply: guard named.isSuperset(of: ["index", "command"]) else { return nil }
+    }
+  }
+
+  var rank: Int {
+    2 * slots.count + (isAffirmed ? 4 : 0) - (isAboutMessage ? 2 : 0) - (words.contains("from") ? 1 : 0)
+  }
+
+  private var isAffirmed: Bool {
+    !words.isDisjoint(
+      with: kind == .vote
+        ? Vocabulary.grants.union(["voted", "true"]) : Vocabulary.becomes.union(["elected", "won"]))
+  }
+
+  private var isAboutMessage: Bool {
+    [Vocabulary.messages, Vocabulary.sends, Vocabulary.receives].contains { !words.isDisjoint(with: $0) }
+      || words.contains { $0.hasPrefix("req") || $0.hasPrefix("ask") }
+  }
+
+  private func isKeyword(_ word: String) -> Bool {
+    Self.stems[kind, default: []].contains(where: word.hasPrefix)
+  }
+
+  private mutating func assignSlots(_ meaning: LineMeaning) {
+    let places = pieces.indices.filter { pieces[$0].text == nil }
+    let guessed = Dictionary(zip(meaning.allSlots, places)) { first, _ in first }
+    var free = places.filter { isVariable(pieces[$0]) && !meaning.terms.all.contains($0) }
+    func assign(_ slot: String, _ place: Int?) {
+      guard let place, slots[place] == nil else { return }
+      slots[place] = slot
+      free.removeAll { $0 == place }
+    }
+    assign(
+      "server",
+      meaning.server ?? free.first { !pieces[$0].isNumber && pieces[$0].value?.contains(".") == false })
+    free.removeAll { $0 < slots.keys.min() ?? 0 && !meaning.fields.isRecord }
+    switch kind {
+    case .leader:
+      assign("term", meaning.terms.own ?? meaning.terms.all.first ?? free.first { pieces[$0].isNumber })
+    case .vote:
+      assign("term", meaning.terms.ofSubject ?? meaning.terms.own)
+      assign(
+        "peer",
+        guessed[.field(.event(.candidate))]
+          ?? free.first { $0 < meaning.line.wording.count && meaning.values.mayBeServer($0) })
+    case .apply:
+      let index = guessed[.field(.event(.index))] ?? free.first { pieces[$0].isNumber }
+      assign("index", index)
+      let counters = meaning.values.places(of: .index, .commitIndex, .appliedIndex, .entryTerm)
+      assign(
+        "command",
+        guessed[.field(.event(.payload))]
+          ?? free.last { !counters.contains($0) && !pieces.isChange(from: index ?? 0, to: $0) })
+    }
+  }
+
+  private func isVariable(_ piece: MessagePiece) -> Bool {
+    if case .word(let word) = piece { word.contains(where: \.isNumber) } else { piece.text == nil }
+  }
+
+  /// The line from its first slot or keyword to its last.
+  var pattern: String {
+    let texts = pieces.indices.map { place in
+      slots[place].map { "{\($0)}" }
+        ?? (isVariable(pieces[place]) ? "{_}" : pieces[place].text ?? pieces[place].value ?? "")
+    }
+    let keyword = pieces.indices.last { Phrase(text: texts[$0]).words.contains(where: isKeyword) }
+    let places = Array(slots.keys) + keyword.asList
+    guard var first = places.min(), var last = places.max() else { return texts.joined() }
+    if first > 0, pieces[first].text == nil { first -= 1 }
+    if last + 1 < pieces.count, pieces[last].text == nil { last += 1 }
+    return texts[first...last].joined().split(separator: " ").joined(separator: " ")
+  }
+}
+
+/// Keeps the best `StepSample` of each kind in a log.
+struct StepSampler {
+  private var rankedShapes: Set<Int> = []
+
+  mutating func consider(
+    _ record: GuessingLogReader.Record, at number: Int, _ style: LogStyle,
+    _ samples: inout [StepSample.Kind: StepSample]
+  ) {
+    let open = StepSample.Kind.allCases.filter { samples[$0]?.isChecked != true }
+    guard !open.isEmpty else { return }
+    let isNew =
+      rankedShapes.count < RuleBook.shapeCountMaximum
+      && rankedShapes.insert(record.line.pieces.shape.hashValue).inserted
+    for kind in open {
+      if record.checkedKinds.contains(kind) {
+        samples[kind] = StepSample(checked: record.line.pieces.text, line: number)
+      } else if isNew, record.checkedKinds.isEmpty, record.rule?.mayHide(kind) != false,
+        let likely = LikelyStep(kind, record.line, style), likely.rank > samples[kind]?.rank ?? .min
+      {
+        samples[kind] = StepSample(
+          unread: record.line.pieces.text, line: number, pattern: likely.pattern, rank: likely.rank)
+      }
+    }
+  }
+}
+
+extension LineRule {
+  /// Whether a line with this rule may still be a step of a kind; an election's own lines mention votes and leaders too.
+  fileprivate func mayHide(_ kind: StepSample.Kind) -> Bool {
+    switch events.first?.name {
+    case nil, .campaignStarted, .preVoteGranted, .start: false
+    case .roleChanged: kind == .leader && role == .leader
+    default: constant(.message(.voteGranted)) != 0
+    }
+  }
+}
+
+extension LineEvent {
+  /// The kind of step whose property the event can decide.
+  ///
+  /// - Parameter isStated: whether the user has said all that its line shows.
+  func checkedKind(of server: UInt64, isStated: Bool) -> StepSample.Kind? {
+    let hasOwnTerm = self[.ownTerm] != nil
+    switch name {
+    case .voteGranted: return self[.event(.term)] != nil && self[.event(.candidate)] != server ? .vote : nil
+    case .applied: return self[.event(.payload)] != nil || isStated ? .apply : nil
+    case .roleChanged: return hasOwnTerm && role(.event(.role)) == .leader ? .leader : nil
+    case .leaderObserved: return hasOwnTerm ? .leader : nil
+    case .observed:
+      return hasOwnTerm && ![nil, server, FieldKind.nobody].contains(self[.state(.votedFor, .after)])
+        ? .vote : nil
+    default:
+      guard self[.message(.term)] != nil else { return nil }
+      return messageType == .requestVoteResponse && self[.message(.voteGranted)] == 1
+        ? .vote : messageType == .appendEntriesRequest ? .leader : nil
+    }
+  }
+}

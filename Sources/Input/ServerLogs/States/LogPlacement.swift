@@ -1,0 +1,104 @@
+/// Finds the index at which a printed log begins, if its entries state none (Raft §7).
+///
+/// Of the ways in which programs compact their logs, it keeps those under which the records disagree least. A log gets
+/// its indices only if all of these give the same, so no violation rests on the choice.
+struct LogPlacement {
+  typealias Entry = EntryLayout.Entry
+
+  private enum Start: Equatable {
+    /// The program keeps the entries that its snapshot covers.
+    case first
+    case afterOffset(by: Int)
+    case countedFromLastIndex
+  }
+
+  private struct Place: Hashable {
+    let group: String?
+    let index: Int
+    /// Nil for the entry that is committed at the index.
+    let term: Int?
+  }
+
+  private struct Reading {
+    let start: Start
+    var disagreements = 0
+    var entries: [Place: Entry] = [:]
+  }
+
+  /// How many entries at each end of a log are compared, and how many are remembered.
+  private static let comparedCount = 16
+  private static let entryMaximum = 1 << 14
+
+  private var readings = ([.first, .countedFromLastIndex] + (0...2).map { .afterOffset(by: $0) }).map {
+    Reading(start: $0)
+  }
+
+  var isOpen: Bool { readings.count > 1 }
+
+  mutating func learn(from record: StateRecord, _ log: [Entry], _ numbering: LogNumbering) {
+    guard record[.offset] ?? record[.lastIndex] != nil, log.last?.index == nil else { return }
+    let commit = numbering.index(.commit, of: record) ?? 0
+    let group = record.values[.group]?.text
+    let places = log.indices.dropFirst(numbering.hasSentinel ? 1 : 0)
+    let compared = Set(places.prefix(Self.comparedCount)).union(places.suffix(Self.comparedCount))
+    for k in readings.indices {
+      guard let first = Self.firstIndex(readings[k].start, record, log, numbering) else {
+        readings[k].disagreements = .max / 2
+        continue
+      }
+      if commit >= first + log.count { readings[k].disagreements += 1 }
+      // Only committed entries are compacted; a commit index may be 0 after a restart.
+      let compacted = numbering.hasSentinel ? first : first - 1
+      if commit > 0, compacted > commit + (numbering.isCommitOpen ? 1 : 0) { readings[k].disagreements += 1 }
+      if readings[k].entries.count > Self.entryMaximum { readings[k].entries = [:] }
+      for i in compared {
+        for term in log[i].term.asList.map(Optional.some) + (first + i <= commit ? [nil] : []) {
+          let earlier = readings[k].entries.updateValue(
+            log[i], forKey: Place(group: group, index: first + i, term: term))
+          if earlier ?? log[i] != log[i] { readings[k].disagreements += 1 }
+        }
+      }
+    }
+  }
+
+  /// Keeps the readings with the fewest disagreements.
+  mutating func narrow() {
+    let fewest = readings.map(\.disagreements).min()
+    readings.removeAll { $0.disagreements != fewest }
+  }
+
+  /// The index of a log's first element, which may be a sentinel; nil if that is open.
+  func firstIndex(of log: [Entry], in record: StateRecord, _ numbering: LogNumbering) -> Int? {
+    if let last = log.last?.index { return last + numbering.entryShift - log.count + 1 }
+    let stated = readings.filter { $0.start == .countedFromLastIndex && record[.lastIndex] != nil }
+    let starts = (stated.isEmpty ? readings : stated).map(\.start)
+    return Set(starts.compactMap { Self.firstIndex($0, record, log, numbering) }).sole
+  }
+
+  private static func firstIndex(
+    _ start: Start, _ record: StateRecord, _ log: [Entry], _ numbering: LogNumbering
+  ) -> Int? {
+    let whole = log.first?.mayBeSentinel == true ? 0 : 1
+    switch start {
+    case .first: return whole
+    case .countedFromLastIndex:
+      return numbering.index(.lastIndex, of: record).map { max($0 - log.count + 1, whole) }
+    case .afterOffset(let distance):
+      guard distance < 2 || numbering.countsFromZero || numbering.isCommitOpen else { return nil }
+      return numbering.offset(of: record).map { $0 + distance } ?? whole
+    }
+  }
+
+  /// Whether a log may have lost entries at its front, in a program that prints no index for it.
+  static func mayBeCompacted(_ log: [Entry], after previous: [Entry], commit: Int) -> Bool {
+    let entries = log.drop(while: \.mayBeSentinel)
+    let earlier = previous.drop(while: \.mayBeSentinel)
+    guard commit > 0, !log.starts(with: previous) else { return false }
+    if let first = entries.first, first == earlier.first {
+      return first.command == nil && commit > entries.count
+    }
+    return commit > entries.count || earlier.dropFirst().prefix(commit).contains { $0 == entries.first }
+      || !earlier.isEmpty && commit >= earlier.count && entries.first?.term != earlier.first?.term
+        && log.count < previous.count
+  }
+}

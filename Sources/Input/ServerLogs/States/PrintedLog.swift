@@ -1,0 +1,123 @@
+/// One entry of a printed log, before it is known which field is what.
+struct PrintedEntry {
+  let source: PrintedValue
+  let fields: [(key: String?, value: PrintedValue)]
+  /// The value of each field as a number.
+  let numbers: [Int?]
+
+  /// - Parameter hasIndexAsKey: whether the log is an object from indices to entries.
+  init(_ source: PrintedValue, hasIndexAsKey: Bool) {
+    self.source = source
+    let member = hasIndexAsKey ? source.member : nil
+    let entry = member?.value ?? source
+    fields =
+      (entry.isNothing ? [] : entry.fields)
+      + member.map { ("index", PrintedValue(Array($0.key.utf8)[...])) }.asList
+    numbers = fields.map(\.value.number)
+  }
+
+  /// The entries of a log; those that the server's previous log has too are not parsed again.
+  static func all(in log: PrintedValue, after previous: [PrintedEntry]) -> [PrintedEntry] {
+    let isObject = log.bytes.first?.is("{") == true
+    return log.elements.enumerated().map { place, element in
+      let isKnown = place < previous.count && previous[place].source == element
+      return isKnown
+        ? previous[place] : PrintedEntry(PrintedValue(Array(element.bytes)[...]), hasIndexAsKey: isObject)
+    }
+  }
+
+  func number(at column: Int?) -> Int? { column.flatMap { $0 < numbers.count ? numbers[$0] : nil } }
+}
+
+/// Which fields of an entry are its term, its index and its command: by their names, or else by how their values behave.
+struct EntryLayout {
+  struct Entry: Equatable {
+    var index: Int?
+    var term: Int?
+    var command: String?
+    /// Whether it can be the entry that some programs keep before the first.
+    var mayBeSentinel = false
+  }
+
+  private static let columns = 0..<4
+
+  /// The unnamed columns that the records so far allow for each.
+  private var termColumns = Set(columns)
+  private var indexColumns = Set(columns)
+  private var names: [String: FieldName?] = [:]
+
+  /// A column that could be both is the index only if another can be the term.
+  var termColumn: Int? { termColumns.subtracting(indexColumns).min() ?? termColumns.min() }
+  var indexColumn: Int? { indexColumns.filter { $0 != termColumn }.min() }
+
+  /// Rules out the columns that cannot be the term or the index.
+  ///
+  /// - Parameter hasAppended: whether the server has created the last entry as leader of its term.
+  mutating func learn(from log: [PrintedEntry], of record: StateRecord, hasAppended: Bool) {
+    let entries = log.drop { $0.fields.isEmpty }
+    guard let first = entries.first, first.fields[0].key == nil, let term = record[.term] else { return }
+    termColumns = termColumns.filter { column in
+      entries.allSatisfy { $0.number(at: column) ?? .max <= max(term, 0) }
+        && (!hasAppended || entries.last?.number(at: column) == term)
+    }
+    let reach = max(record[.commit] ?? 0, record[.offset] ?? 0, 0) + 1
+    indexColumns = indexColumns.filter { column in
+      guard let start = first.number(at: column), start <= reach, first.fields.count > 1 else { return false }
+      return entries.enumerated().allSatisfy { $1.number(at: column) == start + $0 }
+    }
+  }
+
+  mutating func entry(_ printed: PrintedEntry) -> Entry {
+    var entry = Entry()
+    var command: [PrintedValue] = []
+    for (column, field) in printed.fields.enumerated() {
+      switch field.key.map({ name(of: $0) })
+        ?? (column == termColumn ? .term : column == indexColumn ? .index : .command)
+      {
+      case .term?: entry.term = printed.numbers[column]
+      case .index?: entry.index = printed.numbers[column]
+      // An unnamed flag may say whether this server has committed the entry.
+      case .command? where field.key != nil || column < 2 || Bool(field.value.text.lowercased()) == nil:
+        command.append(field.value)
+      default: break
+      }
+    }
+    let parts = command.map { $0.canonicalText() }.filter { !$0.isEmpty }
+    let text = (printed.fields.first?.key == nil ? parts : parts.sorted()).joined(separator: " ")
+    // The address of a command differs from server to server.
+    let hasAddress = text.contains("0xc0") || text.contains(" at 0x")
+    entry.command = text.isEmpty || hasAddress ? nil : text
+    entry.mayBeSentinel = entry.term.map { $0 <= 0 } ?? text.isEmpty
+    return entry
+  }
+
+  private mutating func name(of key: String) -> FieldName? {
+    if let known = names[key] { return known }
+    let short: [String: FieldName] = [
+      "t": .term, "i": .index, "c": .command, "v": .command, "msg": .command, "message": .command,
+    ]
+    let name =
+      short[key.lowercased()] ?? (key.lowercased().contains("term") ? .term : FieldName.of(key: key)?.name)
+    if names.count < RuleBook.shapeCountMaximum { names[key] = name }
+    return name
+  }
+}
+
+/// The latest log of each server, so that only new entries are parsed.
+struct PrintedLogs {
+  var layout: EntryLayout
+  private var latest: [String?: (printed: [PrintedEntry], entries: [EntryLayout.Entry])] = [:]
+
+  init(_ layout: EntryLayout) { self.layout = layout }
+
+  /// Nil if the record has no log.
+  mutating func entries(of record: StateRecord) -> [EntryLayout.Entry]? {
+    guard let log = record.values[.log] else { return nil }
+    let previous = latest[record.server] ?? ([], [])
+    let printed = PrintedEntry.all(in: log, after: previous.printed)
+    let common = zip(printed, previous.printed).prefix { $0.source == $1.source }.count
+    let entries = Array(previous.entries[..<common]) + printed[common...].map { layout.entry($0) }
+    latest[record.server] = (printed, entries)
+    return entries
+  }
+}

@@ -1,0 +1,149 @@
+/// The fields of one server's printed state.
+struct StateRecord {
+  var values: [StateField: PrintedValue] = [:]
+  /// The key of each field, as the program writes it.
+  var keys: [StateField: String] = [:]
+  /// The fields whose keys may mean something else.
+  var vagueFields: Set<StateField> = []
+  /// The keys that have the meaning of another one, and another value.
+  var rivals: [NamedField] = []
+  /// The keys that seem to describe the log or the commit index, and are not read.
+  var unreadKeys: [String] = []
+  /// Whether it also describes a message, a vote or a command.
+  var describesStep = false
+
+  var server: String? { values[.server]?.text }
+  var role: Role? { values[.role].flatMap { Role(constant: $0.text) } }
+  var isDown: Bool { values[.role].map { RecordSplitter.absences.contains($0.text.lowercased()) } ?? false }
+  var isState: Bool { values[.role] != nil && (values[.term] != nil || isDown) }
+
+  subscript(field: StateField) -> Int? { values[field]?.number }
+}
+
+/// Finds the states in a line: that of one server, or those of all in a list or by name.
+struct StateSplitter {
+  private static let cachedKeyMaximum = 10_000
+  private static let stepFields: Set<FieldName> = [.sender, .receiver, .candidate, .command, .answer]
+
+  private var meanings: [String: (ofState: StateField.Meaning?, isOfStep: Bool)] = [:]
+
+  mutating func records(in line: Span<UInt8>) -> [StateRecord] {
+    guard let keyed = Self.keyed(line) else { return [] }
+    let own = record(keyed)
+    if own.isState, own.server != nil, own.rivals.isEmpty { return [own] }
+    var members = listed(in: keyed)
+    if members.isEmpty { members = named(in: keyed) }
+    guard members.count > 1 || !own.isState || own.server == nil && own.keys[.role]?.contains(".") == true
+    else {
+      return [own]
+    }
+    return members.map { member in
+      var member = member
+      member.vagueFields.remove(.server)
+      member.rivals.removeAll { $0.meaning == StateField.server.rawValue }
+      for field in [StateField.group, .time] where member.values[field] == nil {
+        member.values[field] = own.values[field]
+        member.keys[field] = own.keys[field]
+      }
+      return member
+    }
+  }
+
+  /// The record of a line, after any prefix of a logger.
+  private static func keyed(_ line: Span<UInt8>) -> KeyedLine? {
+    let mark = line.skipping(from: 0) { !$0.isOne(of: "={") }
+    guard mark < line.count else { return nil }
+    if line[mark].is("=") {
+      return KeyedLine(logfmt: line.extracting(line.skippingBack(from: mark) { $0 > 0x20 }...).copied)
+    }
+    let end = line.skippingBack(from: line.count) { $0 <= 0x20 || $0.isOne(of: ",;") }
+    if line.byte(mark - 1).is("[") { return KeyedLine(pairs: [("", line.extracting(mark - 1..<end).copied)]) }
+    return KeyedLine(json: line.extracting(mark..<end))
+  }
+
+  private mutating func listed(in keyed: KeyedLine) -> [StateRecord] {
+    for (key, value) in keyed.pairs
+    where value.first?.is("[") == true && meaning(of: key).ofState?.field != .log {
+      let elements = (try? KeyedLine.elements(of: value.span)) ?? []
+      let records = elements.enumerated().map { record($1, named: String($0)) }.filter(\.isState)
+      if !records.isEmpty { return records }
+    }
+    return []
+  }
+
+  /// The objects with a role of their own.
+  private mutating func named(in keyed: KeyedLine) -> [StateRecord] {
+    var paths = [""]
+    var records: [StateRecord] = []
+    for (key, value) in keyed.pairs where value.first?.is("{") == true {
+      let name = key.dropFirst(paths.last(where: key.hasPrefix)?.count ?? 0)
+      paths.append(key + ".")
+      guard let object = KeyedLine(json: value.span), case let member = record(object, named: String(name)),
+        member.isState, member.keys[.role]?.contains(".") == false
+      else { continue }
+      records.append(member)
+    }
+    return records
+  }
+
+  private mutating func meaning(of key: String) -> (ofState: StateField.Meaning?, isOfStep: Bool) {
+    if let known = meanings[key] { return known }
+    if meanings.count == Self.cachedKeyMaximum { meanings = [:] }
+    let meaning = (
+      StateField.meaning(of: key), FieldName.of(key: key).map { Self.stepFields.contains($0.name) } ?? false
+    )
+    meanings[key] = meaning
+    return meaning
+  }
+
+  private mutating func record(_ keyed: KeyedLine, named name: String? = nil) -> StateRecord {
+    var record = StateRecord()
+    var distances: [StateField: Int] = [:]
+    for (key, bytes) in keyed.pairs {
+      let value = PrintedValue(bytes[...])
+      if meaning(of: key).isOfStep { record.describesStep = true }
+      guard let meaning = meaning(of: key).ofState, let penalty = Self.penalty(of: value, as: meaning.field)
+      else {
+        if Self.mayDescribeLog(key), bytes.first?.is("{") != true { record.unreadKeys.append(key) }
+        continue
+      }
+      let field = meaning.field
+      let distance = meaning.distance + penalty
+      if distance == distances[field], value != record.values[field],
+        ![.event, .time, .group].contains(field)
+      {
+        record.rivals.append(NamedField(key: key, meaning: field.rawValue))
+      }
+      guard distance < distances[field] ?? .max else { continue }
+      distances[field] = distance
+      record.values[field] = value
+      record.keys[field] = key
+      record.rivals.removeAll { $0.meaning == field.rawValue }
+      if meaning.isVague { record.vagueFields.insert(field) } else { record.vagueFields.remove(field) }
+    }
+    if let name, record.server == nil { record.values[.server] = PrintedValue(Array(name.utf8)[...]) }
+    return record
+  }
+
+  /// How badly a value fits a field; nil if it cannot be that field.
+  private static func penalty(of value: PrintedValue, as field: StateField) -> Int? {
+    if field == .log {
+      return value.bytes.first?.is("{") == true && value.elements.first?.member?.key.first?.isLetter == true
+        ? nil : 0
+    }
+    if value.bytes.first?.isOne(of: "[{") == true { return nil }
+    switch field {
+    case .role: return Role(constant: value.text) == nil ? 1000 : 0
+    case .server, .group: return value.isNothing ? nil : 0
+    case .commit, .applied, .lastIndex, .lastTerm, .offset:
+      return value.number == nil && !value.isNothing ? nil : 0
+    default: return 0
+    }
+  }
+
+  private static func mayDescribeLog(_ key: String) -> Bool {
+    let name = key.lowercased()
+    return name.hasPrefix("commit")
+      || name.hasPrefix("log") && !name.hasPrefix("logger") && !name.contains(".")
+  }
+}

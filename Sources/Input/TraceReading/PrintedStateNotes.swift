@@ -1,0 +1,28 @@
+/// What the reader of printed states has decided from the data, and what it has left out.
+package struct PrintedStateNotes: Hashable, Sendable {
+  /// What was added to the program's indices, so that they count from 1.
+  package var indexShift = 0
+  package var hasSentinel = false
+  package var isCompacted = false
+  /// Whether the commit index may count from 0 or from 1.
+  package var isCommitOpen = false
+  package var lacksEntryTerms = false
+  package var hasVotes = false
+  /// The first line whose vote changes within a term to a server that is not known to be a candidate.
+  package var changedVoteLine: Int?
+  package var unknownRoleLine: Int?
+  /// A second key that could have the meaning of one that was read.
+  package var rival: NamedField?
+  /// The keys that seem to describe the log or the commit index.
+  package var unreadKeys: [String] = []
+  /// The lines about Raft that are no states.
+  package private(set) var otherLineCount = 0
+  package private(set) var firstOtherLine: Int?
+
+  package init() {}
+
+  package mutating func noteOtherLine(_ line: Int) {
+    otherLineCount += 1
+    firstOtherLine = firstOtherLine ?? line
+  }
+}

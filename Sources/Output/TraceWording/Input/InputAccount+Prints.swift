@@ -1,0 +1,82 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// How a program's own prints were read.
+extension InputAccount {
+  /// A sample and its place fill one line of this many columns.
+  private static let sampleWidth = 80
+  private static let quotationMinimum = 30
+
+  /// For leaders, votes and applied commands: a line that was read as one, or the likeliest with the option that reads it.
+  var stepSamples: [String] {
+    guard
+      context.inputs.contains(where: {
+        [LogGuess.format.name, LogMapping.statedLinesName].contains($0.format)
+      })
+    else { return [] }
+    let files = context.inputs.map { (name: $0.file, tally: $0.tally) }
+    var missing: [String] = []
+    let sentences = StepSample.Kind.allCases.compactMap { kind -> String? in
+      guard let (file, sample) = StepSample.best(kind, in: files) else {
+        missing.append(kind.noun)
+        return nil
+      }
+      let isOfOtherProgram = context.hasOnlyErrors(report) && sample.pattern?.contains("{term}") != true
+      return isOfOtherProgram ? nil : sentence(sample, of: kind, at: "\(name(file)):\(sample.line)")
+    }
+    let absence = "No line was read as \(Numerals.list(missing, "or"))."
+    return sentences + (missing.isEmpty || report.events == 0 || report.findsViolation ? [] : [absence])
+  }
+
+  private func sentence(_ sample: StepSample, of kind: StepSample.Kind, at place: String) -> String {
+    let opening = sample.isChecked ? "Read as \(kind.noun): \(place)" : "Not checked: \(place)"
+    let room = max(Self.sampleWidth - opening.count - 3, Self.quotationMinimum)
+    let text = VisibleText.escaped(Redaction.quotation(sample.text))
+    guard let pattern = sample.pattern else { return "\(opening) “\(ClippedText.end(text, limit: room))”" }
+    let option = VisibleText.escaped(Redaction.quotation(pattern)).replacing("'", with: "'\\''")
+    let remedy =
+      kind == .vote && !pattern.contains("{term}")
+      ? "print its term too" : "add --line '\(kind.rawValue)=\(option)'"
+    return
+      "\(opening) “\(ClippedText.end(text, limit: Self.sampleWidth))”. If it shows \(kind.noun), \(remedy)"
+  }
+
+  /// What the reader of printed states has decided or left out.
+  var printedStates: [String] {
+    let all = context.inputs.compactMap { input in
+      input.tally.printedStates.map { remarks($0, of: name(input.file)) }
+    }
+    guard let first = all.first else { return [] }
+    return first.indices.compactMap { topic in all.lazy.compactMap { $0[topic] }.first }
+  }
+
+  private func remarks(_ notes: PrintedStateNotes, of file: String) -> [String?] {
+    func quoted(_ key: String) -> String { "“\(VisibleText.name(Redaction.quotation(key)))”" }
+    let shifts = [
+      1: "The program counts entries from 0, so each index here is 1 higher than its own.",
+      -1: "The program's first entry has index 2, so each index here is 1 lower than its own.",
+    ]
+    return [
+      notes.rival.map { "\(quoted($0.key)) could be the \($0.meaning) too, so this is a guess." },
+      shifts[notes.indexShift],
+      notes.hasSentinel ? "The first element of each log was taken for a sentinel." : nil,
+      notes.isCompacted ? "The logs are compacted." : nil,
+      notes.isCommitOpen
+        ? "The commit index may count from 0 or 1; only what holds for both is reported." : nil,
+      notes.lacksEntryTerms
+        ? "No term was found in the entries, so only committed commands were compared." : nil,
+      notes.unreadKeys.isEmpty ? nil : "Not read: \(Numerals.list(notes.unreadKeys.map(quoted), "and")).",
+      notes.unknownRoleLine.map { "The role at \(file):\($0) was not understood." },
+      notes.changedVoteLine.map {
+        "The vote changes within a term at \(file):\($0). That is a second vote, unless the field also names the leader."
+      },
+      notes.firstOtherLine.map {
+        "Not read: \(Numerals.count(notes.otherLineCount, "line")) without a state, such as \(file):\($0)."
+      },
+    ]
+  }
+}
+
+extension StepSample.Kind {
+  fileprivate var noun: String { self == .apply ? "an applied command" : "a \(rawValue)" }
+}
