@@ -11,6 +11,8 @@ package struct PrintedStateNotes: Hashable, Sendable {
   /// The first line whose vote changes within a term to a server that is not known to be a candidate.
   package var changedVoteLine: Int?
   package var unknownRoleLine: Int?
+  /// The number that was taken for the role of leader.
+  package var leaderCode: Int?
   /// A second key that could have the meaning of one that was read.
   package var rival: NamedField?
   /// The keys that seem to describe the log or the commit index.

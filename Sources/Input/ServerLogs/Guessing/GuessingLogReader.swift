@@ -213,6 +213,8 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
         // A start can only excuse a server.
         guard match.rule.isPart || stated.name == .start else { continue }
       }
+      let appliesEntryZero = stated[.event(.index)] == 0 && stated[.event(.payload)] != nil
+      if appliesEntryZero { tally.unreadSteps.note(line: lineOfFile, isAboutVote: false) }
       if stated.name == .voteGranted { context.termOfVote = term(ofVote: stated, by: owner) }
       if match[.event(.server)] == nil { noteNameless(stated, context, of: owner) }
       let outcome = servers[owner, default: GuessedServer()].interpret(stated, context)

@@ -5,11 +5,14 @@ struct ElectionPhrases {
   private static let words = ["leader", "candidate", "vot", "elect"].map { Array($0.utf8) }
 
   private let search: KeywordSearch
+  private let votePhrases: [[UInt8]]
   /// The templates of the election rules that read nothing but the message.
   private let templates: [Template]
 
   init(_ mapping: LogMapping) {
     search = KeywordSearch(Self.phrases(of: mapping.patterns, mapping.rules))
+    let votes = mapping.patterns.filter { mapping.rules[$0.rule].events.contains { $0.name == .voteGranted } }
+    votePhrases = Self.phrases(of: votes, mapping.rules).map(Array.init)
     templates = mapping.patterns.filter {
       mapping.rules[$0.rule].isAboutElection && mapping.rules[$0.rule].keys.isEmpty
     }.map(\.template)
@@ -32,6 +35,11 @@ struct ElectionPhrases {
   }
 
   func occur(in line: Span<UInt8>) -> Bool { search.occurs(in: line) }
+
+  /// Whether a message has the words of a granted vote, as a port of the library may log it.
+  func resemblesVote(_ message: Span<UInt8>) -> Bool {
+    occur(in: message) && votePhrases.contains { message.contains(phrase: $0) }
+  }
 
   /// Whether a message is that of an election rule, followed by unknown text.
   func isExtended(_ message: Span<UInt8>) -> Bool {

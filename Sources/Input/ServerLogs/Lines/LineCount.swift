@@ -56,9 +56,11 @@ struct LineCount {
     noteUnread(bytes, line, .truncated)
   }
 
-  /// Counts a line that matches no specific rule if it is an election message with appended text.
+  /// Counts a line that matches no specific rule if it is an election message with appended text, or like a vote.
   mutating func noteIfExtended(_ message: Span<UInt8>, _ line: LineReader.Line) {
-    if electionPhrases.isExtended(message) { addUnread(.unknownFormat, max(line.number, 1)) }
+    if electionPhrases.isExtended(message) { return addUnread(.unknownFormat, max(line.number, 1)) }
+    guard mapping.isFromKnownSystem, electionPhrases.resemblesVote(message) else { return }
+    tally.unreadSteps.note(line: unwrapping.line(of: max(line.number, 1)), isAboutVote: true)
   }
 
   /// Counts a line that could not be read if it has the words of one of the mapping's election rules.

@@ -12,7 +12,7 @@ struct PrintedEntry {
     let entry = member?.value ?? source
     fields =
       (entry.isNothing ? [] : entry.fields)
-      + member.map { ("index", PrintedValue(Array($0.key.utf8)[...])) }.asList
+      + member.map { ("index", PrintedValue(text: $0.key)) }.asList
     numbers = fields.map(\.value.number)
   }
 
@@ -94,7 +94,8 @@ struct EntryLayout {
   private mutating func name(of key: String) -> FieldName? {
     if let known = names[key] { return known }
     let short: [String: FieldName] = [
-      "t": .term, "i": .index, "c": .command, "v": .command, "msg": .command, "message": .command,
+      "t": .term, "i": .index, "c": .command, "v": .command, "msg": .command, "item": .command,
+      "message": .command,
     ]
     let name =
       short[key.lowercased()] ?? (key.lowercased().contains("term") ? .term : FieldName.of(key: key)?.name)

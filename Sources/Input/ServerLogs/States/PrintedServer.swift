@@ -101,7 +101,8 @@ struct PrintedServer {
   private mutating func readCommit(_ new: StateRecord, _ numbering: LogNumbering, _ reading: inout Reading) {
     guard let commit = numbering.index(.commit, of: new) else { return }
     let keepsOffice = new.role == .leader && record.role == .leader && new[.term] == record[.term]
-    if commit < highestCommit, !keepsOffice {
+    let fallsInOffice = keepsOffice && numbering.index(.commit, of: record) == highestCommit
+    if commit < highestCommit, !fallsInOffice {
       let last = reading.observation.lastLogIndex.value
       // The commit index is volatile, so its fall proves neither a fault nor a restart.
       guard last.map({ $0 < LogIndex(printed: highestCommit) }) == true else {

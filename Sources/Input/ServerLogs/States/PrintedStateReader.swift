@@ -28,7 +28,7 @@ package struct PrintedStateReader: TraceReader {
     self.states = states
     self.names = names
     file = names.symbols.file(lines.name)
-    nameOfFile = ServerName.number(ofPath: lines.name).map { PrintedValue(Array($0.utf8)[...]) }
+    nameOfFile = ServerName.number(ofPath: lines.name).map { PrintedValue(text: $0) }
     dialect.isDrafted = true
     tally.tests = TesterOutput(expectsTests: true)
     tally.printedStates = PrintedStateNotes()
@@ -149,7 +149,8 @@ package struct PrintedStateReader: TraceReader {
     guard var notes = tally.printedStates else { return }
     if reading.ignoresVote { notes.changedVoteLine = notes.changedVoteLine ?? line }
     if reading.observation.votedFor.isKnown { notes.hasVotes = true }
-    if record.role == nil { notes.unknownRoleLine = notes.unknownRoleLine ?? line }
+    notes.leaderCode = states.leaderCode
+    if record.role == nil, states.leaderCode == nil { notes.unknownRoleLine = notes.unknownRoleLine ?? line }
     if let log = reading.log {
       if log.base.index > .zero { notes.isCompacted = true }
       if log.entries.last?.term == .unknown { notes.lacksEntryTerms = true }

@@ -14,7 +14,7 @@ package final class PrintedStates {
     init(_ lines: LineReader, recordMaximum: Int = recordMaximum) {
       var splitter = StateSplitter()
       var tests = TesterOutput(expectsTests: true)
-      let name = ServerName.number(ofPath: lines.name).map { PrintedValue(Array($0.utf8)[...]) }
+      let name = ServerName.number(ofPath: lines.name).map { PrintedValue(text: $0) }
       for line in Self.lines(of: lines, isBrief: recordMaximum < Self.recordMaximum)
       where records.count < recordMaximum {
         let kind = tests.consider(line.span, line: 0)
@@ -37,7 +37,10 @@ package final class PrintedStates {
 
     /// A guess reads more of records that describe steps, unless they have logs.
     var showsStates: Bool {
-      let roleCount = records.count { $0.role != nil && $0[.term] != nil && !$0.vagueFields.contains(.term) }
+      let roleCount = records.count {
+        ($0.role != nil || $0[.role] != nil && $0.values[.log]?.content != nil) && $0[.term] != nil
+          && !$0.vagueFields.contains(.term)
+      }
       let times = records.compactMap {
         $0.values[.time].flatMap { Timestamp.read($0.bytes.span)?.nanoseconds }
       }
@@ -67,6 +70,8 @@ package final class PrintedStates {
   /// Whether logs have no brackets, so that an empty cell is an empty log.
   private(set) var hasBareLogs = false
   private(set) var servers: Set<String> = []
+  /// The number that stands for the role of leader, if roles are numbers.
+  private(set) var leaderCode: Int?
   private var unsampled: [LineReader] = []
 
   package init() {}
@@ -96,6 +101,26 @@ package final class PrintedStates {
     lacksEntries = !printed.isEmpty && printed.allSatisfy { $0.number != nil }
     hasBareLogs = !printed.isEmpty && !lacksEntries && printed.allSatisfy { $0.content == nil }
     learn(from: records.map(completed))
+    guard leaderCode == nil, samples.count == 1, records.contains(where: { $0[.role] != nil }) else { return }
+    leaderCode = codeOfCreators(in: records)
+    guard leaderCode != nil else { return }
+    isGuess = true
+    learn(from: records.map(completed))
+  }
+
+  /// The role in which most entries first appear, because only a leader creates them.
+  private func codeOfCreators(in records: [StateRecord]) -> Int? {
+    var lengths: [Int: Int] = [:]
+    var counts: [Int: Int] = [:]
+    for record in records {
+      guard let log = logs.entries(of: record), let term = log.last?.term, term > 0, term == record[.term],
+        log.count > lengths[term] ?? 0, let code = record[.role]
+      else { continue }
+      lengths[term] = log.count
+      counts[code, default: 0] += 1
+    }
+    let total = counts.values.reduce(0, +)
+    return counts.first { 2 * $0.value > total }?.key
   }
 
   /// The record with the log that its field, or the absence of that, stands for.
@@ -105,6 +130,7 @@ package final class PrintedStates {
       record.values[.log] = nil
       record.unreadKeys.append(key)
     }
+    if let leaderCode, record[.role] == leaderCode { record.values[.role] = PrintedValue(text: "leader") }
     if hasBareLogs, record.values[.log] == nil { record.values[.log] = PrintedValue([]) }
     return record
   }

@@ -45,7 +45,10 @@ struct PrintedValue: Equatable {
   /// The fields of an entry, by name if it has names.
   var fields: [(key: String?, value: PrintedValue)] {
     guard let content else { return Self.split(bytes, at: ":@/").map { (nil, $0) } }
-    let parts = Self.split(content, at: content.span.matches("Term:") ? " " : ", ")
+    // Python writes `<Entry term=1>`.
+    let typeName = bytes.first?.is("<") == true ? content.prefix(while: \.isLetter) : []
+    let members = content.span.byte(typeName.count).is(" ") ? content.dropFirst(typeName.count) : content
+    let parts = Self.split(members, at: content.span.matches("Term:") ? " " : ", ")
     guard parts.first?.member != nil else { return parts.map { (nil, $0) } }
     return parts.reduce(into: []) { fields, part in
       // Go prints a text without quotation marks.

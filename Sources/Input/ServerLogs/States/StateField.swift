@@ -16,6 +16,7 @@ enum StateField: String, CaseIterable {
     .commit: ["committed", "committedindex", "commitlength", "commitlen", "lastcommitted"],
     .applied: ["applied"],
     .vote: ["vote"],
+    .server: ["selfaddr", "selfaddress", "myaddr", "myaddress", "nodeaddr", "nodeaddress"],
     .offset: [
       "snapshotindex", "lastincludedindex", "lastincludeindex", "lastsnapshotindex", "snapshotlastindex",
       "snapindex",

@@ -100,7 +100,8 @@ struct StateSplitter {
     var record = StateRecord()
     var distances: [StateField: Int] = [:]
     for (key, bytes) in keyed.pairs {
-      let value = PrintedValue(bytes[...])
+      var value = PrintedValue(bytes[...])
+      if [.server, .vote].contains(meaning(of: key).ofState?.field) { value = value.joiningAddress }
       if meaning(of: key).isOfStep { record.describesStep = true }
       guard let meaning = meaning(of: key).ofState, let penalty = Self.penalty(of: value, as: meaning.field)
       else {
@@ -121,7 +122,7 @@ struct StateSplitter {
       record.rivals.removeAll { $0.meaning == field.rawValue }
       if meaning.isVague { record.vagueFields.insert(field) } else { record.vagueFields.remove(field) }
     }
-    if let name, record.server == nil { record.values[.server] = PrintedValue(Array(name.utf8)[...]) }
+    if let name, record.server == nil { record.values[.server] = PrintedValue(text: name) }
     return record
   }
 
@@ -145,5 +146,17 @@ struct StateSplitter {
     let name = key.lowercased()
     return name.hasPrefix("commit")
       || name.hasPrefix("log") && !name.hasPrefix("logger") && !name.contains(".")
+  }
+}
+
+extension PrintedValue {
+  init(text: some StringProtocol) { self.init(Array(text.utf8)[...]) }
+
+  /// `host:port` for a pair of both.
+  fileprivate var joiningAddress: PrintedValue {
+    guard bytes.first?.isOne(of: "[(") == true, case let parts = elements, parts.count == 2,
+      parts[1].number != nil
+    else { return self }
+    return PrintedValue(text: "\(parts[0].text):\(parts[1].text)")
   }
 }

@@ -7,6 +7,8 @@ struct LogStyle {
   var forms: Set<ServerMention.Form> = [.labelled]
   /// The most common name prefix, which is also added to bare numbers: `S` if `1` means `S1`.
   var prefix = ""
+  /// Whether words such as `us` and `eu` in `us-node-1` tell servers apart, and are not the names of threads.
+  var hasQualifiedNames = false
   /// The beginning of the names that a stated pattern has as fixed text.
   var statedPrefix = ""
   /// Whether the number directly after the server is its term.
@@ -32,7 +34,9 @@ struct LogStyle {
   /// The canonical spelling of a server that lines call `1`, `S1` or `node1`.
   func name(_ value: String) -> String {
     if !statedPrefix.isEmpty { return value.hasPrefix(statedPrefix) ? value : statedPrefix + value }
-    if let name = ServerName(value), name.isOnlyLabel { return prefix + name.number }
+    if let name = ServerName(value), name.isUsual, name.isOnlyLabel || !hasQualifiedNames {
+      return prefix + name.number
+    }
     return value.utf8.count <= 3 && value.utf8.allSatisfy(\.isDigit) ? prefix + value : value
   }
 }

@@ -75,6 +75,8 @@ struct StyleSurvey {
     style.forms.formUnion(unlabelledForms)
     style.prefix = Self.commonestPrefix(
       of: lines.flatMap { $0.pieces.compactMap(\.value) }, own: ownNames(style))
+    let names = Set(ownNames(style)).compactMap(ServerName.init)
+    style.hasQualifiedNames = !names.isEmpty && !names.contains(where: \.isOnlyLabel)
     style.tagsTerm = tagsTerm(style)
     let elections = lines.filter(\.shape.isFirstPerson)
     style.dumpsRequests = dumpsRequests(style)

@@ -73,8 +73,9 @@ extension InputAccount {
     guard let input = context.inputs.first(where: { $0.tally.unreadSteps.count > 0 }),
       let line = input.tally.unreadSteps.example
     else { return nil }
-    if report.isGuess || input.format == LogMapping.statedLinesName {
-      guard report.events > 0, !report.findsViolation else { return nil }
+    if report.isGuess || input.format == LogMapping.statedLinesName || LogMappings.isBuiltIn(input.format) {
+      let isQuoted = input.tally.stepSamples.values.contains { !$0.isChecked && $0.line == line }
+      guard report.events > 0, !report.findsViolation, !isQuoted else { return nil }
       return
         "Not understood: \(Numerals.count(count, "line")) about applying, committing or voting, such as \(name(input.file)):\(line)."
     }

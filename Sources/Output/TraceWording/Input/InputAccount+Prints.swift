@@ -58,6 +58,9 @@ extension InputAccount {
     ]
     return [
       notes.rival.map { "\(quoted($0.key)) could be the \($0.meaning) too, so this is a guess." },
+      notes.leaderCode.map {
+        "Role \($0) is probably leader, because entries first appear in it. Print roles as words."
+      },
       shifts[notes.indexShift],
       notes.hasSentinel ? "The first element of each log was taken for a sentinel." : nil,
       notes.isCompacted ? "The logs are compacted." : nil,

@@ -17,14 +17,24 @@ extension Ruling {
       toSteps: { isGuessed($0.causes + [$0.witness]) })
   }
 
-  /// A term that falls in a program's prints is mostly that of an earlier run.
+  /// A term that falls in a program's prints is mostly that of an earlier run, whose lines may lie among the others there.
   mutating func object(toFallingTermsIn files: Set<FileID>) {
+    let falls = standingViolations.filter {
+      $0.kind == .termMonotonic && $0.witnesses.contains { files.contains($0.position.file) }
+    }
+    func overlapsFall(_ lines: [Witness], in group: GroupID) -> Bool {
+      falls.contains {
+        $0.group == group && $0.witnesses.begins(beforeEndOf: lines)
+          && lines.begins(beforeEndOf: $0.witnesses)
+      }
+    }
     raise(
       Objection(need: "that the lines are of one run", coversSort: true),
-      toViolations: {
-        $0.kind == .termMonotonic && $0.witnesses.contains { files.contains($0.position.file) }
-      },
-      toSteps: { $0.firstRule == .termDoesNotFall && files.contains($0.position.file) })
+      toViolations: { falls.contains($0) || overlapsFall($0.witnesses, in: $0.group) },
+      toSteps: {
+        $0.firstRule == .termDoesNotFall && files.contains($0.position.file)
+          || overlapsFall($0.causes + [$0.witness], in: $0.group)
+      })
   }
 
   /// Withholds the `held` and the `conforms` that would rest on what a reader left out.
@@ -40,6 +50,13 @@ extension Ruling {
       frame.reservation = .skippedLeader(file: skipped.key, line: skipped.value)
     } else if frame.guess == .trusted {
       frame.reservation = .noLeaderGuessed
+    }
+  }
+}
+
+extension [Witness] {
+  fileprivate func begins(beforeEndOf others: [Witness]) -> Bool {
+    contains { own in others.contains { own.position.file == $0.position.file && own.position < $0.position }
     }
   }
 }

@@ -9,6 +9,9 @@ struct LikelyStep {
     "not", "no", "already", "fail", "failed", "lost", "nothing",
   ])
 
+  /// The most characters that an excerpt has before its keyword.
+  private static let leadLength = 20
+
   private let kind: StepSample.Kind
   private let pieces: [MessagePiece]
   private let words: Set<String>
@@ -32,6 +35,20 @@ struct LikelyStep {
 
   var rank: Int {
     2 * slots.count + (isAffirmed ? 4 : 0) - (isAboutMessage ? 2 : 0) - (words.contains("from") ? 1 : 0)
+  }
+
+  /// The line without most of a long prefix, so that its keyword is in view.
+  static func excerpt(of line: GuessedLine, _ kind: StepSample.Kind) -> String {
+    let text =
+      line.fields.isRecord || !line.pieces.contains(.list)
+      ? line.pieces.text : String(decoding: line.text, as: UTF8.self)
+    let words = SecretMask.masked(text).split(separator: " ")
+    let keyword =
+      words.indices.dropFirst().first {
+        stems[kind, default: []].contains(where: words[$0].lowercased().hasPrefix)
+      } ?? 0
+    let start = (0..<keyword).first { words[$0..<keyword].joined().count <= leadLength } ?? keyword
+    return (start > 0 ? "…" : "") + words[start...].joined(separator: " ")
   }
 
   private var isAffirmed: Bool {
@@ -72,7 +89,7 @@ struct LikelyStep {
         guessed[.field(.event(.candidate))]
           ?? free.first { $0 < meaning.line.wording.count && meaning.values.mayBeServer($0) })
     case .apply:
-      let index = guessed[.field(.event(.index))] ?? free.first { pieces[$0].isNumber }
+      let index = guessed[.field(.event(.index))] ?? free.first { pieces[$0].isNumber || pieces[$0] == .list }
       assign("index", index)
       let counters = meaning.values.places(of: .index, .commitIndex, .appliedIndex, .entryTerm)
       assign(
@@ -116,12 +133,13 @@ struct StepSampler {
       && rankedShapes.insert(record.line.pieces.shape.hashValue).inserted
     for kind in open {
       if record.checkedKinds.contains(kind) {
-        samples[kind] = StepSample(checked: record.line.pieces.text, line: number)
+        samples[kind] = StepSample(checked: LikelyStep.excerpt(of: record.line, kind), line: number)
       } else if isNew, record.checkedKinds.isEmpty, record.rule?.mayHide(kind) != false,
         let likely = LikelyStep(kind, record.line, style), likely.rank > samples[kind]?.rank ?? .min
       {
         samples[kind] = StepSample(
-          unread: record.line.pieces.text, line: number, pattern: likely.pattern, rank: likely.rank)
+          unread: LikelyStep.excerpt(of: record.line, kind), line: number, pattern: likely.pattern,
+          rank: likely.rank)
       }
     }
   }

@@ -106,7 +106,8 @@ struct GuessedOwners {
   /// Nil for a word that means nobody, as 0 does unless a server has that name.
   private mutating func peer(_ text: String) -> UInt64? {
     let name = name(text)
-    let isNobody = text.meansNobody || text == "0" && !logs.directory.names.contains(name)
+    let isNegative = logs.style.prefix.count == 1 && text == logs.style.prefix + "-1"
+    let isNobody = isNegative || text.meansNobody || text == "0" && !logs.directory.names.contains(name)
     return isNobody ? nil : UInt64(symbols.canonical(names.server(name)).rawValue)
   }
 }

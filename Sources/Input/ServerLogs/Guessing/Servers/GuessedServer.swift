@@ -194,6 +194,8 @@ struct GuessedServer {
     leaderLine = latestLine
     shownRole = .leader
     if leadsUnknownTerm { lineWithoutTerm = lineWithoutTerm ?? latestLine }
+    // A later term is not that of a leader who has stated term 0.
+    if stated == 0 { leadsUnknownTerm = false }
     if let led { (term, ledTerm) = (led, led) }
     show(LineEvent(role: .leader, term: led))
   }

@@ -38,7 +38,7 @@ struct RepeatedRuns {
       if leads { hasLeader = true }
       if leads { followsStart = false }
     }
-    if hasUnevenStarts, followsStart, campaigns || leads, stated ?? .max <= 1, state.term == 0 {
+    if hasUnevenStarts, followsStart, campaigns || leads, stated ?? .max <= 1 {
       return begin()
     }
     guard let stated, !state.logsStarts else { return false }
