@@ -63,6 +63,8 @@ struct PrintedStateTests {
       return "\(head) log=[\(state.entries { "<Entry term=\($1) cmd='x \($0)'>" }.joined(separator: ", "))]"
     case "by name":
       return #"{"nodes":{"\#(state.node)":\#(state.json(terms)),"d":{"term":0,"role":"follower"}}}"#
+    case "dictionary": return state.json(terms).replacing("\"", with: "'")
+    case "commas": return head.replacing(" ", with: ", ") + ", log=\(state.log)"
     case "CSV": return "\(state.node),\(state.term),\(state.role),\(state.log),\(state.commit)"
     default: return state.json(terms)
     }
@@ -82,7 +84,7 @@ struct PrintedStateTests {
     arguments: [
       "terms", "from 0", "sentinel", "index and term", "objects from 0", "snapshot", "snapshot from 0",
       "tail", "end", "Go",
-      "Python", "by name", "CSV", "array",
+      "Python", "by name", "CSV", "array", "dictionary", "commas",
     ], [false, true])
   func `Each form of a run gets the same verdict`(form: String, isFaulty: Bool) throws {
     var lines = Self.run(isFaulty: isFaulty).map { Self.record($0, as: form) }
@@ -126,6 +128,15 @@ struct PrintedStateTests {
     let outcome = try check(lines)
     #expect(outcome.status == 2 && outcome.words.contains(remark), "\(outcome)")
     #expect(try check(lines, "check --trust-guess").status == 1)
+  }
+
+  @Test func `Two runs in one file are not compared`() throws {
+    let blank = ["a", "b", "c"].map { State($0, 0, "follower", [], 0) }
+    let runs = ["a", "b"].flatMap { leader in
+      blank + blank.map { State($0.node, 1, $0.node == leader ? "leader" : "follower", [], 0) }
+    }
+    let outcome = try check(runs.map { $0.json([]) })
+    #expect([0, 2].contains(outcome.status), "\(outcome)")
   }
 
   @Test func `A cut record is named`() throws {

@@ -7,6 +7,7 @@ package struct PrintedStateNotes: Hashable, Sendable {
   /// Whether the commit index may count from 0 or from 1.
   package var isCommitOpen = false
   package var lacksEntryTerms = false
+  package var hidesCommands = false
   package var hasVotes = false
   /// The first line whose vote changes within a term to a server that is not known to be a candidate.
   package var changedVoteLine: Int?

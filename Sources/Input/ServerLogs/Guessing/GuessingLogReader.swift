@@ -157,6 +157,11 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
       if logs.mapping.statedRules != nil {
         tally.note(leaderLines.kind(of: bytes), hasRule: match != nil, at: lineOfFile)
       }
+      if match?.rule.isPart != true,
+        logs.mapping.partRules.contains(where: { $0.rule.role == .leader && $0.isCut(in: line) })
+      {
+        tally.unreadElectionLines.add(.truncated, line: lineOfFile)
+      }
       if let match { read(match, &record, endsInValue: endsInValue, into: &events) }
       sample(record)
       records?.append(record)
@@ -194,7 +199,9 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     if match.rule.events[0].name == .campaignStarted
       || match.rule.constant(.event(.role)) == UInt64(Role.candidate.rawValue)
     {
-      if context.highestTerm == 0, earlyCampaignShapes.count < RuleBook.shapeCountMaximum {
+      if context.highestTerm == 0, !owners.authors.leadsTermZero,
+        earlyCampaignShapes.count < RuleBook.shapeCountMaximum
+      {
         earlyCampaignShapes.insert(context.shape)
       }
       context.showsEarlierTerm = earlyCampaignShapes.contains(context.shape)

@@ -52,7 +52,9 @@ struct LogNumbering {
   /// Whether a commit index may cover one more entry than it is taken to.
   var isCommitOpen: Bool {
     let isKnown = hasSentinel || reachesLength.contains(.commit) || hasIndexedEntries && !hasEntryZero
-    return !isKnown && !negativeFields.contains(.commit)
+    // A faulty leader may commit beyond its log.
+    let hasBothSigns = negativeFields.contains(.commit) && reachesLength.contains(.commit) && !hasSentinel
+    return hasBothSigns || !isKnown && !negativeFields.contains(.commit)
   }
 
   var countsFromZero: Bool { entryShift == 1 || shift(of: .commit) == 1 || shift(of: .lastIndex) == 1 }

@@ -19,7 +19,12 @@ struct PrintedEntry {
   /// The entries of a log; those that the server's previous log has too are not parsed again.
   static func all(in log: PrintedValue, after previous: [PrintedEntry]) -> [PrintedEntry] {
     let isObject = log.bytes.first?.is("{") == true
-    return log.elements.enumerated().map { place, element in
+    var elements = log.elements
+    if isObject {
+      let indexed = elements.map { (index: $0.member.flatMap { Int($0.key) } ?? 0, element: $0) }
+      elements = indexed.sorted { $0.index < $1.index }.map(\.element)
+    }
+    return elements.enumerated().map { place, element in
       let isKnown = place < previous.count && previous[place].source == element
       return isKnown
         ? previous[place] : PrintedEntry(PrintedValue(Array(element.bytes)[...]), hasIndexAsKey: isObject)
@@ -37,9 +42,15 @@ struct EntryLayout {
     var command: String?
     /// Whether it can be the entry that some programs keep before the first.
     var mayBeSentinel = false
+    /// Whether it has fields besides its term and index, none of which was read as its command.
+    var hidesCommand = false
   }
 
   private static let columns = 0..<4
+  private static let addressOpenings = ["0xc0", "0x1400", "0x7f", "0x55", "0x56", "0x6000", " at 0x"]
+  private static let commandKeys: Set = [
+    "c", "v", "msg", "message", "item", "action", "operation", "request", "key", "args",
+  ]
 
   /// The unnamed columns that the records so far allow for each.
   private var termColumns = Set(columns)
@@ -79,26 +90,26 @@ struct EntryLayout {
       // An unnamed flag may say whether this server has committed the entry.
       case .command? where field.key != nil || column < 2 || Bool(field.value.text.lowercased()) == nil:
         command.append(field.value)
-      default: break
+      default: entry.hidesCommand = true
       }
     }
     let parts = command.map { $0.canonicalText() }.filter { !$0.isEmpty }
     let text = (printed.fields.first?.key == nil ? parts : parts.sorted()).joined(separator: " ")
     // The address of a command differs from server to server.
-    let hasAddress = text.contains("0xc0") || text.contains(" at 0x")
+    let hasAddress = Self.addressOpenings.contains(where: text.contains) || printed.source.isJavaReference
     entry.command = text.isEmpty || hasAddress ? nil : text
+    entry.hidesCommand = hasAddress || entry.hidesCommand && command.isEmpty
     entry.mayBeSentinel = entry.term.map { $0 <= 0 } ?? text.isEmpty
     return entry
   }
 
   private mutating func name(of key: String) -> FieldName? {
     if let known = names[key] { return known }
-    let short: [String: FieldName] = [
-      "t": .term, "i": .index, "c": .command, "v": .command, "msg": .command, "item": .command,
-      "message": .command,
-    ]
-    let name =
-      short[key.lowercased()] ?? (key.lowercased().contains("term") ? .term : FieldName.of(key: key)?.name)
+    let word = key.lowercased().filter(\.isLetter)
+    var name = FieldName.of(key: key)?.name
+    if ["t", "logterm", "entryterm", "termid", "termnumber", "termreceived"].contains(word) { name = .term }
+    if word == "i" { name = .index }
+    if Self.commandKeys.contains(word) { name = .command }
     if names.count < RuleBook.shapeCountMaximum { names[key] = name }
     return name
   }
@@ -120,5 +131,12 @@ struct PrintedLogs {
     let entries = Array(previous.entries[..<common]) + printed[common...].map { layout.entry($0) }
     latest[record.server] = (printed, entries)
     return entries
+  }
+}
+
+extension PrintedValue {
+  /// Whether it has an object's hash, as in `Entry@1b6d3586`.
+  fileprivate var isJavaReference: Bool {
+    bytes.span.offset(of: "@").map { 6...8 ~= bytes.span.endOfHexadecimal(from: $0 + 1) - $0 - 1 } ?? false
   }
 }

@@ -20,6 +20,7 @@ struct PrintedServer {
     var ignoresDecrease = false
     var ignoresVote = false
     var hasUnplacedLog = false
+    var hidesCommands = false
   }
 
   func isRepeated(by new: StateRecord) -> Bool {
@@ -62,6 +63,7 @@ struct PrintedServer {
       + log[common...].map { entry in
         Observed(entry.command.map { symbols.payloadTexts.digest(command: Array($0.utf8).span) })
       }
+    reading.hidesCommands = log.last.map { $0.hidesCommand && !$0.mayBeSentinel } ?? false
     entries = log
     guard let first else { return reading.hasUnplacedLog = !log.allSatisfy(\.mayBeSentinel) }
     // After a compaction, the sentinel stands for the snapshot, and need not have its term or its command.

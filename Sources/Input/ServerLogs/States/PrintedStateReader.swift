@@ -21,6 +21,7 @@ package struct PrintedStateReader: TraceReader {
   /// The term of each server's campaign, as long as it is a candidate.
   private var campaigns: [LineOwner: Int] = [:]
   private var tests = SuccessiveClusters()
+  private var followsHeading = false
   private var symbols: TraceSymbols { names.symbols }
 
   package init(_ lines: LineReader, among states: PrintedStates, names: ServerAliases) {
@@ -33,6 +34,8 @@ package struct PrintedStateReader: TraceReader {
     tally.tests = TesterOutput(expectsTests: true)
     tally.printedStates = PrintedStateNotes()
     states.add(lines)
+    // Like logs, the records may be of several lifetimes of the cluster.
+    names.symbols.noteServerLogs()
   }
 
   package mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
@@ -72,7 +75,7 @@ package struct PrintedStateReader: TraceReader {
     }
     let records = splitter.records(in: bytes).map { states.completed($0.named(nameOfFile)) }
     let areWhole = records.allSatisfy {
-      $0.server != nil && ($0[.term] != nil || $0.isDown) && !$0.hasOpenLog
+      $0.server != nil && ($0[.term] != nil || $0.isDown) && !$0.isTorn
     }
     guard areWhole, !records.isEmpty || !resemblesRecord(bytes) else {
       throw ReadingError(
@@ -82,13 +85,18 @@ package struct PrintedStateReader: TraceReader {
     if records.isEmpty, !bytes.byte(0).isOne(of: "#/"), RaftWords.occur(in: bytes) {
       tally.printedStates?.noteOtherLine(lines.unwrapping.line(of: number))
     }
+    if followsHeading, let first = records.first {
+      if first[.term] ?? 0 <= 1, first[.commit] ?? 0 <= 0 { tests.begin("from line \(number)", symbols) }
+      followsHeading = false
+    }
+    if records.isEmpty, !servers.isEmpty, RepeatedRuns.isHeading(bytes) { followsHeading = true }
     for record in records { campaigns[owner(of: record)] = record.role == .candidate ? record[.term] : nil }
     for record in records { read(record, number, into: &events) }
   }
 
   /// Whether a line has the key of the roles, or is JSON that is cut off.
   private func resemblesRecord(_ bytes: Span<UInt8>) -> Bool {
-    if bytes.byte(0).is("{"), KeyedLine(json: bytes) == nil { return true }
+    if bytes.byte(0).is("{"), KeyedLine(object: bytes) == nil { return true }
     guard let key = tally.namedFields.first(where: { $0.meaning == StateField.role.rawValue })?.key else {
       return false
     }
@@ -147,6 +155,7 @@ package struct PrintedStateReader: TraceReader {
     if reading.hasUnplacedLog { tally.unreadElectionLines.add(.unplacedLog, line: line) }
     noteFields(of: record)
     guard var notes = tally.printedStates else { return }
+    if reading.hidesCommands { notes.hidesCommands = true }
     if reading.ignoresVote { notes.changedVoteLine = notes.changedVoteLine ?? line }
     if reading.observation.votedFor.isKnown { notes.hasVotes = true }
     notes.leaderCode = states.leaderCode
@@ -183,8 +192,11 @@ extension StateRecord {
         values[.event]?.text.lowercased())
   }
 
-  /// Whether the line ends within its log.
-  fileprivate var hasOpenLog: Bool {
-    values[.log].map { $0.bytes.first?.is("[") == true && $0.bytes.last?.is("]") == false } ?? false
+  /// Whether the line ends within its log or its role, or runs into the next record.
+  fileprivate var isTorn: Bool {
+    let hasOpenLog =
+      values[.log].map { $0.bytes.first?.is("[") == true && $0.bytes.last?.is("]") == false } ?? false
+    let hasCutRole = role == nil && "leader".hasPrefix(values[.role]?.text.lowercased() ?? "")
+    return hasOpenLog || hasCutRole || rivals.contains { keys.values.contains($0.key) }
   }
 }

@@ -88,18 +88,21 @@ package final class PrintedStates {
   func survey() {
     guard !unsampled.isEmpty else { return }
     let samples = unsampled.map { Sample($0) }
+    let areTables = unsampled.allSatisfy(\.unwrapping.isTable)
     unsampled = []
     let records = samples.flatMap(\.records)
     servers.formUnion(records.compactMap(\.server))
     let mayCountRecords =
       servers.count == records.count && records.contains { $0.vagueFields.contains(.server) }
-    let mayBeOfMessage = records.contains { $0.describesStep && $0.vagueFields.contains(.log) }
+    let mayBeOfMessage = records.contains {
+      ($0.describesStep || $0.values[.event] != nil) && $0.vagueFields.contains(.log)
+    }
     isGuess =
       isGuess || mayCountRecords || mayBeOfMessage || records.contains { !$0.rivals.isEmpty }
       || samples.contains { $0.testCount > 1 }
     let printed = records.compactMap { $0.values[.log] }
     lacksEntries = !printed.isEmpty && printed.allSatisfy { $0.number != nil }
-    hasBareLogs = !printed.isEmpty && !lacksEntries && printed.allSatisfy { $0.content == nil }
+    hasBareLogs = areTables && !printed.isEmpty && !lacksEntries && printed.allSatisfy { $0.content == nil }
     learn(from: records.map(completed))
     guard leaderCode == nil, samples.count == 1, records.contains(where: { $0[.role] != nil }) else { return }
     leaderCode = codeOfCreators(in: records)
@@ -131,7 +134,9 @@ package final class PrintedStates {
       record.unreadKeys.append(key)
     }
     if let leaderCode, record[.role] == leaderCode { record.values[.role] = PrintedValue(text: "leader") }
-    if hasBareLogs, record.values[.log] == nil { record.values[.log] = PrintedValue([]) }
+    if hasBareLogs, record[.commit] ?? 1 <= 0, record.values[.log] == nil {
+      record.values[.log] = PrintedValue([])
+    }
     return record
   }
 

@@ -82,7 +82,7 @@ struct PrintedValue: Equatable {
   }
 
   /// Splits at the first of some separators that occurs outside brackets and quotation marks.
-  private static func split(_ text: ArraySlice<UInt8>, at separators: String) -> [PrintedValue] {
+  static func split(_ text: ArraySlice<UInt8>, at separators: String) -> [PrintedValue] {
     for separator in separators.utf8 {
       var parts: [PrintedValue] = []
       var start = text.startIndex

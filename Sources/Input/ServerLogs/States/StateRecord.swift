@@ -29,7 +29,8 @@ struct StateSplitter {
 
   mutating func records(in line: Span<UInt8>) -> [StateRecord] {
     guard let keyed = Self.keyed(line) else { return [] }
-    let own = record(keyed)
+    var own = record(keyed)
+    if own.server == nil, own.values[.log] != nil { own.values[.server] = Self.name(inPrefixOf: line) }
     if own.isState, own.server != nil, own.rivals.isEmpty { return [own] }
     var members = listed(in: keyed)
     if members.isEmpty { members = named(in: keyed) }
@@ -49,24 +50,38 @@ struct StateSplitter {
     }
   }
 
+  /// The server in `[n1] term=2 …`.
+  private static func name(inPrefixOf line: Span<UInt8>) -> PrintedValue? {
+    let prefix = line.extracting(first: line.skipping(from: 0) { !$0.isOne(of: "={") }).copied
+    let names = LineSplitter.pieces(of: prefix, names: []).compactMap(\.value).filter {
+      ServerName($0)?.isUsual == true
+    }
+    return names.sole.map { PrintedValue(text: $0) }
+  }
+
   /// The record of a line, after any prefix of a logger.
   private static func keyed(_ line: Span<UInt8>) -> KeyedLine? {
     let mark = line.skipping(from: 0) { !$0.isOne(of: "={") }
     guard mark < line.count else { return nil }
     if line[mark].is("=") {
-      return KeyedLine(logfmt: line.extracting(line.skippingBack(from: mark) { $0 > 0x20 }...).copied)
+      let pairs = line.extracting(line.skippingBack(from: mark) { $0 > 0x20 }...).copied
+      let members = PrintedValue.split(pairs[...], at: ",").map(\.member)
+      guard members.count > 2, !members.contains(where: { $0 == nil }) else {
+        return KeyedLine(logfmt: pairs)
+      }
+      return KeyedLine(pairs: members.compactMap { $0.map { ($0.key, Array($0.value.text.utf8)) } })
     }
     let end = line.skippingBack(from: line.count) { $0 <= 0x20 || $0.isOne(of: ",;") }
     if line.byte(mark - 1).is("[") { return KeyedLine(pairs: [("", line.extracting(mark - 1..<end).copied)]) }
-    return KeyedLine(json: line.extracting(mark..<end))
+    return KeyedLine(object: line.extracting(mark..<end))
   }
 
   private mutating func listed(in keyed: KeyedLine) -> [StateRecord] {
     for (key, value) in keyed.pairs
     where value.first?.is("[") == true && meaning(of: key).ofState?.field != .log {
-      let elements = (try? KeyedLine.elements(of: value.span)) ?? []
-      let records = elements.enumerated().map { record($1, named: String($0)) }.filter(\.isState)
-      if !records.isEmpty { return records }
+      let elements = PrintedValue(value[...]).elements.compactMap { KeyedLine(object: $0.bytes.span) }
+      let records = elements.enumerated().map { record($1, named: String($0)) }
+      if records.contains(where: \.isState) { return records.filter { $0.isState || $0.role != nil } }
     }
     return []
   }
@@ -78,7 +93,7 @@ struct StateSplitter {
     for (key, value) in keyed.pairs where value.first?.is("{") == true {
       let name = key.dropFirst(paths.last(where: key.hasPrefix)?.count ?? 0)
       paths.append(key + ".")
-      guard let object = KeyedLine(json: value.span), case let member = record(object, named: String(name)),
+      guard let object = KeyedLine(object: value.span), case let member = record(object, named: String(name)),
         member.isState, member.keys[.role]?.contains(".") == false
       else { continue }
       records.append(member)
@@ -158,5 +173,25 @@ extension PrintedValue {
       parts[1].number != nil
     else { return self }
     return PrintedValue(text: "\(parts[0].text):\(parts[1].text)")
+  }
+}
+
+extension KeyedLine {
+  private static let depthMaximum = 4
+
+  /// Parses an object of JSON or a dictionary of Python.
+  init?(object text: Span<UInt8>, depth: Int = 0) {
+    guard text.matches("{'") else {
+      self.init(json: text)
+      return
+    }
+    let object = PrintedValue(text.copied[...])
+    guard object.content != nil, depth < Self.depthMaximum else { return nil }
+    let pairs = object.elements.compactMap(\.member).flatMap {
+      key, value -> [(key: String, value: [UInt8])] in
+      let inner = KeyedLine(object: value.bytes.span, depth: depth + 1)?.pairs ?? []
+      return [(key, Array(value.text.utf8))] + inner.map { ("\(key).\($0.key)", $0.value) }
+    }
+    self.init(pairs: pairs)
   }
 }

@@ -68,7 +68,9 @@ final class CSVEntries: EntryReader {
       let fields = best.titles.map(ExportField.titled)
       let texts = fields.indices.filter { fields[$0]?.isText == true || fields[$0]?.role == .body }
       guard let column = texts.min(by: { fields[$0]?.rank ?? 0 < fields[$1]?.rank ?? 0 }),
-        best.titles.allSatisfy({ $0.count <= Self.titleLengthMaximum && $0.first?.isDigit != true })
+        best.titles.allSatisfy({
+          $0.count <= Self.titleLengthMaximum && $0.first?.isDigit != true && !$0.contains(UInt8(ascii: "="))
+        })
       else { return nil }
       (separator, titles, textColumn, length) = (best.separator, best.titles, column, end + 1)
       let later = CSVRow(line, separator: best.separator, isPadded: false).cells.dropFirst()

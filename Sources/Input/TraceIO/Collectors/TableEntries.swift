@@ -28,7 +28,7 @@ final class TableEntries: EntryReader {
       guard line.contains(separator) else { return nil }
       titles = TableEntries.cells(of: line.span, separator)
       let areTitles = titles.allSatisfy {
-        $0.utf8.count <= Self.titleLengthMaximum && $0.utf8.first?.isDigit != true
+        $0.utf8.count <= Self.titleLengthMaximum && $0.utf8.first?.isDigit != true && !$0.contains("=")
       }
       guard areTitles else { return nil }
       let names = Set(titles.compactMap { FieldName.of(key: $0)?.name })

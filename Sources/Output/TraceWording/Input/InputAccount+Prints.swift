@@ -67,7 +67,9 @@ extension InputAccount {
       notes.isCommitOpen
         ? "The commit index may count from 0 or 1; only what holds for both is reported." : nil,
       notes.lacksEntryTerms
-        ? "No term was found in the entries, so only committed commands were compared." : nil,
+        ? "No term was found in the entries, so Log Matching was not checked." : nil,
+      notes.hidesCommands
+        ? "The entries' commands were not compared. Print their values under the name “command”." : nil,
       notes.unreadKeys.isEmpty ? nil : "Not read: \(Numerals.list(notes.unreadKeys.map(quoted), "and")).",
       notes.unknownRoleLine.map { "The role at \(file):\($0) was not understood." },
       notes.changedVoteLine.map {

@@ -91,7 +91,8 @@ package struct LifetimeStage<Batch: EventSource> {
     var (held, heldSpans) = (Array(events[start...]), spans)
     let warnings = PackedWarnings(from: &held, &heldSpans)
     waiting.append(Held(events: held, spans: heldSpans, warnings: warnings, batch: batch))
-    waitingCount += held.count
+    // A listed log takes the room of many events.
+    waitingCount += held.reduce(held.count) { $0 + ($1.observedLog?.entries.count ?? 0) / 32 }
     packedByteCount += warnings.byteCount + MemoryLayout<Held>.stride
     events.removeSubrange(start...)
     if waitingCount >= Self.heldMaximum || packedByteCount >= Self.packedByteMaximum {

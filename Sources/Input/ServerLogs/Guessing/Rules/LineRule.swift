@@ -45,6 +45,7 @@ struct LineRule: Sendable {
     role != nil || slots.contains(.field(.shownRole)) || slots.contains(.field(.event(.role)))
   }
 
+  var fieldCount: Int { slots.count { $0 != .ignored } }
   var hasTerm: Bool { slots.contains(where: \.isTerm) }
 
   /// Whether the rule reads no more than a server and a term.

@@ -3,6 +3,13 @@ struct PartRule: Sendable {
   let template: Template
   let rule: LineRule
 
+  /// Whether a line ends with the words of the template, so that its last value may be cut off.
+  func isCut(in line: GuessedLine) -> Bool {
+    guard template.parts.count > 1, !template.endsInFixedText else { return false }
+    let words = PrintedValue(template.literal(template.parts[template.parts.count - 2])).bytes
+    return words.contains(0x20) && line.text.suffix(words.count) == words
+  }
+
   /// The values in the line as it was printed, or else as `formats --test` shows it.
   func match(_ line: GuessedLine) -> RuleMatch? {
     (template.values(within: line.text) ?? template.values(within: Array(line.pieces.text.utf8)))

@@ -32,7 +32,12 @@ struct RuleBook {
     let found = parts.indices.compactMap { k in parts[k].match(line).map { (number: k, match: $0) } }
     matchedParts.formUnion(found.map(\.number))
     let steps = found.map(\.match).filter { !$0.rule.events.isEmpty }
-    guard var match = steps.first(where: { !$0.rule.onlyObserves }) ?? steps.first ?? match(whole: line)
+    let first = steps.first { !$0.rule.onlyObserves } ?? steps.first
+    // A suggested pattern may complete an earlier one of its kind.
+    let fullest = steps.filter { $0.rule.kinds == first?.rule.kinds }.max {
+      $0.rule.fieldCount < $1.rule.fieldCount
+    }
+    guard var match = fullest ?? match(whole: line)
     else { return nil }
     for (_, supplier) in found where supplier.rule.events.isEmpty || supplier.rule.onlyObserves {
       match = match.supplying(.event(.server), supplier[.event(.server)], replaces: !match.rule.isPart)

@@ -63,6 +63,7 @@ struct LineContext {
   /// The highest of its terms, whosever that is.
   var highestTerm: UInt64?
   var isAboutElection = false
+  var time: Int64?
   /// Whether a test is running, whose killed servers may go on printing.
   var isInTest = false
   /// Whether a sender of AppendEntries that has not announced its win may be left from an earlier run.
@@ -78,6 +79,7 @@ extension LineContext {
     self.init(
       server: UInt64(server.rawValue), number: number, shape: line.pieces.shape.hashValue,
       isRecord: line.fields[.term] != nil || line.fields[.index] != nil)
+    time = line.time?.nanoseconds
     let terms = zip(match.rule.slots, match.values).filter { $0.0.isTerm }
     highestTerm = terms.compactMap { UInt64(count: $0.1) }.max()
     let type = match.rule.constant(.message(.type)).map { MessageType.allCases[Int($0)] }

@@ -20,6 +20,8 @@ struct LogAuthors {
   let beginsBeforeTest: Bool
   /// Whether its times fall more often than they rise.
   let isNewestFirst: Bool
+  /// Whether a leader has term 0, so that a campaign in that term is its own.
+  private(set) var leadsTermZero = false
   /// Whether most servers start several times, but not equally often, as in tests with clusters of different sizes.
   let hasUnevenRuns: Bool
 
@@ -35,6 +37,7 @@ struct LogAuthors {
       if let name, match.rule.events.first?.name == .start {
         starts[name, default: [:]][line.pieces.shape, default: 0] += 1
       }
+      if match.rule.role == .leader, match[.ownTerm] == "0" { leadsTermZero = true }
       guard match.rule.showsRole else { continue }
       if let name { withRoles.insert(name) } else { hasNamelessRoles = true }
     }

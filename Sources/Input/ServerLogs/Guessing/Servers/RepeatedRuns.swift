@@ -17,11 +17,15 @@ struct RepeatedRuns {
 
   /// Notes a heading such as `--- Trial 2 ---`, which may also begin a further phase of the same run.
   mutating func consider(_ line: Span<UInt8>) {
+    if highestTerm != nil, Self.isHeading(line) { followsHeading = true }
+  }
+
+  static func isHeading(_ line: Span<UInt8>) -> Bool {
     let start = line.skipping(from: 0) { !$0.isWordByte }
-    guard line.byte(start).isOne(of: "RrTtSsIiEe") else { return }
+    guard line.byte(start).isOne(of: "RrTtSsIiEe") else { return false }
     let word = line.extracting(start..<line.skipping(from: start, while: \.isLetter)).decoded.lowercased()
     let isHeading = ["run", "trial", "test", "seed", "simulation", "iteration", "experiment"].contains(word)
-    if isHeading, highestTerm != nil, !RaftWords.occur(in: line) { followsHeading = true }
+    return isHeading && !RaftWords.occur(in: line)
   }
 
   /// Whether a line begins a run: its server campaigns for the first term again, or is the second that is back in it.
