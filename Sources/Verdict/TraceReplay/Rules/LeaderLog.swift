@@ -104,6 +104,8 @@ extension Step {
       ?? previous.flatMap { $0.term < term && $0.term > .zero ? $0 : nil }
     let own = previous?.term == term ? previous : entries.first { $0.term == .known(term) }?.position.value
     if older != nil || own != nil { tested() }
+    // Its vote request and this one agree on the entry that it was elected with.
+    if let older, older == server.campaigns[k].lastLog { server.campaigns[k].lastOlder = older }
     var miss: NearMiss?
     if let older, !mayHold(older) {
       miss = missOfSent(.position(older), holding: nil)
