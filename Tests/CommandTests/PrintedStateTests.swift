@@ -139,6 +139,13 @@ struct PrintedStateTests {
     #expect([0, 2].contains(outcome.status), "\(outcome)")
   }
 
+  @Test func `One server that loses its term begins no run`() throws {
+    let outcome = try check(
+      State("a", 1, "leader", [], 0), State("b", 1, "follower", [], 0), State("c", 0, "follower", [], 0),
+      State("b", 0, "follower", [], 0), State("b", 1, "follower", [], 0), State("c", 1, "leader", [], 0))
+    #expect(outcome.output.hasPrefix("VIOLATES ElectionSafety"), "\(outcome)")
+  }
+
   @Test func `A cut record is named`() throws {
     let outcome = try check([State("a", 1, "leader", [], 0).json([]), #"{"node":"b","term":1,"role":"lea"#])
     #expect(outcome.status == 2 && outcome.errors.contains("run.txt:2"), "\(outcome)")

@@ -61,6 +61,8 @@ struct StatedLineTests {
     (election + "S1 T1 became followerS2 T2 became candidate|S1 T2 voted for S2", 0),
     (election + "S1 T1 became followerS2 T1 became leader", 1),
     (election + "S1 T4 became follower|S1 T3 became leader", 0),
+    (election + "10:00:00.001 S0 commitIndex 2 -> 3|10:00:00.001 S0 commitIndex 1 -> 2", 0),
+    (election + "S2 T1 votedFor S-1|S2 T1 votedFor S0", 0),
     ("Test (3B): x ...|" + election + "apply error: commit index=3 server=0 71 != server=2 58", 2),
   ])
   func `A trusted guess keeps servers, campaigns and prints apart`(lines: String, status: Int) throws {

@@ -37,7 +37,7 @@ struct NativeErrorTests {
     ),
     (
       #"{"event":"committed","server":"n1","role":"leader","index":1}"#,
-      #"t.ndjson:2:36: found the key "role" in "committed", expected term, index or a key common to all events"#
+      #"t.ndjson:2:36: found the key "role" in "committed", expected term, index or a key common to all events; the server's role is written as "after":{"role":"leader"}"#
     ),
     (
       #"{"server":"n1"}"#,

@@ -185,6 +185,8 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
 
   static func isBlankOrComment(_ line: Span<UInt8>) -> Bool {
     let start = line.skipping(from: 0) { $0 == 0x20 || $0 == 0x09 || $0 == 0x0d }
-    return start == line.count || line[start].is("#") || line.matches("//", at: start)
+    guard line.byte(start).is("#") || line.matches("//", at: start) else { return start == line.count }
+    // Damaged data may begin with these marks too.
+    return line.count > start + 1 && line.skipping(from: start) { $0 >= 0x20 || $0 == 0x09 } == line.count
   }
 }

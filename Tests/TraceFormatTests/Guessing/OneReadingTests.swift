@@ -16,9 +16,12 @@ struct OneReadingTests {
     ByteSource(bytes: Array(logs[number].utf8), name: "n\(number + 1).log")
   }
 
-  private func read(_ logs: [String], table: FormatTable = FormatTable()) throws -> [String] {
+  private func read(_ logs: [String], table: FormatTable = FormatTable(), format: InputFormat? = nil) throws
+    -> [String]
+  {
     let symbols = TraceSymbols()
-    var input = try TraceInput(sources: logs.indices.map { source(logs, $0) }, table: table, symbols: symbols)
+    var input = try TraceInput(
+      sources: logs.indices.map { source(logs, $0) }, format: format, table: table, symbols: symbols)
     var all: [String] = []
     input.forEachBatch { events, _ in all += events.map { "\(symbols[$0.group]) \(symbols[$0.server]) \($0)" }
     }
@@ -45,7 +48,8 @@ struct OneReadingTests {
   @Test(arguments: fixtures)
   func `The unedited draft gives the events of the guess`(paths: [String]) throws {
     let logs = try paths.map { try PackageFile.text($0) }
-    let guessed = try read(logs)
+    let isStates = paths[0].hasSuffix("states.jsonl")
+    let guessed = try read(logs, format: isStates ? .mapped(LogGuess.format) : nil)
     #expect(guessed.count > 1)
     #expect(try read(logs, table: FormatTable(mappings: [draft(logs)])) == guessed)
   }

@@ -39,6 +39,7 @@ struct ElectionPhrases {
   /// Whether a message has the words of a granted vote, as a port of the library may log it.
   func resemblesVote(_ message: Span<UInt8>) -> Bool {
     occur(in: message) && votePhrases.contains { message.contains(phrase: $0) }
+      && !Phrase(text: message.decoded).has(Vocabulary.refusals)
   }
 
   /// Whether a message is that of an election rule, followed by unknown text.

@@ -23,6 +23,9 @@ struct LogPlacement {
     let start: Start
     var disagreements = 0
     var entries: [Place: Entry] = [:]
+    /// How often a command of one term is at another index than before, which decides only between equal readings.
+    var moves = 0
+    var indices: [Entry: Int] = [:]
   }
 
   /// How many entries at each end of a log are compared, and how many are remembered.
@@ -50,8 +53,14 @@ struct LogPlacement {
       // Only committed entries are compacted; a commit index may be 0 after a restart.
       let compacted = numbering.hasSentinel ? first : first - 1
       if commit > 0, compacted > commit + (numbering.isCommitOpen ? 1 : 0) { readings[k].disagreements += 1 }
-      if readings[k].entries.count > Self.entryMaximum { readings[k].entries = [:] }
-      for i in compared {
+      if readings[k].entries.count > Self.entryMaximum {
+        readings[k].entries = [:]
+        readings[k].indices = [:]
+      }
+      for i in compared.sorted() {
+        let previous =
+          log[i].command == nil ? nil : readings[k].indices.updateValue(first + i, forKey: log[i])
+        if previous ?? first + i != first + i { readings[k].moves += 1 }
         for term in log[i].term.asList.map(Optional.some) + (first + i <= commit ? [nil] : []) {
           let earlier = readings[k].entries.updateValue(
             log[i], forKey: Place(group: group, index: first + i, term: term))
@@ -65,6 +74,7 @@ struct LogPlacement {
   mutating func narrow() {
     let fewest = readings.map(\.disagreements).min()
     readings.removeAll { $0.disagreements != fewest }
+    if readings.contains(where: { $0.moves == 0 }) { readings.removeAll { $0.moves > 0 } }
   }
 
   /// The index of a log's first element, which may be a sentinel; nil if that is open.

@@ -36,7 +36,7 @@ struct PrintedEntry {
 
 /// Which fields of an entry are its term, its index and its command: by their names, or else by how their values behave.
 struct EntryLayout {
-  struct Entry: Equatable {
+  struct Entry: Hashable {
     var index: Int?
     var term: Int?
     var command: String?
@@ -87,8 +87,7 @@ struct EntryLayout {
       {
       case .term?: entry.term = printed.numbers[column]
       case .index?: entry.index = printed.numbers[column]
-      // An unnamed flag may say whether this server has committed the entry.
-      case .command? where field.key != nil || column < 2 || Bool(field.value.text.lowercased()) == nil:
+      case .command? where field.key != nil || column < 2 || !field.value.mayBeLocal:
         command.append(field.value)
       default: entry.hidesCommand = true
       }
@@ -135,6 +134,9 @@ struct PrintedLogs {
 }
 
 extension PrintedValue {
+  /// Whether it is a flag or a time, which each server may set for itself.
+  fileprivate var mayBeLocal: Bool { Bool(text.lowercased()) != nil || number == nil && Double(text) != nil }
+
   /// Whether it has an object's hash, as in `Entry@1b6d3586`.
   fileprivate var isJavaReference: Bool {
     bytes.span.offset(of: "@").map { 6...8 ~= bytes.span.endOfHexadecimal(from: $0 + 1) - $0 - 1 } ?? false

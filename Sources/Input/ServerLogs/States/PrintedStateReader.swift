@@ -6,6 +6,8 @@ package struct PrintedStateReader: TraceReader {
   /// A batch ends after this many bytes, because each event holds a whole log.
   private static let batchLength = 64 << 10
   private static let namedFieldMaximum = 16
+  /// The records that are searched for the next one of each server.
+  private static let lookahead = 500
 
   package private(set) var dialect = SourceDialect()
   package private(set) var tally = ReadingTally()
@@ -22,6 +24,8 @@ package struct PrintedStateReader: TraceReader {
   private var campaigns: [LineOwner: Int] = [:]
   private var tests = SuccessiveClusters()
   private var followsHeading = false
+  /// Whether the only server of the file went back to its first term, which the other files may do too.
+  private var mayHideRun = false
   private var symbols: TraceSymbols { names.symbols }
 
   package init(_ lines: LineReader, among states: PrintedStates, names: ServerAliases) {
@@ -34,22 +38,20 @@ package struct PrintedStateReader: TraceReader {
     tally.tests = TesterOutput(expectsTests: true)
     tally.printedStates = PrintedStateNotes()
     states.add(lines)
-    // Like logs, the records may be of several lifetimes of the cluster.
-    names.symbols.noteServerLogs()
   }
 
   package mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
     states.survey()
-    dialect.isGuess = states.isGuess
+    defer { dialect.isGuess = states.isGuess || mayHideRun }
     let lines = lines
     var length = 0
     do throws(ReadingError) {
       while length < Self.batchLength {
         guard let line = try lines.next() else { return false }
         let before = events.count
-        try lines.withBytes(of: line) { (bytes) throws(ReadingError) in
-          try read(bytes, line.number, into: &events)
-        }
+        // Looking ahead moves the buffer.
+        let bytes = lines.withBytes(of: line) { $0.copied }
+        try read(bytes.span, line.number, into: &events)
         length += line.count + 1
         tally.lines += 1
         tally.events += events.count - before
@@ -85,13 +87,30 @@ package struct PrintedStateReader: TraceReader {
     if records.isEmpty, !bytes.byte(0).isOne(of: "#/"), RaftWords.occur(in: bytes) {
       tally.printedStates?.noteOtherLine(lines.unwrapping.line(of: number))
     }
-    if followsHeading, let first = records.first {
-      if first[.term] ?? 0 <= 1, first[.commit] ?? 0 <= 0 { tests.begin("from line \(number)", symbols) }
-      followsHeading = false
+    if beginsRun(records) {
+      tests.begin("from line \(lines.unwrapping.line(of: number))", symbols)
+      servers = [:]
     }
     if records.isEmpty, !servers.isEmpty, RepeatedRuns.isHeading(bytes) { followsHeading = true }
     for record in records { campaigns[owner(of: record)] = record.role == .candidate ? record[.term] : nil }
     for record in records { read(record, number, into: &events) }
+  }
+
+  /// Whether a line is in the first term after a heading, or all servers go back to an earlier term from here on.
+  private mutating func beginsRun(_ records: [StateRecord]) -> Bool {
+    guard let first = records.first else { return false }
+    defer { followsHeading = false }
+    guard let term = first[.term], term <= 1, !first.namesRestart else { return false }
+    if followsHeading, first[.commit] ?? 0 <= 0 { return true }
+    guard term < servers[owner(of: first)]?.record[.term] ?? term else { return false }
+    if servers.count == 1 { mayHideRun = true }
+    var falls: [LineOwner: Bool] = [:]
+    for record in records + PrintedStates.Sample(lines, recordMaximum: Self.lookahead).records {
+      let owner = owner(of: record)
+      guard falls[owner] == nil, let before = servers[owner]?.record[.term], before > 0 else { continue }
+      falls[owner] = record[.term].map { $0 < before }
+    }
+    return falls.count > 1 && falls.values.allSatisfy(\.self)
   }
 
   /// Whether a line has the key of the roles, or is JSON that is cut off.
