@@ -1,0 +1,59 @@
+/// Keeps the best `StepSample` of each kind in a log.
+struct StepSampler {
+  private var rankedShapes: Set<Int> = []
+
+  mutating func consider(
+    _ record: GuessingLogReader.Record, at number: Int, _ style: LogStyle,
+    _ samples: inout [StepSample.Kind: StepSample]
+  ) {
+    let open = StepSample.Kind.allCases.filter { samples[$0]?.isChecked != true }
+    guard !open.isEmpty else { return }
+    let isNew =
+      rankedShapes.count < RuleBook.shapeCountMaximum
+      && rankedShapes.insert(record.line.pieces.shape.hashValue).inserted
+    for kind in open {
+      if record.checkedKinds.contains(kind) {
+        samples[kind] = StepSample(checked: LikelyStep.excerpt(of: record.line, kind), line: number)
+      } else if isNew, record.checkedKinds.isEmpty, record.rule?.mayHide(kind) != false,
+        let likely = LikelyStep(kind, record.line, style), likely.rank > samples[kind]?.rank ?? .min
+      {
+        samples[kind] = StepSample(
+          unread: LikelyStep.excerpt(of: record.line, kind), line: number, pattern: likely.pattern,
+          rank: likely.rank)
+      }
+    }
+  }
+}
+
+extension LineRule {
+  /// Whether a line with this rule may still be a step of a kind; an election's own lines mention votes and leaders too.
+  fileprivate func mayHide(_ kind: StepSample.Kind) -> Bool {
+    switch events.first?.name {
+    case nil, .campaignStarted, .preVoteGranted, .start: false
+    case .roleChanged: kind == .leader && role == .leader
+    default: constant(.message(.voteGranted)) != 0
+    }
+  }
+}
+
+extension LineEvent {
+  /// The kind of step whose property the event can decide.
+  ///
+  /// - Parameter isStated: whether the user has said all that its line shows.
+  func checkedKind(of server: UInt64, isStated: Bool) -> StepSample.Kind? {
+    let hasOwnTerm = self[.ownTerm] != nil
+    switch name {
+    case .voteGranted: return self[.event(.term)] != nil && self[.event(.candidate)] != server ? .vote : nil
+    case .applied: return self[.event(.payload)] != nil || isStated ? .apply : nil
+    case .roleChanged: return hasOwnTerm && role(.event(.role)) == .leader ? .leader : nil
+    case .leaderObserved: return hasOwnTerm ? .leader : nil
+    case .observed:
+      return hasOwnTerm && ![nil, server, FieldKind.nobody].contains(self[.state(.votedFor, .after)])
+        ? .vote : nil
+    default:
+      guard self[.message(.term)] != nil else { return nil }
+      return messageType == .requestVoteResponse && self[.message(.voteGranted)] == 1
+        ? .vote : messageType == .appendEntriesRequest ? .leader : nil
+    }
+  }
+}
