@@ -132,7 +132,7 @@ images: release tools
 	$(RELEASE) render $(LOGS) -o .build/viewer.html
 	$(PYTOOL)/python Tests/Browser/screenshot.py .build/viewer.html $(IMAGES)/viewer.png
 	$(RELEASE) render $(MODEL) -o $(IMAGES)/storyboard.svg
-	$(RELEASE) render samples/printed-states/states.jsonl -o $(IMAGES)/printed-states.svg
+	$(RELEASE) render Documentation/PrintedStates/states.jsonl -o $(IMAGES)/printed-states.svg
 	$(RELEASE) render Tests/Fixtures/Phases/etcd-outage-over/*.log.gz -o $(IMAGES)/timeline.svg
 	$(RELEASE) render Tests/Fixtures/Labs/vote-refused-to-later-last-term/trace.ndjson.gz -o $(IMAGES)/loop.svg
 	$(RELEASE) render $(INCIDENT) -o .build/overview.html

@@ -176,7 +176,7 @@ let package = Package(
       ]),
     library("RaftTraceChecker", analyses, settings: runsOnce),
 
-    library("Output/TraceWording", checker, settings: unoptimized),
+    library("Output/TraceWording", checker, settings: runsOnce),
     library("Output/TraceReports", checker + ["TraceWording"], settings: unoptimized),
     library("Output/TraceDiagrams", checker + ["TraceWording"], settings: compact),
     library("Output/TraceRendering", rendering + ["ViewerAssets"], settings: compact),
@@ -186,8 +186,7 @@ let package = Package(
         "TraceRendering", "WhiteboardAssets",
         .product(name: "FlyingSocks", package: "FlyingFox"),
       ], settings: unoptimized),
-    library(
-      "Output/GraphvizLayout", [.target(name: "CGraphviz", condition: graphviz)], settings: unoptimized),
+    library("Output/GraphvizLayout", [.target(name: "CGraphviz", condition: graphviz)], settings: runsOnce),
     .executableTarget(
       name: "raft-trace",
       dependencies: rendering + [

@@ -8,6 +8,7 @@ struct Formats: Subcommand {
   static let configuration = CommandConfiguration(
     commandName: "formats",
     abstract: "List the input formats, or draft and test a mapping for a new one.",
+    usage: "raft-trace formats [<options>] [<log> ...]",
     discussion: """
       Examples:
         raft-trace formats --draft n1.log n2.log n3.log > my.yaml

@@ -38,6 +38,8 @@ package struct GroupMembership {
   private var firstChange: SourcePosition?
   /// Whether that line is a leader's proposal in an ordered input, so that no server knew of the change earlier.
   var isChangeInOrder = false
+  /// Whether `first` is a leader's change, and no start has shown the configuration before it.
+  var lacksStart = false
   package private(set) var entries: [Entry] = []
   package private(set) var hasForgottenEntries = false
   /// Whether some server has a line for a configuration that comes into use.

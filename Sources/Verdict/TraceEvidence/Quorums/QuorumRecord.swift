@@ -107,6 +107,11 @@ package struct QuorumRecord {
     if !groups[group].hasChanged {
       groups[group].isChangeInOrder = shown.kind == .proposal && dialect.isOrdered
     }
+    if groups[group].first == nil, shown.kind == .proposal, shown.index ?? .zero > LogIndex(1) {
+      groups[group].lacksStart = true
+      groups[group].noteChange(at: event.position)
+    }
+    if event.isStart { groups[group].lacksStart = false }
     groups[group].note(shown.configuration, at: event.position, symbols)
     var report = shown
     report.changesVoters = !known.contains { symbols[$0].hasVoters(of: lists) }
@@ -176,6 +181,8 @@ package struct QuorumRecord {
     let logged = groups[group].configurations(
       inLogEndingWith: lastLog ?? Self.anyLog(before: term),
       use: lastLog == nil ? .onApply : dialect.configurationUse)
+    let isUnknown = groups[group].lacksStart && !logged.isExhaustive && !servers[slot].isInStates
+    if isUnknown { return servers[slot].use([], at: event, symbols) }
     // Its own last change may have been removed from its log.
     let older = logged.isExhaustive ? [] : groups[group].startingOnes + servers[slot].possible
     servers[slot].use(older + logged.possible, at: event, symbols)

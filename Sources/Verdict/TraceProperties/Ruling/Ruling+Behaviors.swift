@@ -55,7 +55,10 @@ extension Ruling {
         && isUnproven(
           BehaviorFinding.rules[violation.kind].map { [$0] } ?? [], at: violation.witnesses.last?.position)
     }
-    raise(Objection(need: "the servers' votes and messages"), toViolations: lacksProof, toSteps: isVoid)
+    // Votes that were not read contradict nothing.
+    raise(
+      Objection(need: "the servers' votes and messages", isShown: true), toViolations: lacksProof,
+      toSteps: isVoid)
     frame.conformance?.removeDeviations(where: isVoid)
   }
 

@@ -104,12 +104,12 @@ extension Step {
       ?? previous.flatMap { $0.term < term && $0.term > .zero ? $0 : nil }
     let own = previous?.term == term ? previous : entries.first { $0.term == .known(term) }?.position.value
     if older != nil || own != nil { tested() }
-    // Its vote request and this one agree on the entry that it was elected with.
-    if let older, older == server.campaigns[k].lastLog { server.campaigns[k].lastOlder = older }
+    if older != nil, older == server.campaigns[k].lastLog { server.campaigns[k].confirmsLastLog = true }
+    let elected = server.campaigns[k].confirmsLastLog ? server.campaigns[k].lastLog : nil
     var miss: NearMiss?
     if let older, !mayHold(older) {
       miss = missOfSent(.position(older), holding: nil)
-    } else if let own, let last = server.campaigns[k].lastOlder, own.index <= last.index {
+    } else if let own, let last = server.campaigns[k].lastOlder ?? elected, own.index <= last.index {
       // A wrong prevLogTerm does not show that the log has changed.
       miss =
         own == previous

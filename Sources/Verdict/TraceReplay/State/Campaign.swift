@@ -46,6 +46,8 @@ struct Campaign {
   var checkedCommit = LogIndex.zero
   /// The last entry that is known to be from an earlier term.
   var lastOlder: LogPosition?
+  /// Whether one of its requests as leader names the entry of `lastLog` too.
+  var confirmsLastLog = false
   /// Its latest change of membership, and its latest change of voters.
   var lastChange: OpenChanges.Change?
   var lastChangeOfVoters: OpenChanges.Change?

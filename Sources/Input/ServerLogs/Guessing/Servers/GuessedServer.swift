@@ -75,7 +75,8 @@ struct GuessedServer {
 
   /// The term of its campaign that a vote belongs to; nil if the voter may be answering an earlier one.
   func termOfCampaign(votedInBy voter: GuessedServer) -> UInt64? {
-    let (latest, previous) = campaignTerms
+    let latest = campaignTerms.latest
+    let previous = campaignTerms.previous
     let isPastPrevious = previous < voter.term || previous <= max(voter.votedTerm, voter.campaignTerms.latest)
     return latest > 0 && latest >= voter.term && isPastPrevious ? latest : nil
   }
