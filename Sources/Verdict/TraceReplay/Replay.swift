@@ -62,7 +62,8 @@ package struct Replay {
         withUnsafeMutablePointer(to: &groups[Int(event.group.rawValue)]) { group in
           withUnsafeMutablePointer(to: &shared) { shared in
             let places = Step.Places(
-              event: line, carried: carried, servers: servers.baseAddress.unsafelyUnwrapped, group: group, shared: shared)
+              event: line, carried: carried, servers: servers.baseAddress.unsafelyUnwrapped, group: group,
+              shared: shared)
             var step = Step(places, slot: slot, dialect: dialect, kinds: latestKinds, symbols: symbols)
             if isEarlierVote { step.followVotes() }
             return isEarlierVote ? nil : step.run()
