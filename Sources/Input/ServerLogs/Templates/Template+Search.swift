@@ -23,7 +23,7 @@ extension Template {
     let template: Template
     let text: [UInt8]
     var failures: Set<Int> = []
-    /// By part, the position from which any text was tried in vain.
+    /// By part, the position from which no text has matched.
     var exhausted: [Int: Int] = [:]
 
     /// The ranges of the placeholders from a part on, the last one first.
