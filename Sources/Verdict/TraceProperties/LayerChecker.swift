@@ -138,7 +138,7 @@ struct LayerChecker {
   private mutating func judge(
     _ event: TraceEvent, slot: Int, _ dialect: SourceDialect, _ input: Int, isEarlierVote: Bool = false
   ) -> EventKind? {
-    readings.main.withState(ofSlot: slot) {
+    readings.main.withState(before: event, slot: slot, dialect: dialect) {
       replay.consider(
         event, slot: slot, carried: $0, dialect: dialect, input: input, isEarlierVote: isEarlierVote)
     }
@@ -199,10 +199,9 @@ struct LayerChecker {
     releaseHeldLines()
     let names = ServerNames(symbols: symbols, nameless: nameless)
     let replayed = ReplayResult(replay)
-    var (findings, reading) = readings.finish(names)
+    var (findings, reading) = readings.finish(names, replayed)
     let doubtedOperation = serverHistories.add(to: &findings, names)
     for i in findings.indices {
-      findings[i].add(replayed, names)
       excuses.merge(findings[i].excuses) { first, _ in first }
     }
     var found = CheckReport(

@@ -27,14 +27,16 @@ struct Readings {
     cautious?.followsGap = true
   }
 
-  mutating func finish(_ names: ServerNames) -> (findings: [Findings], reading: WrittenReading) {
-    var findings = main.finish(names)
+  mutating func finish(_ names: ServerNames, _ replay: ReplayResult) -> (
+    findings: [Findings], reading: WrittenReading
+  ) {
+    var findings = main.finish(names, replay)
     var reading = WrittenReading()
     reading.applies = cautious != nil
     reading.omission = main.omission
     reading.habits = main.habits
     if reading.omission == nil { reading.openViolation = findings.lazy.compactMap(\.openViolation).first }
-    for proven in cautious?.finish(names) ?? [] {
+    for proven in cautious?.finish(names, replay.cautious) ?? [] {
       guard let i = findings.firstIndex(where: { $0.property == proven.property }) else { continue }
       if reading.omission != nil, findings[i].violationCount > 0, proven.violationCount == 0 {
         reading.dependentProperties.insert(proven.property)

@@ -39,10 +39,19 @@ struct StateCheck {
   func hasEnded(slot: Int) -> Bool { slot == currentSlot ? current.after.hasEnded : others[slot].hasEnded }
 
   /// Runs `body` with a server's state before its next event.
-  mutating func withState<Result>(ofSlot slot: Int, _ body: (UnsafePointer<CarriedState>) -> Result) -> Result
-  {
-    select(slot)
+  mutating func withState<Result>(
+    before event: TraceEvent, slot: Int, dialect: SourceDialect,
+    _ body: (UnsafePointer<CarriedState>) -> Result
+  ) -> Result {
+    prepare(for: event, slot: slot, dialect)
     return withUnsafeMutablePointer(to: &current) { body($0) }
+  }
+
+  private mutating func prepare(for event: TraceEvent, slot: Int, _ dialect: SourceDialect) {
+    select(slot)
+    let group = Int(event.group.rawValue)
+    let isWhole = dialect.isComplete || trustsWriting && dialect.isReadAsWritten
+    current.assume(CarriedState.Reading(isWhole: isWhole, recordsAppends: trees[group].habits.recordsAppends))
   }
 
   private mutating func select(_ slot: Int) {
@@ -60,13 +69,13 @@ struct StateCheck {
     observe: (EventContext) -> Void = { _ in }
   ) {
     let group = Int(event.group.rawValue)
-    select(slot)
+    prepare(for: event, slot: slot, dialect)
     groupCount = max(groupCount, group + 1)
-    let isWhole = dialect.isComplete || trustsWriting && dialect.isReadAsWritten
-    let reading = CarriedState.Reading(isWhole: isWhole, recordsAppends: trees[group].habits.recordsAppends)
     if let vote { judge(vote.event, isNew: false, slot: slot, dialect, symbols) { _ in } }
-    if isWhole, !followsGap, trees[group].habits.followsFirstEntry(event) { current.log.beginEmpty() }
-    current.follow(event, dialect: dialect, reading: reading)
+    if current.reading.isWhole, !followsGap, trees[group].habits.followsFirstEntry(event) {
+      current.log.beginEmpty()
+    }
+    current.follow(event, dialect: dialect)
     judge(event, isNew: true, slot: slot, dialect, symbols, observe)
   }
 
@@ -86,11 +95,30 @@ struct StateCheck {
     }
   }
 
-  mutating func finish(_ names: ServerNames) -> [Findings] {
+  mutating func finish(_ names: ServerNames, _ replay: ReplayResult) -> [Findings] {
+    var proven = replay
     for group in 0..<groupCount {
       let paths = TreePaths(trees[group], of: GroupID(UInt32(group)))
       properties?.judge(paths, names)
+      proven.contradictions.removeAll(where: paths.explains)
     }
-    return properties?.finish(names) ?? []
+    var findings = properties?.finish(names) ?? []
+    let hasUnknownOffice = proven.contradictions.count < replay.contradictions.count
+    for i in findings.indices {
+      findings[i].add(proven, names)
+      guard hasUnknownOffice, findings[i].property == .commitCurrentTerm else { continue }
+      findings[i].retract(findings[i].facts, forWantOf: "when each leader steps down")
+    }
+    return findings
+  }
+}
+
+extension TreePaths {
+  /// Whether a leader may have stepped down without a line, and learned of its commit from a later leader.
+  fileprivate func explains(_ found: PropertyFinding) -> Bool {
+    guard found.assumesOffice, found.group == group,
+      case .commitsOldTerm(_, let term, let index, let entryTerm) = found.clash
+    else { return false }
+    return mayBeLearned(LogEntry(index: index, term: entryTerm), since: term.next, basis: .office)
   }
 }

@@ -65,8 +65,10 @@ package struct Replay {
               event: line, carried: carried, servers: servers.baseAddress.unsafelyUnwrapped, group: group,
               shared: shared)
             var step = Step(places, slot: slot, dialect: dialect, kinds: latestKinds, symbols: symbols)
-            if isEarlierVote { step.followVotes() }
-            return isEarlierVote ? nil : step.run()
+            guard isEarlierVote else { return step.run() }
+            step.followVotes()
+            step.compareLogsAtVote()
+            return nil
           }
         }
       }
@@ -85,6 +87,7 @@ package struct Replay {
     if !dialect.isComplete { servers[slot].process.forgetSteps() }
     if dialect.reusesIdentities { servers[slot].promises = Promises() }
     servers[slot].promises.committed = nil
+    servers[slot].process.comparedLogs = nil
   }
 
   /// Forgets all that missing lines may have changed in the servers of an input.
@@ -109,7 +112,7 @@ package struct Replay {
       isInOrder = false
     }
     latestInput = input
-    while servers.count <= slot { servers.append(ReplayedServer()) }
+    while servers.count <= slot { servers.append(.blank) }
     guard servers[slot].key == nil else { return }
     let group = Int(event.group.rawValue)
     while groups.count <= group { groups.append(ReplayedGroup()) }

@@ -140,6 +140,9 @@ struct Step {
     followReads()
     followTransfer()
     followVotes()
+    compareLogsAtVote()
+    checkCandidate()
+    checkTermOfCommit()
     noteStored()
     if isComplete, !isOutdated { end() }
   }

@@ -56,6 +56,8 @@ package struct CarriedLog: Sendable {
   /// - Parameter keepsAll: whether memory may grow with the log.
   package init(keepsAll: Bool = false) { shown = ShownLog(keepsAll: keepsAll) }
 
+  var isBlank: Bool { isUntouched && doubt == nil && limit == nil && !shown.snapshotIndex.isKnown }
+
   package func entry(at index: LogIndex) -> HeldEntry? { entry(at: index, of: shown) }
 
   /// The term of the entry at an index.

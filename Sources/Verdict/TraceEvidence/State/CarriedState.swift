@@ -20,7 +20,7 @@ package struct CarriedState {
   /// The part that outlasts an event; a store of many groups keeps only this for each server.
   package struct Lasting {
     fileprivate var incarnation = ServerIncarnation()
-    fileprivate var log = CarriedLog()
+    @Indirect fileprivate var log = CarriedLog()
     fileprivate var requests = PendingRequests<SourcePosition>()
     fileprivate var isWhole = false
 
@@ -44,14 +44,19 @@ package struct CarriedState {
   /// Exchanges the lasting part for that of another server.
   package mutating func exchange(with other: inout Lasting) {
     swap(&after, &other.incarnation)
-    swap(&log, &other.log)
+    // Servers whose lines show no log go on sharing one.
+    if !log.isBlank || !other.log.isBlank { swap(&log, &other.log) }
     swap(&requests, &other.requests)
     swap(&reading.isWhole, &other.isWhole)
   }
 
-  package mutating func follow(_ event: TraceEvent, dialect: SourceDialect, reading: Reading) {
+  /// Sets what may be assumed about the time until the next event.
+  package mutating func assume(_ reading: Reading) {
     if self.reading.isWhole, !reading.isWhole { log.forget() }
     self.reading = reading
+  }
+
+  package mutating func follow(_ event: TraceEvent, dialect: SourceDialect) {
     before = after
     wonCandidacy = reading.isWhole ? before.candidacy(wonBy: event) : nil
     after.advance(past: event, wonTerm: wonCandidacy?.value, dialect)
@@ -105,6 +110,16 @@ package struct CarriedState {
     guard let index = batch.entries.first?.index.previous else { return nil }
     if event.observation.moment == .before, let stated = event.statedEntry(at: index) { return stated }
     return batch.isWhole ? log.change.predecessor : nil
+  }
+
+  /// The term in which the server takes its next event as leader.
+  package func ledTerm(at event: TraceEvent) -> Term? {
+    guard event.shownRole ?? after.role == .leader else { return nil }
+    if let shown = event.observation.currentTerm.value {
+      return event.shownRole == .leader || after.office?.term == shown ? shown : nil
+    }
+    guard reading.isWhole, event.observation.moment == .after, let office = after.office else { return nil }
+    return office.isHeld && !event.mayLeave(office.term) ? office.term : nil
   }
 
   /// The term that the server has led and is still in after the event.

@@ -11,7 +11,7 @@ extension Findings {
     if let doubted = replay.doubtedSteps.first(where: { $0.step.nearMisses.first?.rule.entry == rule }) {
       retract(facts, forWantOf: doubted.reason.rawValue)
     }
-    var known = Set(violations.compactMap(\.firstUnexplained))
+    var known: Set<SourcePosition> = []
     for found in replay.contradictions where found.clash.repeatedProperty == property {
       if let line = found.blamed, !known.insert(line).inserted { continue }
       var violation = Violation(
@@ -50,6 +50,7 @@ extension Clash {
     case .voteForgotten: .voteDurable
     case .termFell: .termMonotonic
     case .voteForStaleLog: .voteUpToDate
+    case .campaignWithoutNewTerm, .candidateVotesForOther, .logTermNotBelowCampaign: .campaignWellFormed
     case .commitFell: .commitMonotonic
     case .commitsOldTerm: .commitCurrentTerm
     case .commitBeyondLog: .commitLeLast

@@ -35,7 +35,7 @@ struct PropertySet {
   var readingCarriedState: PropertySet {
     var copy = self
     copy.storage = Storage(
-      storage.checks.filter { $0.kind.checker?.readsCarriedState == true }.map { $0.copy() })
+      storage.checks.filter(\.kind.readsCarriedState).map { $0.copy() })
     return copy
   }
 

@@ -12,6 +12,7 @@ public struct PropertyKind: Hashable, Sendable, CustomStringConvertible {
     let text: Text
     let isAboutClients: Bool
     let quotesPayloads: Bool
+    var readsCarriedState = false
     let releasedAs: EarlyPropertyName
   }
 
@@ -32,6 +33,8 @@ public struct PropertyKind: Hashable, Sendable, CustomStringConvertible {
   var checker: (any FactProperty.Type)? { definition.checker }
   /// The rule of the replay whose findings count for it.
   var rule: RuleTable? { definition.rule }
+  /// Whether a violation can rest on a value that holds only if no line is missing.
+  var readsCarriedState: Bool { checker?.readsCarriedState ?? definition.readsCarriedState }
   var text: Text { definition.text }
 
   /// Defines a property; `PropertyDescription` says how to word it.
@@ -56,7 +59,7 @@ public struct PropertyKind: Hashable, Sendable, CustomStringConvertible {
   init(
     invariant name: String, checkedBy checker: (any FactProperty.Type)? = nil,
     repeating rule: RuleTable? = nil, why: String, needs: [String],
-    quotesPayloads: Bool = false, releasedAs: EarlyPropertyName? = nil
+    quotesPayloads: Bool = false, readsCarriedState: Bool = false, releasedAs: EarlyPropertyName? = nil
   ) {
     guard let invariant = Self.invariants[name] else {
       preconditionFailure("the model has no invariant \(name)")
@@ -65,6 +68,7 @@ public struct PropertyKind: Hashable, Sendable, CustomStringConvertible {
       name: name, checkedBy: checker, repeating: rule, sentence: invariant.sentence,
       reference: invariant.reference, why: why,
       needs: needs, quotesPayloads: quotesPayloads, releasedAs: releasedAs)
+    definition.readsCarriedState = readsCarriedState
   }
 
   private static let invariants: [String: any Invariant.Type] = Dictionary(

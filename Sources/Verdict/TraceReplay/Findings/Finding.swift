@@ -112,6 +112,10 @@ package struct PropertyFinding: SampledFinding {
   package let clash: Clash
   package var witnesses: [Witness]
   package var blamed: SourcePosition?
+  /// Whether it holds only if a trace that says nothing about its completeness omits no line.
+  package var restsOnWriting = false
+  /// Whether only earlier lines show that the server still leads.
+  package var assumesOffice = false
   package var excuse: PossibleExcuse?
   /// Why it is no proof.
   package var doubt: DoubtedStep.Reason?
@@ -121,7 +125,7 @@ package struct PropertyFinding: SampledFinding {
     let name = Mirror(reflecting: clash).children.first?.label ?? ""
     let endsInStart = witnesses.last?.statement.isStart == true
     return FindingSort(
-      rules: [name, "\(endsInStart)"], group: group,
+      rules: [name, "\(endsInStart) \(restsOnWriting) \(assumesOffice)"], group: group,
       servers: clash.distinctServers + witnesses.map(\.server).uniqued)
   }
 }

@@ -15,6 +15,8 @@ struct ReplayFindings {
   var suspects: [RuleTable: Refutation] = [:]
   /// By `RuleTable.number`, how often a rule was tested for the property that repeats it.
   var testCounts = [Int](repeating: 0, count: RuleTable.allCases.count)
+  /// The further tests that read the trace as written.
+  var writtenTestCounts = [Int](repeating: 0, count: RuleTable.allCases.count)
   /// The latest line that lacked a step.
   fileprivate var lastRejected: SourcePosition?
   private(set) var inputsWithMissingLines: Set<Int> = []
@@ -65,7 +67,13 @@ extension Step {
   }
 
   /// Counts a test only for the property.
-  func credit(_ rule: RuleTable) { shared.findings.testCounts[rule.number] += 1 }
+  func credit(_ rule: RuleTable, restsOnWriting: Bool = false) {
+    if restsOnWriting {
+      shared.findings.writtenTestCounts[rule.number] += 1
+    } else {
+      shared.findings.testCounts[rule.number] += 1
+    }
+  }
 
   func note(_ reason: UnusedEvidence.Reason) { shared.findings.result.unusedEvidence.note(reason, at: event) }
 
@@ -112,12 +120,15 @@ extension Step {
     shared.findings.unexplained.add(refutation)
   }
 
-  /// Reports to a property what two lines prove in any trace.
-  func violate(_ clash: Clash, _ witnesses: Witness?..., blaming line: SourcePosition? = nil) {
+  /// Reports to a property what its lines prove without a rejected step.
+  func violate(
+    _ clash: Clash, _ witnesses: Witness?..., blaming line: SourcePosition? = nil,
+    restsOnWriting: Bool = false
+  ) {
     shared.findings.contradictions.add(
       PropertyFinding(
         group: event.group, clash: clash, witnesses: witnesses.compactMap(\.self),
-        blamed: line ?? event.position))
+        blamed: line ?? event.position, restsOnWriting: restsOnWriting))
   }
 
   /// Keeps a finding which assumes that its server got each entry and commit index by a message or from a quorum.

@@ -9,21 +9,34 @@ package struct ReplayResult {
   ]
 
   package private(set) var conformance: ConformanceResult
-  package private(set) var contradictions: [PropertyFinding]
+  package var contradictions: [PropertyFinding]
   package private(set) var doubtedSteps: [DoubtedStep] = []
   /// Whether a finding that was only counted may hold, although the listed ones of its sort do not.
   package private(set) var mayHideFinding = false
   private let testCounts: [Int]
+  private var writtenTestCounts: [Int]?
   private var proven: [Finding] = []
   private var unexplained: [Refutation]
 
-  package func testCount(of rule: RuleTable) -> Int { testCounts[rule.number] }
+  package func testCount(of rule: RuleTable) -> Int {
+    testCounts[rule.number] + (writtenTestCounts?[rule.number] ?? 0)
+  }
+
+  /// What remains if a trace that says nothing about its completeness omits lines.
+  package var cautious: ReplayResult {
+    var result = self
+    result.writtenTestCounts = nil
+    result.contradictions.removeAll(where: \.restsOnWriting)
+    return result
+  }
 
   package init(_ replay: Replay) {
     let found = replay.shared.findings
     conformance = found.result
     contradictions = found.contradictions.findings
     testCounts = found.testCounts
+    writtenTestCounts = found.writtenTestCounts
+    contradictions += replay.groups.flatMap { $0.olderCommits.sorted { $0.key < $1.key }.map(\.value) }
     unexplained = found.unexplained.findings
     for sign in replay.shared.quorums.groups.compactMap(\.unrecordedChange)
     where conformance.checkedMessages > 0 {

@@ -172,7 +172,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         harm: "A server that campaigns in its current term can be elected again in it, with another log.",
         harmlessness:
           "A candidate that skips terms has the same effect as one whose earlier elections failed.",
-        dialectParameter: "untracedMessages", file: "Roles")
+        dialectParameter: "untracedMessages", file: "Candidacies")
     case .ownVoteInCampaign:
       Row(
         step: Step(.startElection), sentence: "a server votes for itself only when it campaigns",
@@ -204,7 +204,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         reference: "Raft §5.2, Figure 2",
         harm:
           "Without a request the voter cannot compare logs, so it can elect a server that lacks a committed entry.",
-        file: "Votes")
+        file: "ElectionRestriction")
     case .voteIsKept:
       Row(
         step: Step(.handleRequestVoteRequest), sentence: "a server casts at most one vote per term",
@@ -367,7 +367,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         step: Step(.advanceCommitIndex),
         sentence: "a leader advances its commit index only to an entry of its own term",
         formula: "term of log(i) at commitIndex(i)′ = currentTerm(i)", reference: "Raft §5.4.2, Figure 2",
-        harm: "A later leader can replace the committed entry, as in Figure 8.", file: "LeaderCommits",
+        harm: "A later leader can replace the committed entry, as in Figure 8.", file: "OlderEntries",
         sharedCondition: "isOfCurrentTerm")
     case .commitNeedsCause:
       Row(

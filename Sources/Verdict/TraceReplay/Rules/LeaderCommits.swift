@@ -98,10 +98,6 @@ extension Step {
     }
   }
 
-  private func missOfEntryTerm(_ entryTerm: Term?, _ term: Term) -> NearMiss {
-    NearMiss(of: .commitNeedsCurrentTerm, expected: .term(term), found: entryTerm.map { .term($0) })
-  }
-
   private func lackOfQuorum(
     _ backing: Backing, _ commit: LogIndex, _ shown: Statement, _ causes: @autoclosure () -> [Witness?],
     holds: (ServerID) -> Bool
@@ -170,7 +166,7 @@ extension Step {
     }
   }
 
-  private func holds(_ voter: ServerID, _ index: LogIndex, _ k: Int) -> Bool {
+  func holds(_ voter: ServerID, _ index: LogIndex, _ k: Int) -> Bool {
     voter == event.server || server.campaigns[k].isHeld(index, by: voter)
   }
 
@@ -179,10 +175,4 @@ extension Step {
     server.ownCommit = max(server.ownCommit, index)
   }
 
-  /// Whether an entry is from an earlier term and not on every voter, so that counting replicas does not commit it.
-  private func isFromEarlierTerm(_ index: LogIndex, _ k: Int) -> Bool {
-    guard index <= server.campaigns[k].lastOlder?.index ?? .zero else { return false }
-    let known = possibleConfigurations
-    return !known.isEmpty && !known.contains { symbols[$0].voters.allSatisfy { holds($0, index, k) } }
-  }
 }

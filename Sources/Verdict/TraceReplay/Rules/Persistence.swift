@@ -99,7 +99,9 @@ extension Step {
     if isComplete, !dialect.reusesIdentities { checkAgainstLastStep() }
     if !dialect.reusesIdentities { checkPromisedEntry() }
     leaveLeadership()
-    var next = ReplayedProcess(logged: event.alwaysLogs, hasUnknownEffect: false)
+    var next = ReplayedServer.blank.process
+    next.logged = event.alwaysLogs
+    next.hasUnknownEffect = false
     let mayLeaveStrays = !shared.namesProcesses && !isComplete
     next.applied = process.applied.afterRestart(
       commit: mayLeaveStrays ? max(server.learnedCommit, server.ownCommit) : .zero)

@@ -1,6 +1,6 @@
 import TraceCore
 
-/// Roles: a campaign begins a term, only a candidate becomes leader, and only a leader acts as one.
+/// Roles: only a candidate becomes leader, and only a leader acts as one.
 ///
 /// Raft §5.2, Figure 2 (Candidates) and Figure 4 · dissertation §9.6.
 extension Step {
@@ -63,7 +63,7 @@ extension Step {
       let begins = event.isRoleChange || event.kind == .campaignStarted
       if let term, begins { statement = .becameCandidate(term) }
       if let term, process.role != nil {
-        let miss = NearMiss(of: .candidateRaisesTerm, expected: .term(term.next), found: .term(term))
+        let miss = missOfCampaign(from: term, in: term)
         refute(.becameCandidate(term), miss, because: process.lines.role)
       } else {
         checkIsNoLeader(statement)
@@ -81,7 +81,7 @@ extension Step {
   }
 
   /// Notes that a campaign begins here, so that the trace shows all of its votes.
-  private func beginElection(_ term: Term) {
+  func beginElection(_ term: Term) {
     guard event.isRoleChange, isAfter else { return }
     if state.votedFor != .known(nil), !has(.asksItself), !isComplete || !state.votedFor.isKnown {
       cast(Ballot(term: term, candidate: event.server), .becameCandidate(term))
@@ -92,36 +92,6 @@ extension Step {
     if let k = server.campaign(term) { server.campaigns[k].isWhole = true }
   }
 
-  /// Whether the first line of a new term shows that its server campaigned in it.
-  var showsCampaign: Bool {
-    let isAnnounced = isAfter && (event.kind == .roleChanged(.candidate) || event.kind == .campaignStarted)
-    return isComplete
-      ? event.shownRole?.isActive == true || state.votedFor == .known(event.server) : isAnnounced
-  }
-
-  func campaign(from term: Term, to shown: Term) {
-    // The campaign may also follow the term of the last message, which can be any term if it is not shown.
-    let followsMessage = process.cause.map { $0.value.term.value?.next ?? shown == shown } ?? false
-    let showsEachTerm =
-      showsEveryCause && kinds.showsRoles || process.lastTerm?.logged.contains(.termChange) == true
-    if shown != term.next, !followsMessage, showsEachTerm {
-      let miss = NearMiss(of: .candidateRaisesTerm, expected: .term(term.next), found: .term(shown))
-      reject(
-        .becameCandidate(shown), miss.harmless(if: event.shownRole != .leader),
-        lacking: MissingStep(.termChange, term: shown.previous), because: [process.lines.term, causeWitness])
-    }
-    let isCandidate = isComplete && event.shownRole == .candidate
-    if isCandidate { checkIsNoLeader(.becameCandidate(shown)) }
-    if isComplete {
-      checkIsVoter(of: process.configuration, .becameCandidate(shown), because: process.lines.role)
-    }
-    enter(shown, hasNoVote: process.term != nil, role: isCandidate ? .candidate : nil)
-    if isComplete, let k = server.campaign(shown) { server.campaigns[k].isWhole = true }
-    guard isCandidate else { return }
-    process.lines.role = event.witness(.becameCandidate(shown))
-    beginElection(shown)
-  }
-
   /// Takes in an election timeout, which is all that some programs log when they become a candidate.
   func timeOut() {
     guard !isComplete else { return }
@@ -130,7 +100,7 @@ extension Step {
     if !process.logged.contains(.termChange) { process.lastRole = nil }
   }
 
-  private func checkIsNoLeader(_ shown: Statement) {
+  func checkIsNoLeader(_ shown: Statement) {
     guard let role = process.lastRole,
       role.isCurrent && kinds.showsRoles || role.logged.contains(.becomeFollower)
     else { return }

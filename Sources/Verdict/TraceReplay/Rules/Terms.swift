@@ -54,7 +54,8 @@ extension Step {
       return enter(shown)
     }
     tested()
-    if let adoption = process.adopted.take() {
+    if let adoption = process.adopted {
+      process.adopted = nil
       if shown < adoption.term { return refute(adoption, shown) }
       process.lines.term = event.witness(ofTerm: shown)
     }

@@ -1,8 +1,8 @@
 import TraceCore
 
-/// Votes: one per term, for a candidate that asked and whose log is at least as up-to-date as the voter's.
+/// Votes: one per term, for a candidate that asked.
 ///
-/// Raft §5.2, §5.4.1 and Figure 2 (RequestVote RPC).
+/// Raft §5.2 and Figure 2 (RequestVote RPC).
 extension Step {
   func noteVoteRequest(_ message: Message) {
     server.askedTerm = max(server.askedTerm, message.term.value ?? .zero)
@@ -173,13 +173,6 @@ extension Step {
       ? nil : NearMiss(of: .voteIsAsked, expected: .term(term), found: .term(request.term))
   }
 
-  /// - Parameter own: the voter's last entry, or any other that it holds.
-  private func missOfLog(_ candidate: LogPosition?, _ own: LogPosition?) -> NearMiss? {
-    guard let candidate, let own, !has(.comparesCommittableLogs),
-      !RaftCondition.isUpToDate(candidate, comparedWith: own)
-    else { return nil }
-    return NearMiss(of: .voteLogUpToDate, expected: .position(own), found: .position(candidate))
-  }
 }
 
 /// The votes in a server's responses, against its other messages and the states between them.
@@ -207,23 +200,6 @@ extension Step {
     guard server.hasEveryMessage, logs.count == requests.count, let best = logs.max() else { return }
     let wasCompared = wasTested && process.log.lastEntry != nil
     if !wasCompared { checkHeldEntry(against: best, of: candidate, in: term, request) }
-  }
-
-  private func checkHeldEntry(
-    against end: LogPosition, of candidate: ServerID, in term: Term, _ request: Witness
-  ) {
-    guard let held = server.promises.held, held.term < term, held.entryTerm != nil else { return }
-    tested(.voteLogUpToDate)
-    guard let miss = missOfLog(end, held.position) else { return }
-    let condition = storage(of: held, through: held.index)
-    let understatement = condition == nil ? blameUnderstatement(of: candidate, in: term) : nil
-    // Messages show an entry that the voter has, but not where its log ends.
-    let clash = Clash.voteForStaleLog(
-      voter: event.server, candidate: candidate,
-      candidateLog: LogEnd(index: .known(end.index), term: .known(end.term)),
-      voterLog: LogEnd(index: .unknown, term: .unknown))
-    let found = finding(sentStatement, miss, because: [held.witness, understatement, held.restart, request])
-    record(found.provided(condition).violating(clash))
   }
 
   /// A leader has not given the vote of its term to another server.

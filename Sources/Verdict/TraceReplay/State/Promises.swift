@@ -52,11 +52,11 @@ struct Promises {
   /// The latest term whose vote was reported as forgotten.
   var forgottenVote: Term?
   /// The last entry that the log holds for certain; a request of a later term may remove it.
-  var held: Entry?
+  @Indirect var held: Entry?
   /// The highest acknowledgement in the latest term that has one.
-  var acknowledged: Entry?
+  @Indirect var acknowledged: Entry?
   /// The latest entry that it has committed as leader by counting its own copy.
-  var counted: Entry?
+  @Indirect var counted: Entry?
   /// The highest index that was committed and on its disk.
   var committed: Cited<LogIndex>?
   var disk = DiskState()

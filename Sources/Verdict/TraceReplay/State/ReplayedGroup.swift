@@ -49,6 +49,8 @@ struct ReplayedGroup {
   var hasVoteInFirstTerm = false
   /// Each server's latest vote request that understates its log.
   var understated: [ServerID: (term: Term, refutation: Refutation)] = [:]
+  /// By term, the first commit of an older entry that is wrong as it is written.
+  var olderCommits: [Term: PropertyFinding] = [:]
   var secondVotes = SecondVotes()
   var applied = AppliedCommands()
   var unwritten = UnwrittenCommits()

@@ -49,6 +49,8 @@ struct ReplayedProcess {
   var votedTerm: Term?
   var ownVoteTerm: Term?
   var voteRequest: Known<Ballot>?
+  /// The request that it received last, until its log changes.
+  @Indirect var comparedLogs: ComparedLogs?
   var lastConfiguration: Known<ConfigurationID>?
   /// The term of the election that it has started.
   var election: Known<Term>?
@@ -60,7 +62,7 @@ struct ReplayedProcess {
   var hasNeverLed = false
 
   /// The log that its steps imply; unlike the carried log, it has the terms that only its leader's lines show.
-  var log = ShownLog()
+  @Indirect var log = ShownLog()
   /// Its latest truncation, unless an append has restored what it had promised.
   var truncation: Cited<LogIndex>?
   var commitIndex: LogIndex?
@@ -69,6 +71,8 @@ struct ReplayedProcess {
   /// The commit index that a step showed last, and the term in which one did.
   var commitFloor = LogIndex.zero
   var commitTerm: Term?
+  /// The term in which it has committed an older entry, if it has only committed and applied since.
+  var olderCommitTerm: Term?
   /// The highest commit index in a heartbeat for which its sender was blamed.
   var misreportedCommit = LogIndex.zero
   /// The last index that a snapshot which it took or installed covers.
@@ -77,17 +81,17 @@ struct ReplayedProcess {
   ///
   /// It is committed even if the commit index is lower. hashicorp/raft restores a snapshot without raising its commit index.
   var restoredIndex = LogIndex.zero
-  var applied = AppliedEntries()
+  @Indirect var applied = AppliedEntries()
 
   /// The last message that it received, if that must explain its next steps.
-  var cause: Cited<Message>?
+  @Indirect var cause: Cited<Message>?
   /// Whether only background events have been logged since `cause`.
   var causeIsFresh = false
   /// The highest term that it received since a line showed its own; it may or may not have adopted it.
   var highestReceivedTerm = Term.zero
-  var adopted: Adoption?
+  @Indirect var adopted: Adoption?
   /// The expected effect of `cause`.
-  var pending: PendingAppend?
+  @Indirect var pending: PendingAppend?
   var pendingSnapshot: Snapshot?
   /// Whether the last message's effect on the log is unknown: it shows too little, or it has no line.
   var hasUnknownEffect = true
@@ -98,11 +102,11 @@ struct ReplayedProcess {
 
   var requests = PendingRequests<RequestArrival>()
   var inputs = RecentInputs()
-  var sender = OutdatedTerms.Sender()
+  @Indirect var sender = OutdatedTerms.Sender()
   var reads: [OpenRead] = []
-  var changes = OpenChanges()
+  @Indirect var changes = OpenChanges()
   /// The latest state with a term, in a trace of every message.
-  var shown: Cited<Observation>?
+  @Indirect var shown: Cited<Observation>?
   /// The latest step, in a trace of every step, and whether its line shows the state after it.
   var position: SourcePosition?
   var isUpToDate = true
@@ -140,7 +144,12 @@ struct ReplayedProcess {
 
   /// Keeps only what its messages have shown.
   mutating func forgetSteps() {
-    self = ReplayedProcess(entered: entered, requests: requests, inputs: inputs, sender: sender)
+    var next = ReplayedServer.blank.process
+    next.entered = entered
+    next.requests = requests
+    next.inputs = inputs
+    next.sender = sender
+    self = next
   }
 }
 

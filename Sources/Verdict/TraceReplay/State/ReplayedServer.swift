@@ -5,12 +5,14 @@ import TraceCore
 /// What is known holds in every run that shows what the server's lines have shown so far.
 struct ReplayedServer {
   private static let campaignMaximum = 16
+  /// Its copies share each indirect part until they change it, which matters in a store of many groups.
+  nonisolated(unsafe) static let blank = ReplayedServer()
 
   var key: HistoryKey?
   var process = ReplayedProcess()
   var promises = Promises()
   var offered = OfferedEntries()
-  var following = Following()
+  @Indirect var following = Following()
   var campaigns: [Campaign] = []
   /// The highest term whose campaign is no longer kept.
   private(set) var forgottenTerm: Term?
@@ -39,6 +41,8 @@ struct ReplayedServer {
 
   /// The latest term in which it has received a vote request.
   var askedTerm = Term.zero
+  /// The last index that it was shown to hold before any term.
+  var bootstrapIndex = LogIndex.zero
   /// The highest commit index that a leader or a start has given the server; it may have compacted its log up to there.
   private(set) var learnedCommit = LogIndex.zero
   /// The line that raised `learnedCommit` last, and the highest value in any other line.
@@ -65,7 +69,8 @@ struct ReplayedServer {
 
   /// Only the stored term and the votes outlast a gap; the later lines give new bounds.
   var afterGap: ReplayedServer {
-    var server = ReplayedServer()
+    var server = Self.blank
+    server.bootstrapIndex = bootstrapIndex
     server.key = key
     server.promises.term = promises.term
     server.promises.votes = promises.votes

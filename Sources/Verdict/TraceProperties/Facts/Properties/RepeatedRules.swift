@@ -26,6 +26,32 @@ extension PropertyKind {
       """,
     needs: ["a server's term at two events"])
 
+  public static let voteUpToDate = PropertyKind(
+    invariant: "VoteUpToDate", repeating: .voteLogUpToDate,
+    why: """
+      A committed entry is on a majority, and a candidate needs a majority, so some voter of every leader has the entry. \
+      That voter rejects a candidate with an older last term, or with the same last term and a shorter log. Every later \
+      leader therefore has the entry.
+      """,
+    needs: ["both logs' last entries at a granted vote"], readsCarriedState: true)
+
+  public static let campaignWellFormed = PropertyKind(
+    invariant: "CampaignWellFormed", repeating: .candidateRaisesTerm,
+    why: """
+      A candidate starts an election by incrementing its term and voting for itself. A server that campaigns in a term in \
+      which it has already voted or followed a leader can become a second leader of that term.
+      """,
+    needs: ["a server becoming candidate, with its term"])
+
+  public static let commitCurrentTerm = PropertyKind(
+    invariant: "CommitCurrentTerm",
+    repeating: .commitNeedsCurrentTerm,
+    why: """
+      An entry of an older term may be on a majority and still be overwritten by a later leader that never saw it \
+      (Figure 8). It is committed only when a later entry from the leader's current term is committed.
+      """,
+    needs: ["the term of an entry that a leader commits"], readsCarriedState: true)
+
   public static let commitMonotonic = PropertyKind(
     invariant: "CommitMonotonic", repeating: .commitDoesNotFall,
     why: """
