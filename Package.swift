@@ -72,7 +72,7 @@ let inlined = reading + ["TraceEvidence"]
 let analyses =
   inlined + [
     "TraceFormat", "RaftModel", "RaftExploration", "TraceComparison", "TraceReplay", "TraceHistory",
-    "TraceDiagnosis", "TraceStatistics", "TraceProperties", "TraceMinimization",
+    "TraceDiagnosis", "TraceStatistics", "TraceProperties", "TraceStory", "TraceMinimization",
   ]
 let checker = analyses + ["RaftTraceChecker"]
 let readers: [Target.Dependency] = ["LoggedErrors", "ServerLogs", "SpecTraces", "SystemTraces"]
@@ -107,7 +107,9 @@ let package = Package(
     .library(name: "TraceFormat", targets: ["TraceFormat"]),
     .library(
       name: "RaftTraceChecker",
-      targets: ["TraceFormat", "RaftModel", "TraceProperties", "TraceMinimization", "RaftTraceChecker"]),
+      targets: [
+        "TraceFormat", "RaftModel", "TraceProperties", "TraceStory", "TraceMinimization", "RaftTraceChecker",
+      ]),
     .library(
       name: "TraceRendering", targets: ["TraceWording", "TraceReports", "TraceDiagrams", "TraceRendering"]),
   ],
@@ -170,9 +172,16 @@ let package = Package(
       "Verdict/TraceProperties",
       ["TraceCore", "TraceIO", "TraceEvidence", "RaftModel", "RaftExploration", "TraceReplay"]),
     library(
+      "Story/TraceStory",
+      [
+        "TraceCore", "TraceEvidence", "TraceReplay", "TraceProperties", "TraceHistory", "TraceDiagnosis",
+        "TraceStatistics",
+      ], settings: compact),
+    library(
       "Tools/TraceMinimization",
       inlined + [
-        "TraceFormat", "RaftModel", "RaftExploration", "TraceReplay", "TraceProperties", "TLCBridge",
+        "TraceFormat", "RaftModel", "RaftExploration", "TraceReplay", "TraceProperties", "TraceHistory",
+        "TraceStatistics", "TraceStory", "TLCBridge",
       ]),
     library("RaftTraceChecker", analyses, settings: runsOnce),
 

@@ -146,3 +146,9 @@ extension StatisticsReport {
     return cited.contains { !present.contains($0) && !$0.contains(".ndjson") && !$0.contains(".jsonl") }
   }
 }
+
+extension StateTracker {
+  package init(_ result: CheckResult) {
+    self.init(result.report, statistics: result.diagnosis.statistics, symbols: result.symbols)
+  }
+}

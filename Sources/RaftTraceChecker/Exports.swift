@@ -6,3 +6,4 @@
 @_exported public import TraceProperties
 @_exported public import TraceReplay
 @_exported public import TraceStatistics
+@_exported public import TraceStory

@@ -7,24 +7,12 @@ final class MinimizationBudget {
   private let candidates: Int?
   private let start = ContinuousClock.now
   private let line = ProgressLine(isWanted: false)
-  /// The number of candidates that earlier calls of `run` have tested.
-  private var earlierCandidates = 0
   /// Why the minimization ended.
   private(set) var ending = MinimizationSummary.Ending.finished
 
   init(seconds: Int, candidates: Int?) {
     self.seconds = seconds
     self.candidates = candidates
-  }
-
-  /// Runs a minimization within the budget; progress is shown on a terminal.
-  ///
-  /// - Returns: nil if `Minimizer.run` returns nil.
-  func run(_ minimizer: Minimizer) -> Minimization? {
-    var minimization = run { minimizer.run(progress: $0) }
-    minimization?.oracleCalls += earlierCandidates
-    earlierCandidates = minimization?.oracleCalls ?? earlierCandidates
-    return minimization
   }
 
   /// Runs any search, which asks its argument whether to continue.
@@ -44,7 +32,7 @@ final class MinimizationBudget {
     if Interruption.isWanted {
       ending = .interrupted
     } else if elapsed >= Double(seconds)
-      || !progress.isWaiting && candidates.map({ earlierCandidates + progress.oracleCalls >= $0 }) ?? false
+      || !progress.isWaiting && candidates.map({ progress.oracleCalls >= $0 }) ?? false
     {
       ending = .budget
     }

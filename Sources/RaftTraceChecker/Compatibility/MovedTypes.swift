@@ -3,6 +3,7 @@
 
 public import TraceMinimization
 public import TraceProperties
+public import TraceStory
 
 @_documentation(visibility: internal) public typealias ClashKind = TraceMinimization.ClashKind
 @_documentation(visibility: internal) public typealias EvidenceReduction = TraceMinimization.EvidenceReduction
@@ -47,3 +48,4 @@ public typealias ToldTroubles = ReportedDiagnostics
 
 /// The name in the released signatures of `LiveCheck`.
 package typealias LiveFinding = Announcement
+@_documentation(visibility: internal) public typealias ViolationStory = TraceStory.ViolationStory

@@ -73,6 +73,12 @@ public struct Minimization {
   @Indirect package var counterexample: Counterexample?
   /// The states that an excerpt keeps for its check, although the failure does not depend on their steps.
   package var contextStates: Set<Int> = []
+  /// The wrong step with the values of the original trace; nil unless that is an implementation's.
+  @Indirect package var failingCase: FailingCase?
+  /// The properties that only the original violates.
+  package var omittedProperties: [PropertyKind] = []
+  /// The rule by which `check` names the wrong step, if the target is the property that the same step violates.
+  package var replacedRule: ReplayRule?
 
   /// Whether the check of the result as it was written shows the target, and nothing that the result in memory does not.
   package func isConfirmed(by written: CheckReport) -> Bool {

@@ -69,6 +69,16 @@ public struct Minimizer {
   /// - Returns: nil if the approach is `rerun` and no run shows the violation through the trace's own faults alone.
   public func run(progress: @escaping (MinimizationProgress) -> Bool = { _ in true }) -> Minimization? {
     let report = report ?? trace.check(symbols: symbols)
+    guard var minimization = search(report, progress) else { return nil }
+    minimization.failingCase = trace.failingCase(of: target, in: report, symbols)
+    let kept = Set(minimization.report.violations.map(\.kind))
+    minimization.omittedProperties = report.violations.map(\.kind).uniqued.filter { !kept.contains($0) }
+    let rejected = target.isLeading(in: report) ? report.leadingRefutation : nil
+    if minimization.target.layer == .facts { minimization.replacedRule = rejected?.nearMisses.first?.rule }
+    return minimization
+  }
+
+  func search(_ report: CheckReport, _ progress: @escaping (MinimizationProgress) -> Bool) -> Minimization? {
     if let history = HistoryMinimization(trace, symbols: symbols, target: target) {
       return approach == .rerun ? nil : history.run(report, progress: progress) ?? untouched(report, 0)
     }
@@ -161,7 +171,9 @@ public struct Minimizer {
       let kept = [target, target.step(in: report) ?? target].first(where: { $0.isShown(by: shown) })
     else { return lines }
     let other = Minimizer(recording, symbols: symbols, target: kept).ofMessages(shown, &effort, progress)
-    let isBetter = other.after.events < lines.after.events && KeptRules(report).areKept(in: other.report)
+    let isBetter =
+      other.after.events < lines.after.events && KeptRules(report).areKept(in: other.report)
+      && blamedLines(in: other) == blamedLines(in: lines)
     var best = isBetter ? other : lines
     best.oracleCalls = effort.calls
     return best
@@ -184,7 +196,11 @@ public struct Minimizer {
       own = Minimizer(part, symbols: symbols, target: target).lines(partReport, &effort, progress)
     }
     var best = lines(report, &effort, progress)
-    if let own, best.after.events > max(Self.fewMessages, own.after.events) { best = own }
+    if let own, best.after.events > max(Self.fewMessages, own.after.events),
+      effort.isStopped || blamedLines(in: own) == blamedLines(in: best)
+    {
+      best = own
+    }
     (best.before, best.oracleCalls) = (TraceSize(of: trace, symbols), effort.calls)
     return best
   }
@@ -201,7 +217,13 @@ public struct Minimizer {
     else { return lines }
     let others = keeping(step).evidence(report, &effort, progress)
     lines.oracleCalls = effort.calls
-    return others.after.events * 2 <= lines.after.events ? others : lines
+    let isBetter =
+      others.after.events * 2 <= lines.after.events && blamedLines(in: others) == blamedLines(in: lines)
+    return isBetter ? others : lines
+  }
+
+  private func blamedLines(in excerpt: Minimization) -> Set<SourcePosition>? {
+    KeptStory(of: excerpt.target, excerpt.result, excerpt.report, symbols)?.wrongLines
   }
 
   private func evidence(
@@ -209,9 +231,9 @@ public struct Minimizer {
   ) -> Minimization {
     var reduction = EvidenceReduction(trace: trace, symbols: symbols, target: target, report: report)
     reduction.earlierCalls = effort.calls
-    reduction.keepsCause = true
+    reduction.keepsStory = true
     var hasStopped = false
-    let (result, calls, seemsMinimal) = reduction.run { now in
+    let (result, calls, isOneMinimal) = reduction.run { now in
       if !progress(now) { hasStopped = true }
       return !hasStopped
     }
@@ -223,22 +245,10 @@ public struct Minimizer {
       whole.method = .evidence
       return whole
     }
-    let minimality = seemsMinimal ? minimality(of: result, &effort, progress) : .unverified
     return Minimization(
       target: target, method: .evidence, before: TraceSize(of: trace, symbols),
       after: TraceSize(of: result, symbols),
-      result: result, report: finalReport, oracleCalls: effort.calls, isOneMinimal: minimality.isVerified)
-  }
-
-  private func minimality(
-    of lines: RecordedTrace, _ effort: inout Effort, _ progress: (MinimizationProgress) -> Bool
-  ) -> Minimality {
-    Minimality(of: lines, symbols: symbols, target: target) {
-      let now = MinimizationProgress(pass: "verification", size: lines.lines.count, oracleCalls: effort.calls)
-      effort.isStopped = effort.isStopped || !progress(now)
-      if !effort.isStopped { effort.calls += 1 }
-      return !effort.isStopped
-    }
+      result: result, report: finalReport, oracleCalls: effort.calls, isOneMinimal: isOneMinimal)
   }
 
   private func rerun(

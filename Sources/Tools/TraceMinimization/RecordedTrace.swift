@@ -25,8 +25,6 @@ public struct RecordedTrace {
   public var isMinimized = false
   /// The doubts that arose during reading, which limit what a check of the whole trace may conclude.
   var doubts = InputDoubts()
-  /// The lines at which a server went wrong; a subset that keeps one also keeps the request that caused it.
-  var faultyLines: Set<SourcePosition> = []
 
   public init(dialects: [SourceDialect] = []) { self.dialects = dialects }
 

@@ -87,6 +87,8 @@ public enum ViolationTarget: Hashable, Sendable {
     }
   }
 
+  func isLeading(in report: CheckReport) -> Bool { Self.all(of: report).first == self }
+
   /// Whether a report shows it.
   public func isShown(by report: CheckReport) -> Bool {
     !violations(in: report).isEmpty || !refutations(in: report).isEmpty

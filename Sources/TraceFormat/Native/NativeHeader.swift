@@ -120,7 +120,10 @@ struct NativeHeader: Hashable {
       case .durability: dialect.durability = try scanner.word(of: Self.durabilities, line)
       case .configurationUse: dialect.configurationUse = try scanner.word(of: Self.configurationUses, line)
       case .isComplete: dialect.isComplete = try scanner.boolean(line)
-      case .coverage: dialect.coverage = try scanner.word(of: Self.coverages, line)
+      case .coverage:
+        let stated = try scanner.word(of: Self.coverages, line)
+        dialect.isExcerpt = stated == Self.excerpt
+        dialect.coverage = SourceDialect.Coverage(rawValue: stated) ?? .whole
       case .reusesIdentities: dialect.reusesIdentities = try scanner.boolean(line)
       case .mixesClusters: dialect.mixesClusters = try scanner.boolean(line)
       case .isGuess: dialect.isGuess = try scanner.boolean(line)
@@ -145,7 +148,10 @@ struct NativeHeader: Hashable {
 
   /// Writes the keys that only a replay needs, if they differ from their defaults.
   private func writeReplayKeys(to json: inout JSONWriter) {
-    if dialect.coverage != .unknown { json.member("coverage", verbatim: dialect.coverage.rawValue) }
+    let isExcerpt = dialect.isExcerpt && dialect.coverage == .whole
+    if dialect.coverage != .unknown {
+      json.member("coverage", verbatim: isExcerpt ? Self.excerpt : dialect.coverage.rawValue)
+    }
     if dialect.isOrdered { json.member("isOrdered", true) }
     if dialect.showsMessages { json.member("showsMessages", true) }
     if !dialect.divergences.isEmpty {
@@ -158,8 +164,9 @@ struct NativeHeader: Hashable {
     "a value of durability", SourceDialect.Durability.allCases.map { ($0.rawValue, $0) })
   private static let configurationUses = NativeVocabulary(
     "a value of configurationUse", SourceDialect.ConfigurationUse.allCases.map { ($0.rawValue, $0) })
+  private static let excerpt = "excerpt"
   private static let coverages = NativeVocabulary(
-    "a value of coverage", SourceDialect.Coverage.allCases.map { ($0.rawValue, $0) })
+    "a value of coverage", (SourceDialect.Coverage.allCases.map(\.rawValue) + [excerpt]).map { ($0, $0) })
   private static let divergences = NativeVocabulary(
     "a divergence", Divergence.allCases.map { ($0.rawValue, $0) })
 }

@@ -55,6 +55,7 @@ public struct NativeTraceWriter {
       require(version: 6)
     }
     if dialect.coverage != .unknown { require(version: 2) }
+    if dialect.isExcerpt { require(version: 8) }
   }
 
   /// The number of buffered bytes.

@@ -87,7 +87,11 @@ public struct InputFiles: Sendable {
       omissions.append(.unrecognized(names: selection.skippedNames, folder: name))
     }
     // Each behavior is checked on its own, so runs of FizzBee cannot contradict each other.
-    if selection.traces.allSatisfy(FizzBeeRun.standsForRun) { return selection.traces }
+    if selection.traces.allSatisfy(FizzBeeRun.standsForRun) {
+      guard let newest = FizzBeeRun.newest(among: selection.traces) else { return selection.traces }
+      omissions.append(.subfolders(names: newest.earlier, folder: newest.folder))
+      return [newest.path]
+    }
     let run = try RunSelection(selection.traces, below: name, options: options)
     if !run.skippedFolders.isEmpty { omissions.append(.subfolders(names: run.skippedFolders, folder: name)) }
     return run.traces
@@ -101,6 +105,8 @@ extension InputFiles.Omission: CustomStringConvertible {
       "\(ReadingError.escape(folder)): skipped \(names.count) files in no known format, such as \(ReadingError.escape(names[0]))"
     case .unrecognized(let names, let folder):
       "\(ReadingError.escape(folder)): skipped files in no known format: \(names.map { ReadingError.escape($0) }.joined(separator: ", "))"
+    case .subfolders(let names, let folder) where ([folder] + names).allSatisfy(FizzBeeRun.isRunFolder):
+      "read \(ReadingError.escape(folder)), the newest of \(names.count + 1) runs; pass the folder of another to read that"
     case .subfolders(let names, let folder):
       "\(ReadingError.escape(folder)): skipped sub-folders that may be from another run: "
         + names.prefix(5).map { ReadingError.escape($0) }.joined(separator: ", ")

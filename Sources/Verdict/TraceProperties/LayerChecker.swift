@@ -25,6 +25,7 @@ struct LayerChecker {
   private var guessedFiles: Set<FileID> = []
   private var printedFiles: Set<FileID> = []
   private var showsLeader = false
+  private var isExcerpt = false
   /// After `findings()`, the violations that further lines could explain.
   private(set) var excuses: [Violation: PossibleExcuse] = [:]
 
@@ -68,6 +69,7 @@ struct LayerChecker {
   /// Takes in an event whose `position.time` has been set to the event's time.
   private mutating func consider(stamped event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
     events += 1
+    if dialect.isExcerpt { isExcerpt = true }
     if dialect.isGuess { guessedFiles.insert(event.position.file) }
     if dialect.isFromPrints { printedFiles.insert(event.position.file) }
     if !showsLeader { event.forEachLeadership { _ in showsLeader = true } }
@@ -233,6 +235,7 @@ struct LayerChecker {
     ruling.frame.serversInSeveralFiles = slots.serversInSeveralFiles
     ruling.frame.serversInParts = slots.serversInParts
     ruling.frame.showsLeader = showsLeader
+    ruling.frame.isExcerpt = isExcerpt
     suspicions.complete(&ruling, lifetimes)
     ruling.object(by: doubts)
     ruling.object(toFallingTermsIn: printedFiles)

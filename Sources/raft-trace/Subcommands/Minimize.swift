@@ -133,7 +133,7 @@ struct Minimize: Subcommand {
     minimizer.approach = writesLogs || isGuess ? .evidence : approach
     minimizer.needsOnlyWrongStep = property == nil
     let work = MinimizationBudget(seconds: maxSeconds, candidates: maxCandidates)
-    guard let minimization = shorterByHarm(work.run(minimizer), minimizer, work, whole) else {
+    guard let minimization = work.run({ minimizer.run(progress: $0) }) else {
       throw Console.fail(
         "re-execution in the model cannot reproduce the violation with the same faults as the trace; use --approach evidence to keep original lines",
         .undecided)
@@ -179,30 +179,6 @@ struct Minimize: Subcommand {
     guard counterexample.hasSuffix("/") else { return [counterexample] }
     return input.files.paths.map { counterexample + LineExcerpts.baseName(Redaction.path($0)) }
   }
-
-  /// Minimizes a violated property instead of a non-conforming event, if that needs under half the lines.
-  ///
-  /// The proof that an event breaks a rule can take most earlier lines, and that of its consequence few. In a recording of messages,
-  /// the consequence would lose the message that caused it.
-  private func shorterByHarm(
-    _ minimization: Minimization?, _ minimizer: Minimizer, _ work: MinimizationBudget, _ report: CheckReport
-  ) -> Minimization? {
-    guard property == nil, let minimization, minimization.counterexample == nil,
-      case .evidence = minimization.method,
-      case .step = minimization.target, report.conformance?.checkedMessages ?? 0 == 0,
-      minimization.after.events > Self.manyLines, work.ending == .finished,
-      let harm = ViolationTarget.all(of: report).first(where: { $0.layer == .facts }),
-      let other = work.run(minimizer.keeping(harm)), other.after.events < minimization.after.events / 2
-    else { return minimization }
-    Console.say(
-      "raft-trace: \(minimization.after.events) lines are needed to show \(minimization.target.name(in: report)); "
-        + "minimizing the violation of \(harm.name(in: report)) instead (use --only \(minimization.target.name(in: report)) to override)"
-    )
-    return other
-  }
-
-  /// `shorterByHarm` tries another target only for a result with more events than this.
-  private static let manyLines = 20
 
   private var writesLogs: Bool { to == .logs }
 

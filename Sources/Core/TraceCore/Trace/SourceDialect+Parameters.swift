@@ -46,6 +46,7 @@ extension SourceDialect {
     mixesClusters = dialects.contains(where: \.mixesClusters)
     isOrdered = dialects.count == 1 && first.isOrdered
     showsMessages = dialects.allSatisfy(\.showsMessages)
+    isExcerpt = dialects.contains(where: \.isExcerpt)
     isGuess = dialects.contains(where: \.isGuess)
     divergences = dialects.reduce([]) { $0.union($1.divergences) }
   }

@@ -40,6 +40,8 @@ public struct SourceDialect: Hashable, Sendable {
   package var leavesCompletenessOpen = false
   /// If `whole`, a step that the program always logs did not happen unless it has a line.
   public var coverage: Coverage = .unknown
+  /// Whether `coverage` describes the trace from which `minimize` took these lines, and which has each of their findings.
+  package var isExcerpt = false
   /// Whether an operator may reuse a server's ID with a blank disk; a blank start is then a new server.
   public var reusesIdentities = false
   /// Whether the lines may come from several clusters; only servers that some line connects are then in one cluster.

@@ -39,7 +39,8 @@ package struct ProgressWatch {
 
   /// Whether a source is a recording of every message, as a test makes it.
   private static func isRecording(_ dialect: SourceDialect, _ symbols: TraceSymbols) -> Bool {
-    dialect.showsMessages && (dialect.isComplete ? symbols.run.kind == .test : dialect.coverage == .whole)
+    !dialect.isExcerpt && dialect.showsMessages
+      && (dialect.isComplete ? symbols.run.kind == .test : dialect.coverage == .whole)
   }
 
   /// Whether a group needs a watch from this line on; most logs never show replication.

@@ -1,6 +1,6 @@
 /// Reads the path that FizzBee prints on its standard output, after the summary of its run.
 ///
-/// A block is a line of six dashes, the link's name, a line of two dashes, the global variables in JSON, and a line for each
+/// A block is a line of six dashes, the link's name, a line of two dashes, the global variables in JSON, any returned values, and a line for each
 /// instance of a role.
 struct FizzBeeConsole: FizzBeePath {
   private(set) var failure: CheckedBehavior.Failure?
@@ -63,7 +63,7 @@ struct FizzBeeConsole: FizzBeePath {
       }
       if line.text.starts(with: "state: ".utf8) {
         state.globals = try globals(line)
-      } else if !line.text.isEmpty {
+      } else if !line.text.isEmpty, !line.text.starts(with: "returns: ".utf8) {
         state.roles.append(try role(line))
       }
     }

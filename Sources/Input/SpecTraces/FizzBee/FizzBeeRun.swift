@@ -20,6 +20,21 @@ package enum FizzBeeRun {
     }
   }
 
+  /// The newest of several runs in one `out` folder, with the folders of the others; nil for any other paths.
+  package static func newest(among paths: [String]) -> (path: String, folder: String, earlier: [String])? {
+    let runs = paths.map { String(folder(of: $0).dropLast()) }.filter { name(of: $0) != "latest" }.sorted()
+    guard let last = runs.last, runs.count > 1, Set(runs.map(folder)).count == 1,
+      runs.allSatisfy(isRunFolder),
+      let path = paths.first(where: { folder(of: $0) == last + "/" })
+    else { return nil }
+    return (path, last, runs.dropLast().map(name))
+  }
+
+  /// Whether a name has the form `run_2026-05-06_09-10-00`.
+  package static func isRunFolder(_ path: String) -> Bool {
+    name(of: path).filter { !$0.isNumber } == "run_--_--"
+  }
+
   /// Whether a file has the name under which FizzBee writes a run's states.
   package static func standsForRun(_ path: String) -> Bool {
     pathNames.contains(name(of: path)) || isStateGraph(path)

@@ -54,8 +54,7 @@ struct SpecMembership {
     }
     for place in reading.layout.unusedColumns + shared + fields where place.mentions(["config", "member"]) {
       let initial = Self.values(at: place, state)
-      let countsAttempts = place.mentions(["tried", "attempt"])
-      if initial.allSatisfy(Self.isNumeric), !countsAttempts { counters.append((place, initial)) }
+      if initial.allSatisfy(Self.isNumeric) { counters.append((place, initial)) }
     }
     for place in reading.layout.unusedColumns + shared where source != .shared(place) {
       let initial = Self.values(at: place, state)

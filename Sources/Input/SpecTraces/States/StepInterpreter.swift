@@ -191,6 +191,7 @@ struct StepInterpreter {
     if vocabulary.restarts(action) { return true }
     // Only an empty disk returns a server to its initial state.
     if server == initial[name], server.currentTerm.isBelow(earlier.currentTerm) { return true }
+    if handlesUnknownMessage, !vocabulary.restarts(hint) { return false }
     // A crash may empty the server's channels, but one request that leaves them was handled.
     let handlesRequest = received.count == 1 && received[0].body.type == .appendEntriesRequest
     // Some specifications restart a server in a term that nobody has had.
@@ -224,13 +225,20 @@ struct StepInterpreter {
       || !hasAppendInFlight(name, earlier)
   }
 
+  /// Whether the step takes one message of an unknown type from the network, or sends one.
+  private var handlesUnknownMessage: Bool {
+    let taken = networkBefore.packets.filter { $0.value.count > networkAfter.count($0.key) }
+    let sent = networkAfter.packets.filter { $0.value.count > networkBefore.count($0.key) }
+    return (Array(sent.values) + (taken.count == 1 ? Array(taken.values) : [])).contains { $0.message == nil }
+  }
+
   /// Whether no leader can have made a server remove its entries: nothing is in flight to it, and no log conflicts with its own.
   private func isUnprompted(_ name: String, _ earlier: SpecServer, _ server: SpecServer) -> Bool {
     guard !hasAppendInFlight(name, earlier), let last = earlier.log?.entries.last,
       server.role.value ?? .follower == .follower
     else { return false }
     return !server.isLogDurable
-      || hasNetwork
+      || hasNetwork && networkBefore.isUnderstood
         && !before.contains { last.term.isBelow($0.server.currentTerm.or($0.server.observation.lastLogTerm)) }
   }
 

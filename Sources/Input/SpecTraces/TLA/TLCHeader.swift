@@ -26,9 +26,11 @@ struct TLCHeader: Equatable {
       return nil
     }
     let label = rest[rest.index(after: colon)...].drop { $0 == " " }
-    guard label.hasPrefix("<") else { return nil }
+    // With `-dfid`, and in the simulation of older versions, no action follows.
+    let lacksAction = label.allSatisfy(\.isWhitespace)
+    guard lacksAction || label.hasPrefix("<") else { return nil }
     self.number = number
-    take(label.dropFirst())
+    if !lacksAction { take(label.dropFirst()) }
   }
 
   /// The action in a comment, without a number: `\* <Next line 12, col 5 to line 14, col 9 of module M>`.

@@ -23,6 +23,7 @@ public struct MinimizationJSON {
       Self.write(minimization.after, as: "after", to: &writer)
       writeMethod(to: &writer)
       writeSteps(to: &writer)
+      if let failing = FailingCaseReport(summary) { writer.object("failingCase") { failing.write(to: &$0) } }
       writer.member("candidates", minimization.oracleCalls)
       writer.member("oneMinimal", summary.isVerified)
       writer.member("ended", summary.ending.rawValue)

@@ -20,7 +20,9 @@ public struct MinimizationText {
     let account = summary.account
     let sections =
       [section(writeResult)] + (account.map(story) ?? violation + [section(writeSteps)])
-      + [section { writeStatistics(account, to: &$0) }]
+      + [
+        section { FailingCaseReport(summary)?.write(to: &$0) }, section { writeStatistics(account, to: &$0) },
+      ]
     return TextPage(width: options.width, joining: sections).text(options.colour)
   }
 
@@ -43,6 +45,7 @@ public struct MinimizationText {
   private func writeStatistics(_ account: BehaviorAccount?, to page: inout TextPage) {
     if let choice = summary.choice { page.labelled("Input:", choice) }
     if let failure = summary.original?.statedFailure { page.labelled("Original:", failure) }
+    if account == nil, let difference { page.labelled("Original:", difference) }
     page.labelled("Method:", account.map { method(for: $0.behavior) } ?? method)
     if let assumption = minimization.report.assumption { page.paragraph(assumption) }
     page.flow([TextSpan("Size:", .heading)] + TextSpan.list(sizes), hanging: 2)
@@ -76,7 +79,7 @@ public struct MinimizationText {
   private func writeResult(to page: inout TextPage) {
     let after = minimization.after
     var verdict = isSmaller ? "MINIMIZED" : "NOT MINIMIZED"
-    if case .untouched = minimization.method, summary.isVerified { verdict = "ALREADY MINIMAL" }
+    if !isSmaller, summary.isVerified || isIrreducibleExcerpt { verdict = "ALREADY MINIMAL" }
     let count = after.steps ?? after.events
     var left = Numerals.count(count, after.steps == nil ? "event" : "step")
     if minimization.counterexample == nil, after.servers > 0 {
@@ -91,6 +94,27 @@ public struct MinimizationText {
     guard summary.account == nil, !summary.renamed.isEmpty else { return }
     let names = summary.renamed.map { "\($0.name) was \(VisibleText.name($0.original))" }
     page.paragraph("The servers were renamed: \(names.joined(separator: ", ")).", indent: 2)
+  }
+
+  /// Whether the search has tried each removal that keeps the trace's declarations true.
+  private var isIrreducibleExcerpt: Bool {
+    guard case .evidence = minimization.method else { return false }
+    return summary.ending == .finished && minimization.counterexample == nil
+  }
+
+  /// How the finding differs from that of `check` on the original; nil if it does not.
+  private var difference: String? {
+    let name = minimization.target.name(in: summary.report)
+    var sentences = minimization.replacedRule.asList.map {
+      "check names this step by its rule, \($0.name); \(name) is the property that it violates."
+    }
+    let omitted = minimization.omittedProperties.map(\.name)
+    if let first = omitted.first {
+      sentences.append(
+        "The original also violates \(Numerals.list(omitted, "and")), which this result leaves out (--only \(first))."
+      )
+    }
+    return sentences.isEmpty ? nil : sentences.joined(separator: " ")
   }
 
   private var sizes: [String] {
@@ -119,6 +143,7 @@ public struct MinimizationText {
 
   private var method: String {
     switch minimization.method {
+    case .evidence where !isSmaller: "No line was removed."
     case .evidence where summary.report.isConditional:
       "Kept a subset of the original lines that shows the suspected violation."
     case .evidence: "Kept a subset of the original lines that proves the violation."
@@ -175,7 +200,7 @@ public struct MinimizationText {
       ? "removing the only \(one)" : "removing any one of the \(Numerals.count(count, one))\(rest)"
     if minimization.counterexample != nil { return "\(removal) breaks the run or loses the wrong step" }
     let others = minimization.conditionStepCount
-    if steps == nil, minimization.keepsCause { return "\(removal) removes the violation or its cause" }
+    if steps == nil { return "\(removal) removes the violation or its cause, or shows a false state" }
     guard others > 0 else { return "\(removal) removes the violation" }
     return "\(removal) removes the violation or, for \(Numerals.count(others, "step")), changes how it arises"
   }

@@ -79,9 +79,19 @@ package struct BehaviorAccount {
       + "."
   }
 
+  /// Nil unless the violation is a missing quorum of members that the states do not show, and no damage follows.
+  private var assumedMembers: String? {
+    let lacksQuorum = [.leaderHasVotes, .commitNeedsQuorum].contains(wrongStep?.fault.rule?.entry)
+    let showsMembers =
+      behavior.usedVariables["configuration"] != nil || !behavior.configurationEntries.isEmpty
+    let hasDamage = report.violations.contains { $0.group == group && Damage($0.kind) != nil }
+    guard lacksQuorum, !showsMembers, !hasDamage else { return nil }
+    return "This is wrong only if the members never change; the states do not show them."
+  }
+
   /// How the states differ from a whole behavior.
   package var caveats: [String] {
-    [words.origin, words.gaps, words.cut, words.uncheckedQuorums].compactMap { $0 }
+    [words.origin, words.gaps, words.cut, words.uncheckedQuorums, assumedMembers].compactMap { $0 }
   }
 
   /// The model checker's verdict, and how the check relates to it.
@@ -167,7 +177,7 @@ package struct BehaviorAccount {
     var findings = [
       (
         label: label(ofCause: wrongStep),
-        text: words.cause(wrongStep)
+        text: Self.paragraph([words.cause(wrongStep), assumedMembers])
       ), (label: "Rule:", text: words.rule(wrongStep)),
     ]
     if let outcome = story.outcome,

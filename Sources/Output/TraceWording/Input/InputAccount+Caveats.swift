@@ -5,7 +5,8 @@ import TraceFormat
 extension InputAccount {
   /// The remarks that qualify the verdict.
   package var qualifications: [String] {
-    [guessRemark, separateRuns, namedFields, unreadSteps].compactMap { $0 } + printedStates + stepSamples
+    [guessRemark, excerpt, separateRuns, namedFields, unreadSteps].compactMap { $0 } + printedStates
+      + stepSamples
       + exceptions
   }
 
@@ -42,6 +43,11 @@ extension InputAccount {
     }
     return
       "No line shows a server's role. Print the server and its term at each change, as in “S1 T3 became leader”."
+  }
+
+  private var excerpt: String? {
+    report.isExcerpt
+      ? "This is an excerpt by minimize. Only its original shows that no other message arrived." : nil
   }
 
   private var wrappedLogs: String? {

@@ -29,6 +29,8 @@ public final class TakenAction {
           isNameless = isRelation(label(formula));
         }
         formula = formula.expansion();
+      } else if (formula.isConjunction() && wrapped(formula) != null) {
+        formula = wrapped(formula);
       } else if (formula.isConjunction() && isNameless) {
         formula = formula.arguments().stream().filter(part -> !part.is("UNCHANGED", "=") && assignedCount(part) > 0)
             .max(Comparator.comparingInt(TakenAction::assignedCount)).orElse(null);
@@ -47,6 +49,23 @@ public final class TakenAction {
       }
     }
     return lines;
+  }
+
+  /** The one conjunct beside UNCHANGED, if it only calls or chooses other actions; otherwise null. */
+  private static Formula wrapped(Formula conjunction) {
+    List<Formula> parts = conjunction.arguments();
+    parts.removeIf(part -> part.is("UNCHANGED"));
+    if (parts.size() != 1) {
+      return null;
+    }
+    Formula part = parts.get(0);
+    boolean isChoice = part.isDisjunction() || part.is("$BoundedExists");
+    return isChoice || isAction(part) || part.isConjunction() && wrapped(part) != null ? part : null;
+  }
+
+  /** A helper such as Send sets one variable, and leaves the others to its caller. */
+  private static boolean isAction(Formula call) {
+    return call.definition() != null && assignedCount(call) > 1;
   }
 
   /** Whether a label names a whole next-state relation, so that any action within it says more. */

@@ -6,7 +6,6 @@ import TraceFormat
 ///   (`Documentation/TraceFormat.md`). A restart may lose volatile and unpersisted state, so without it the lines could conflict.
 /// - A receipt needs its sending, if the trace has it.
 /// - In a recording of messages, a response needs its request.
-/// - A faulty line needs the request that its server was handling.
 /// - A restart without the earlier state needs the line that shows a survivor, because it would otherwise begin a new lifetime.
 /// - A line needs one that gives its server's name, if the trace has it.
 struct EvidenceNeeds {
@@ -14,7 +13,7 @@ struct EvidenceNeeds {
   private(set) var slots: [Int] = []
   /// For each history, its starts in order.
   private var starts: [[Int]] = []
-  /// For a receipt, the line of its sending; for a faulty line, the receipt of the request that caused it; for a restart
+  /// For a receipt, the line of its sending; for a response, the receipt of its request; for a restart
   /// without the earlier state, the line that shows a survivor.
   private var causes: [Int?]
   /// For each server, the lines that give its name.
@@ -30,7 +29,6 @@ struct EvidenceNeeds {
     isStart = trace.lines.map(\.event.isStart)
     causes = MessageSendings(trace).sendings
     if trace.isMessageRecording { Self.addRequests(of: trace, to: &causes) }
-    for (fault, request) in FaultCauses(trace).requests { causes[fault] = request }
     for survivor in symbols.run.lifetimes.survivors {
       let restart = trace.lines.firstIndex {
         $0.event.position == survivor.restart.position && $0.event.isStart

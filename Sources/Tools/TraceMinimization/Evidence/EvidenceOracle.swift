@@ -17,8 +17,9 @@ struct EvidenceOracle {
   private let faults: Set<Fault>?
   private let progress: (MinimizationProgress) -> Bool
 
-  /// Nil until the whole trace has been checked with these layers.
-  var cause: KeptCause?
+  /// What a subset must tell and show besides the violation; nil if the proof suffices.
+  private var kept: (story: KeptStory, states: OriginalStates)?
+  var storyLines: Set<SourcePosition> { kept?.story.lines ?? [] }
   /// The current pass, for progress reports.
   var pass: StaticString = "whole trace"
   private(set) var calls: Int
@@ -72,11 +73,19 @@ struct EvidenceOracle {
     smallest = trace.lines.count
   }
 
+  /// - Parameter report: the check of all lines.
+  mutating func keep(_ story: KeptStory, _ report: CheckReport) {
+    kept = (story, OriginalStates(trace, report, symbols))
+  }
+
   /// Whether these lines show the target, and no violation or deviation that the whole trace does not show.
   mutating func isEvidence(_ places: [Int]) -> Bool { evidence(places) != nil }
 
   /// The report for these lines, if they are evidence.
   mutating func evidence(_ places: [Int]) -> CheckReport? {
+    guard storyLines.isSubset(of: places.lazy.map { [trace] in trace.lines[$0].event.position }) else {
+      return nil
+    }
     let step = MinimizationProgress(pass: pass, size: smallest, oracleCalls: calls)
     if isStopped || !progress(step) {
       isStopped = true
@@ -95,7 +104,12 @@ struct EvidenceOracle {
       return nil
     }
     if let faults, !faults.isSuperset(of: Fault.all(in: report)) { return nil }
-    if cause?.isShown(by: report) == false { return nil }
+    if let kept, places.count < trace.lines.count {
+      let excerpt = trace.part(places)
+      guard kept.states.confirm(excerpt.states(report, symbols), at: places),
+        kept.story.isTold(by: excerpt, report, symbols)
+      else { return nil }
+    }
     smallest = min(smallest, places.count)
     return report
   }

@@ -20,8 +20,8 @@ public struct EvidenceReduction {
   private let report: CheckReport?
   /// The number of candidates that other approaches have already tested.
   var earlierCalls = 0
-  /// Whether the result must also show the violation's cause.
-  var keepsCause = false
+  /// Whether the result must also tell the violation's story, and show only true states.
+  var keepsStory = false
 
   /// - Parameter target: the violation to keep; the check of the trace must show it.
   /// - Parameter report: the check of the trace; computed if nil.
@@ -55,14 +55,19 @@ public struct EvidenceReduction {
       guard let found = history.run(whole, progress: progress) else { return (trace, calls, false) }
       return (found.result, calls + found.oracleCalls, found.isOneMinimal)
     }
-    for var form in forms {
-      form.faultyLines = Set(whole.violations.compactMap(\.firstUnexplained))
+    let subject = target.isLeading(in: whole) ? nil : target
+    let blamed = keepsStory ? KeptStory(of: subject, trace, whole, symbols)?.wrongLines : nil
+    for form in forms {
       var oracle = oracle(form, whole, calls, progress)
       let report = oracle.evidence(Array(form.lines.indices))
       calls = oracle.calls
       if oracle.isStopped { return named(whole, calls) ?? (trace, calls, false) }
       guard let report else { continue }
-      if keepsCause { oracle.cause = KeptCause(of: target, in: report) }
+      if keepsStory, let story = KeptStory(of: subject, form, report, symbols) {
+        // With fewer claims, the same lines may prove only the damage, or suggest another cause.
+        guard story.wrongLines == blamed || form.claims == trace.claims else { continue }
+        oracle.keep(story, report)
+      }
       let found = search(oracle, report)
       return (form.part(found.places), found.oracle.calls, found.isOneMinimal)
     }
@@ -106,7 +111,8 @@ public struct EvidenceReduction {
     let isSampled = !form.claims.contains(.isComplete)
     return EvidenceOracle(
       form, symbols: symbols, target: target, whole: whole, isAnchored: !isSampled,
-      layers: isSampled ? [.facts] : Set(CheckLayer.allCases), calls: calls, progress: progress)
+      layers: isSampled && !keepsStory ? [.facts] : Set(CheckLayer.allCases), calls: calls, progress: progress
+    )
   }
 
   private func search(

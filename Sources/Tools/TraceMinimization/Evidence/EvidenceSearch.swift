@@ -78,7 +78,7 @@ struct EvidenceSearch {
   ) -> [[Int]] {
     let present = kept.count == oracle.trace.lines.count ? nil : Set(kept)
     return target.witnesses(in: report).prefix(maximum).map { witnesses in
-      let places = (witnesses + (oracle.cause?.lines ?? [])).flatMap { placesOfPosition[$0.position] ?? [] }
+      let places = (witnesses.map(\.position) + oracle.storyLines).flatMap { placesOfPosition[$0] ?? [] }
       return needs.closure(of: places.filter { present?.contains($0) ?? true })
     }.uniqued
   }

@@ -7,7 +7,9 @@ extension RecordedTrace {
   func part(_ places: [Int]) -> RecordedTrace {
     var result = RecordedTrace(dialects: dialects)
     result.lines = places.map { lines[$0] }
-    result.faultyLines = faultyLines
+    if isMessageRecording, places.count < lines.count {
+      for i in dialects.indices { result.dialects[i].isExcerpt = true }
+    }
     for gap in gaps {
       let before = places.firstIndex { $0 >= gap.before } ?? places.count
       let hasEarlier = places[..<before].contains { lines[$0].input == gap.input }
@@ -29,7 +31,6 @@ extension RecordedTrace {
     }
     var result = RecordedTrace(dialects: [SourceDialect(common: dialects)])
     result.lines = lines.map { Line($0.event) }
-    result.faultyLines = faultyLines
     result.gaps = gaps.map { (before: $0.before, input: 0) }
     return result
   }

@@ -30,6 +30,8 @@ public struct CheckReport: Sendable {
   package internal(set) var guess: Guess?
   /// Whether any event shows a leader with its term.
   package internal(set) var showsLeader = false
+  /// Whether lines were removed from a recording of every message.
+  package var isExcerpt = false
   /// Whether only some of the properties were asked for.
   public private(set) var isRestricted = false
   /// One result per property, in the order of `PropertyKind.all`; empty if the properties were not checked.

@@ -1,5 +1,7 @@
-package import RaftTraceChecker
-package import TraceFormat
+package import TraceCore
+package import TraceCore
+
+package typealias KnownState = (state: ShownState, log: ShownLog)
 
 /// Follows servers through their events for a diagram, with the terms that the history has found for its leaders.
 ///
@@ -18,7 +20,7 @@ package struct StateTracker {
     var mixed: UInt64 { UInt64(high: group.rawValue, low: server.rawValue) }
   }
 
-  var symbols: TraceSymbols?
+  package var symbols: TraceSymbols?
   private var terms: [Election: Term] = [:]
   /// The lines that start the first process of each server.
   private var firstStarts: Set<SourcePosition> = []
@@ -29,16 +31,16 @@ package struct StateTracker {
   private var logs: [Lane: CarriedLog] = [:]
 
   /// Reads events without the result of a check.
-  init(symbols: TraceSymbols? = nil) { self.symbols = symbols }
+  package init(symbols: TraceSymbols? = nil) { self.symbols = symbols }
 
-  package init(_ result: CheckResult) {
-    symbols = result.symbols
-    reading = result.report.writtenReading
-    trustsServers = !result.report.findsViolation
-    for group in result.diagnosis.statistics?.groups ?? [] {
+  package init(_ report: CheckReport, statistics: StatisticsReport?, symbols: TraceSymbols) {
+    self.symbols = symbols
+    reading = report.writtenReading
+    trustsServers = !report.findsViolation
+    for group in statistics?.groups ?? [] {
       firstStarts.formUnion(group.history.servers.compactMap(\.processes.first?.start))
       for row in group.history.leaderships {
-        let leader = result.symbols.canonical(row.leader)
+        let leader = symbols.canonical(row.leader)
         terms[Election(group: group.group, leader: leader, line: row.start)] = row.term
       }
     }
@@ -50,12 +52,12 @@ package struct StateTracker {
   }
 
   /// Whether a message has added to a log.
-  var hasLogsFromMessages: Bool { logs.values.contains(where: \.isFromMessages) }
+  package var hasLogsFromMessages: Bool { logs.values.contains(where: \.isFromMessages) }
 
   /// The state and the log of the event's server after the event, which must name its server by the canonical number.
-  package mutating func state(after event: TraceEvent, from before: ShownState, dialect: SourceDialect) -> (
-    state: ShownState, log: ShownLog
-  ) {
+  package mutating func state(after event: TraceEvent, from before: ShownState, dialect: SourceDialect)
+    -> KnownState
+  {
     var state = before
     let lane = Lane(group: event.group, server: event.server)
     if dialect.showsMessages { takeExchange(event, in: lane, from: before) }

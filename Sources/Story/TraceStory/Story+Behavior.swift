@@ -1,4 +1,4 @@
-package import TraceFormat
+package import TraceCore
 
 extension Story {
   /// The most steps that are chosen by their values.

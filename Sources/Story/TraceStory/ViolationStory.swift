@@ -1,4 +1,4 @@
-public import TraceFormat
+public import TraceCore
 
 /// The violation that a report leads with, its cause, and the events that led to it.
 public struct ViolationStory: Sendable {
@@ -61,6 +61,8 @@ public struct ViolationStory: Sendable {
   package let traced: TracedCause?
   /// These steps, with the origins of their facts and the damage, as every output shows them.
   package let told: Story
+  /// The lines of that story without the later damage.
+  package let explanation: Set<SourcePosition>
 
   /// The line at which a later violation shows.
   package struct Consequence: Sendable {
@@ -72,9 +74,11 @@ public struct ViolationStory: Sendable {
   public var group: GroupID { subject.group }
 
   /// Nil if the report has no proof of a violation.
-  init?(_ report: CheckReport, _ statistics: StatisticsReport?) {
+  ///
+  /// - Parameter other: a finding other than the one that the report leads with.
+  package init?(_ report: CheckReport, _ statistics: StatisticsReport?, about other: Subject? = nil) {
     guard
-      let subject = report.leadingRefutation.map(Subject.refutation)
+      let subject = other ?? report.leadingRefutation.map(Subject.refutation)
         ?? report.violations.first.map(Subject.violation)
     else { return nil }
     let search = CauseSearch(proof: subject.proof, in: subject.group, report, statistics)
@@ -107,6 +111,7 @@ public struct ViolationStory: Sendable {
     damage = search.damage(of: consequences)
     others = report.violations.filter { seen.insert($0.kind).inserted }
     var builder = StoryBuilder(subject, lines: steps, traced: traced, report, search.order)
+    explanation = builder.linesUpToEnd
     builder.add(damage: damage)
     let blame = Self.blame(cause, traced, subject)
     told = builder.story(blame: report.isConditional && blame == .wrong ? .probablyWrong : blame)

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// What the finding of a story is about.
 extension ViolationStory.Subject {

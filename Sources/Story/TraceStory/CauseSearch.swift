@@ -1,4 +1,4 @@
-package import TraceFormat
+package import TraceCore
 
 /// Looks for the cause of a violation among the restarts, votes and operator actions of its group.
 ///

@@ -1,4 +1,8 @@
-package import TraceFormat
+// TraceStory takes a `CheckReport` and hands on a `Story`: the few steps that explain the run. Reports list it,
+// pictures draw it, and `minimize` keeps it. Start with that type. `ViolationStory` finds the cause, and
+// `StateTracker` gives the servers' states that are shown beside the steps.
+
+package import TraceCore
 
 /// The few steps that explain a run, in causal order.
 ///

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// Makes the story of a wrong step: the lines of its proof, where their facts came from, and the damage.
 struct StoryBuilder {
@@ -67,6 +67,10 @@ struct StoryBuilder {
       return step
     }
     addOrigins()
+  }
+
+  var linesUpToEnd: Set<SourcePosition> {
+    Set(steps.filter { $0.rank != Rank.lesserDamage.rawValue }.map(\.position))
   }
 
   func story(blame: Story.Blame) -> Story {

@@ -1,4 +1,4 @@
-import TraceFormat
+import TraceCore
 
 /// The order in which a story lists its lines; timestamps interleave different logs, for display only.
 struct StepOrder {

@@ -1,0 +1,166 @@
+package import RaftTraceChecker
+package import TraceFormat
+
+/// Words a failing case with the names of Figure 2; what is unknown is left out.
+package struct FailingCaseWords {
+  /// A longer log is given by its runs of equal terms, of which the last few are shown.
+  private static let listedEntryMaximum = LogIndex(12)
+  private static let runMaximum = 6
+
+  @Indirect package private(set) var failing: FailingCase
+  package let sentences: Sentences
+
+  package init(_ failing: FailingCase, symbols: TraceSymbols) {
+    self.failing = failing
+    sentences = Sentences(symbols: symbols)
+  }
+
+  package var server: String { sentences.name(failing.step.server) }
+
+  package var given: String? {
+    guard let (state, log) = failing.given?.known else { return nil }
+    let facts = [vote(in: state), words(for: log, state), commit(in: state), members(in: state)].compactMap(
+      \.self)
+    let all = standing(in: state).asList + facts + tally(in: state)
+    return all.isEmpty ? nil : all.map { $0 + "." }.joined(separator: " ")
+  }
+
+  package var inputs: [(says: String, line: SourcePosition?)] {
+    failing.inputs.map { input in
+      switch input {
+      case .restart(let line): return ("it restarts", line)
+      case .timeout: return ("it starts an election", nil)
+      case .message(let message, let request, let line):
+        let origin = request.map { ", in reply to its \(call($0))" } ?? ""
+        return ("it receives \(call(message)) from \(name(message.source))\(origin)", line)
+      }
+    }
+  }
+
+  package var actual: String {
+    switch failing.step.statement {
+    case .sent(let message):
+      return "it sends \(call(message))" + (message.destination.value.map { " to \(name($0))" } ?? "")
+    case .logEnd, .truncated, .appended:
+      if let terms = terms(of: failing.result.log, failing.result.state) {
+        return "its log has the terms \(terms)"
+      }
+    default: break
+    }
+    return sentences.sentence(failing.step.statement, of: failing.step.server)
+  }
+
+  func name(_ other: ServerID) -> String { sentences.name(other, from: failing.step.server) }
+
+  private func standing(in state: ShownState) -> String? {
+    let role = state.role.value.map { $0 == .leader ? "the leader" : "a \($0.word)" }
+    let term = state.term.lowerBound.map { "in term \($0)" + (state.term.isExact ? "" : " or later") }
+    let parts = role.asList + term.asList
+    return parts.isEmpty ? nil : "\(server) is \(parts.joined(separator: " "))"
+  }
+
+  private func vote(in state: ShownState) -> String? {
+    guard case .known(let vote) = state.votedFor, state.role != .known(.leader) else { return nil }
+    return vote.map { "It has voted for \(name($0))" } ?? "It has not voted"
+  }
+
+  private func commit(in state: ShownState) -> String? {
+    if let index = state.commitIndex.value { return "Its commit index is \(index)" }
+    return state.commitIndex.lowerBound.flatMap { $0 > .zero ? "Its commit index is at least \($0)" : nil }
+  }
+
+  private func members(in state: ShownState) -> String? {
+    state.configuration.value.map { "The members are \(sentences.phrase($0))" }
+  }
+
+  private func tally(in state: ShownState) -> [String] {
+    let tally = failing.tally
+    if state.isCampaigning, !tally.voters.isEmpty {
+      return [
+        "It has received \(tally.voters.count == 1 ? "a vote" : "votes") from \(sentences.names(tally.voters))"
+      ]
+    }
+    guard state.role == .known(.leader) else {
+      return tally.acknowledged.asList.map { "It has acknowledged entry \($0)" }
+    }
+    let matches = tally.matches.map { "\(name($0.key)) has acknowledged entry \($0.value)" }.sorted()
+    return matches.isEmpty ? [] : ["In this term, \(Numerals.list(matches, "and"))"]
+  }
+
+  /// The terms of a short log that is known in full.
+  private func terms(of log: ShownLog, _ state: ShownState) -> String? {
+    guard let end = state.lastLogIndex.value, end > .zero, end <= Self.listedEntryMaximum,
+      log.end == .known(end)
+    else { return nil }
+    return log.allEntries?.compactMap(\.term.value).map { "\($0)" }.joined(separator: " ")
+  }
+
+  private func words(for log: ShownLog, _ state: ShownState) -> String? {
+    if state.lastLogIndex.value == .zero { return "Its log is empty" }
+    let snapshot =
+      log.snapshotIndex.value.flatMap { $0 > .zero ? ". Its snapshot ends at entry \($0)" : nil } ?? ""
+    if let terms = terms(of: log, state) { return "Its log has the terms \(terms)\(snapshot)" }
+    let runs = log.runs.suffix(Self.runMaximum).map { entries($0.indices, term: $0.term) }
+    let end = state.lastLogIndex.value
+    if runs.isEmpty { return end.map { "Its log ends at entry \($0)\(snapshot)" } }
+    let list = Numerals.list(runs, "and")
+    guard let end else { return "Its log was last known to have \(list)\(snapshot)" }
+    let ending =
+      end == log.runs.last?.indices.upperBound ? "ends with \(list)" : "has \(list), and ends at entry \(end)"
+    return "Its log \(ending)\(snapshot)"
+  }
+
+  private func entries(_ indices: ClosedRange<LogIndex>, term: Term?) -> String {
+    let isOne = indices.lowerBound == indices.upperBound
+    let range =
+      isOne ? "entry \(indices.lowerBound)" : "entries \(indices.lowerBound) to \(indices.upperBound)"
+    return range + (term.map { " of term \($0)" } ?? "")
+  }
+
+  private func entries(of batch: EntryBatch) -> String? {
+    guard batch.isWhole, !batch.entries.isEmpty else { return batch.countWords }
+    var runs: [(indices: ClosedRange<LogIndex>, term: Term?)] = []
+    for entry in batch.entries {
+      if let last = runs.last, last.term == entry.term.value, last.indices.upperBound.next == entry.index {
+        runs[runs.count - 1].indices = last.indices.lowerBound...entry.index
+      } else {
+        runs.append((entry.index...entry.index, entry.term.value))
+      }
+    }
+    return runs.map { entries($0.indices, term: $0.term) }.joined(separator: ", ")
+  }
+
+  /// A message with each field that a test has to set.
+  private func call(_ message: Message) -> String {
+    func field<Value>(_ name: String, _ value: Observed<Value>) -> String? {
+      value.value.map { "\(name) \($0)" }
+    }
+    let fields: [String?] =
+      switch message.body {
+      case .requestVoteRequest(let request):
+        [field("lastLogIndex", request.lastLogIndex), field("lastLogTerm", request.lastLogTerm)]
+      case .preVoteRequest(let request):
+        [field("lastLogIndex", request.lastLogIndex), field("lastLogTerm", request.lastLogTerm)]
+      case .requestVoteResponse, .preVoteResponse: [field("voteGranted", Observed(message.body.isPositive))]
+      case .appendEntriesRequest(let request):
+        [
+          field("prevLogIndex", request.prevLogIndex), field("prevLogTerm", request.prevLogTerm),
+          entries(of: request.entries), field("leaderCommit", request.leaderCommit),
+        ]
+      case .appendEntriesResponse, .installSnapshotResponse:
+        [
+          field("success", Observed(message.body.isPositive)),
+          field("matchIndex", Observed(message.body.reachedIndex)),
+        ]
+      case .installSnapshotRequest(let request):
+        [
+          "lastIncludedIndex \(request.snapshot.lastIncludedIndex)",
+          field("lastIncludedTerm", request.snapshot.lastIncludedTerm),
+        ]
+      case .readIndexResponse(let response): [field("readIndex", response.readIndex)]
+      case .timeoutNow, .readIndexRequest: []
+      }
+    let name = message.body.isResponse ? message.body.type.rawValue : message.body.type.title
+    return "\(name)(\(([field("term", message.term)] + fields).compactMap(\.self).joined(separator: ", ")))"
+  }
+}

@@ -1,0 +1,3 @@
+// Re-exports the modules whose types appear in this module's API.
+@_exported public import TraceProperties
+@_exported public import TraceStatistics

@@ -1,0 +1,88 @@
+package import TraceCore
+
+/// Finds what reached a server before its wrong step.
+package struct StepInputs {
+  /// The server's events up to and including the step.
+  package let events: [TraceEvent]
+  package let step: Witness
+  private let cited: Set<SourcePosition>
+  private let trigger: SourcePosition?
+
+  /// Nil unless the story blames one of these events.
+  package init?(of story: ViolationStory, among all: some Sequence<TraceEvent>) {
+    guard case .wrongStep(let step) = story.cause else { return nil }
+    let own = Array(all.lazy.filter { $0.server == step.server && $0.position.file == step.position.file })
+    guard let last = own.lastIndex(where: { $0.position == step.position }) else { return nil }
+    events = own[...last].filter { $0.group == own[last].group }
+    self.step = step
+    cited = Set(story.steps.map(\.position))
+    trigger = story.subject.refutation?.trigger?.position
+  }
+
+  /// The places in `events` of the restart and of the messages that led to the step, in order.
+  package var places: [Int] {
+    guard !events[last].isStart else { return [last] }
+    let restart = events.indices.dropFirst().last {
+      events[$0].isStart && cited.contains(events[$0].position)
+    }
+    let isBetweenFacts = restart.map { events[..<$0].contains { cited.contains($0.position) } } ?? false
+    let named = events.lastIndex { $0.position == trigger && $0.receivedMessage != nil }
+    let handled = answeredRequest ?? named ?? latestReceipt
+    return Set([isBetweenFacts ? restart : nil, named, handled].compactMap(\.self)).sorted()
+  }
+
+  /// Whether the step belongs to a campaign that the election timer began.
+  package var followsTimeout: Bool { events[last].isCampaignStep && latestReceipt == nil }
+
+  /// The server's own request to which the message at a place replies, if their lines have one `rpc` number.
+  package func request(answeredAt place: Int) -> Message? {
+    guard let reply = events[place].receivedMessage, let rpc = events[place].rpc else { return nil }
+    return events[..<place].last { event in
+      guard event.rpc == rpc, case .messageSent(let request) = event.kind else { return false }
+      return request.destination == .known(reply.source) && request.body.replyType == reply.body.type
+    }?.message
+  }
+
+  /// For the place of each reply that the server sent, that of its likeliest request.
+  var requestPlaces: [Int: Int] {
+    var pending = PendingRequests<Int>()
+    var places: [Int: Int] = [:]
+    for (place, event) in events.enumerated() {
+      switch event.kind {
+      case .start: pending = PendingRequests()
+      case .messageReceived(let request) where request.body.replyType != nil:
+        pending.add(request, rpc: event.rpc, place)
+      case .messageSent(let reply) where reply.body.isResponse:
+        places[place] = pending.answer(with: reply, rpc: event.rpc)?.value
+      default: break
+      }
+    }
+    return places
+  }
+
+  private var last: Int { events.count - 1 }
+  private var answeredRequest: Int? { requestPlaces[last] }
+
+  /// Nil if the server has restarted or timed out since.
+  private var latestReceipt: Int? {
+    let showsEarlierState = events[last].receivedMessage != nil && events[last].observation.moment == .before
+    let earlier = events.dropLast(showsEarlierState ? 1 : 0)
+    guard let place = earlier.lastIndex(where: { $0.receivedMessage != nil || $0.isStart }),
+      let type = events[place].message?.body.type
+    else { return nil }
+    let mayBeginCampaign = type == .timeoutNow || type == .preVoteResponse
+    return mayBeginCampaign || !earlier[place...].contains(where: \.isCampaignStep) ? place : nil
+  }
+}
+
+extension TraceEvent {
+  var receivedMessage: Message? { if case .messageReceived(let message) = kind { message } else { nil } }
+
+  fileprivate var isCampaignStep: Bool {
+    switch kind {
+    case .campaignStarted, .roleChanged(.candidate): true
+    case .messageSent(let message): message.body.type == .requestVoteRequest
+    default: false
+    }
+  }
+}
