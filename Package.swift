@@ -39,12 +39,7 @@ let optimized = tuned(
 /// For targets whose code does not run once for each line, event or state.
 let compact = tuned("-Osize")
 
-/// For targets whose code runs once for each report.
-///
-/// TraceDiagrams is none of them, because it sees every event.
-let runsOnce = compact + tuned("-Xfrontend", "-disable-sil-perf-optzns")
-
-/// For targets that only format what others have computed.
+/// For targets whose code runs once for each report; TraceDiagrams is none of them, because it sees every event.
 let unoptimized = tuned("-Onone")
 
 // `inlinable` lets other targets inline and specialize the functions that run once for each line or event.
@@ -183,9 +178,9 @@ let package = Package(
         "TraceFormat", "RaftModel", "RaftExploration", "TraceReplay", "TraceProperties", "TraceHistory",
         "TraceStatistics", "TraceStory", "TLCBridge",
       ]),
-    library("RaftTraceChecker", analyses, settings: runsOnce),
+    library("RaftTraceChecker", analyses, settings: unoptimized),
 
-    library("Output/TraceWording", checker, settings: runsOnce),
+    library("Output/TraceWording", checker, settings: unoptimized),
     library("Output/TraceReports", checker + ["TraceWording"], settings: unoptimized),
     library("Output/TraceDiagrams", checker + ["TraceWording"], settings: compact),
     library("Output/TraceRendering", rendering + ["ViewerAssets"], settings: compact),
@@ -195,7 +190,8 @@ let package = Package(
         "TraceRendering", "WhiteboardAssets",
         .product(name: "FlyingSocks", package: "FlyingFox"),
       ], settings: unoptimized),
-    library("Output/GraphvizLayout", [.target(name: "CGraphviz", condition: graphviz)], settings: runsOnce),
+    library(
+      "Output/GraphvizLayout", [.target(name: "CGraphviz", condition: graphviz)], settings: unoptimized),
     .executableTarget(
       name: "raft-trace",
       dependencies: rendering + [

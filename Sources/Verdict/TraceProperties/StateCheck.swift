@@ -95,10 +95,12 @@ struct StateCheck {
     }
   }
 
+  func paths(of group: GroupID) -> TreePaths { TreePaths(trees[Int(group.rawValue)], of: group) }
+
   mutating func finish(_ names: ServerNames, _ replay: ReplayResult) -> [Findings] {
     var proven = replay
     for group in 0..<groupCount {
-      let paths = TreePaths(trees[group], of: GroupID(UInt32(group)))
+      let paths = paths(of: GroupID(UInt32(group)))
       properties?.judge(paths, names)
       proven.contradictions.removeAll(where: paths.explains)
     }

@@ -24,12 +24,13 @@ struct EvidenceNeeds {
 
   var slotCount: Int { starts.count }
 
-  init(_ trace: RecordedTrace, symbols: TraceSymbols) {
+  /// - Parameter keepsSurvivors: false if a check of the rest decides whether a restart still needs its survivor.
+  init(_ trace: RecordedTrace, symbols: TraceSymbols, keepsSurvivors: Bool = true) {
     servers = trace.lines.map(\.event.server)
     isStart = trace.lines.map(\.event.isStart)
     causes = MessageSendings(trace).sendings
     if trace.isMessageRecording { Self.addRequests(of: trace, to: &causes) }
-    for survivor in symbols.run.lifetimes.survivors {
+    for survivor in symbols.run.lifetimes.survivors where keepsSurvivors {
       let restart = trace.lines.firstIndex {
         $0.event.position == survivor.restart.position && $0.event.isStart
       }

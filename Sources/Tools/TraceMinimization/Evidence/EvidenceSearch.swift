@@ -6,6 +6,8 @@ import TraceFormat
 /// sound.
 struct EvidenceSearch {
   private let needs: EvidenceNeeds
+  /// What a removal takes with it; this must not depend on lines that an excerpt lacks, or a second search would go further.
+  private let dependents: EvidenceNeeds
   private let target: ViolationTarget
   private var oracle: EvidenceOracle
   private let placesOfPosition: [SourcePosition: [Int]]
@@ -17,6 +19,7 @@ struct EvidenceSearch {
     self.oracle = oracle
     self.target = target
     needs = EvidenceNeeds(oracle.trace, symbols: symbols)
+    dependents = EvidenceNeeds(oracle.trace, symbols: symbols, keepsSurvivors: oracle.storyLines.isEmpty)
     placesOfPosition = Dictionary(grouping: oracle.trace.lines.indices) {
       oracle.trace.lines[$0].event.position
     }
@@ -151,7 +154,7 @@ struct EvidenceSearch {
     while end > 0 {
       let chunk = Set(kept[max(0, end - size)..<end])
       let first = kept[max(0, end - size)]
-      for left in needs.leavings(of: kept, without: chunk) where left.count < kept.count {
+      for left in dependents.leavings(of: kept, without: chunk) where left.count < kept.count {
         guard oracle.isEvidence(left) else { continue }
         (kept, hasShrunk) = (left, true)
         break

@@ -12,8 +12,8 @@ struct ContinuedProgress {
   private var oldCommit: LogIndex?
   /// The last entry that the old process applied, including the lines that seem to continue it.
   private var oldApplied: LogIndex?
-  private var continuedCommit: (index: LogIndex, line: SourcePosition)?
-  private var continuedApply: SourcePosition?
+  @Indirect private var continuedCommit: (index: LogIndex, line: SourcePosition)?
+  @Indirect private var continuedApply: SourcePosition?
 
   /// The progress of the server's next process.
   var restarted: ContinuedProgress {

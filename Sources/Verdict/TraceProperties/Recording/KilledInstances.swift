@@ -26,8 +26,8 @@ struct KilledInstances {
     var current: State?
     var previous: State?
     /// The last state of the process before the restart.
-    var old: State?
-    var start: SourcePosition?
+    @Indirect var old: State?
+    @Indirect var start: SourcePosition?
     var startTerm: Term?
     /// The highest commit index that the new process may know; nil if it may know any.
     var commitLimit: LogIndex?

@@ -58,7 +58,7 @@ struct Promises {
   /// The latest entry that it has committed as leader by counting its own copy.
   @Indirect var counted: Entry?
   /// The highest index that was committed and on its disk.
-  var committed: Cited<LogIndex>?
+  @Indirect var committed: Cited<LogIndex>?
   var disk = DiskState()
 
   subscript(term: Term) -> Vote? {

@@ -29,7 +29,7 @@ struct ReplayedProcess {
     var voteRequest: Witness?
     var configuration: Witness?
     var start: Witness?
-    var logEnd: Cited<LogEnd>?
+    @Indirect var logEnd: Cited<LogEnd>?
 
     /// The line that showed the end of the log, or else the start.
     var log: Witness? { logEnd.map { $0.witness(.logEnd($0.value)) } ?? start }
@@ -64,7 +64,7 @@ struct ReplayedProcess {
   /// The log that its steps imply; unlike the carried log, it has the terms that only its leader's lines show.
   @Indirect var log = ShownLog()
   /// Its latest truncation, unless an append has restored what it had promised.
-  var truncation: Cited<LogIndex>?
+  @Indirect var truncation: Cited<LogIndex>?
   var commitIndex: LogIndex?
   /// Whether the commit index may have risen without a line before the current term or role began.
   var commitMayBeOld = false
@@ -92,7 +92,7 @@ struct ReplayedProcess {
   @Indirect var adopted: Adoption?
   /// The expected effect of `cause`.
   @Indirect var pending: PendingAppend?
-  var pendingSnapshot: Snapshot?
+  @Indirect var pendingSnapshot: Snapshot?
   /// Whether the last message's effect on the log is unknown: it shows too little, or it has no line.
   var hasUnknownEffect = true
   /// The latest snapshots that leaders have sent; the application may install one after further messages.
@@ -101,7 +101,7 @@ struct ReplayedProcess {
   var lateSnapshotIndex = LogIndex.zero
 
   var requests = PendingRequests<RequestArrival>()
-  var inputs = RecentInputs()
+  @Indirect var inputs = RecentInputs()
   @Indirect var sender = OutdatedTerms.Sender()
   var reads: [OpenRead] = []
   @Indirect var changes = OpenChanges()

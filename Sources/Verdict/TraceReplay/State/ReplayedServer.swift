@@ -46,7 +46,7 @@ struct ReplayedServer {
   /// The highest commit index that a leader or a start has given the server; it may have compacted its log up to there.
   private(set) var learnedCommit = LogIndex.zero
   /// The line that raised `learnedCommit` last, and the highest value in any other line.
-  private var commitSource: (position: SourcePosition, otherwise: LogIndex)?
+  @Indirect private var commitSource: (position: SourcePosition, otherwise: LogIndex)?
   /// How far the requests of earlier terms, snapshots and starts allow it to commit.
   var settledCommit = LogIndex.zero
   /// The highest index that it may have committed as leader, and so compacted.
@@ -57,7 +57,7 @@ struct ReplayedServer {
   /// No entry from this index on was committed before the trace began.
   var firstNewIndex = LogIndex(.max)
   /// The last entry of the latest snapshot that a leader has sent.
-  var sentSnapshot: (last: LogPosition, witness: Witness)?
+  @Indirect var sentSnapshot: (last: LogPosition, witness: Witness)?
   /// The TimeoutNow of the highest term that it has received, and whether a campaign has followed it.
   var timeoutNow: (term: Term, witness: Witness, isObeyed: Bool)?
   /// Whether a line other than a message shows entries or a snapshot reaching its log.
