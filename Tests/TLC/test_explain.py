@@ -76,3 +76,17 @@ def test_reading_the_options_of_the_search_is_named(tmp_path):
     module = tmp_path / "Relay.tla"
     module.write_text(module.read_text().replace("clock >= 0", 'TLCGet("config").depth # 0'))
     assert "the options of a running search" in minimize(tmp_path, "Relay").stderr
+
+
+@pytest.mark.parametrize("wrapper", ["Work /\\ UNCHANGED <<p, q, r>>", "UNCHANGED p /\\ Up /\\ UNCHANGED <<q, r>>"])
+def test_an_action_that_only_wraps_others_is_looked_through(tmp_path, wrapper):
+    (tmp_path / "Wrap.tla").write_text(
+        "---- MODULE Wrap ----\nEXTENDS Naturals\nVARIABLES x, y, p, q, r\n"
+        "Init == x = 0 /\\ y = 0 /\\ p = 0 /\\ q = 0 /\\ r = 0\n"
+        "Up == x' = x + 1 /\\ UNCHANGED y\nFlip == y' = 1 - y /\\ UNCHANGED x\nWork == Up \\/ Flip\n"
+        f"Protocol == {wrapper}\nSmall == x < 2\n====\n"
+    )
+    (tmp_path / "Wrap.cfg").write_text("INIT Init\nNEXT Protocol\nINVARIANT Small\n")
+    (tmp_path / "MC.out").write_text(tlc(tmp_path, "Wrap"))
+    assert minimize(tmp_path, "Wrap").returncode == 0
+    assert actions(tmp_path) == ["Up", "Up"]

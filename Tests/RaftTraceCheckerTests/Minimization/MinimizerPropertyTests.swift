@@ -100,24 +100,30 @@ struct MinimizerPropertyTests {
     #expect(ViolationTarget.all(of: rerun.report(of: actions)).isEmpty, "\(run.description)")
   }
 
-  /// Without any line that no other one needs, the violation is not shown.
+  /// Without any line that no other one needs, the violation or its story is not shown, or a state is false.
   private func expectEachLineIsNeeded(_ run: MinimizedRun) {
     let result = run.minimization.result
     guard !result.dialects[0].isComplete else { return }
+    let symbols = run.run.symbols
+    let story = KeptStory(of: nil, result, run.minimization.report, symbols)
+    let states = OriginalStates(result, run.minimization.report, symbols)
     for place in result.lines.indices where !isNeeded(place, in: result) {
       var fewer = result
       fewer.lines.remove(at: place)
+      let report = fewer.check(symbols: symbols)
+      let isTrue = states.confirm(
+        fewer.states(report, symbols), at: result.lines.indices.filter { $0 != place })
       #expect(
-        !run.target.isShown(by: fewer.check(symbols: run.run.symbols)),
+        !run.target.isShown(by: report) || !isTrue || story?.isTold(by: fewer, report, symbols) == false,
         "\(run.description), without line \(place)")
     }
   }
 
-  /// A start, a name, a sending, and the request that a server handled at the faulty line.
+  /// A start, a name or a sending.
   private func isNeeded(_ place: Int, in trace: RecordedTrace) -> Bool {
     switch trace.lines[place].event.kind {
     case .start, .serverNamed, .messageSent: true
-    default: FaultCauses(trace).requests.values.contains(place)
+    default: false
     }
   }
 }

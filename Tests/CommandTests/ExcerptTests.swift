@@ -1,0 +1,48 @@
+import Foundation
+import RaftTraceTestSupport
+import Testing
+
+@Suite("An excerpt keeps its cause, and gives a failing case")
+struct ExcerptTests {
+  private static let folder = packageRoot.appendingPathComponent("Tests/Fixtures/Minimizing").path
+
+  @Test(
+    "The cause stays, and a second run changes nothing",
+    arguments: [
+      ("leads-on-timeout-now.ndjson", #""type":"TimeoutNow""#),
+      ("counts-learner.ndjson", "counts-learner.ndjson:14"),
+      ("wiped-voter/*.log", "fir.log:9"),
+    ])
+  func cause(files: String, line: String) throws {
+    let sandbox = try Sandbox()
+    #expect(try sandbox.run("raft-trace minimize -o a.ndjson \(Self.folder)/\(files)").status == 0)
+    let excerpt = try sandbox.text(of: "a.ndjson")
+    #expect(excerpt.contains(line))
+    #expect(!excerpt.contains(#""coverage":"whole""#))
+    #expect(try sandbox.run("raft-trace minimize -o b.ndjson a.ndjson").output.hasPrefix("ALREADY MINIMAL"))
+    #expect(try sandbox.text(of: "b.ndjson") == excerpt)
+  }
+
+  @Test("The failing case has the original's values")
+  func failingCase() throws {
+    let outcome = try Sandbox().run(
+      "raft-trace minimize --json -o a.ndjson \(Self.folder)/counts-learner.ndjson")
+    let failing = try #require(try JSONValue(outcome.output)["failingCase"])
+    #expect(failing["server"]?.text == "n1")
+    #expect(failing["given"]?["role"]?.text == "leader")
+    #expect(failing["given"]?.list("entries").map { $0["last"]?.number } == [5])
+    #expect(failing.list("when").map { $0["line"]?.number } == [70])
+    #expect(failing["expected"]?["says"]?.text?.hasPrefix("it does not commit entry 5") == true)
+    #expect(failing["actual"]?["commitIndex"]?.number == 5)
+  }
+
+  @Test("A restart is the input of a lost vote, and the change of property is explained")
+  func restart() throws {
+    let report = try Sandbox().run("raft-trace minimize -o a.ndjson samples/vote-forgotten/trace.ndjson")
+      .output
+    let text = report.replacing(/\s+/, with: " ")
+    #expect(text.contains("Given n3 is a follower in term 1. It has voted for n1."))
+    #expect(text.contains("When it restarts (trace.ndjson:11)"))
+    #expect(text.contains("restartKeepsVote") && text.contains("--only ElectionSafety"))
+  }
+}
