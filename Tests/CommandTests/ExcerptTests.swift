@@ -4,7 +4,7 @@ import Testing
 
 @Suite("An excerpt keeps its cause, and gives a failing case")
 struct ExcerptTests {
-  private static let folder = packageRoot.appendingPathComponent("Tests/Fixtures/Minimizing").path
+  private static let folder = PackageFile.root + "/Tests/Fixtures/Minimizing"
 
   @Test(
     "The cause stays, and a second run changes nothing",
@@ -34,6 +34,33 @@ struct ExcerptTests {
     #expect(failing.list("when").map { $0["line"]?.number } == [70])
     #expect(failing["expected"]?["says"]?.text?.hasPrefix("it does not commit entry 5") == true)
     #expect(failing["actual"]?["commitIndex"]?.number == 5)
+  }
+
+  @Test("A request whose effect shows only at a later one is an input too")
+  func earlierRequest() throws {
+    let outcome = try Sandbox().run(
+      "raft-trace minimize --json -o a.ndjson \(Self.folder)/truncates-on-late-request.ndjson")
+    let failing = try #require(try JSONValue(outcome.output)["failingCase"])
+    #expect(failing.list("when").map { $0["line"]?.number } == [199, 207])
+  }
+
+  @Test(
+    "The case shows what makes the step wrong, and nothing that the trace contradicts",
+    arguments: [
+      (
+        "samples/tutorial-replication/leader-completeness.ndjson",
+        "before it replies, it receives RequestVote(term 2", true
+      ),
+      (
+        "samples/tutorial-replication/leader-append-only.ndjson", "Actual it sends AppendEntries(term 2", true
+      ),
+      ("\(folder)/old-snapshot.ndjson", "When it receives InstallSnapshot", true),
+      ("\(folder)/omitted-appends.ndjson", "Its log is empty", false),
+    ])
+  func wording(file: String, words: String, isSaid: Bool) throws {
+    let report = try Sandbox().run("raft-trace minimize --max-seconds 2 -o a.ndjson \(file)").output
+    #expect(report.contains("case of"))
+    #expect(report.replacing(/\s+/, with: " ").contains(words) == isSaid)
   }
 
   @Test("A restart is the input of a lost vote, and the change of property is explained")

@@ -7,6 +7,8 @@ package struct FailingCase {
     case timeout
     /// `request` is the server's own, to which the message replies.
     case message(Message, request: Message?, SourcePosition)
+    /// A message that arrives before the server has replied to the previous one.
+    case interruption(Message, SourcePosition)
   }
 
   /// What the server has promised and counted in its latest term.
@@ -23,6 +25,10 @@ package struct FailingCase {
   package private(set) var given: (known: KnownState, line: SourcePosition)?
   package private(set) var tally = Tally()
   package let result: KnownState
+  /// The message that the step's line sends.
+  package private(set) var sent: Message?
+  /// The entry that the process applied last before the step's line, unless a snapshot has followed.
+  package private(set) var lastApplied: LogIndex?
 
   /// Nil unless the story blames one step.
   ///
@@ -35,10 +41,17 @@ package struct FailingCase {
     self.story = story
     step = found.step
     result = ownStates[own.count - 1]
+    if case .messageSent(let message)? = own.last?.kind { sent = message }
+    for event in own where event.position != found.step.position {
+      if case .applied(let entry) = event.kind { lastApplied = entry.index }
+      if event.isStart || event.kind.name == .snapshotInstalled { lastApplied = nil }
+    }
 
     let places = found.places
+    let interruption = found.interruption
     inputs = places.map { place in
       guard let message = own[place].receivedMessage else { return .restart(own[place].position) }
+      if place == interruption { return .interruption(message, own[place].position) }
       return .message(message, request: found.request(answeredAt: place), own[place].position)
     }
     var first = places.first ?? own.firstIndex { $0.position == step.position } ?? 0
@@ -50,8 +63,20 @@ package struct FailingCase {
       first = min(first, campaign.map { $0 + 1 } ?? 0)
     }
     guard let before = Self.clearestState(before: first, own, ownStates) else { return }
+    guard !Self.sendsBeyondLog(of: ownStates[before].state, own[..<first]) else { return }
     given = (ownStates[before], own[before].position)
     if let term = ownStates[before].state.term.lowerBound { count(found, before: first, in: term) }
+  }
+
+  /// A trace that is declared complete but omits appends leaves an outdated state.
+  private static func sendsBeyondLog(of state: ShownState, _ events: ArraySlice<TraceEvent>) -> Bool {
+    guard let end = state.lastLogIndex.value else { return false }
+    return events.contains { event in
+      guard case .messageSent(let message) = event.kind, message.body.type == .appendEntriesRequest else {
+        return false
+      }
+      return message.term.value == state.term.value && message.body.reachedIndex ?? end > end
+    }
   }
 
   /// Sending and stopping change no state, but their lines may show less of it than the line before.

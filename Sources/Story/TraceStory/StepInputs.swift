@@ -7,6 +7,8 @@ package struct StepInputs {
   package let step: Witness
   private let cited: Set<SourcePosition>
   private let trigger: SourcePosition?
+  /// Whether the step ends work that began earlier, so that the latest message does not explain it.
+  private let endsEarlierWork: Bool
 
   /// Nil unless the story blames one of these events.
   package init?(of story: ViolationStory, among all: some Sequence<TraceEvent>) {
@@ -17,18 +19,31 @@ package struct StepInputs {
     self.step = step
     cited = Set(story.steps.map(\.position))
     trigger = story.subject.refutation?.trigger?.position
+    switch (story.traced?.fault, own[last].kind) {
+    case (.commitsOutOfOrder?, _), (.appendsAfterSteppingDown?, _), (_, .clientReturned):
+      endsEarlierWork = true
+    default: endsEarlierWork = false
+    }
   }
 
   /// The places in `events` of the restart and of the messages that led to the step, in order.
   package var places: [Int] {
     guard !events[last].isStart else { return [last] }
+    guard !endsEarlierWork else { return [] }
     let restart = events.indices.dropFirst().last {
       events[$0].isStart && cited.contains(events[$0].position)
     }
     let isBetweenFacts = restart.map { events[..<$0].contains { cited.contains($0.position) } } ?? false
     let named = events.lastIndex { $0.position == trigger && $0.receivedMessage != nil }
     let handled = answeredRequest ?? named ?? latestReceipt
-    return Set([isBetweenFacts ? restart : nil, named, handled].compactMap(\.self)).sorted()
+    let inputs = [isBetweenFacts ? restart : nil, citedSnapshot, named, handled, interruption]
+    return Set(inputs.compactMap(\.self) + citedReceipts).sorted()
+  }
+
+  /// The place of a message of a later term that arrived between a request and the step that replies to it.
+  var interruption: Int? {
+    guard let request = answeredRequest, let term = events[request].message?.term.value else { return nil }
+    return (request..<last).first { events[$0].receivedMessage?.term.value ?? term > term }
   }
 
   /// Whether the step belongs to a campaign that the election timer began.
@@ -62,6 +77,19 @@ package struct StepInputs {
 
   private var last: Int { events.count - 1 }
   private var answeredRequest: Int? { requestPlaces[last] }
+
+  /// The request that brought a snapshot whose installation the report cites.
+  private var citedSnapshot: Int? {
+    let installed = events.lastIndex { $0.kind.name == .snapshotInstalled && cited.contains($0.position) }
+    return events[..<(installed ?? 0)].lastIndex { $0.receivedMessage?.body.type == .installSnapshotRequest }
+  }
+
+  /// The requests that the report cites since the server's last cited action. Their effect may show only at the step.
+  private var citedReceipts: [Int] {
+    let earlier = (0..<last).filter { cited.contains(events[$0].position) }
+    guard let action = earlier.last(where: { events[$0].receivedMessage == nil }) else { return [] }
+    return earlier.filter { $0 > action && events[$0].receivedMessage?.body.isResponse == false }
+  }
 
   /// Nil if the server has restarted or timed out since.
   private var latestReceipt: Int? {

@@ -127,7 +127,12 @@ struct FaithfulnessTests {
   func superfluousLine() throws {
     let run = try #require(Self.run(VoteTwice.model, seed: 1))
     let target = ViolationTarget.all(of: run.report)[0]
-    #expect(!Minimality(of: run.trace, symbols: run.symbols, target: target) { true }.isVerified)
+    var minimizer = Minimizer(run.trace, symbols: run.symbols, target: target)
+    minimizer.approach = .evidence
+    let stopped = try #require(minimizer.run { _ in false })
+    let finished = try #require(minimizer.run())
+    #expect(stopped.result.lines.count > finished.result.lines.count)
+    #expect(!stopped.isOneMinimal)
   }
 
   /// Raises one number of a line: the index that it commits or acknowledges, or the term of its message.

@@ -46,7 +46,7 @@ struct KeptStoryTests {
   @Test("So does a sample", arguments: ["etcd-two-leaders", "vote-forgotten/trace.ndjson", "figure-8"])
   func sample(path: String) throws {
     let symbols = TraceSymbols()
-    let files = try InputFiles([packageRoot.appendingPathComponent("samples/\(path)").path])
+    let files = try InputFiles([PackageFile.root + "/samples/\(path)"])
     var input = try TraceInput(sources: files.open(), options: ReadingOptions(), symbols: symbols)
     try expectSameStory(RecordedTrace.read(&input).whole, symbols)
   }

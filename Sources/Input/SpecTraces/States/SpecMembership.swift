@@ -54,7 +54,8 @@ struct SpecMembership {
     }
     for place in reading.layout.unusedColumns + shared + fields where place.mentions(["config", "member"]) {
       let initial = Self.values(at: place, state)
-      if initial.allSatisfy(Self.isNumeric) { counters.append((place, initial)) }
+      let countsAttempts = place.mentions(["tried", "attempt"])
+      if initial.allSatisfy(Self.isNumeric), !countsAttempts { counters.append((place, initial)) }
     }
     for place in reading.layout.unusedColumns + shared where source != .shared(place) {
       let initial = Self.values(at: place, state)

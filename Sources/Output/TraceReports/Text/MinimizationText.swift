@@ -111,7 +111,7 @@ public struct MinimizationText {
     let omitted = minimization.omittedProperties.map(\.name)
     if let first = omitted.first {
       sentences.append(
-        "The original also violates \(Numerals.list(omitted, "and")), which this result leaves out (--only \(first))."
+        "The whole trace also violates \(Numerals.list(omitted, "and")), which this result leaves out. To keep one, use --only \(first)."
       )
     }
     return sentences.isEmpty ? nil : sentences.joined(separator: " ")

@@ -50,10 +50,21 @@ extension FailingCaseWords {
       (.logAfterAccept, .position(let entry)?, _):
       "its log has entry \(entry.index) of term \(entry.term)"
     case (.acknowledgesOnlyVerified, .index(let index)?, _): "it acknowledges no entry after index \(index)"
+    case (.entriesWereSent, nil, _): discardsLog(miss)
     case (.matchWasAcknowledged, .index(let index)?, _):
       miss.follower.map { "its matchIndex for \(name($0)) is at most \(index)" }
     default: nil
     }
+  }
+
+  /// Nil unless the log still ends in an earlier term than the snapshot that has just arrived.
+  private func discardsLog(_ miss: NearMiss) -> String? {
+    guard case .message(let message, _, _)? = failing.inputs.last,
+      case .installSnapshotRequest(let request) = message.body, case .position(let own)? = miss.found,
+      let term = request.snapshot.lastIncludedTerm.value, own.term < term
+    else { return nil }
+    return
+      "it discards its log, which then ends at entry \(request.snapshot.lastIncludedIndex) of term \(term)"
   }
 
   private func ofCommit(_ miss: NearMiss) -> String? {

@@ -30,6 +30,8 @@ package struct FailingCaseWords {
       switch input {
       case .restart(let line): return ("it restarts", line)
       case .timeout: return ("it starts an election", nil)
+      case .interruption(let message, let line):
+        return ("before it replies, it receives \(call(message)) from \(name(message.source))", line)
       case .message(let message, let request, let line):
         let origin = request.map { ", in reply to its \(call($0))" } ?? ""
         return ("it receives \(call(message)) from \(name(message.source))\(origin)", line)
@@ -38,9 +40,14 @@ package struct FailingCaseWords {
   }
 
   package var actual: String {
+    if case .followerLeads? = failing.story.traced?.fault, let message = failing.sent {
+      return sends(message)
+    }
     switch failing.step.statement {
-    case .sent(let message):
-      return "it sends \(call(message))" + (message.destination.value.map { " to \(name($0))" } ?? "")
+    case .sent(let message): return sends(message)
+    case .applied:
+      let previous = failing.lastApplied.map { ", after entry \($0)" } ?? ""
+      return sentences.sentence(failing.step.statement, of: failing.step.server) + previous
     case .logEnd, .truncated, .appended:
       if let terms = terms(of: failing.result.log, failing.result.state) {
         return "its log has the terms \(terms)"
@@ -51,6 +58,10 @@ package struct FailingCaseWords {
   }
 
   func name(_ other: ServerID) -> String { sentences.name(other, from: failing.step.server) }
+
+  private func sends(_ message: Message) -> String {
+    "it sends \(call(message))" + (message.destination.value.map { " to \(name($0))" } ?? "")
+  }
 
   private func standing(in state: ShownState) -> String? {
     let role = state.role.value.map { $0 == .leader ? "the leader" : "a \($0.word)" }
