@@ -120,7 +120,8 @@ struct FaithfulnessTests {
     var minimizer = Minimizer(run.trace, symbols: run.symbols, target: ViolationTarget.all(of: run.report)[0])
     minimizer.approach = approach
     #expect(try #require(minimizer.run()).isOneMinimal)
-    #expect(try !#require(minimizer.run { "\($0.pass)" != "verification" }).isOneMinimal)
+    let verifyingPass = approach == .rerun ? "verification" : "one by one"
+    #expect(try !#require(minimizer.run { "\($0.pass)" != verifyingPass }).isOneMinimal)
   }
 
   @Test("Lines are not 1-minimal if the violation remains without one of them")
@@ -131,7 +132,7 @@ struct FaithfulnessTests {
     minimizer.approach = .evidence
     let stopped = try #require(minimizer.run { _ in false })
     let finished = try #require(minimizer.run())
-    #expect(stopped.result.lines.count > finished.result.lines.count)
+    #expect(finished.isOneMinimal && finished.result.lines.count < run.trace.lines.count)
     #expect(!stopped.isOneMinimal)
   }
 

@@ -26,7 +26,7 @@ struct MinimizationTextTests {
         Method: Kept a subset of the original lines that proves the violation.
         Size: events 18,204 → 4, servers 5 → 2, terms 12 → 1
         1-minimal: verified – removing any one of the 4 events (with the events that
-          depend on it) removes the violation
+          depend on it) removes the violation or its cause, or shows a false state
         Search: 1,224 candidates checked
         Next: raft-trace check 'a b/small.ndjson'
               raft-trace render -o small.svg 'a b/small.ndjson'
@@ -94,7 +94,7 @@ struct MinimizationTextTests {
   func unchanged() {
     var fixture = MinimizationFixture()
     fixture.after = fixture.before
-    #expect(fixture.text.hasPrefix("NOT MINIMIZED – 18,204 events on 5 servers are "))
+    #expect(fixture.text.hasPrefix("ALREADY MINIMAL – 18,204 events on 5 servers are "))
   }
 
   @Test(

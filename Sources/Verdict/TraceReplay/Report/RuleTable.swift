@@ -204,7 +204,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         reference: "Raft §5.2, Figure 2",
         harm:
           "Without a request the voter cannot compare logs, so it can elect a server that lacks a committed entry.",
-        file: "ElectionRestriction")
+        file: "Votes")
     case .voteIsKept:
       Row(
         step: Step(.handleRequestVoteRequest), sentence: "a server casts at most one vote per term",
@@ -217,7 +217,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
         step: Step(.handleRequestVoteRequest),
         sentence: "a server votes only for a candidate whose log is at least as up-to-date as its own",
         formula: "request.lastLog ≥ lastLog(i)", reference: "Raft §5.4.1, Figure 2", relation: .atLeast,
-        harm: "The new leader can lack a committed entry.", file: "Votes",
+        harm: "The new leader can lack a committed entry.", file: "ElectionRestriction",
         sharedCondition: "isUpToDate")
     case .grantNeedsVote:
       Row(

@@ -19,6 +19,15 @@ extension Step {
     return !known.isEmpty && !known.contains { symbols[$0].voters.allSatisfy { holds($0, index, k) } }
   }
 
+  /// After a restart, only the commit itself shows that the entry has survived.
+  private func carriedEntry(at commit: LogIndex) -> HeldEntry? {
+    let known = carried.entry(at: commit, after: event)
+    guard known == nil, carried.knowsLog else { return known }
+    var next = carried
+    next.follow(event, dialect: dialect)
+    return next.entry(at: commit, after: event)
+  }
+
   func checkTermOfCommit() {
     if process.olderCommitTerm != nil, event.committedEntry == nil { process.olderCommitTerm = nil }
     guard let commit = event.commitInShownTerm, !event.isStart, let term = carried.ledTerm(at: event) else {
@@ -36,7 +45,7 @@ extension Step {
     let lastOlder = campaign?.value.end.index.value
     let needsLog = !entry.term.isKnown && lastOlder == nil
     let stated = needsLog ? event.statedEntry(at: commit) : nil
-    let held = needsLog ? stated ?? carried.entry(at: commit, after: event) : nil
+    let held = needsLog ? stated ?? carriedEntry(at: commit) : nil
     if let known = held?.entry.term.value, known > .zero { entry.term = .known(known) }
     guard entry.term.isKnown || lastOlder != nil else { return }
 

@@ -44,8 +44,7 @@ extension PropertyKind {
     needs: ["a server becoming candidate, with its term"])
 
   public static let commitCurrentTerm = PropertyKind(
-    invariant: "CommitCurrentTerm",
-    repeating: .commitNeedsCurrentTerm,
+    invariant: "CommitCurrentTerm", repeating: .commitNeedsCurrentTerm,
     why: """
       An entry of an older term may be on a majority and still be overwritten by a later leader that never saw it \
       (Figure 8). It is committed only when a later entry from the leader's current term is committed.
