@@ -120,8 +120,9 @@ struct FaithfulnessTests {
     var minimizer = Minimizer(run.trace, symbols: run.symbols, target: ViolationTarget.all(of: run.report)[0])
     minimizer.approach = approach
     #expect(try #require(minimizer.run()).isOneMinimal)
-    let verifyingPass = approach == .rerun ? "verification" : "one by one"
-    #expect(try !#require(minimizer.run { "\($0.pass)" != verifyingPass }).isOneMinimal)
+    // A search among lines has no pass of its own for this, so each of its passes is refused.
+    #expect(
+      try !#require(minimizer.run { approach == .rerun && "\($0.pass)" != "verification" }).isOneMinimal)
   }
 
   @Test("Lines are not 1-minimal if the violation remains without one of them")

@@ -74,7 +74,7 @@ extension Step {
     shared.findings.result.backings.add(backing)
     guard !backing.configurations.isEmpty else { return note(.unknownConfiguration) }
     tested(.commitNeedsQuorum)
-    tested(.commitNeedsCurrentTerm)
+    noteTestOfEntryTerm()
     if commit <= membership.soleCommit {
       let isUnbounded = membership.soleCommit == LogIndex(.max) && !membership.isAlone
       if isUnbounded, !hadQuorum { note(.unknownChangeIndex) }

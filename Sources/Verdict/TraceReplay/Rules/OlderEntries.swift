@@ -12,6 +12,8 @@ extension Step {
     NearMiss(of: .commitNeedsCurrentTerm, expected: .term(term), found: entryTerm.map { .term($0) })
   }
 
+  func noteTestOfEntryTerm() { tested(.commitNeedsCurrentTerm) }
+
   /// Whether an entry is from an earlier term and not on every voter, so that counting replicas does not commit it.
   func isFromEarlierTerm(_ index: LogIndex, _ k: Int) -> Bool {
     guard index <= server.campaigns[k].lastOlder?.index ?? .zero else { return false }
