@@ -84,7 +84,7 @@ package struct StepInputs {
     return events[..<(installed ?? 0)].lastIndex { $0.receivedMessage?.body.type == .installSnapshotRequest }
   }
 
-  /// The requests that the report cites since the server's last cited action. Their effect may show only at the step.
+  /// The requests that the report cites since the server's last cited action; their effect may show only at the step.
   private var citedReceipts: [Int] {
     let earlier = (0..<last).filter { cited.contains(events[$0].position) }
     guard let action = earlier.last(where: { events[$0].receivedMessage == nil }) else { return [] }
