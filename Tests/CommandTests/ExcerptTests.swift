@@ -22,12 +22,8 @@ struct ExcerptTests {
     let report = try sandbox.run("raft-trace minimize -o b.ndjson a.ndjson").output
     let second = try sandbox.text(of: "b.ndjson")
     #expect(second.contains(line))
-    withKnownIssue("An excerpt of several logs loses more lines once it is one file") {
-      #expect(report.hasPrefix("ALREADY MINIMAL"))
-      #expect(second == excerpt)
-    } when: {
-      files.hasSuffix(".log")
-    }
+    #expect(report.hasPrefix("ALREADY MINIMAL"))
+    #expect(second == excerpt)
   }
 
   @Test("The failing case has the original's values")

@@ -63,20 +63,8 @@ package struct FailingCase {
       first = min(first, campaign.map { $0 + 1 } ?? 0)
     }
     guard let before = Self.clearestState(before: first, own, ownStates) else { return }
-    guard !Self.sendsBeyondLog(of: ownStates[before].state, own[..<first]) else { return }
     given = (ownStates[before], own[before].position)
     if let term = ownStates[before].state.term.lowerBound { count(found, before: first, in: term) }
-  }
-
-  /// A trace that is declared complete but omits appends leaves an outdated state.
-  private static func sendsBeyondLog(of state: ShownState, _ events: ArraySlice<TraceEvent>) -> Bool {
-    guard let end = state.lastLogIndex.value else { return false }
-    return events.contains { event in
-      guard case .messageSent(let message) = event.kind, message.body.type == .appendEntriesRequest else {
-        return false
-      }
-      return message.term.value == state.term.value && message.body.reachedIndex ?? end > end
-    }
   }
 
   /// Sending and stopping change no state, but their lines may show less of it than the line before.

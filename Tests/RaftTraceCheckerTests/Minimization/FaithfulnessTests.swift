@@ -120,21 +120,27 @@ struct FaithfulnessTests {
     var minimizer = Minimizer(run.trace, symbols: run.symbols, target: ViolationTarget.all(of: run.report)[0])
     minimizer.approach = approach
     #expect(try #require(minimizer.run()).isOneMinimal)
-    // A search among lines has no pass of its own for this, so each of its passes is refused.
-    #expect(
-      try !#require(minimizer.run { approach == .rerun && "\($0.pass)" != "verification" }).isOneMinimal)
+    guard approach == .evidence else {
+      return #expect(try !#require(minimizer.run { "\($0.pass)" != "verification" }).isOneMinimal)
+    }
+    // If the story has every kept line, no candidate is left to test; the proof alone needs that pass.
+    let proof = EvidenceReduction(
+      trace: run.trace, symbols: run.symbols, target: ViolationTarget.all(of: run.report)[0])
+    #expect(proof.run().isOneMinimal)
+    #expect(!proof.run { "\($0.pass)" != "one by one" }.isOneMinimal)
   }
 
   @Test("Lines are not 1-minimal if the violation remains without one of them")
   func superfluousLine() throws {
     let run = try #require(Self.run(VoteTwice.model, seed: 1))
     let target = ViolationTarget.all(of: run.report)[0]
-    var minimizer = Minimizer(run.trace, symbols: run.symbols, target: target)
-    minimizer.approach = .evidence
-    let stopped = try #require(minimizer.run { _ in false })
-    let finished = try #require(minimizer.run())
-    #expect(finished.isOneMinimal && finished.result.lines.count < run.trace.lines.count)
-    #expect(!stopped.isOneMinimal)
+    let reduction = EvidenceReduction(trace: run.trace, symbols: run.symbols, target: target)
+    let finished = reduction.run()
+    #expect(finished.isOneMinimal)
+    let interrupted = (0..<finished.calls).map { budget in reduction.run { $0.oracleCalls < budget } }
+    let longer = interrupted.filter { $0.trace.lines.count > finished.trace.lines.count }
+    #expect(!longer.isEmpty)
+    #expect(!longer.contains { $0.isOneMinimal })
   }
 
   /// Raises one number of a line: the index that it commits or acknowledges, or the term of its message.

@@ -31,16 +31,8 @@ struct KeptStoryTests {
     }
     // The kill matrix says which mutants a recording does not show.
     guard trace.check(symbols: symbols).findsViolation else { return }
-    try withKnownIssue("Withdrawing completeness changes a state or the certainty of the blame") {
-      try expectSameStory(trace, symbols)
-    } when: {
-      showsStates && Self.changedMutants.contains(name)
-    }
+    try expectSameStory(trace, symbols)
   }
-
-  private static let changedMutants = [
-    "forget-term-on-restart", "commit-on-refusal", "commit-without-min", "stepdown-clears-vote",
-  ]
 
   @Test("So does a random run", .long, arguments: TestScale.seeds(full: 12))
   func random(seed: UInt64) throws {

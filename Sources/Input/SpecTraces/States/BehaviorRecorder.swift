@@ -56,6 +56,8 @@ package struct BehaviorRecorder {
 
   /// Records the first value that could be a configuration and is not understood.
   func note(_ membership: SpecMembership, in group: GroupID) {
+    let wasExplained = membership.unread == nil
+    if wasExplained { symbols.run.behaviors[group]?.unreadMembership = nil }
     guard let unread = membership.unread, let behavior = symbols.run.behaviors[group],
       behavior.unreadMembership == nil,
       let state = unread.coversPast ? behavior.states.first : behavior.states.last

@@ -12,7 +12,9 @@ struct SpecMembership {
 
   private(set) var source = Source.allServers
   /// The first value that could be a configuration, and whether it also leaves the earlier voters open.
-  private(set) var unread: (variable: String, coversPast: Bool)?
+  private var unreadValue: (variable: String, coversPast: Bool)?
+  /// The count of changes that rose before that.
+  private var risenCounter: SpecPlace?
   /// The variables that are harmless as long as they keep their initial values.
   private var constants: [(place: SpecPlace, values: [SpecValue])] = []
   /// The shared sets that begin empty, and may gain the servers that join or leave.
@@ -29,6 +31,12 @@ struct SpecMembership {
   ].map { SpecWord($0) }
 
   init() {}
+
+  /// What may hide a change of membership; a count no longer does once entries show the configurations.
+  var unread: (variable: String, coversPast: Bool)? {
+    guard let risenCounter, source == .allServers else { return unreadValue }
+    return (risenCounter.name, false)
+  }
 
   /// Chooses the source by the first state, and adds it to the layout.
   init(first state: SpecState, _ reading: inout SpecReading) {
@@ -54,8 +62,7 @@ struct SpecMembership {
     }
     for place in reading.layout.unusedColumns + shared + fields where place.mentions(["config", "member"]) {
       let initial = Self.values(at: place, state)
-      let countsAttempts = place.mentions(["tried", "attempt"])
-      if initial.allSatisfy(Self.isNumeric), !countsAttempts { counters.append((place, initial)) }
+      if initial.allSatisfy(Self.isNumeric) { counters.append((place, initial)) }
     }
     for place in reading.layout.unusedColumns + shared where source != .shared(place) {
       let initial = Self.values(at: place, state)
@@ -71,7 +78,7 @@ struct SpecMembership {
       let isFlag = place.mentions(["quorum"]) && !initial.contains(where: Self.hasSet)
       let hasName = place.mentions(SpecConfiguration.words) && !initial.allSatisfy(Self.isNumeric) && !isFlag
       if place.mentions(["clustersize", "quorumsize", "configsize"]) {
-        unread = unread ?? (place.name, true)
+        unreadValue = unreadValue ?? (place.name, true)
       }
       if source != .allServers, place.mentions(["durable", "persist", "snapshot", "history"]) { continue }
       let mayBePending = source != .allServers && !place.mentions(["learner", "witness", "observer"])
@@ -82,7 +89,7 @@ struct SpecMembership {
       {
         constants.append((place, initial))
         let isUniform = Set(initial).count == 1 && Self.treatsAllAlike(initial[0], reading)
-        if !isUniform { unread = unread ?? (place.name, true) }
+        if !isUniform { unreadValue = unreadValue ?? (place.name, true) }
       } else if shared.contains(place), initial.first?.elements == [] {
         emptySets.append(place)
       }
@@ -100,18 +107,20 @@ struct SpecMembership {
       let isRead = reading.layout.places[.log] != nil && values.configuration(inEntry: entry) != nil
       if source == .allServers { source = .entries }
       if isRead { pending = [] }
-      if !isRead, source == .entries { unread = unread ?? (log?.name ?? "", true) }
+      if !isRead, source == .entries { unreadValue = unreadValue ?? (log?.name ?? "", true) }
     }
-    guard unread == nil else { return }
-    let changed = (constants + (source == .allServers ? counters : [])).first {
-      !Self.values(at: $0.place, state).elementsEqual($0.values) { $0.isEquivalent(to: $1) }
+    guard unreadValue == nil else { return }
+    func hasChanged(_ initial: (place: SpecPlace, values: [SpecValue])) -> Bool {
+      !Self.values(at: initial.place, state).elementsEqual(initial.values) { $0.isEquivalent(to: $1) }
     }
+    let changed = constants.first(where: hasChanged)
+    if changed == nil { risenCounter = risenCounter ?? counters.first(where: hasChanged)?.place }
     let grown = emptySets.first { place in
       guard let value = place.value(in: state) else { return false }
       return reading.servers(value) != nil && values.listsServers(value)
     }
     let begun = pending.first { Self.values(at: $0, state).contains(where: values.listsServers) }
-    unread = (changed?.place ?? grown ?? begun ?? unreadableVariable(in: state, values)).map {
+    unreadValue = (changed?.place ?? grown ?? begun ?? unreadableVariable(in: state, values)).map {
       ($0.name, false)
     }
   }

@@ -73,10 +73,7 @@ struct EvidenceOracle {
     smallest = trace.lines.count
   }
 
-  /// - Parameter report: the check of all lines.
-  mutating func keep(_ story: KeptStory, _ report: CheckReport) {
-    kept = (story, OriginalStates(trace, report, symbols))
-  }
+  mutating func keep(_ story: KeptStory, _ states: OriginalStates) { kept = (story, states) }
 
   /// Whether these lines show the target, and no violation or deviation that the whole trace does not show.
   mutating func isEvidence(_ places: [Int]) -> Bool { evidence(places) != nil }

@@ -14,6 +14,8 @@ public import TraceFormat
 /// The result is a single input if one file can hold it, so that what is written is what was checked. Each line keeps its
 /// original position.
 public struct EvidenceReduction {
+  private typealias Original = (story: KeptStory, states: OriginalStates)
+
   private let trace: RecordedTrace
   private let symbols: TraceSymbols
   private let target: ViolationTarget
@@ -56,35 +58,46 @@ public struct EvidenceReduction {
       return (found.result, calls + found.oracleCalls, found.isOneMinimal)
     }
     let subject = target.isLeading(in: whole) ? nil : target
-    let blamed = keepsStory ? KeptStory(of: subject, trace, whole, symbols)?.wrongLines : nil
+    let story = keepsStory ? KeptStory(of: subject, trace, whole, symbols) : nil
+    let original = story.map { (story: $0, states: OriginalStates(trace, whole, symbols)) }
     for form in forms {
       var oracle = oracle(form, whole, calls, progress)
-      let report = oracle.evidence(Array(form.lines.indices))
+      let report = prepare(&oracle, keeping: original)
       calls = oracle.calls
-      if oracle.isStopped { return named(whole, calls) ?? (trace, calls, false) }
+      if oracle.isStopped { return named(whole, original, calls) ?? (trace, calls, false) }
       guard let report else { continue }
-      if keepsStory, let story = KeptStory(of: subject, form, report, symbols) {
-        // With fewer claims, the same lines may prove only the damage, or suggest another cause.
-        guard story.wrongLines == blamed || form.claims == trace.claims else { continue }
-        oracle.keep(story, report)
-      }
       let found = search(oracle, report)
       return (form.part(found.places), found.oracle.calls, found.isOneMinimal)
     }
     return (trace, calls, false)
   }
 
+  /// Checks all lines of a form, and tells the oracle what to keep; nil if the form is unfit.
+  ///
+  /// With fewer claims, the same lines may prove only the damage, suggest another cause, or seem to show another state.
+  private func prepare(_ oracle: inout EvidenceOracle, keeping original: Original?) -> CheckReport? {
+    let form = oracle.trace
+    guard let report = oracle.evidence(Array(form.lines.indices)) else { return nil }
+    guard let original, let story = original.story.retold(by: form, report, symbols) else { return report }
+    oracle.keep(story, original.states)
+    guard form.claims != trace.claims else { return report }
+    let told = form.lines.indices.filter { story.lines.contains(form.lines[$0].event.position) }
+    let hasTrueStates = original.states.agree(with: form.states(report, symbols), at: told)
+    return story.hasSameBlame(as: original.story) && hasTrueStates ? report : nil
+  }
+
   /// For a search that was stopped at once: the lines that the report cites, or else the result of `hurried`.
   private func named(
-    _ whole: CheckReport, _ calls: Int
+    _ whole: CheckReport, _ original: Original?, _ calls: Int
   ) -> (trace: RecordedTrace, calls: Int, isOneMinimal: Bool)? {
     guard let form = forms.first, !form.claims.contains(.isComplete) else { return nil }
-    var search = EvidenceSearch(
-      oracle(form, whole, calls) { _ in true }, symbols: symbols, target: target)
+    var oracle = oracle(form, whole, calls) { _ in true }
+    if let original { oracle.keep(original.story, original.states) }
+    var search = EvidenceSearch(oracle, symbols: symbols, target: target)
     let (places, callCount) = search.named(by: whole)
     if let places { return (form.part(places), callCount, false) }
     guard trace.lines.count <= Self.hurriedMaximum else { return nil }
-    return hurried(whole, callCount)
+    return hurried(whole, original, callCount)
   }
 
   /// With more lines, even a few candidates take too long for a user who has stopped the search.
@@ -93,11 +106,11 @@ public struct EvidenceReduction {
 
   /// Runs the normal search, but for at most `hurriedCalls` candidates.
   private func hurried(
-    _ whole: CheckReport, _ calls: Int
+    _ whole: CheckReport, _ original: Original?, _ calls: Int
   ) -> (trace: RecordedTrace, calls: Int, isOneMinimal: Bool)? {
     for form in forms {
       var oracle = oracle(form, whole, calls) { $0.oracleCalls < calls + Self.hurriedCalls }
-      guard let report = oracle.evidence(Array(form.lines.indices)) else { continue }
+      guard let report = prepare(&oracle, keeping: original) else { continue }
       let found = search(oracle, report)
       return (form.part(found.places), found.oracle.calls, false)
     }

@@ -23,9 +23,15 @@ struct KeptStory {
     fault = story.traced?.fault
   }
 
+  func hasSameBlame(as other: KeptStory) -> Bool { wrongLines == other.wrongLines && blame == other.blame }
+
+  func retold(by trace: RecordedTrace, _ report: CheckReport, _ symbols: TraceSymbols) -> KeptStory? {
+    KeptStory(of: target, trace, report, symbols)
+  }
+
   func isTold(by excerpt: RecordedTrace, _ report: CheckReport, _ symbols: TraceSymbols) -> Bool {
-    guard let told = KeptStory(of: target, excerpt, report, symbols) else { return false }
-    let hasSameCause = told.wrongLines == wrongLines && told.blame == blame && told.fault == fault
+    guard let told = retold(by: excerpt, report, symbols) else { return false }
+    let hasSameCause = hasSameBlame(as: told) && told.fault == fault
     return hasSameCause && told.inputs == inputs && told.lines.isSuperset(of: lines)
   }
 }

@@ -30,6 +30,11 @@ struct OriginalStates {
     return true
   }
 
+  /// Whether the same lines, read with fewer claims, contradict none of the states at some places.
+  func agree(with shown: [KnownState], at places: [Int]) -> Bool {
+    places.allSatisfy { confirm([shown[$0]], at: [$0]) }
+  }
+
   /// Lines of different files have no order, so they contradict nothing.
   private func stillLeads(_ server: HistoryKey, _ shown: ShownState, at place: Int) -> Bool {
     guard server.file == histories[place].file, let own = places[server] else { return true }

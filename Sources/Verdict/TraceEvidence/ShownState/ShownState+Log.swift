@@ -47,6 +47,10 @@ extension ShownState {
     } else if let term = stated?.term, term.isKnown {
       if !lastLogTerm.agrees(with: term) { lastLogIndex = commitIndex.asBound }
       lastLogTerm = term
+    } else if log.lastKnownIndex > lastLogIndex.value ?? LogIndex(.max), event.message != nil {
+      // A message shows entries whose append has no line.
+      lastLogIndex = .atLeast(log.lastKnownIndex)
+      lastLogTerm = .unknown
     }
   }
 

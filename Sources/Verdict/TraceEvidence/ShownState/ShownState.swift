@@ -211,7 +211,7 @@ package struct ShownState: Sendable, BitwiseCopyable {
       resume()
       learn(leader, as: event.server, keepsRole: false, symbols)
     case .messageSent(let message): if message.source == event.server { send(message, event) }
-    case .messageReceived(let message): receive(message, event, dialect)
+    case .messageReceived(let message): arrive(message, event, dialect)
     case .snapshotInstalled(let snapshot):
       if let id = snapshot.configuration.value { membership.use(id, as: event.server, symbols) }
     case .configurationInUse(let change): membership.use(change.configuration, as: event.server, symbols)
@@ -279,6 +279,19 @@ package struct ShownState: Sendable, BitwiseCopyable {
     case .appendEntriesResponse, .installSnapshotResponse: _ = isCurrent(&election, .unspecified)
     case .preVoteRequest, .preVoteResponse, .readIndexRequest, .readIndexResponse: break
     }
+  }
+
+  /// A line that states the role before a message is handled leaves open when that role or its term ends.
+  private mutating func arrive(_ message: Message, _ event: TraceEvent, _ dialect: SourceDialect) {
+    let stated = election
+    receive(message, event, dialect)
+    let precedesHandling = event.observation.moment == .before && event.observation.role.isKnown
+    guard precedesHandling, !dialect.isComplete, stated.role != election.role || stated.term != term else {
+      return
+    }
+    election = stated
+    election.forgetRole()
+    election.doubtTerm()
   }
 
   /// A server adopts a later term from a leader or from an answer (Raft §5.1).
