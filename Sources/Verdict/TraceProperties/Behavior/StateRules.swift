@@ -184,11 +184,16 @@ struct StateRules {
       [copy(of: log, at: voter.id, act)])
   }
 
+  /// A leader that the step moves into a later term acts in it as a follower.
+  private func actsAsLeader(_ change: ServerChange, _ act: Act) -> Bool {
+    change.after.has(.leader) || change.before.has(.leader) && change.before.shownTerm ?? act.term == act.term
+  }
+
   private mutating func checkAddedEntries(_ change: ServerChange, _ act: Act) {
     guard !change.restarts, let entry = change.addedEntries.first, let position = entry.position.value,
       let origin = index.copies[position]?.first
     else { return }
-    let leads = change.before.has(.leader) || change.after.has(.leader)
+    let leads = actsAsLeader(change, act)
     if origin.step == act.step {
       guard index.changes[act.step].count == 1 else { return }
       if leads, position.term != act.term {
@@ -229,7 +234,7 @@ struct StateRules {
     else { return }
     let shown = Statement.committed(entry.index, entryTerm: .known(entry.term))
     let copies = (index.copies[entry] ?? []).filter { $0.step <= act.step }
-    guard change.before.has(.leader) || change.after.has(.leader) else {
+    guard actsAsLeader(change, act) else {
       guard change.after.observation.role.isKnown, index.changes[act.step].count == 1 else { return }
       return add(.commitNeedsCause, act, shown, [copy(of: entry, at: act.server, act)])
     }
