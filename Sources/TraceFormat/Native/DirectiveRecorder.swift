@@ -59,8 +59,8 @@ struct DirectiveRecorder {
       switch change {
       case .reversed(let file), .unordered(.ties, let file):
         if files.contains(symbols[file]) { changes.append(change) }
-      case .unordered(.all, _): changes.append(change)
-      case .sameServer, .alias, .ambiguous, .serverLogs: break
+      case .unordered(.all, _), .serverLogs: changes.append(change)
+      case .sameServer, .alias, .ambiguous: break
       }
     }
     for server in symbols.sortedByName(Array(servers)) where symbols.canonical(server) != server {

@@ -57,6 +57,8 @@ public struct EvidenceReduction {
       guard let found = history.run(whole, progress: progress) else { return (trace, calls, false) }
       return (found.result, calls + found.oracleCalls, found.isOneMinimal)
     }
+    // Only server logs must show a survivor, so the excerpt has to say that it is one of them.
+    if symbols.hasServerLogs, !symbols.run.lifetimes.survivors.isEmpty { symbols.recordServerLogs() }
     let subject = target.isLeading(in: whole) ? nil : target
     let story = keepsStory ? KeptStory(of: subject, trace, whole, symbols) : nil
     let original = story.map { (story: $0, states: OriginalStates(trace, whole, symbols)) }

@@ -5,7 +5,7 @@ import TraceFormat
 /// The checker concludes nothing from what an incomplete source omits, so every subset that is closed under `EvidenceNeeds` is
 /// sound.
 struct EvidenceSearch {
-  private var needs: EvidenceNeeds
+  private let needs: EvidenceNeeds
   /// What a removal takes with it; this must not depend on lines that an excerpt lacks, or a second search would go further.
   private let dependents: EvidenceNeeds
   private let target: ViolationTarget
@@ -38,7 +38,6 @@ struct EvidenceSearch {
       oracle.pass = "again"
       guard let next = oracle.evidence(best) else { return (best, oracle, isOneMinimal) }
       report = next
-      needs = dependents
     }
   }
 
