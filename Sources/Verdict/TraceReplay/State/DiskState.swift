@@ -8,9 +8,9 @@ import TraceCore
 /// support that assumption, and is final only at the end of the trace.
 struct DiskState {
   /// The last index that can be on disk, and the line that shows it; nil where any entry may be on disk.
-  private(set) var limit: (index: LogIndex, witness: Witness)?
+  @Indirect private(set) var limit: (index: LogIndex, witness: Witness)?
   /// The last index that is certainly on disk, and the line that shows it.
-  private(set) var floor: (index: LogIndex, witness: Witness)?
+  @Indirect private(set) var floor: (index: LogIndex, witness: Witness)?
   /// The last index up to which the process has replaced no entry, so that a late write cannot be of other entries.
   private var unchanged = LogIndex(.max)
   /// Whether the server has a `persisted` event of any kind.

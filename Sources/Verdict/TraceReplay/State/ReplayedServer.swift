@@ -59,7 +59,7 @@ struct ReplayedServer {
   /// The last entry of the latest snapshot that a leader has sent.
   @Indirect var sentSnapshot: (last: LogPosition, witness: Witness)?
   /// The TimeoutNow of the highest term that it has received, and whether a campaign has followed it.
-  var timeoutNow: (term: Term, witness: Witness, isObeyed: Bool)?
+  @Indirect var timeoutNow: (term: Term, witness: Witness, isObeyed: Bool)?
   /// Whether a line other than a message shows entries or a snapshot reaching its log.
   var hasOwnLogLines = false
   /// Whether its log was already reported.
