@@ -115,10 +115,7 @@ public struct TextLogReader: TraceReader {
     beginFile()
     let prefix = lines.prefix(LineReader.probeLength)
     isFromWebPage = PageText.occurs(in: prefix)
-    interpreter.terminalWidth = TerminalWidth.of(prefix)
-    if let width = interpreter.terminalWidth {
-      interpreter.isWrapped = TerminalWidth.damages(prefix, at: width)
-    }
+    interpreter.ends.survey(prefix)
     interpreter.writers.expectsSeveral = WrapperDetector.isClusterDump(prefix)
     symbols.calendar.learnDateOrder(from: prefix)
     interpreter.frames = FrameReading(mapping, prefix: prefix)

@@ -1,6 +1,7 @@
 import RaftTraceChecker
 import Testing
 import TraceCore
+import TraceIO
 
 @testable import TraceDiagrams
 @testable import TraceRendering
@@ -16,6 +17,7 @@ struct StrayTimesTests {
       ([year, 2, 3, 4], [0]), ([-year, 2, 3], [0]), ([1, 2, 3, -year], [3]), ([1, year, 3], [1]),
       ([1, year + 2, year + 3, 4, year + 5], [1, 2, 4]),
       ([0, year / 12, year / 12 + 1, 0, year / 12 + 9], [0, 3]),
+      ([1, 2, year / 12, year / 12 + 1, 3, 4], [2, 3]),
       ([1, 2, 3, year / 12], []), ([3_600, 3_601, 2, 3], []), ([1, 3, 2, 4], []),
     ] as [([Int64], Set<Int>)])
   func strays(_ seconds: [Int64], _ places: Set<Int>) {

@@ -1,4 +1,5 @@
 import TraceCore
+import TraceIO
 
 /// Lays the claims about a server over the roles that lines show; a worse fault covers a lesser one.
 struct ServerTimelineBuilder {

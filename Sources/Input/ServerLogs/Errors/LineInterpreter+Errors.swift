@@ -12,7 +12,7 @@ extension LineInterpreter {
     for i in errors.groups.indices {
       if let place = errors.groups[i].place { errors.groups[i].server = builder.owners.server(on: place) }
     }
-    errors.isWrapped = isWrapped
+    errors.isWrapped = ends.areWrapped
     errors.hasUnreadLines = count.tally.unreadElectionLines.count > 0
     if let source = builder.owners.sourceOwner.source ?? lines.origin.source, source.kind == .collector,
       !source.name.isEmpty,

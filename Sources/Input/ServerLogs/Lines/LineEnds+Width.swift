@@ -1,14 +1,21 @@
 /// Finds the width at which a terminal or a pager has wrapped or cut the lines of a log.
 ///
-/// A line of that width may lack the end of its last value, as one without a newline may.
-enum TerminalWidth {
+/// A line of that width may lack the end of its last value, as one without a newline may. If a pager has cut all
+/// lines about terms in one column, no neighboring line contradicts them, so the width is the only sign.
+extension LineEnds {
   /// The short lines of a program often have equal lengths by themselves.
   private static let plausible = 72...400
   /// Two messages, which differ in the columns of their blanks, may be equally long by chance.
   private static let formMinimum = 3
 
+  /// Takes in the first bytes of the log.
+  mutating func survey(_ prefix: [UInt8]) {
+    terminalWidth = Self.width(of: prefix)
+    areWrapped = terminalWidth.map { Self.damages(prefix, at: $0) } ?? false
+  }
+
   /// The length of the longest lines, if they end in different ways or a number goes on in the next line.
-  static func of(_ prefix: [UInt8]) -> Int? {
+  private static func width(of prefix: [UInt8]) -> Int? {
     let lines = prefix.nonEmptyLines.map { $0.last == UInt8(ascii: "\r") ? $0.dropLast() : $0 }
     let width = lines.reduce(0) { longest, line in
       // A character outside ASCII has more bytes than columns.
@@ -26,7 +33,7 @@ enum TerminalWidth {
   }
 
   /// Whether so many lines of more than a paste have the width that any event may have been lost.
-  static func damages(_ prefix: [UInt8], at width: Int) -> Bool {
+  private static func damages(_ prefix: [UInt8], at width: Int) -> Bool {
     let lengths = prefix.nonEmptyLines.map { $0.count - ($0.last == UInt8(ascii: "\r") ? 1 : 0) }
     let fullCount = lengths.count { $0 == width }
     return lengths.count > ErrorLog.sampleLineCount && 10 * fullCount >= lengths.count

@@ -1,8 +1,8 @@
 /// Detects lines whose last number may be truncated, at the end of an excerpt or at a terminal's width.
 ///
 /// A number is suspect if it is a prefix of a recent number or of its successor: 1225 after 12256. It is
-/// rejected only if no line of the same log follows, or if the line is exactly as long as the longest so far,
-/// which suggests a terminal's width.
+/// rejected if the neighboring lines contradict it, if no line of the same log follows, or if the line is
+/// exactly as long as the longest so far, which suggests a terminal's width.
 struct LineEnds {
   enum Verdict {
     case whole
@@ -21,6 +21,10 @@ struct LineEnds {
   /// The latest distinct numbers that ended a line.
   private var endings: [Ending] = []
   private var longest = 0
+  /// The length of the lines that were wrapped or cut; nil if none seem to be.
+  var terminalWidth: Int?
+  /// Whether that has happened to many lines.
+  var areWrapped = false
 
   /// Classifies a line that matches a rule.
   ///
@@ -34,6 +38,23 @@ struct LineEnds {
     }
     if !endings.contains(ending) { endings = endings.suffix(Self.memory - 1) + [ending] }
     return .whole
+  }
+
+  /// Whether the lines around a doubtful one show that its last number is only the beginning of the true one.
+  func isCut(_ line: Span<UInt8>, before next: Span<UInt8>) -> Bool {
+    guard let ending = Ending(of: line.extracting(0..<PageText.end(of: line))) else { return false }
+    let following = (0..<next.count).compactMap { last in
+      next.byte(last + 1).isDigit ? nil : Ending(of: next.extracting(0...last))
+    }
+    if let same = following.first(where: { $0.word == ending.word }) {
+      return Self.mayBegin(ending.number, same.number)
+    }
+    // A single digit begins many numbers by chance, as term 1 does after a restore.
+    guard ending.number > 9,
+      !following.contains(where: { $0.number == ending.number && $0.word.last?.isOne(of: " =") == true }),
+      let previous = endings.last(where: { $0.word == ending.word })
+    else { return false }
+    return Self.mayBegin(ending.number, previous.number)
   }
 
   /// Whether two lines appear to come from the same log, judged by their first three bytes.

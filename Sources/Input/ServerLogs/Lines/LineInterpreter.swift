@@ -15,11 +15,7 @@ struct LineInterpreter {
   var evidence = WriterEvidence()
   /// Nil unless a mapping is tested or drafted.
   var record: LineRecord?
-  /// The length of the lines that were wrapped or cut; nil if none seem to be.
-  var terminalWidth: Int?
-  /// Whether that has happened to many lines.
-  var isWrapped = false
-  private var ends = LineEnds()
+  var ends = LineEnds()
   /// A line whose last number may be truncated, held until the next line decides.
   private var doubtful: (bytes: [UInt8], line: LineReader.Line, origin: LineOrigin, endsInCount: Bool)?
 
@@ -49,9 +45,9 @@ struct LineInterpreter {
   mutating func settleDoubt(
     before next: Span<UInt8>, into events: inout [TraceEvent]
   ) throws(ReadingError) {
-    guard let (bytes, line, origin, _) = doubtful else { return }
+    guard let (bytes, line, origin, endsInCount) = doubtful else { return }
     doubtful = nil
-    if LineEnds.areFromSameLog(bytes.span, next) {
+    if LineEnds.areFromSameLog(bytes.span, next), endsInCount || !ends.isCut(bytes.span, before: next) {
       try read(bytes.span, line, origin, isCertain: true, into: &events)
     } else {
       count.skipTruncated(bytes.span, line)
@@ -186,7 +182,8 @@ struct LineInterpreter {
     _ bytes: Span<UInt8>, of whole: Span<UInt8>, _ line: LineReader.Line, _ origin: LineOrigin,
     _ outcome: LineMatcher.Outcome, isCertain: Bool, isWhole: Bool, into events: inout [TraceEvent]
   ) throws(ReadingError) {
-    let fillsTerminal = whole.count == terminalWidth && outcome.isRule && !origin.isDelimited && record == nil
+    let fillsTerminal =
+      whole.count == ends.terminalWidth && outcome.isRule && !origin.isDelimited && record == nil
     guard line.isTerminated && !fillsTerminal || isWhole || matcher.isWhole(outcome, bytes) else {
       return leaveCut(bytes, line, outcome)
     }

@@ -24,7 +24,9 @@ extension LineReader {
     let foreign = copies?.ofOtherFiles ?? []
     let (clock, result) = (examination.clock, examination.result())
     let (timed, plan, length) = (result.timed, result.plan, result.length)
-    unwrapping.strayTimes = timed.strayTimes
+    var times = [[WallTime]](repeating: [], count: timed.logCount)
+    for line in timed.lines { times[Int(line.log)] += line.time.map(WallTime.init(nanoseconds:)).asList }
+    unwrapping.strayTimes = times.reduce(into: [:]) { $0.merge(StrayTimes.replacements(in: $1)) { $1 } }
     // A file may have misplaced pieces beyond the examined lines, so it is sampled throughout.
     let isLonger = length >= (isUnwrapped ? Self.bufferedLengthMaximum : OrderedEntries.examinedLengthMaximum)
     if !plan.keepsInput || isLonger && timed.logCount == 1 && OrderSamples(of: name).showPieces {

@@ -39,7 +39,9 @@ struct PieceFinder {
     let copies = Self.copyStarts(stamped.map(\.time), stamped.map { all[indices[$0.position]].fingerprint })
     for (k, line) in stamped.enumerated() {
       if let before = anchors.last?.time, k + 1 < stamped.count, !copies.contains(k), !copies.contains(k + 1),
-        case let after = stamped[k + 1].time, before <= after, line.time < before || line.time > after
+        StrayTimes.contradicts(
+          WallTime(nanoseconds: line.time), between: WallTime(nanoseconds: before),
+          WallTime(nanoseconds: stamped[k + 1].time), by: .zero)
       {
         strays.insert(indices[line.position])
       } else if k + 1 == stamped.count, k >= 2, stamped[k - 2].time < stamped[k - 1].time,
