@@ -40,7 +40,7 @@ enum ObservationKey: UInt8, NativeKey {
   case currentTerm, votedFor, role, leader, lastLogIndex, lastLogTerm, commitIndex, lastApplied
   case durableIndex, snapshotIndex, stateHash, configuration, snapshotTerm, log
 
-  static var title: String { "a key of an observation, such as currentTerm, role, log or commitIndex" }
+  static var title: String { "a key of an observation" }
 }
 
 /// The keys of the volatile state of a leader or a candidate.

@@ -43,8 +43,7 @@ final class NativeVocabulary<Value: Sendable>: Sendable {
 
   private func suggestion(for found: String) -> String {
     if let nearest = NearestWord.find(found, among: words) { return ", perhaps \"\(nearest)\"" }
-    if words.count <= 8 { return ": " + words.map { "\"\($0)\"" }.joined(separator: ", ") }
-    return ""
+    return ": " + words.map { "\"\($0)\"" }.joined(separator: ", ")
   }
 }
 

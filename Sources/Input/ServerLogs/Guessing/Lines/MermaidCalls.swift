@@ -5,6 +5,7 @@
 ///     'Node#1' -->> 'Node#0': (True)
 struct MermaidCalls {
   private static let openCallMaximum = 1024
+  private static let headMaximum = 170
 
   private var isInDiagram = false
   /// The name of the latest call from one participant to another, which a return does not repeat.
@@ -19,10 +20,7 @@ struct MermaidCalls {
     if Self.begins(line.span) { isInDiagram = true }
     guard isInDiagram else { return nil }
     let text = String(decoding: line, as: UTF8.self)
-    let heads = text.matches(
-      of:
-        /(?:(?i:note) (?:left of|right of|over)|([^\s:>]{1,80}?) ?(--?)(?:>>|>|\)|x)[+-]?) ?([^\s:,]{1,80}) ?: ?/
-    )
+    let heads = Self.heads(in: text)
     let ends = heads.dropFirst().map(\.range.lowerBound) + [text.endIndex]
     return zip(heads, ends).map { head, end in
       let label = text[head.range.upperBound..<end]
@@ -33,6 +31,19 @@ struct MermaidCalls {
         return Self.record(["node": target, "event": sends ? "" : String(label)])
       }
       return message(label, from: source, to: target, isReturn: head.2 == "--")
+    }
+  }
+
+  /// The beginnings of the statements; each ends at a colon, and is looked for only just before one.
+  private static func heads(in text: String) -> [Regex<(Substring, Substring?, Substring?, Substring)>.Match]
+  {
+    let head =
+      /(?:(?i:note) (?:left of|right of|over)|([^\s:>]{1,80}?) ?(--?)(?:>>|>|\)|x)[+-]?) ?([^\s:,]{1,80}) ?: ?/
+    return text.split(separator: ":").compactMap { piece in
+      let words = piece.suffix(headMaximum).split(separator: " ").suffix(4)
+      let mayBeHead = words.contains { $0.contains("-") || $0.lowercased().hasSuffix("note") }
+      guard mayBeHead, let start = words.first?.startIndex else { return nil }
+      return text[start..<text[piece.endIndex...].prefix(2).endIndex].firstMatch(of: head)
     }
   }
 
