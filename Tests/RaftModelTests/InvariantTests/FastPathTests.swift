@@ -70,7 +70,9 @@ struct FastPathTests {
   @Test func theComparisonFailsIfConcernsHideAViolation() {
     var model = RaftModel(serverCount: 3)
     model.invariants.append(Misdeclared.self)
-    withKnownIssue { _ = compare(model, along: [model.initialState]) }
+    var differences = 0
+    _ = compare(model, along: [model.initialState]) { _ in differences += 1 }
+    #expect(differences > 0)
   }
 
   @Test func aTallyChecksOnlyTheChosenProperties() throws {
@@ -98,7 +100,9 @@ struct FastPathTests {
   ///
   /// An invariant over states stays violated after the step that broke it, although later steps do not concern it. It is
   /// therefore compared with its unconditional judgement only until the first state from which a step violates it.
-  private func compare(_ model: RaftModel, along states: [ClusterState]) -> Set<String> {
+  private func compare(
+    _ model: RaftModel, along states: [ClusterState], report: (Comment) -> Void = { Issue.record($0) }
+  ) -> Set<String> {
     let invariants = model.invariants
     var broken: Set<Int> = []
     var bytes = StateBytes()
@@ -149,7 +153,7 @@ struct FastPathTests {
       #expect(fast.count == full.count)
       for (fast, full) in zip(fast, full) where fast != full {
         let names = [fast, full].map { $0.violated.map { invariants[$0].name } }
-        Issue.record("the shortcuts change the outcome of \(full.action); violated: \(names)")
+        report("the shortcuts change the outcome of \(full.action); violated: \(names)")
       }
     }
     return Set(broken.map { invariants[$0].name })

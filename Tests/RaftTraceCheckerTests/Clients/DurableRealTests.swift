@@ -35,6 +35,8 @@ struct DurableRealTests {
   func clients(cluster: RealCluster) throws {
     let report = try check(cluster, ["client.jsonl.gz"])
     if !cluster.losesData { expectNoAlarm(report) }
+    let answersNamePlaces = ["etcd", "hashicorp", "nats"].contains(where: cluster.name.hasPrefix)
+    #expect(violated(report) == (cluster.losesData && answersNamePlaces ? [.ackedSurvives] : []))
     #expect(report.properties.first { $0.kind == .linearizability }?.status == .notObservable)
   }
 

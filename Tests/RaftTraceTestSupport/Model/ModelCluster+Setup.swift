@@ -1,5 +1,5 @@
 public import RaftModel
-public import TraceFormat
+import TraceFormat
 
 extension ModelCluster {
   /// Puts a server into a state, as if it had come there by steps.

@@ -1,5 +1,5 @@
 public import RaftModel
-public import TraceFormat
+import TraceFormat
 
 /// A modelled cluster that a test drives step by step, with every invariant judged at each step.
 public struct ModelCluster {

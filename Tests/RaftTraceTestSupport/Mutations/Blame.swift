@@ -1,6 +1,6 @@
 public import RaftModel
 public import RaftTraceChecker
-public import TraceFormat
+import TraceFormat
 
 /// Which step of a run the replay of its trace blames, beside the first that is not Raft's.
 public struct Blame: Sendable {

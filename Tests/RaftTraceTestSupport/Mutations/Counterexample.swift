@@ -1,5 +1,5 @@
 public import RaftModel
-public import RaftTraceChecker
+import RaftTraceChecker
 
 /// How a layer saw a mutation, or that it did not.
 public struct Counterexample: Sendable {

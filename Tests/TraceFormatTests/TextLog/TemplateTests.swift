@@ -84,6 +84,16 @@ import Testing
       var captures: [Capture] = []
       #expect(!template.matches(bytes.span, &captures))
     }
+    let line = Array(#"1f [x] at 2031-05-06T09:00:00Z 7 "a b" (1f 2e) end"#.utf8)
+    var captures: [Capture] = []
+    #expect(template.matches(line.span, &captures))
+    let listEnd = try #require(line.firstIndex(of: UInt8(ascii: ")")))
+    for length in 0...listEnd {
+      for tail in ["", "\\", "\"", "\u{e9}", "((("] {
+        let bytes = Array(line.prefix(length)) + tail.utf8
+        #expect(!template.matches(bytes.span, &captures), "\(length) bytes and \(tail)")
+      }
+    }
     #expect(
       template.samples.allSatisfy { sample in
         var captures: [Capture] = []
