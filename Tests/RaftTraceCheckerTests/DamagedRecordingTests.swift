@@ -30,6 +30,36 @@ struct DamagedRecordingTests {
     return "violates: \(result.verdict == .violates), \(String(describing: result.course?.phase.state))"
   }
 
+  private static let clientErrors = [
+    "etcd": [
+      #"{"level":"warn","ts":"TIME","caller":"etcdserver/v3_server.go:463","msg":"invalid authentication was requested","user":"app","error":"auth: authentication failed, invalid user ID or password"}"#,
+      #"{"level":"warn","ts":"TIME","caller":"embed/config_logging.go:177","msg":"rejected connection on client endpoint","remote-addr":"10.9.9.9:37590","error":"tls: failed to verify certificate: x509: certificate has expired or is not yet valid"}"#,
+    ],
+    "consul": [
+      #"TIME [ERROR] agent.http: Request error: method=PUT url=/v1/kv/a from=10.9.9.9:50012 error="ACL not found""#
+    ],
+    "vault": [
+      "TIME [INFO]  http: TLS handshake error from 10.9.9.9:50012: remote error: tls: bad certificate"
+    ],
+    "rabbitmq": ["TIME [error] <0.912.0> PLAIN login refused: user 'app' - invalid credentials"],
+  ]
+
+  @Test(arguments: TestScale.sample(recordings.filter { $0.hasSuffix("healthy") }, quick: 2), [10, 20, 50])
+  func theTailOfAHealthyLogHasNoFault(recording: String, lineCount: Int) throws {
+    let errors = Self.clientErrors[String(recording.prefix { $0 != "-" }), default: []]
+    let tails = try logs(recording).map { log in
+      let time = log.lines.reversed().lazy.compactMap {
+        $0.firstMatch(of: /\d{4}-\d\d-\d\d[T ][\d:.+]+Z?/)?.0
+      }.first
+      let added = errors.flatMap { repeatElement($0.replacing("TIME", with: time ?? ""), count: 3) }
+      return (name: log.name, lines: Array((log.lines + added).suffix(lineCount)))
+    }
+    for logs in [tails] + tails.map({ [$0] }) {
+      let state = try check(logs).course?.phase.state
+      #expect(state == nil || state == .noFault, "\(logs.map(\.name))")
+    }
+  }
+
   @Test(.long, arguments: recordings)
   func aLineThatIsTornInsideANumberProvesNothing(recording: String) throws {
     let whole = try logs(recording)

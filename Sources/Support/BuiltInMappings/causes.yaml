@@ -96,6 +96,7 @@
       - found data inconsistency
       - "etcdserver: corrupt cluster"
       - found different hash
+      - same compact revision then hashes must match
       - failed compaction hash check
   # The check at a member's start raises no alarm. Its fatal line follows.
   unless: [different hash values from remote peer]
@@ -1503,6 +1504,14 @@
     tikv: [leader missing longer than]
     vault: [active cluster node not found]
 
+- name: LeaderExited
+  effect: symptom
+  summary: the leader of a group exited
+  says: "{reporter} saw the leader of one of its Raft groups exit with an error."
+  confirm: Read the crash report of that time in the log of the server that led the group.
+  words:
+    rabbitmq: ["leader monitor down with {'exit'"]
+
 - name: LeaseLost
   effect: symptom
   summary: a controller lost its lease
@@ -1592,7 +1601,7 @@
   effect: started
   words:
     mongodb: [initialized wire specification]
-    vault: ["proxy environment: http_proxy", "core: initializing version history cache"]
+    vault: ["proxy environment: http_proxy", initializing version history cache for core]
 
 # Changes that are no faults
 

@@ -100,7 +100,9 @@ package struct Incident: Sendable {
   /// Whether it only shows that something is wrong, as slow requests and timeouts do, and so sets no state.
   package var isSymptom: Bool {
     guard let cause, impact == .none else { return false }
-    return cause.role == .consequence && [.symptom, .slows].contains(cause.effect)
+    let problems = evidence.all(Problem.self)
+    let isAboutOutsiders = !problems.isEmpty && !problems.contains(where: \.isWithinCluster)
+    return isAboutOutsiders || cause.role == .consequence && [.symptom, .slows].contains(cause.effect)
   }
 
   /// Whether its cause is mere slowness, a failed connection or a symptom, all of which other faults bring about.

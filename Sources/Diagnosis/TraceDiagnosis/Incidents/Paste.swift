@@ -14,6 +14,7 @@ package struct Paste: Sendable {
   package var rest: [Problem] = []
   /// The command that saves one server's whole log; nil if the lines do not show their program.
   package var collection: String?
+  package var lineCount = 0
 
   mutating func relocate(_ move: (SourcePosition) -> SourcePosition) {
     for i in errors.indices { errors[i].relocate(move) }
@@ -75,6 +76,7 @@ extension Paste {
       explanations[i].plan.hosts = hosts
       explanations[i].isDated = seen.hasTimestamps
     }
+    lineCount = seen.lineCount
     collection = planner.files.lazy.compactMap(\.program?.collection).first
   }
 }
@@ -109,23 +111,23 @@ extension Incident {
 
 extension Observations {
   /// Whether the input is a few lines that do not show each voter from its start.
-  func isPaste(_ files: [FileErrors], _ ledger: Ledger) -> Bool {
-    let lineCount = files.reduce(0) { $0 + Int($1.last?.position.line ?? 0) }
-    guard seesAllLogs, lineCount <= Thresholds.pasteLines else { return false }
-    return !isQuietWindow(files, lineCount: lineCount) && !showsEachVoterFromItsStart(ledger)
+  func isPaste(voters: [Party]?) -> Bool { hasFewLines && !showsEachFromItsStart(voters) }
+
+  func areFewLines(_ files: [FileErrors]) -> Bool {
+    seesAllLogs && lineCount <= Thresholds.pasteLines && !isQuietWindow(files)
   }
 
   /// A quiet server logs few lines in a long window of its journal, but they are all that it logged.
-  private func isQuietWindow(_ files: [FileErrors], lineCount: Int) -> Bool {
+  private func isQuietWindow(_ files: [FileErrors]) -> Bool {
     let times = files.flatMap { [$0.first?.time, $0.last?.time] }.compactMap { $0 }
     guard let window = Interval(spanning: times), window.length >= Thresholds.churn else { return false }
     return files.allSatisfy(\.hasRoutineLines) && 4 * files.reduce(0) { $0 + $1.lineCount } < lineCount
   }
 
   /// Without a logged configuration, the servers that have logs stand in for the voters.
-  private func showsEachVoterFromItsStart(_ ledger: Ledger) -> Bool {
+  private func showsEachFromItsStart(_ voters: [Party]?) -> Bool {
     func showsStart(_ party: Party) -> Bool { processes(of: party).first?.start != nil }
-    if let voters = ledger.current(.voters).first { return voters.says.subjects.allSatisfy(showsStart) }
+    if let voters { return voters.allSatisfy(showsStart) }
     return coverage.writers.count >= Thresholds.usualVoters && coverage.writers.allSatisfy(showsStart)
   }
 }

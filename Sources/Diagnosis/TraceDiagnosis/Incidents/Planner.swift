@@ -45,11 +45,12 @@ struct Planner {
     }
     // The steps after a destructive one rely on it.
     let destroys =
-      !plan.isConditional && allowsDestruction(incident)
+      (!plan.isConditional || advice.confirmation != nil) && allowsDestruction(incident)
       && advice.repair.contains { $0.isDestructive && fitsQuorum($0, incident) }
+    if destroys, advice.repair.contains(where: \.needsConfirmedServer) { plan.isConditional = true }
     let allowed = advice.repair.prefix { destroys || !$0.isDestructive }
     // The advice for any system names the procedure, where this system's has only its destructive steps.
-    let general = cause.advice.repair.prefix { isPaste && !$0.isDestructive }
+    let general = cause.advice.repair.prefix { !$0.isDestructive }
     for step in allowed.isEmpty ? general : allowed {
       let subjects = subjects(of: step, among: incident.culprits, isConditional: plan.isConditional)
       guard subjects.isEmpty == incident.culprits.isEmpty, fitsQuorum(step, incident),
@@ -112,7 +113,9 @@ struct Planner {
   }
 
   private func fitsQuorum(_ step: Advice.Step, _ incident: Incident) -> Bool {
-    let absent = incident.culprits + ledger.current(.down, .unreachable).compactMap(\.subject)
+    let absent =
+      (step.needsConfirmedServer && incident.impact == .refusesWrites ? [] : incident.culprits)
+      + ledger.current(.down, .unreachable).compactMap(\.subject)
     // A voter that is merely down may return with its data, so it does not justify a recovery.
     let mayHaveQuorum =
       hasQuorum(without: absent) ?? (absent.uniqued.count < Quorum.majority(of: Thresholds.usualVoters))
@@ -155,6 +158,11 @@ struct Planner {
 }
 
 extension Advice.Step {
+  /// Whether it replaces whichever server the confirmation finds.
+  fileprivate var needsConfirmedServer: Bool {
+    conditions.contains(.quorumWithoutSubject) && !text.contains("{subject}")
+  }
+
   /// Whether it replaces, in one step, a server that began a cluster of its own beside a working one.
   ///
   /// - Parameter wasAdded: whether the working cluster has added the server's machine as a new member.

@@ -19,7 +19,9 @@ extension Situation {
           Interval($0.interval.begin, $0.isOngoing ? .distantFuture : $0.interval.end), slack: $0.clockShift)
       }
     let hosts = PartyHosts(incidents.flatMap { $0.culprits + $0.reporters }, seen.group, files)
-    let planner = Planner(ledger: ledger, seen: seen, files: files, isPaste: seen.isPaste(files, ledger))
+    let planner = Planner(
+      ledger: ledger, seen: seen, files: files,
+      isPaste: seen.isPaste(voters: ledger.current(.voters).first?.says.subjects))
     for i in incidents.indices {
       incidents[i].plan = planner.plan(for: incidents[i])
       incidents[i].plan.hosts = hosts
@@ -31,6 +33,7 @@ extension Situation {
     otherErrors = seen.errors.otherErrors.filter { period.overlaps($0.lines) }
     plannedChanges = seen.plannedChanges(files).filter { window.overlaps($0.during) }
     evictions = seen.errors.evictions
+    unconfirmed = seen.unconfirmedServers(ledger)
     lastLed = seen.errors.lastLed
     announcedLeader = seen.errors.announcedLeader
     if planner.isPaste { paste = Paste(self, seen, planner) }

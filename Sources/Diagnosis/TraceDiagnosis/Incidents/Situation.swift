@@ -22,6 +22,8 @@ package struct Situation: Sendable {
   /// The time of the last line that shows a server with a leader, on the common clock.
   package var lastLed: WallTime?
   package var announcedLeader: AnnouncedLeader?
+  /// The servers that no line shows taking part since they started or were deposed.
+  package var unconfirmed: [Party] = []
   /// The facts about elections in a short log excerpt; empty for other input.
   package var excerptFacts: [any Fact] = []
   /// Nil for other input.

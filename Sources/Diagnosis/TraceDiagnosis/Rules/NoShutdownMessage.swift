@@ -16,6 +16,7 @@ extension Rule {
         let log = seen.coverage.logs[party],
         seen.wouldShowRoutineEvents(log)
       else { continue }
+      if seen.mayOmitLines, !process.isCrashLogged { continue }
       if log.habits.hasUnreadShutdowns, !log.isComplete, next != nil { continue }
       let mayBeginInShutdown = process.start == nil && log.beginsJust(before: down.during.begin)
       if mayBeginInShutdown, next != nil, !log.isComplete, seen.hasTimestamps { continue }
@@ -41,11 +42,14 @@ extension Observations {
     log.hasRoutineLines || errors.isEmpty && seesErrors
   }
 
+  /// A paste does not show that a line is missing.
+  var mayOmitLines: Bool { lineCount > 0 && isPaste(voters: history.finalState.voters?.map(Party.server)) }
+
   /// Whether a server's log may have a shutdown that no rule reads, and nothing else shows how its processes ended.
   func mayHideShutdown(of server: ServerID) -> Bool {
-    guard let log = coverage.logs[.server(server)], log.habits.hasUnreadShutdowns, !log.isComplete else {
-      return false
-    }
+    guard let log = coverage.logs[.server(server)], log.habits.hasUnreadShutdowns || mayOmitLines,
+      !log.isComplete
+    else { return false }
     return exits[.server(server)] == nil
   }
 

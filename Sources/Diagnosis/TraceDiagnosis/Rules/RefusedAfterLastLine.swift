@@ -15,6 +15,7 @@ extension Rule {
         log.last.time <= time + Thresholds.jitter, !ledger.holds(.down, about: party),
         seen.signOfLife(of: party, after: time) == nil
       else { continue }
+      let isStale = seen.errors.problems.contains { $0.hasEnded && $0.lines.contains(ended.stamp.position) }
       let refusals = reports.refusals(of: party).filter { $0.during.end >= time }
       let current = refusals.filter { $0.current != nil }
       // Refusals that ceased while their reporter went on logging suggest a recovery that it did not log.
@@ -25,7 +26,7 @@ extension Rule {
         return !isLoggedOnce
           && log.last.time > report.during.end + seen.coverage.retry(of: report.problem.reporter)
       }
-      if current.isEmpty, !refusals.isEmpty, haveCeased { continue }
+      if current.isEmpty, isStale || !refusals.isEmpty && haveCeased { continue }
       let loss = ledger.observe(
         Proposition(.reported, [party], others: [.server(ended.server)]), during: Interval(at: time),
         lines: [ended.stamp.position])

@@ -39,6 +39,27 @@ extension Ledger {
 }
 
 extension Observations {
+  /// The members whose latest start, or loss of leadership, is newer than any sign that they take part.
+  func unconfirmedServers(_ ledger: Ledger) -> [Party] {
+    guard hasTimestamps, lineCount > 0 else { return [] }
+    return coverage.writers.filter { party in
+      guard !ledger.holds(.removed, .down, about: party), let record = record(of: party) else { return false }
+      let successor = history.leaderships.last.flatMap { $0.leader == party.server ? nil : time($0.start) }
+      let isUnaware =
+        record.segments.last?.leads == true && successor.isAfter(coverage.logs[party]?.last.time ?? end)
+      // A follower that finds no leader campaigns, so its later lines about Raft are a sign too.
+      let lastStep = record.last.map { time($0, of: record.server) }
+      let start = startTimes(of: party).last.flatMap {
+        record.segments.last?.leader != nil || lastStep.isAfter($0 + Thresholds.settling) ? nil : $0
+      }
+      let launch = errors.lastStart(of: party).flatMap { lastStep.isAtOrAfter($0.time) ? nil : $0.time }
+      let changes = [start, launch, isUnaware ? successor : nil]
+      guard let since = changes.compactMap(\.self).max() else { return false }
+      return !errors.hadLeader(party, in: since...)
+        && !(errors.contacts(with: party).last?.time).isAtOrAfter(since)
+    }
+  }
+
   /// The time from a successor's election in which the old leader's log shows no reaction, with its last line as leader.
   fileprivate func timeUnaware(after claim: Claim) -> (during: Interval, isOver: Bool, line: SourcePosition)?
   {

@@ -17,6 +17,9 @@ final class Observations {
   /// Whether the input has no log besides those of this cluster.
   let seesAllLogs: Bool
   private(set) var areVotersStated = false
+  /// Zero for a trace of events.
+  let lineCount: Int
+  private(set) var hasFewLines = false
   /// Whether a later lifetime of the cluster has replaced this one.
   let isReplaced: Bool
   /// The ends of processes that systemd or the kernel logged, in order.
@@ -36,6 +39,8 @@ final class Observations {
     coverage = Coverage(evidence, files, allFiles: allFiles, directory, isReplaced: isReplaced)
     errors = ProblemBuilder(groups, evidence, directory, coverage)
     seesAllLogs = files.count >= allFiles.count
+    lineCount = files.reduce(0) { $0 + Int($1.last?.position.line ?? 0) }
+    hasFewLines = areFewLines(files)
     for record in group.servers where !groups.isEmpty || !record.troubles.isEmpty {
       departures[record.server] = Departures(record)
     }

@@ -6,7 +6,7 @@ struct PeerDirectory {
   /// An error with one of these words is about the cluster, even if it names no known server.
   private static let clusterWords = [
     "raft", "peer", "vote", "append", "heartbeat", "route", "member", "quorum", "leader", "join", "cluster",
-    "controller", "node", "keeper", "dqlite", "rejected connection", "replica", "store", "prober",
+    "controller", "node", "keeper", "dqlite", "replica", "store", "prober",
   ]
 
   private let symbols: TraceSymbols
@@ -134,7 +134,6 @@ struct PeerDirectory {
 
   /// Whether something shows that a link's other end is a peer: its name, its port, or the words of the error.
   func isWithinCluster(_ error: ErrorGroup, peer: Party?) -> Bool {
-    guard !error.text.contains("client endpoint") else { return false }
     if peer?.server != nil { return true }
     let target = error.address.flatMap { servers[$0] ?? nil }
     let isOwnAddress = target != nil && target == reporter(of: error).server

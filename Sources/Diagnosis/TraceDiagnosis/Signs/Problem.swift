@@ -85,6 +85,9 @@ extension Problem {
   package var hasEnded: Bool { status == .ended }
   package var isOngoing: Bool { status == .ongoing }
 
+  /// Whether its cause is known, is about a member, and is more than a symptom.
+  package var showsFaultOfServer: Bool { isWithinCluster && ![.symptom, .slows, .closed].contains(effect) }
+
   /// Whether a link fails; a closed connection is no failure, because every restart of a peer closes one.
   package var isFailedLink: Bool { effect.isAboutLink && effect != .closed }
 

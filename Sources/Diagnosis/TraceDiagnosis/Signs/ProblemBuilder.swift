@@ -250,6 +250,12 @@ struct ProblemBuilder {
         directory.firstServer(in: error) ?? reporter
       } else { reporter }
     guard problem.effect.isAboutLink else { return problem }
+    guard !error.text.contains("client endpoint") else {
+      // The causes of a failed link, and their advice, are those of a peer.
+      problem.cause = nil
+      problem.isWithinCluster = false
+      return problem
+    }
     // Any client may reject a server's certificate.
     problem.isWithinCluster =
       directory.isWithinCluster(error, peer: peer)
@@ -343,6 +349,9 @@ struct ProblemBuilder {
         if result[i].hasLatchedCause { result[i].interval.end = sign.time }
       } else if i > 0, isStale(result[i], after: recovery(of: result[i - 1])) {
         (result[i].status, result[i].recovery) = (.ended, result[i - 1].recovery)
+      } else if i == 0, let sign = reconnection(before: result[i]), isStale(result[i], after: sign) {
+        result[i].status = .ended
+        result[i].recovery = sign.line
       } else if result[i].hasLatchedCause
         || i == result.count - 1 && isRepeatedToTheEnd(result[i])
       {
@@ -350,6 +359,17 @@ struct ProblemBuilder {
       }
     }
     return result
+  }
+
+  /// The reporter's latest connection to a peer that then seems to refuse it, unless a line shows that connection lost.
+  private func reconnection(before refusal: Problem) -> Mark? {
+    guard refusal.effect == .refused, let peer = refusal.culprit,
+      coverage.logs[refusal.reporter]?.habits.logsReconnections == true,
+      let last = contacts(with: peer).last(where: {
+        $0.line.file == refusal.lines[0].file && $0.line < refusal.lines[0]
+      })
+    else { return nil }
+    return closings[peer, default: []].contains { $0.time >= last.time } ? nil : last
   }
 
   /// Whether the lines may report requests or probes that failed before the peer recovered.

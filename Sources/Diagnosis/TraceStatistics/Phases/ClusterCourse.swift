@@ -92,6 +92,22 @@ package struct ClusterCourse: Sendable {
     return warnings.filter { bounds.overlaps($0.evidence) }
   }
 
+  /// The outages that are over.
+  package var pastOutages: [Interval] {
+    phases.indices.split { phases[$0].state != .outage }.filter { $0.upperBound < phases.count }.map {
+      phases[$0.lowerBound].during.union(phases[$0.upperBound - 1].during)
+    }
+  }
+
+  /// The servers that were made voters before an outage, and were first started during it.
+  package func newcomers(in outage: Interval) -> [ServerID] {
+    group.history.membershipChanges.filter { change in
+      let start = group.history.server(change.server)?.processes.first?.start?.time
+      return change.kind == .added && (change.lines.first?.time).isAtOrBefore(outage.begin)
+        && start.map { outage.contains($0) } == true
+    }.map(\.server)
+  }
+
   /// Nil for a lifetime that was replaced, and for a group that is not the main one of a cluster.
   package func lastPhase(of group: GroupID) -> Phase? { ownPhases[group] }
 

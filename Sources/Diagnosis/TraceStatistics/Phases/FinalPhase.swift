@@ -21,7 +21,14 @@ struct FinalPhase {
     phase.isDated = open.end != nil
     phase.voters = ledger.current(.voters).first?.says.subjects
     phase.learners = group.members(at: nil)?.learners ?? []
-    (phase.leader, phase.faults, phase.isShutDown, phase.blindness) = (leader, faults, isShutDown, blindness)
+    phase.leader = leader
+    phase.faults = faults
+    phase.isShutDown = isShutDown
+    phase.blindness = blindness
+    for server in group.situation?.unconfirmed ?? [] where faults.isEmpty && !phase.learners.contains(server)
+    {
+      phase.doubts[server] = .unknown
+    }
     return phase
   }
 
@@ -121,12 +128,10 @@ struct FinalPhase {
       return ClusterFault(
         .noSuccessor(end), in: group.group, of: [.server(end.server)], since: end.datingLines.latest)
     }
-    guard !open.errors.allSatisfy(isBeforeLastStart) else { return nil }
-    return open.errors.first.map {
-      ClusterFault(
-        .errors(open.errors), in: group.group, of: open.errors.map(\.reporter).uniqued,
-        since: $0.interval.begin)
-    }
+    let errors = open.errors.filter(\.showsFaultOfServer)
+    guard !errors.allSatisfy(isBeforeLastStart) else { return nil }
+    return ClusterFault(
+      .errors(errors), in: group.group, of: errors.map(\.reporter).uniqued, since: errors[0].interval.begin)
   }
 
   /// Whether a server had a leader after the last known leadership ended.

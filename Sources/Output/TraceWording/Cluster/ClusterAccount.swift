@@ -19,12 +19,16 @@ package struct ClusterAccount {
   package struct Past: Sendable {
     /// "31 h ago"; empty without timestamps.
     package var age: String
+    /// "31 h"; nil if `age` is a time of day.
+    package var timeToEnd: String?
     package var sentence: String
     package var line: SourcePosition?
     /// The latest of the incidents; nil for a warning or a change of leader.
     package var incident: Incident?
     /// Whether an operator asked for it.
     package var isPlanned = false
+    /// Whether only `--details` lists it.
+    package var isDetail = false
     /// Zero for the one that cost the most.
     package var place = 0
   }
@@ -119,7 +123,9 @@ package struct ClusterAccount {
   package var paragraph: String { ([sentence] + remarks).joined(separator: " ") }
 
   /// The `count` past incidents that cost the most, newest first.
-  package func earlier(atMost count: Int) -> [Past] { earlier.filter { $0.place < count } }
+  package func earlier(atMost count: Int) -> [Past] {
+    earlier.filter { $0.place < count && (!$0.isDetail || count == .max) }
+  }
 
   /// The incident's status, unless that contradicts its place in the report: one that has no duration may still matter, and one
   /// without an end may have been overtaken.

@@ -13,8 +13,11 @@ struct PastEvents {
     var isPlanned = false
     var incident: Incident?
 
-    /// An age counts from the end of an event, but a time of day is that of its line.
-    func shownTime(_ times: TimeWords) -> WallTime? { times.isBrief ? line?.time ?? time : time }
+    var began: WallTime?
+    /// Whether it changed no phase, or has no known reason.
+    var isDetail = false
+
+    var shownTime: WallTime? { time.map { began ?? line?.time ?? $0 } }
 
     /// Sorts an event whose time is unknown before all others.
     var order: WallTime { time ?? .distantPast }
@@ -39,7 +42,7 @@ struct PastEvents {
     }.sorted { $0.lastTime < $1.lastTime }
     events = restarts(all.filter(\.isPlannedStop)) + incidents(all.filter { !$0.isPlannedStop })
     events +=
-      outages(besides: loops.flatMap(\.culprits), all) + longElections(besides: shown) + planned(changes)
+      outages(besides: shown, all) + planned(changes)
     events += commonStops(stops)
     let recent = events.filter { !$0.isPlanned && $0.impact != .none && course.open.isRecent($0.time) }
     let worst = recent.min { ($0.impact, $1.order) < ($1.impact, $0.order) }
@@ -55,7 +58,7 @@ struct PastEvents {
     }
     events += warnings + course.clusters.flatMap(leaderChanges)
     func order(_ event: Event) -> (WallTime, UInt32) {
-      (event.shownTime(times) ?? .distantPast, event.line?.line ?? 0)
+      (event.shownTime ?? .distantPast, event.line?.line ?? 0)
     }
     events.sort { order($0) > order($1) }
   }
@@ -64,10 +67,11 @@ struct PastEvents {
   var list: [ClusterAccount.Past] {
     var list = events.map {
       ClusterAccount.Past(
-        age: times.age(of: $0.shownTime(times)), sentence: $0.sentences.joined(separator: " "), line: $0.line,
-        incident: $0.incident, isPlanned: $0.isPlanned)
+        age: times.age(of: $0.shownTime), timeToEnd: times.isBrief ? nil : times.span(since: $0.shownTime),
+        sentence: $0.sentences.joined(separator: " "), line: $0.line,
+        incident: $0.incident, isPlanned: $0.isPlanned, isDetail: $0.isDetail)
     }
-    let costs = events.map { ($0.isPlanned ? 1 : 0, $0.impact) }
+    let costs = events.map { ($0.isDetail ? 2 : $0.isPlanned ? 1 : 0, $0.impact) }
     for (place, i) in costs.indices.sorted(by: { costs[$0] < costs[$1] }).enumerated() {
       list[i].place = place
     }
@@ -103,7 +107,9 @@ struct PastEvents {
     return Event(
       time: incident.isDated ? incident.lastTime : nil, sentences: sentences.past, line: sentences.line,
       impact: incident.impact,
-      isPlanned: incident.isPlanned, incident: incident)
+      isPlanned: incident.isPlanned, incident: incident,
+      began: min(
+        incident.interval.begin, times.isBrief ? sentences.line?.time ?? .distantFuture : .distantFuture))
   }
 
   private func incidents(_ incidents: [Incident]) -> [Event] {
@@ -158,58 +164,47 @@ struct PastEvents {
     }
   }
 
-  /// The times in which a majority was down for longer than a restart takes.
-  ///
-  /// - Parameters:
-  ///   - failing: the servers in a crash loop, whose downtimes are one current incident.
-  ///   - incidents: the past incidents, some of which state a lost quorum themselves.
-  private func outages(besides failing: [Party], _ incidents: [Incident]) -> [Event] {
-    let told = incidents.filter { !$0.isPlannedStop }.flatMap {
-      $0.evidence.all(ClusterHistory.VoterShortage.self)
-    }
-    let all = course.clusters.flatMap { $0.facts(.quorumMargin, ClusterHistory.VoterShortage.self) }
-    let claims = course.clusters.flatMap { $0.ledger?.all(.noQuorum) ?? [] }.compactMap {
-      claim -> (Claim, Duration)? in
-      guard let fact = claim.fact as? ClusterHistory.VoterShortage, !fact.isOngoing,
-        fact.least >= Thresholds.settling, !claim.says.subjects.allSatisfy(failing.contains),
-        claim.says.count != 1, all.contains(where: { $0.lines == fact.lines }),
-        !told.contains(where: { $0.lines == fact.lines })
+  /// The outages of the phases that lasted longer than a restart, unless an incident states them.
+  private func outages(besides current: [Incident], _ past: [Incident]) -> [Event] {
+    let shortages = past.filter { !$0.isPlannedStop }.flatMap(\.evidence).all(
+      ClusterHistory.VoterShortage.self)
+    let told =
+      shortages.map(\.lines) + current.flatMap(\.evidence).all(Failover.self).compactMap(\.outage?.lines)
+    let looping = current.filter { $0.failedStarts > 1 }.flatMap(\.culprits)
+    let ledgers = course.clusters.compactMap(\.ledger)
+    let claims = ledgers.flatMap { $0.all(.noQuorum) } + ledgers.flatMap { $0.all(.outage) }
+    let all = course.pastOutages.filter { $0.length >= Thresholds.settling }.compactMap { period -> Event? in
+      guard let claim = claims.first(where: { $0.during.overlaps(period) }), let fact = claim.fact,
+        !told.contains(fact.lines), !claim.says.subjects.allSatisfy(looping.contains),
+        course.bounds.overlaps(fact.lines),
+        let sentence = sentence(ofOutage: claim, during: period)
       else { return nil }
-      return (claim, fact.least)
+      return Event(
+        time: period.end, sentences: [sentence],
+        line: fact.lines.min { $0.time ?? .distantFuture < $1.time ?? .distantFuture }, impact: .noLeader,
+        began: period.begin)
     }
-    guard let (claim, length) = claims.last else { return [] }
-    let (who, isOne) = (words.names(claim.says.subjects), claim.says.subjects.count == 1)
-    let sentence =
-      "The cluster \(claim.isGuess ? "probably " : "")had no quorum for at least \(DurationWords.whole(length)), "
-      + "because \(who) \(isOne ? "was" : "were") down."
-    let latest = Event(
-      time: course.ledger.dated(claim.during.end), sentences: [sentence], line: claim.fact?.mainLine,
-      impact: .noLeader)
-    return [folded(latest, count: claims.count, since: claims[0].0.during.begin)]
+    return all.last.map { folded($0, count: all.count, since: all[0].began) }.asList
   }
 
-  /// The long times without a leader in which no majority is known to have been down.
-  ///
-  /// - Parameter shown: the current incidents, one of which may state the last such time.
-  private func longElections(besides shown: [Incident]) -> [Event] {
-    let stated = shown.flatMap { $0.evidence.all(Failover.self) }.compactMap(\.outage?.end)
-    let shortages = course.ledger.all(.noQuorum)
-    let all = course.ledger.all(.outage).compactMap { claim -> (Claim, Duration)? in
-      guard let outage = claim.fact as? ClusterHistory.Outage, !outage.endsWithCommit,
-        let length = outage.least, length >= Thresholds.settling * 2,
-        !stated.contains(where: { $0 == outage.end }),
-        course.bounds.overlaps(claim.lines),
-        !shortages.contains(where: { $0.during.overlaps(claim.during) })
-      else { return nil }
-      return (claim, length)
+  private func sentence(ofOutage claim: Claim, during period: Interval) -> String? {
+    let opening = "The cluster \(claim.isGuess ? "probably " : "")had no"
+    if let shortage = claim.fact as? ClusterHistory.VoterShortage {
+      guard !shortage.isOngoing, shortage.least >= Thresholds.settling, claim.says.count != 1 else {
+        return nil
+      }
+      let cause =
+        "\(words.names(claim.says.subjects)) \(claim.says.subjects.count == 1 ? "was" : "were") down"
+      return "\(opening) quorum for at least \(DurationWords.whole(shortage.least)), because \(cause)."
     }
-    guard let (claim, length) = all.last else { return [] }
-    let sentence =
-      "The cluster \(claim.isGuess ? "probably " : "")had no leader for at least \(DurationWords.whole(length))."
-    let latest = Event(
-      time: course.ledger.dated(claim.during.end), sentences: [sentence], line: claim.fact?.mainLine,
-      impact: .noLeader)
-    return [folded(latest, count: all.count, since: all[0].0.during.begin)]
+    guard let outage = claim.fact as? ClusterHistory.Outage, !outage.endsWithCommit,
+      let length = outage.least,
+      length >= Thresholds.settling * 2
+    else { return nil }
+    let cause = course.newcomers(in: period).first.map {
+      ": \(words.name($0)) had been added as a voter, and was probably not running yet"
+    }
+    return "\(opening) leader for at least \(DurationWords.whole(length))\(cause ?? "")."
   }
 
   private func commonStops(_ all: [Claim]) -> [Event] {
@@ -247,7 +242,8 @@ struct PastEvents {
       return Event(
         time: time, sentences: [warning.sentence(words)], line: warning.facts[0].mainLine,
         impact: category == .guaranteesSuspended
-          ? .split : category == .unstableLeader ? .leaderChange : .failing)
+          ? .split : category == .unstableLeader ? .leaderChange : .failing,
+        isDetail: category != .guaranteesSuspended)
     }
   }
 
@@ -259,8 +255,7 @@ struct PastEvents {
     if end.reason == .transfer, !end.isGuess, end.transferee ?? next == next {
       return "\(old) transferred its leadership to \(new)."
     }
-    return end.reason == .unknown
-      ? "\(old) lost leadership for an unknown reason, and \(new) was elected." : words.sentence(fact)
+    return words.sentence(fact)
   }
 
   /// The changes of leader that are part of no incident and no warning.
@@ -284,7 +279,12 @@ struct PastEvents {
       ends.map { ($0, $0.reason) } + unplaced.map { ($0, $0.reason) }
     let facts = all.filter { fact, _ in
       let (time, leader) = (fact.datingLines.latest, fact.subject.map(Party.server))
-      return fact.mainLine.map(cited.contains) != true
+      let beginsOutage = events.contains {
+        $0.impact == .noLeader
+          && $0.began.map { Interval(at: $0).contains(time ?? .distantPast, slack: Thresholds.reaction) }
+            == true
+      }
+      return !beginsOutage && fact.mainLine.map(cited.contains) != true
         && !incidents.contains {
           $0.isNear(time)
             && ($0.victims.isEmpty
@@ -297,7 +297,7 @@ struct PastEvents {
         time: fact.datingLines.latest, sentences: [sentence(ofChange: fact).asSentenceStart],
         line: fact.mainLine,
         impact: .leaderChange,
-        isPlanned: reason?.isPlanned == true)
+        isPlanned: reason?.isPlanned == true, isDetail: reason == .unknown)
       let others = alike.compactMap { $0.fact.subject }.uniqued.filter { $0 != fact.subject }.map(
         Party.server)
       return folded(latest, count: alike.count, since: alike[0].fact.datingLines.latest, others: others)

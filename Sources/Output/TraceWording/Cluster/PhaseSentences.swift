@@ -53,7 +53,7 @@ package struct PhaseSentences {
       outage.asList + faults.prefix(Self.faultMaximum).map(sentence)
       + (rest > 0 ? ["There \(rest == 1 ? "is" : "are") \(Numerals.count(rest, "more fault"))."] : [])
       + (phase.isShutDown ? ["All servers were shut down on request."] : leader.asList)
-    let blind = phase.state == nil ? (phase.blindness?.sentence).asList : []
+    let blind = phase.state == nil ? [(phase.blindness ?? .serverInDoubt).sentence] : []
     return (all.isEmpty && blind.isEmpty ? ["No server reports a fault."] : all.uniqued + blind).joined(
       separator: " ")
   }
@@ -99,7 +99,7 @@ extension Phase.Blindness {
     case .format: "raft-trace cannot detect a failed server in this log format, so it may miss a fault."
     case .allStopped:
       "All servers probably stopped at about that time, as in a power cut, and no line shows when."
-    case .serverInDoubt: "They do not show that every server took part at that time."
+    case .serverInDoubt: "The logs do not show that every server took part at that time."
     case .noLines: "No line was logged at that time."
     case .noLeader: "No line shows a leader at that time."
     case .unexplained: "The logs do not show whether the errors that they end with affect Raft."

@@ -411,6 +411,10 @@ struct StateParagraph {
     guard phase.state != nil || phase.blindness != .unexplained else { return }
     if phase.state == nil, let blindness = phase.blindness {
       say(blindness.sentence)
+    } else if phase.state == nil {
+      say(
+        "No line shows \(words.names(group.situation?.unconfirmed ?? [])) taking part since the latest start or election."
+      )
     } else if !phase.isShutDown {
       addQuiet(since: quietSince, after: past, end: end)
     }
@@ -438,8 +442,15 @@ struct StateParagraph {
       isOneLog ? "its" : "their"
     )
     stated.hasEnd = end != nil
-    guard let end, let span = times.span(since: begin, isSpelledOut: true), span != "1 second" else {
-      guard !isWhole else {
+    let unknown = group.situation?.otherErrors.first { $0.level >= .error && !begin.isAfter($0.interval.end) }
+    defer {
+      if let line = unknown?.lines.last {
+        say("An error was not understood (\(words.sentences.location(line))).")
+      }
+    }
+    guard let end, unknown == nil, let span = times.span(since: begin, isSpelledOut: true), span != "1 second"
+    else {
+      guard !isWhole || unknown != nil else {
         return say("\(subject) no \(other)incident\(end.map { " up to \($0)" } ?? "").")
       }
       return say(

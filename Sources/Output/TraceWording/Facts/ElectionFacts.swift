@@ -84,8 +84,8 @@ extension FailedCampaign: WordedFact {
       let rejections = staleLog?.rejections.map { ", and \($0) servers rejected it" } ?? ""
       return
         "its log (\(words.logEnd(staleLog?.index, staleLog?.term))) was \(deficit)behind that of \(them) (\(words.logEnd(staleLog?.voterIndex, staleLog?.voterTerm)))\(rejections)"
-    case .noAnswer:
-      return others.isEmpty ? "no vote request or reply is logged" : "no reply from \(them) is logged"
+    case .noAnswer, .endNotShown:
+      return "no line shows that it got " + (others.isEmpty ? "a majority" : "a vote from \(them)")
     case .timedOut: return "it timed out without a majority"
     case .gaveWay: return "it became a follower again, probably after hearing from a leader or a higher term"
     case .leaderKnown:
@@ -96,9 +96,6 @@ extension FailedCampaign: WordedFact {
     case .superseded:
       return others.isEmpty ? "a higher term began" : "it heard from \(them) in the same or a higher term"
     case .lostToAnother: return "\(them) won"
-    case .endNotShown:
-      return others.isEmpty
-        ? "no line shows that it got a majority" : "the logs show no result and no reply from \(them)"
     case .restarted: return "it stopped or restarted"
     case .unknown:
       return others.isEmpty

@@ -14,7 +14,7 @@ extension ClusterHistory.EndReason {
     case .silent: "fell silent"
     case .quorumLost: "lost its quorum"
     case .higherTerm: "stepped down for a higher term"
-    case .steppedDown: "stepped down"
+    case .steppedDown: "stopped leading"
     default: "lost leadership"
     }
   }
@@ -116,6 +116,7 @@ extension ClusterHistory.LeadershipEnd: WordedFact {
   private func action(_ words: StatisticsSentences) -> String {
     switch reason {
     case .silent where isShownByPeers: "went down"
+    case .steppedDown where isInOwnTerm: "stepped down"
     case .shutdown where isSeal: "was sealed"
     case .killed where mayBeShutdown: "stopped"
     case .stalled: "stalled" + (stall.map { " for \(words.duration($0))" } ?? "")

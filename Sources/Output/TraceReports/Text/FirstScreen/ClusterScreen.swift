@@ -3,6 +3,9 @@ import TraceFormat
 
 /// The text report for an operator: whether the cluster works now, why not, what to do, and what happened earlier.
 struct ClusterScreen {
+  /// The lines for the verdict, the state, what was read and what to collect.
+  private static let frameHeight = 13
+
   @Indirect private var frame: ScreenFrame
   @Indirect private var account: ClusterAccount
   private let findings: [ClusterAccount.Finding]
@@ -26,12 +29,16 @@ struct ClusterScreen {
       .uniqued
   }
 
-  /// Several current faults get half a screen more.
+  /// Several current faults get half a screen more, and a paste without a fix hardly more than its own lines.
   var page: TextPage {
     let height = frame.whole.options.heightMaximum
     let top = [frame.verdict, state]
     let extra = hasSeveralFaults ? min(height / 2, .max - max(height, 0)) : 0
-    return ScreenLimits.page(height: height + extra, width: frame.whole.options.width, refills: true) {
+    let hasFix = faults.contains { $0.repair != nil || $0.usualCauseCount > 0 } || !account.warnings.isEmpty
+    let briefHeight = account.paste.flatMap { hasFix ? nil : $0.lineCount + Self.frameHeight }
+    return ScreenLimits.page(
+      height: min(height + extra, briefHeight ?? .max), width: frame.whole.options.width, refills: true
+    ) {
       limits in
       top + [servers(limits)] + sections(limits) + [
         unexplained(limits), earlier(limits),
@@ -57,7 +64,15 @@ struct ClusterScreen {
     return areLinks && !other.culprits.allSatisfy(first.culprits.contains)
   }
 
-  var details: [TextPage] { [state, servers(.unlimited), earlier(.unlimited)] }
+  var details: [TextPage] { [state, servers(.unlimited), earlier(.unlimited), furtherFacts] }
+
+  private var furtherFacts: TextPage {
+    frame.section { page in
+      guard !situation.excerptFacts.isEmpty else { return }
+      page.paragraph("Also in the logs:")
+      cite(situation.excerptFacts[...], .unlimited, to: &page)
+    }
+  }
 
   private var state: TextPage { frame.section { $0.state(of: account) } }
 
@@ -177,12 +192,10 @@ struct ClusterScreen {
         page.paragraph(words.listTitle(title, omitting: unknown.count - chosen.count), .heading)
         cite(chosen.map { $0 as any Fact }[...], limits, to: &page)
       }
-      if !elections.isEmpty, !findings.isEmpty || !unknown.isEmpty {
-        page.paragraph("Also in the logs:")
-      } else if !elections.isEmpty, page.height == 0 {
-        page.paragraph("Evidence:", .heading)
+      if !elections.isEmpty, findings.isEmpty, unknown.isEmpty {
+        if page.height == 0 { page.paragraph("Evidence:", .heading) }
+        cite(elections, limits, to: &page)
       }
-      cite(elections, limits, to: &page)
       if let signs = account.paste?.recoveries.suffix(min(limits.findings, limits.errors)), !signs.isEmpty {
         page.paragraph("Signs of recovery:", .heading)
         cite(signs.map { $0 as any Fact }[...], limits, to: &page)

@@ -1,0 +1,22 @@
+import RaftTraceTestSupport
+import Testing
+
+@Suite("A cluster's first screen asserts no default")
+struct OperatorScreenTests {
+  @Test(arguments: [
+    ("service-check", ["UNKNOWN", "Check passed"], "FAULT"),
+    ("client-certificate", ["UNKNOWN", "certificate has expired"], "restart the server"),
+    ("corrupt-alarm", ["OUTAGE", "follower-peer-id=n3", "If confirmed", "alarm disarm"], "DEGRADED"),
+    ("voter-added-early", ["NO FAULT", "21:28:22 The cluster", "added as a voter"], "quorum"),
+    ("tail-after-restart", ["UNKNOWN"], "crash"),
+    ("sealed-json", ["OUTAGE", "not unsealed"], "n1 leads"),
+    ("frozen-leader", ["UNKNOWN", "No line shows n3 taking part"], "NO FAULT"),
+    ("lost-digit", ["n2.log.gz:14 may be truncated"], "VIOLATES"),
+  ])
+  func screen(folder: String, said: [String], unsaid: String) throws {
+    let output = try Sandbox().run("cd Tests/Fixtures/Operators/\(folder) && raft-trace check *.log.gz")
+      .output
+    let text = output.replacing(/\s+/, with: " ")
+    #expect(said.allSatisfy(text.contains) && !text.contains(unsaid), "\(output)")
+  }
+}
