@@ -69,17 +69,16 @@ package struct Headline {
   /// The sentence after the word of the state, if there is one.
   package var title: String { state.map { "\($0.word): \(sentence)" } ?? sentence }
 
-  /// The story of Raft at work; nil if the report is about a fault, or the run shows no replication.
+  /// The story of Raft at work; nil if the report is about a fault, or the run shows no leader.
   package func correctRun(of group: GroupID, _ result: CheckResult) -> Story? {
     let isRoutine =
       story?.warning.map { $0.missingStep == nil && $0.kind.category == .unstableLeader } ?? true
     let hasFault =
       story?.told != nil || story?.failures.isEmpty == false || cluster?.current.isEmpty == false
       || state == .outage
-    guard !result.report.findsViolation, isRoutine, !hasFault, behavior == nil, !result.symbols.hasServerLogs,
-      let correct = Story(ofCorrectRun: group, result.report)
+    guard !result.report.findsViolation, isRoutine, !hasFault, behavior == nil, !result.symbols.hasServerLogs
     else { return nil }
-    return correct.finalProgress?.commitIndex == .zero ? nil : correct
+    return Story(ofCorrectRun: group, result.report)
   }
 
   /// False if the files may be of separate runs or clusters, which have no common state.

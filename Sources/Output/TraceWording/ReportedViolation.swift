@@ -79,3 +79,10 @@ extension Refutation {
   /// The lines that lead to the refuted line, followed by that line.
   package var proof: [Witness] { causes + [Witness(position: position, server: server, statement: shown)] }
 }
+
+extension PropertyKind {
+  /// Whether a violation means lost or conflicting entries, which the tree of entries shows best.
+  package var isAboutBranches: Bool {
+    [.logMatching, .leaderCompleteness, .stateMachineSafety, .committedNeverOverwritten].contains(self)
+  }
+}

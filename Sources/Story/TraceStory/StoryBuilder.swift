@@ -103,6 +103,13 @@ struct StoryBuilder {
     }
   }
 
+  /// Adds the other leader of a term, which may have been elected before the wrong step.
+  mutating func addRivalLeaders(in consequences: [Violation]) {
+    for violation in consequences where violation.kind == .electionSafety {
+      for election in decisions(in: violation.clash) { add(election.witness, .clashingDecision, before: end) }
+    }
+  }
+
   /// The first start of an empty server does not show what a restart lost.
   private static func withoutEmptyStart(_ lines: [ViolationStory.Step], of subject: ViolationStory.Subject)
     -> [ViolationStory.Step]

@@ -113,6 +113,7 @@ public struct ViolationStory: Sendable {
     var builder = StoryBuilder(subject, lines: steps, traced: traced, report, search.order)
     explanation = builder.linesUpToEnd
     builder.add(damage: damage)
+    builder.addRivalLeaders(in: consequences)
     let blame = Self.blame(cause, traced, subject)
     told = builder.story(blame: report.isConditional && blame == .wrong ? .probablyWrong : blame)
   }

@@ -67,6 +67,8 @@ struct OptionSpellings {
     let isPath = value.contains(".") || value.contains("/")
     switch (command.name, option) {
     case ("minimize", "--format") where value == ResultFormat.logsName: return ["--output-format", value]
+    case ("render", "--format") where PictureFile(argument: value) != nil && !has("--mapping"):
+      return ["--output-format", value]
     case (_, "--format"):
       guard let format = spelling(ofFormat: value), current(option) != option, !has("--mapping"),
         FormatTable()[value] == nil

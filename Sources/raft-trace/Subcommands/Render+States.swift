@@ -21,13 +21,27 @@ extension Render {
     }
     let fitsPage = !selection.isExhaustive && max == nil && !filter.isNarrowing
     return try format.graph(layout) { budget in
-      let graph =
-        fitsPage
-        ? StateGraph(selection, symbols: symbols) : StateGraph(selection, symbols: symbols, budget: budget)
-      // A longer path would be too high for a bitmap, so its states are wrapped into rows.
-      let isPath = isGraph && (format == .dot || graph.nodes.count <= LayoutBudget.safeNodeCount)
-      return isPath ? graph.path : graph.drawing
+      if fitsPage { return StateGraph(selection, symbols: symbols).drawing }
+      return StateGraph(
+        selection, symbols: symbols, budget: format == .png && budget == .full ? .bitmap : budget
+      ).drawing
     }
+  }
+
+  /// Reads the trace once more, and draws its tree of entries.
+  func logTree(
+    _ result: CheckResult, title: String?, _ input: CommandInput, _ files: RereadableFiles,
+    as format: PictureFile
+  ) throws -> DrawnFile {
+    var survey = LogSurvey(result, group: try filter.resolved(result).group)
+    _ = try input.read(files, symbols: result.symbols, reportsErrors: false) { events, batch in
+      for event in events { survey.add(event, dialect: batch.dialect) }
+    }
+    guard let graph = LogTreeGraph(survey, of: result, title: title) else {
+      throw Console.fail(
+        "the trace shows no log entry with its term, so there is no tree to draw", .undecided)
+    }
+    return try format.graph(layout) { _ in graph.drawing }
   }
 
   /// Checks each trace on its own, and draws all of them as one folded graph.

@@ -48,7 +48,7 @@ struct Render: Subcommand {
 
   @Option(
     help:
-      "The diagram: storyboard, state, sequence or timeline. The name space-time also means sequence. (default: sequence for Mermaid and for a client history, state for .dot, timeline for a cluster without a violation, for a stuck test and with --marks, otherwise storyboard)"
+      "The diagram: storyboard, state, sequence, timeline, or logs for the tree of entries. The name space-time also means sequence. (default: sequence for Mermaid, for a client history, and for messages with --all or a filter, state for .dot, timeline for a cluster without a violation, for a stuck test and with --marks, otherwise storyboard)"
   )
   var view: DiagramView?
 
@@ -83,6 +83,9 @@ struct Render: Subcommand {
     if let max, max < 1 { throw ValidationError("--max-events must be at least 1.") }
     if isFolded, view ?? .state != .state || !DiagramView.state.formats.contains(format) {
       throw ValidationError("--each, --fold and --max-nodes apply only to a state graph.")
+    }
+    if view == .logs, max != nil || filter.isNarrowing {
+      throw ValidationError("--view logs draws the whole run, so only --group narrows it.")
     }
     if all, max != nil { throw ValidationError("Use either --all or --max-events, not both.") }
     if let view, !view.formats.contains(format) {
@@ -136,18 +139,27 @@ struct Render: Subcommand {
       asked == .timeline || asked == nil && isPicture && !choosesEvents && result.isBestDrawnOverTime
     var drawing: DrawnFile
     let omitsSome: Bool
-    if wantsTimeline, let page = try timeline(result, notes, input, files) {
+    if asked == .logs {
+      drawing = try logTree(result, title: notes.title, input, files, as: format)
+      omitsSome = false
+    } else if wantsTimeline, let page = try timeline(result, notes, input, files) {
       drawing = DrawnFile(bytes: try format.bytes(of: page.drawing), summary: page.summary)
       omitsSome = page.omitsHistory
     } else if asked == .timeline {
       if filter.isNarrowing { throw FilterOptions.noMatch }
       throw Console.fail("there are no roles or terms to draw; try --view space-time", .undecided)
     } else {
-      let selection = try select(
-        asked == .sequence ? .sequenceDiagram : .stateGraph, result, input, files, title: notes.title)
+      let mayBeSequence =
+        asked == .sequence || asked == nil && isPicture && (choosesEvents || filter.isNarrowing)
+      var selection = try select(
+        mayBeSequence ? .sequenceDiagram : .stateGraph, result, input, files, title: notes.title)
+      let isSequence = asked == .sequence || mayBeSequence && selection.hasMessages
+      if mayBeSequence, !isSequence {
+        selection = try select(.stateGraph, result, input, files, title: notes.title)
+      }
       omitsSome = selection.omission.shown < selection.omission.total
       drawing =
-        asked == .sequence
+        isSequence
         ? try spaceTimeDiagram(selection, result.symbols, as: format)
         : try stateGraph(selection, result.symbols, as: format)
     }
@@ -174,13 +186,13 @@ struct Render: Subcommand {
   private func spaceTimeDiagram(_ selection: EventSelection, _ symbols: TraceSymbols, as format: PictureFile)
     throws -> DrawnFile
   {
-    let bytes =
-      switch format {
-      case .mmd: Array(SequenceDiagram(selection, symbols: symbols).signedMermaid().utf8)
-      case .md: Array(SequenceDiagram(selection, symbols: symbols).markdown().utf8)
-      default: try format.bytes(of: SpaceTimeDiagram(selection, symbols: symbols).drawing)
-      }
-    return DrawnFile(bytes: bytes, summary: selection.omission.sentence)
+    guard format.isMermaid else {
+      let bytes = try format.bytes(of: SpaceTimeDiagram(selection, symbols: symbols).drawing)
+      return DrawnFile(bytes: bytes, summary: selection.omission.sentence)
+    }
+    let diagram = SequenceDiagram(selection, symbols: symbols)
+    let text = format == .md ? diagram.markdown() : diagram.signedMermaid()
+    return DrawnFile(bytes: Array(text.utf8), summary: diagram.mermaidSummary)
   }
 
   /// Reads a stuck test once more, to find its loop; nil if there is nothing to draw.

@@ -27,7 +27,7 @@ struct DiagramTruthTests {
   private func states(_ trace: SampleTrace, drawing isDrawn: (SelectedEvent) -> Bool) -> [[StateSketch
     .Server]]
   {
-    let ranking = EventRanking(pooled(trace, isComplete: true), marks: marks)
+    let ranking = PooledEvents(pooled(trace, isComplete: true), marks: marks)
     let kept = ranking.events.filter(isDrawn)
     var selection = EventSelection(
       events: kept, omission: EventTally().omission(keeping: []), context: WitnessContext([]))
@@ -49,7 +49,7 @@ struct DiagramTruthTests {
     trace.add("n1", .messageSent(message), seconds: 101)
     trace.add("n2", .messageReceived(message), seconds: 1)
     trace.add("n2", .roleChanged(.leader), term: 2, seconds: 2)
-    let leaders = EventRanking(pooled(trace), marks: marks).events.filter { $0.becomes(.leader) }
+    let leaders = PooledEvents(pooled(trace), marks: marks).events.filter { $0.becomes(.leader) }
     let pairing = MessagePairing(leaders.map(\.event))
     #expect(DisplayOrder(leaders, pairing: pairing, byTime: true).places == [0, 1])
   }

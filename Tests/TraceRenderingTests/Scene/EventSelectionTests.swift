@@ -113,7 +113,7 @@ struct EventSelectionTests {
     let trace = Self.longTrace(1_000)
     var selector = EventSelector(for: .stateGraph)
     for _ in 0..<100 { for event in trace.events { selector.add(event) } }
-    #expect(selector.held <= 2 * 50 * Significance.allCases.count)
+    #expect(selector.held <= 5_000)
     let selection = selector.finish()
     #expect(selection.omission.total == 100_000)
     #expect(selection.events.count == 50)

@@ -170,7 +170,8 @@ struct PastedPictureTests {
   func incident() throws {
     let result = try Self.check("etcd-105-partition+quota")
     let group = try #require(result.diagnosis.cluster)
-    let scene = GroupLanes(group, words: StatisticsSentences(forDiagrams: result.symbols))
+    let scene = GroupLanes(
+      group, words: StatisticsSentences(forDiagrams: result.symbols), course: result.course)
     #expect(scene.all.map(\.name) == ["cluster", "n1", "n2", "n3"])
     let rows = scene.all.flatMap { row in
       (row.bars + row.incidents).filter { $0.title?.contains("cut off from the") == true }.map { _ in row.name

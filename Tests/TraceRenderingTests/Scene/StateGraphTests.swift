@@ -85,7 +85,7 @@ struct StateGraphTests {
   @Test("States are merged until the page fits, and no event is lost", arguments: [3, 5, 7])
   func fitting(_ servers: Int) {
     let graph = StateGraphDOTTests.graph(Self.elections(servers: servers, terms: 15))
-    #expect(StateGraphDOT(graph).height <= GraphPage.size.height)
+    #expect(graph.nodes.count <= 17)
     #expect(graph.nodes.count >= 4)
     #expect(Self.labels(graph).joined().count == 45)
     #expect(graph.summary.hasSuffix("states are merged to fit the page"))
@@ -102,7 +102,7 @@ struct StateGraphTests {
     #expect(second.summary.hasSuffix("folded further because it failed"))
   }
 
-  @Test("Long logs are drawn as runs, with removed entries and different commands marked")
+  @Test("Of long logs the ends are drawn, with the commands that clash")
   func logs() {
     func server(_ entries: [(term: UInt64, payload: UInt64)], from first: UInt64 = 101) -> StateSketch.Server
     {
@@ -111,17 +111,17 @@ struct StateGraphTests {
       }
       return StateSketch.Server(name: "n", log: ShownLog(entries: entries))
     }
-    let rows = [
-      StateRow(server([(2, 0), (2, 0), (3, 1)])),
-      StateRow(server([(2, 0), (2, 0), (3, 2)]), before: server([(2, 0), (2, 0), (2, 0), (2, 0)])),
-    ]
-    let columns = StateLogs(rows, variants: StateLogs.Variants(rows.map(\.server.log))).columns
-    #expect(columns.map(\.heading) == ["≤100", "101–102", "103", "104"])
-    let old = StateLogs.Cell.entry(Term(2), label: "2", isChanged: false)
-    #expect(
-      columns.map { $0.cells[0] } == [.unknown, old, .entry(Term(3), label: "3a", isChanged: false), .absent])
-    #expect(
-      columns.map { $0.cells[1] } == [.unknown, old, .entry(Term(3), label: "3b", isChanged: true), .removed])
+    let symbols = TraceSymbols()
+    let servers = ["a", "b"].map { symbols.server($0) }
+    var beat = Beat(ofState: 0, caption: "")
+    for (id, payload) in zip(servers, UInt64(1)...) {
+      beat.values[id] = ServerValues(server([(2, 0), (2, 0), (3, payload)]), columns: [.log])
+    }
+    let table = StoryGraphTable(
+      Beats(all: [beat], servers: servers, isWhole: true), Sentences(symbols: symbols))
+    let markup = table.markup(after: 0)
+    #expect(markup.contains(">103<") && !markup.contains(">100<"))
+    #expect(Set(markup.matches(of: />3: ([^<]+)</).map(\.1)).count == 2)
   }
 
   @Test("A trace without events is an empty graph that says so")

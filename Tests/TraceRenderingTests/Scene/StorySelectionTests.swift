@@ -10,8 +10,8 @@ struct StorySelectionTests {
   @Test("The marks have the report's sentences, and number its proof and cause")
   func marks() throws {
     let marks = StoryMarks(try CheckedRun.sample("etcd-two-leaders").result)
-    #expect(marks.title == "Violates ElectionSafety: n2 and n3 were both elected leader in term 2")
-    #expect(marks.cause == "Cause: n2 and n3 restarted with empty state and forgot their votes and logs.")
+    #expect(marks.heading.name == "Violates ElectionSafety: n2 and n3 were both elected leader in term 2")
+    #expect(marks.heading.sentence == "n2 and n3 restarted with empty state and forgot their votes and logs.")
     #expect(
       marks.numbered.map { "\($0.number ?? 0) \($0.word) \($0.location)" } == [
         "1 proof n3.log:73", "2 cause n2.log:93", "3 cause n3.log:108", "4 proof n2.log:148",

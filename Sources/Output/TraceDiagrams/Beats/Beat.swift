@@ -40,11 +40,23 @@ struct Beat: Sendable {
   var valuesBefore: [ServerID: ServerValues] = [:]
   /// What a user of the cluster would suffer from, if `detail` only names the property.
   var harm: String?
+  /// In a graph of all states, the heading of the state and the captions of the earlier events that lead to it.
+  var title: String?
+  var earlierCaptions: [String] = []
 
   var positions: [SourcePosition] { companions.map(\.position) + [position] }
 
   /// The caption of the damage.
   var result: String? { (harm ?? detail).map { "Result: \($0)" } }
+}
+
+extension Beat {
+  /// A state that belongs to no single line or server.
+  init(ofState number: Int, caption: String) {
+    self.init(
+      place: number, position: SourcePosition(file: FileID(0), line: 0), server: ServerID(.max),
+      caption: caption, number: number)
+  }
 }
 
 /// The beats of a run in their order, with the comparison that they lead to.
@@ -64,6 +76,8 @@ struct Beats: Sendable {
   var ending: String?
   /// Whether the numbers are those of a model checker's states.
   var areStates = false
+  /// Whether the beats are all states of a stretch, whose captions include their lines.
+  var isWhole = false
 
   /// The beats of the first ranks.
   func limited(to count: Int) -> Beats {

@@ -11,6 +11,8 @@ struct OrderedEvents {
   /// Without clients, in natural order.
   let servers: [ServerID]
   let pairing: MessagePairing
+  /// See `Exchanges.rivals`.
+  let rivals: [Int: Int]
   /// For each event, the places of its exchange (see `Exchanges`).
   private let exchanges: [[Int]]
   private let partitions: [ServerID: [TestNotes.Partition]]
@@ -43,7 +45,9 @@ struct OrderedEvents {
     }
     var exchanges = events.indices.map { [$0] }
     pairing = MessagePairing(withShortestDelays: events.map(\.event))
-    for places in Exchanges.all(of: events, pairing: pairing, joinsCopies: false) {
+    let found = Exchanges(of: events, pairing: pairing, joinsCopies: false)
+    rivals = found.rivals
+    for places in found.all {
       for place in places { exchanges[place] = places }
     }
     let peers = events.compactMap(\.event.kind.message).flatMap { [$0.source] + $0.destination.value.asList }
@@ -65,6 +69,11 @@ struct OrderedEvents {
       statements: statement.asList)
     return events.indices.reversed().filter { events[$0].event.position == position }
       .max { mark.fit(events[$0].event) < mark.fit(events[$1].event) }
+  }
+
+  /// The servers that the tester has cut off from a majority at an event.
+  func cutOff(at place: Int) -> [ServerID] {
+    servers.filter { partitions[$0]?.contains { $0.contains(events[place].event.position) } == true }
   }
 
   func exchange(of place: Int) -> [Int] { exchanges[place] }

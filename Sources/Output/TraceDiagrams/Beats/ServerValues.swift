@@ -46,12 +46,27 @@ struct ServerValues: Equatable, Sendable {
   var isCutOff = false
   /// Whether the beat is the start of its process.
   var hasJustStarted = false
+  /// Replaces the role and the term, as when the diagnosis finds a fault.
+  var status: String?
+  var remarks: [String] = []
 
   init() {}
 
   init(_ state: ShownState, _ log: ShownLog) {
     (role, term, vote, self.log) = (DrawnRole(state), state.term.value, state.votedFor, log)
     (commit, members) = (state.commitIndex.lowerBound, state.configuration.value)
+  }
+
+  init(_ server: StateSketch.Server, columns: [StateColumn]) {
+    role = server.condition == nil || server.leads ? server.role : .unknown
+    let term = columns.contains(.term) ? server.text(.term).map { "term \($0)" } : nil
+    status = (server.text(.role).asList + term.asList).joined(separator: ", ")
+    if columns.contains(.log) { log = server.log }
+    self.commit = server.commitIndex.lowerBound
+    let vote =
+      columns.contains(.vote) ? server.vote.value.map { $0.map { "voted for \($0)" } ?? "no vote" } : nil
+    let commit = columns.contains(.commit) ? server.text(.commit).map { "commit index \($0)" } : nil
+    remarks = [vote, commit, server.detail.map { "\($0.heading) \($0.text)" }].compactMap(\.self)
   }
 
   var leads: Bool { role == .role(.leader) }

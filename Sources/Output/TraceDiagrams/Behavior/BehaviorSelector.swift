@@ -5,6 +5,7 @@ import TraceFormat
 struct BehaviorSelector {
   /// The places of the steps that pass the filter, the most important first.
   private let ranked: [Int]
+  private let picture: PictureKind
   @Indirect private var behavior: DrawnBehavior
   @Indirect private var marks: StoryMarks
   /// The messages of each step.
@@ -18,6 +19,7 @@ struct BehaviorSelector {
     _ symbols: TraceSymbols
   ) {
     let steps = behavior.steps
+    self.picture = picture
     let ends = steps.indices.flatMap { place in steps[place].messages.map { (event: $0, place: place) } }
     let pairing = MessagePairing(ends.map(\.event))
     var messages = [[End]](repeating: [], count: steps.count)
@@ -72,8 +74,23 @@ struct BehaviorSelector {
   /// The beats, with the messages behind them.
   func selectionOfBeats(context: WitnessContext, _ sentences: Sentences) -> EventSelection {
     var selection = selection(of: behavior.beats.all.map(\.place), context: context)
-    selection.beats = behavior.beats
-    guard messages.contains(where: { !$0.isEmpty }) else { return selection }
+    selection.isStory = true
+    guard hasScript else { return selection }
+    let (beats, ordered) = placedBeats(sentences)
+    let story = SequenceScript(beats, in: ordered, sentences)
+    guard picture == .sequenceDiagram else { return drawing(story, in: selection) }
+    let numbers = Set(behavior.story?.dependencies ?? [])
+    let needed = Set(behavior.steps.filter { numbers.contains($0.state.number) }.map(\.state.position))
+    let whole = story.withCausalPast() ?? story.withCausalPast { needed.contains($0.event.position) }
+    return drawing(whole ?? story, in: selection)
+  }
+
+  /// The steps of another protocol are only listed.
+  private var hasScript: Bool {
+    messages.contains { !$0.isEmpty } || picture == .sequenceDiagram && !behavior.beats.servers.isEmpty
+  }
+
+  private func placedBeats(_ sentences: Sentences) -> (Beats, OrderedEvents) {
     let rows = rows(of: Set(behavior.steps.indices), messages: messagesAtFirstEffect)
     let ordered = OrderedEvents(rows.drawn + rows.background, appliedAt: [], sentences)
     var beats = behavior.beats
@@ -85,14 +102,18 @@ struct BehaviorSelector {
       placed.place = place
       return placed
     }
-    let script = SequenceScript(beats, in: ordered, sentences)
+    return (beats, ordered)
+  }
+
+  private func drawing(_ script: SequenceScript, in steps: EventSelection) -> EventSelection {
+    var selection = steps
     selection.events = script.events
     selection.takeWords(of: script)
     let drawn = Set(selection.events.map(\.ordinal))
-    selection.background = ordered.events.filter {
+    selection.background = script.ordered.events.filter {
       !drawn.contains($0.ordinal) && $0.event.kind.message == nil
     }
-    selection.omission.shown = Set(selection.events.map(\.event.position)).count
+    if selection.isStory { selection.omission.shown = Set(script.shownEvents.map(\.event.position)).count }
     return selection
   }
 
@@ -118,8 +139,17 @@ struct BehaviorSelector {
   }
 
   /// The most important steps.
-  func selection(upTo maximum: Int, context: WitnessContext) -> EventSelection {
-    selection(of: Array(ranked.prefix(maximum)), context: context)
+  func selection(upTo maximum: Int, context: WitnessContext, _ sentences: Sentences) -> EventSelection {
+    let selection = selection(of: Array(ranked.prefix(maximum)), context: context)
+    guard picture == .sequenceDiagram, hasScript else { return selection }
+    let (beats, ordered) = placedBeats(sentences)
+    let lines = Set(selection.places.map { behavior.steps[$0].state.position })
+    let chosen = ordered.events.indices.filter { place in
+      let ends = [place, ordered.pairing.departures[place], ordered.pairing.arrivals[place]].compactMap(
+        \.self)
+      return ends.allSatisfy { lines.contains(ordered.events[$0].event.position) }
+    }
+    return drawing(SequenceScript(beats, in: ordered, showing: Set(chosen), sentences), in: selection)
   }
 
   private func selection(of chosen: [Int], context: WitnessContext) -> EventSelection {
@@ -131,6 +161,7 @@ struct BehaviorSelector {
     var selection = EventSelection(events: rows.drawn, omission: omission, context: context)
     (selection.marks, selection.background, selection.isComplete) = (marks, rows.background, true)
     (selection.behavior, selection.places) = (behavior, chosen)
+    selection.beats = behavior.beats
     return selection
   }
 

@@ -21,7 +21,8 @@ extension DrawnBehavior {
       }
       let drawn = StateGraph.Step(
         number: number, label: step.sentence, location: labels.sentences.location(position),
-        witnesses: mark == nil ? [] : [number], mark: mark, shortLocation: nil, importance: step.importance)
+        witnesses: mark == nil ? [] : [number], mark: mark, shortLocation: nil, importance: step.importance,
+        position: position)
       return StatePath.Step(
         step: drawn, servers: servers.map { step.sketch(of: $0, showsVotes: showsVotes, labels) },
         violated: violations[number] ?? [],

@@ -21,7 +21,7 @@ struct ConditionRows {
     let events = (selection.events + selection.background).sorted { $0.ordinal < $1.ordinal }
     let ordinals = Set(selection.events.map(\.ordinal))
     begin = selection.begin
-    pairing = MessagePairing(events.map(\.event))
+    pairing = MessagePairing(rows: events)
     let order = DisplayOrder(events, pairing: pairing, byTime: true).places
     (self.events, self.order) = (events, order)
     drawn = Set(events.indices.filter { ordinals.contains(events[$0].ordinal) })

@@ -1,10 +1,11 @@
+import TraceDiagnosis
 import TraceFormat
 
 /// Writes a folded graph in the DOT language, with the paths to violations thick and straight.
 struct FoldedGraphDOT {
   private let graph: FoldedGraph
   private let summary: String
-  private let table: StateTable
+  private let columns: [StateColumn]
 
   /// More lines than this on an edge are counted, not listed.
   private static let lineMaximum = 5
@@ -12,7 +13,8 @@ struct FoldedGraphDOT {
   init(_ graph: FoldedGraph, budget: LayoutBudget) {
     self.graph = graph
     summary = graph.summary + graph.omission + budget.remark
-    table = StateTable(graph.nodes.filter { Self.isTable($0, graph.fold) }.flatMap(\.state.servers))
+    columns = StateColumn.informative(
+      about: graph.nodes.filter { Self.isTable($0, graph.fold) }.flatMap(\.state.servers))
   }
 
   var drawing: GraphDrawing {
@@ -29,7 +31,7 @@ struct FoldedGraphDOT {
   }
 
   private var signs: [String] {
-    let tables = graph.nodes.filter { Self.isTable($0, graph.fold) }.map(Self.rows)
+    let tables = graph.nodes.filter { Self.isTable($0, graph.fold) }.map(table)
     let chips = graph.nodes.filter { !Self.isTable($0, graph.fold) }.flatMap(\.state.servers)
     let letters = chips.filter { graph.fold != .commits && $0.role != .unknown }
       .map { "\(Self.letter($0)): \($0.text(.role) ?? "")" }
@@ -41,7 +43,7 @@ struct FoldedGraphDOT {
         roles.isEmpty ? nil : roles + "; the number is the term.",
         hasUnknown ? "?: not shown by the trace." : nil,
         isCut ? "continues …: leads to states that are not drawn." : nil,
-      ].compactMap { $0 } + table.legend(tables)
+      ].compactMap { $0 } + tables.flatMap(\.legend)
     return signs.uniqued
   }
 
@@ -53,6 +55,18 @@ struct FoldedGraphDOT {
     }
   }
 
+  /// The servers that the step has changed are its actors.
+  private func table(of node: FoldedGraph.Node) -> StoryGraphTable {
+    let symbols = TraceSymbols()
+    let servers = node.state.servers.map { symbols.server($0.name) }
+    var beat = Beat(ofState: 0, caption: "")
+    for (server, row) in zip(servers, Self.rows(node)) {
+      beat.values[server] = ServerValues(row.server, columns: columns)
+      if row.before ?? row.server != row.server { beat.companions.append((0, beat.position, server)) }
+    }
+    return StoryGraphTable(Beats(all: [beat], servers: servers, isWhole: true), Sentences(symbols: symbols))
+  }
+
   private static func rows(_ node: FoldedGraph.Node) -> [StateRow] {
     node.state.servers.map { server in
       StateRow(server, before: node.before?.servers.first { $0.name == server.name })
@@ -60,7 +74,9 @@ struct FoldedGraphDOT {
   }
 
   private func attributes(_ node: FoldedGraph.Node) -> DOTAttributes {
-    var content = Self.isTable(node, graph.fold) ? table.label(Self.rows(node)) : chips(node)
+    var content =
+      Self.isTable(node, graph.fold)
+      ? Label(table: table(of: node).markup(after: 0), width: 220) : chips(node)
     for note in node.state.notes { content.add(note, width: max(content.width, 260), lineMaximum: 2) }
     var label = node.finding.map { heading($0, width: max(content.width, 170)) } ?? Label()
     label.add(space: 2)
@@ -98,7 +114,7 @@ struct FoldedGraphDOT {
     let cells = Self.rows(node).map { row in
       let text = Self.text(ofChip: row.server, graph.fold)
       let isChanged = node.before != nil && row.before != row.server
-      let colours = StateTable.colours(of: row.server)
+      let colours = Self.colours(of: row.server)
       return Label.Cell(
         text: text, width: LabelStyle.bold.width(of: text) + 2,
         style: LabelStyle(isBold: isChanged, colour: colours.ink),
@@ -111,6 +127,21 @@ struct FoldedGraphDOT {
       label.add(spaced: Array(cells[start...].prefix(perRow)))
     }
     return label
+  }
+
+  /// The background of a server's role, and the colour of the text on it.
+  private static func colours(of server: StateSketch.Server) -> (fill: String?, ink: String) {
+    if let condition = server.condition {
+      if condition.state.isFault { return (Palette.paleGrey, Palette.text) }
+      let isCertainLeader = condition.state == .leader && !condition.isGuess
+      return (condition.look.fill, isCertainLeader ? Palette.ink(on: .leader) : Palette.text)
+    }
+    switch server.role {
+    case .role(let role): return (Palette.colour(of: role), Palette.ink(on: role))
+    case .campaigning: return (Palette.colour(of: Role.candidate), Palette.ink(on: .candidate))
+    case .down, .removed: return (Palette.paleGrey, Palette.text)
+    case .unknown: return (nil, Palette.text)
+    }
   }
 
   private static func text(ofChip server: StateSketch.Server, _ fold: StateFold) -> String {

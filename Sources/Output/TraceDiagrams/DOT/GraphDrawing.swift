@@ -14,6 +14,8 @@ package struct LayoutBudget: Hashable, Sendable {
 
   /// Graphviz needs seconds for more nodes, and no reader follows them.
   package static let full = LayoutBudget(nodeMaximum: 500, failure: nil)
+  /// A longer path would be too high for a bitmap.
+  package static let bitmap = LayoutBudget(nodeMaximum: 100, failure: nil)
   /// A graph of this size is laid out at once.
   package static let safeNodeCount = 50
 

@@ -1,9 +1,5 @@
 /// The frame of a state graph in the DOT language: a heading, the nodes and edges, and a legend.
 struct GraphPage {
-  /// The size that a default diagram keeps to, in points; 1,400 × 1,100 pixels.
-  static let size = (width: 1_050, height: 825)
-  /// The width that is left for the nodes.
-  static let contentWidth = size.width - 62
 
   private var heading = Label()
   private var legend = Label()
@@ -12,9 +8,6 @@ struct GraphPage {
 
   /// - Parameter width: the width of the nodes together, as far as it is known.
   init(width: Int) { textWidth = max(width, 760) - 2 * Label.inset }
-
-  /// The height of everything but the nodes and edges.
-  var height: Int { heading.height + legend.height + 60 }
 
   /// An empty headline makes a bare diagram, to which no other text is added either.
   mutating func add(headline: String, isViolation: Bool) {

@@ -10,7 +10,6 @@ struct Label {
     var isCentred = false
     var background: String?
     var border: String?
-    var isDashed = false
   }
 
   private struct Row {
@@ -18,6 +17,8 @@ struct Label {
     var height: Int
     var background: String?
     var hasGaps: Bool
+    /// A table that Graphviz sizes, in place of the cells.
+    var table: String?
 
     var width: Int { cells.reduce(0) { $0 + $1.width } + (hasGaps ? cells.count + 2 : 0) }
   }
@@ -25,6 +26,12 @@ struct Label {
   /// The space to the left and right of the rows.
   static let inset = 5
   private var rows: [Row] = []
+
+  init() {}
+
+  init(table: String, width: Int) {
+    rows = [Row(cells: [Cell(width: width)], height: 17, hasGaps: false, table: table)]
+  }
 
   /// The width of the widest row, without the insets.
   var width: Int { rows.map(\.width).max() ?? 0 }
@@ -71,7 +78,7 @@ struct Label {
   private static func markup(_ row: Row, width: Int) -> String {
     let background = row.background.map { " BGCOLOR=\"\($0)\"" } ?? ""
     let outer = "<TD WIDTH=\"\(width + 2 * inset)\" HEIGHT=\"\(row.height)\"\(background)>"
-    guard !row.cells.isEmpty else { return outer + "</TD>" }
+    guard !row.cells.isEmpty, row.table == nil else { return outer + (row.table ?? "") + "</TD>" }
     let gap = row.hasGaps ? 1 : 0
     let cells = [Cell(width: inset - gap)] + row.cells + [Cell(width: width - row.width + inset)]
     let inner = cells.map { $0.markup(height: row.height - 2 * gap) }.joined()
@@ -91,7 +98,7 @@ extension Label.Cell {
     if !isCentred, !text.isEmpty { attributes += " ALIGN=\"LEFT\"" }
     if let background { attributes += " BGCOLOR=\"\(background)\"" }
     if let border {
-      attributes += " BORDER=\"1\" COLOR=\"\(border)\"" + (isDashed ? " STYLE=\"dashed\"" : "")
+      attributes += " BORDER=\"1\" COLOR=\"\(border)\""
     }
     return "<TD\(attributes)>\(text.allSatisfy(\.isWhitespace) ? "" : style.markup(text))</TD>"
   }

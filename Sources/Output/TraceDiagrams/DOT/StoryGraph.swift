@@ -4,7 +4,9 @@ package import TraceFormat
 /// A story as a graph that `dot` lays out: the servers' states are nodes, and the steps between them are edges.
 package struct StoryGraph {
   private static let captionWidth = 340.0
-  private static let headingWidth = 600.0
+
+  /// A whole run of more steps than this lists up to as many on one edge.
+  private static let captionMaximum = 10
 
   private let beats: Beats
   private let heading: PictureHeading
@@ -16,12 +18,18 @@ package struct StoryGraph {
 
   /// Nil unless the selection is that of a story.
   package init?(_ selection: EventSelection, symbols: TraceSymbols) {
-    guard let beats = selection.beats, !beats.all.isEmpty, let heading = selection.marks?.heading else {
+    guard selection.isStory, let beats = selection.beats, !beats.all.isEmpty,
+      let heading = selection.marks?.heading
+    else {
       return nil
     }
+    self.init(beats, heading: heading, of: selection, Sentences(forDiagrams: symbols))
+  }
+
+  init(_ beats: Beats, heading: PictureHeading, of selection: EventSelection, _ sentences: Sentences) {
     self.beats = beats
     self.heading = heading
-    sentences = Sentences(forDiagrams: symbols)
+    self.sentences = sentences
     table = StoryGraphTable(beats, sentences)
     remarks = beats.sources + selection.remarks(sentences) + heading.remarks
     omission = selection.omission
@@ -29,36 +37,11 @@ package struct StoryGraph {
   }
 
   package var drawing: GraphDrawing {
-    let font = "fontname=\"Helvetica,Arial,sans-serif\", fontsize=12, fontcolor=\"\(Palette.text)\""
-    let settings = [
-      "graph [\(font), bgcolor=\"\(Palette.background)\", labelloc=t, labeljust=l, ranksep=0.25, pad=0.2]",
-      "node [\(font), shape=box, style=rounded, color=\"\(Palette.grey)\", margin=0.06]",
-      "edge [\(font), color=\"\(Palette.darkGrey)\"]",
-    ]
-    let statements = settings + title.asList + path
     let steps = Numerals.count(beats.all.count, "step")
     return GraphDrawing(
-      dot: "digraph raft_trace {\n" + statements.map { "  \($0);\n" }.joined() + "}\n",
+      dot: heading.graph(of: path, rule: beats.argument.rule, notes: table.legend + [extent] + remarks),
       nodeCount: beats.all.count,
       summary: "showing \(steps) of \(Numerals.count(omission.total, omission.unit))")
-  }
-
-  private var title: String? {
-    guard !heading.isBare else { return nil }
-    let small = TextStyle(size: 10, colour: Palette.darkGrey)
-    let notes = (table.legend + [extent] + remarks).joined(separator: " ")
-    let texts = [
-      (heading.title, TextStyle(size: 15, isBold: true)), (heading.sentence ?? "", TextStyle()),
-      (beats.argument.rule.map { "Rule: \($0)" } ?? "", TextStyle()), (notes, small),
-    ]
-    let rows = texts.flatMap { text, style in
-      style.lines(of: text, width: Self.headingWidth, maximum: 8).map {
-        let markup = LabelStyle(size: Int(style.size), isBold: style.isBold, colour: style.colour).markup($0)
-        return "\n    <TR><TD ALIGN=\"LEFT\">\(markup)</TD></TR>"
-      }
-    }
-    return
-      "label=<<TABLE BORDER=\"0\" CELLPADDING=\"0\">\(rows.joined())<TR><TD HEIGHT=\"8\"></TD></TR></TABLE>>"
   }
 
   /// The file of all steps; nil if they have several, or are a model's.
@@ -68,6 +51,7 @@ package struct StoryGraph {
   }
 
   private var extent: String {
+    if beats.isWhole { return "Each server has the values that it showed last." }
     guard let file else { return "Other steps are left out." }
     return
       "Each server has the values that it showed last in \(LinePlaces(sentences.symbols).name(file)). Other steps are left out."
@@ -94,7 +78,7 @@ package struct StoryGraph {
       }
       pending += captions(of: beat, after: shown)
       shown = beat.values
-      guard hasNode(column) else { continue }
+      guard hasNode(column) || beats.isWhole && pending.count >= Self.captionMaximum else { continue }
       var node = DOTAttributes()
       var edge = Self.edge(labelled: pending)
       node.setHTML("label", table.markup(after: column))
@@ -114,10 +98,18 @@ package struct StoryGraph {
   }
 
   /// A message that changes no drawn value shares the edge of the next step, unless that is the wrong one.
+  ///
+  /// So does each step of a long run that changes no leader and commits nothing.
   private func hasNode(_ column: Int) -> Bool {
     let beat = beats.all[column]
     guard beat.part == .origin, column + 1 < beats.all.count, beats.all[column + 1].part != .wrongStep else {
       return true
+    }
+    if beats.isWhole, !beats.areStates, beats.all.count > Self.captionMaximum, column > 0 {
+      return beat.values.contains { server, now in
+        let earlier = beats.all[column - 1].values[server]
+        return now.leads != (earlier?.leads ?? false) || now.leads && now.commit != earlier?.commit
+      }
     }
     switch beat.statement {
     case .received?, .candidateLog?, .askedToAppend?, .countedVote?, .hearsAcknowledgement?: return false
@@ -133,23 +125,24 @@ package struct StoryGraph {
 
   private func captions(of beat: Beat, after shown: [ServerID: ServerValues]) -> [String] {
     let lines = LinePlaces(sentences.symbols)
-    let locations = beat.positions.map {
+    let locations = (beats.isWhole || beats.areStates ? [] : beat.positions).map {
       file == nil
         ? lines.location($0, isNamed: true) : "line " + lines.location($0, isNamed: false).dropFirst()
     }
     let restarted = beats.servers.filter { server in
-      guard shown[server]?.role == .down, let now = beat.values[server] else { return false }
+      guard !beats.isWhole, shown[server]?.role == .down, let now = beat.values[server] else { return false }
       return now.role != .down && now != ServerValues() && !now.hasJustStarted
     }
     let meanwhile = beat.skipped.asList + restarted.map { "\(sentences.name($0)) restarts" }
-    let caption = beat.caption + (beats.areStates ? "" : " (\(locations.joined(separator: ", ")))")
+    let caption = beat.caption + (locations.isEmpty ? "" : " (\(locations.joined(separator: ", ")))")
     let closing: [String?] =
       switch beat.part {
       case .origin: [beat.detail]
       case .wrongStep: [beats.argument.code.map { "in \($0)" }, beats.verdict]
       case .damage: [beat.result]
       }
-    return meanwhile.map { "(\($0))" } + [caption] + ([asides[beat.position]] + closing).compactMap(\.self)
+    return meanwhile.map { "(\($0))" } + beat.earlierCaptions + [caption]
+      + ([asides[beat.position]] + closing).compactMap(\.self)
   }
 
   private func skippingEdge(_ text: String) -> DOTAttributes {

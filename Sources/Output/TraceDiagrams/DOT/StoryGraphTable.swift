@@ -11,6 +11,8 @@ struct StoryGraphTable {
   private var indices: [LogIndex?] = []
   private let showsMembers: Bool
   private let servers: [ServerID]
+  /// The indices at which the story has different payloads that matter.
+  private var clashes: Set<LogIndex> = []
 
   init(_ beats: Beats, _ sentences: Sentences) {
     self.beats = beats
@@ -27,6 +29,13 @@ struct StoryGraphTable {
     }
     showsMembers = members.count > 1 || members.contains { $0.voters.count < beats.servers.count }
     servers = beats.servers
+    clashes = Set(
+      indices.compactMap(\.self).filter { index in
+        let entries = Set(values.map { $0.log[index] }.filter(\.payload.isKnown))
+        let differInOneTerm = Set(entries.map(\.term)).count < entries.count
+        let texts = Set(entries.compactMap { $0.payload.value.flatMap(sentences.text) })
+        return differInOneTerm || texts.count > 1
+      })
   }
 
   /// The indices that the steps are about, the ends of their servers' logs, and as many neighbours as fit.
@@ -34,16 +43,23 @@ struct StoryGraphTable {
     let told = beats.argument.indices + beats.all.compactMap { $0.statement?.logIndex }
     let top =
       (beats.all.flatMap(\.values.values).map(\.log.lastKnownIndex) + beats.argument.indices).max() ?? .zero
-    guard top > .zero, !told.isEmpty || beats.areStates || beats.argument.isAboutLogs else { return [] }
+    guard top > .zero, !told.isEmpty || beats.areStates || beats.isWhole || beats.argument.isAboutLogs else {
+      return []
+    }
     if top.rawValue <= columnMaximum { return (1...top.rawValue).map { LogIndex($0) } }
-    let ends = beats.all.reversed().compactMap { $0.values[$0.server]?.log.lastKnownIndex }
+    let ends = beats.all.reversed().flatMap { beat in
+      (beats.isWhole ? beats.servers : [beat.server]).compactMap { beat.values[$0]?.log.lastKnownIndex }
+    }
     let wanted =
-      told + ends + (told + ends).filter { $0 > .zero && $0 < top }.flatMap { [$0.previous, $0.next] }
+      told + ends
+      + (told + ends).filter { $0 > .zero && ($0 < top || beats.isWhole) }.flatMap { [$0.previous, $0.next] }
     return wanted.filter { $0 > .zero && $0 <= top }.uniqued.prefix(columnMaximum - 3).sorted()
   }
 
   var legend: [String] {
-    let content = beats.argument.subject == .commands ? "command" : "term"
+    let content =
+      beats.argument.subject == .commands
+      ? "command" : clashes.isEmpty ? "term" : "term, and a command that clashes,"
     return indices.isEmpty
       ? []
       : [
@@ -53,6 +69,13 @@ struct StoryGraphTable {
 
   func markup(after column: Int) -> String {
     let beat = beats.all[column]
+    // Over a long stretch, each state needs other indices.
+    if beats.isWhole, indices.contains(nil), beats.all.count > 1 {
+      var one = beats
+      one.all = [beat]
+      return StoryGraphTable(one, sentences).markup(after: 0)
+    }
+    let title = beat.title ?? (beats.areStates ? "State \(beat.number)" : nil)
     let variables = beats.variables.compactMap { path, cells in
       cells[column].map {
         Self.cell(path)
@@ -60,24 +83,27 @@ struct StoryGraphTable {
       }
     }
     return markup(
-      beat.values, number: beat.number, actors: beat.companions.map(\.server) + [beat.server], variables)
+      beat.values, state: title, actors: beat.companions.map(\.server) + [beat.server], variables)
   }
 
   func markup(before column: Int) -> String {
-    markup(beats.all[column].valuesBefore, number: nil, actors: [], [])
+    markup(beats.all[column].valuesBefore, state: nil, actors: [], [])
   }
 
   func looksAlike(_ first: ServerValues, _ second: ServerValues) -> Bool { cells(first) == cells(second) }
 
   private func markup(
-    _ values: [ServerID: ServerValues], number: Int?, actors: [ServerID], _ variables: [String]
+    _ values: [ServerID: ServerValues], state: String?, actors: [ServerID], _ variables: [String]
   ) -> String {
-    let state = number.flatMap { beats.areStates ? "State \($0)" : nil }
     var rows: [String] = []
     if state != nil || !indices.isEmpty || servers.isEmpty {
+      let heading =
+        beats.isWhole
+        ? Self.note(state ?? "", "LEFT", span: 2)
+        : Self.note(state ?? "", "LEFT") + Self.note(indices.isEmpty ? "" : "index", "RIGHT")
       let numbers = indices.map { Self.note($0.map { "\($0)" } ?? "", "CENTER") }
       rows.append(
-        Self.note(state ?? "", "LEFT") + Self.note(indices.isEmpty ? "" : "index", "RIGHT") + numbers.joined()
+        heading + numbers.joined()
       )
     }
     for server in servers {
@@ -93,7 +119,8 @@ struct StoryGraphTable {
     let standing = values.stated ?? ServerValues.Standing(role: values.role, term: values.term)
     // A server that is no member may still lead.
     let word = standing.role == .removed ? nil : standing.role.word
-    let words = (word.asList + standing.term.map { "term \($0)" }.asList).joined(separator: ", ")
+    let words =
+      values.status ?? (word.asList + standing.term.map { "term \($0)" }.asList).joined(separator: ", ")
     var role: Role?
     if case .role(let known) = standing.role, known != .follower { role = known }
     let fill = role == nil ? Palette.idle : Palette.colour(of: role)
@@ -113,16 +140,19 @@ struct StoryGraphTable {
     guard index <= values.log.lastKnownIndex else { return "<TD WIDTH=\"24\"></TD>" }
     let entry = values.log[index]
     let command = entry.payload.value.map { ClippedText.middle(sentences.phrase($0), limit: 8) }
-    let text = beats.argument.subject == .commands ? command : entry.term.value.map { "\($0)" }
+    let term = entry.term.value.map { "\($0)" }
+    let parts =
+      beats.argument.subject == .commands ? [command] : clashes.contains(index) ? [term, command] : [term]
+    let text = parts.compactMap(\.self).joined(separator: ": ")
     let fill = entry.term.value.map { Palette.colour(of: $0) } ?? Palette.faintGrey
     let underline =
       index <= max(values.commit ?? .zero, values.log.snapshotIndex.value ?? .zero)
       ? " BORDER=\"2\" SIDES=\"B\" COLOR=\"\(Palette.text)\"" : ""
-    return "<TD WIDTH=\"24\" BGCOLOR=\"\(fill)\"\(underline)>\(DOTText.html(text ?? ""))</TD>"
+    return "<TD WIDTH=\"24\" BGCOLOR=\"\(fill)\"\(underline)>\(DOTText.html(text))</TD>"
   }
 
   private func remarks(_ values: ServerValues) -> [String] {
-    var remarks: [String?] = []
+    var remarks: [String?] = values.remarks
     if beats.argument.subject == .votes {
       remarks.append(values.vote.value.map { $0.map { "voted for " + sentences.name($0) } ?? "no vote" })
       remarks.append(values.counted.flatMap { $0.isEmpty ? nil : "counts " + sentences.names($0) })
@@ -145,8 +175,10 @@ struct StoryGraphTable {
     return "<TD ALIGN=\"LEFT\"\(attributes)>\(text.allSatisfy(\.isWhitespace) ? "" : style.markup(text))</TD>"
   }
 
-  private static func note(_ text: String, _ alignment: String) -> String {
+  private static func note(_ text: String, _ alignment: String, span: Int = 1) -> String {
     let style = LabelStyle(size: 10, colour: Palette.darkGrey)
-    return text.isEmpty ? "<TD></TD>" : "<TD ALIGN=\"\(alignment)\">\(style.markup(text))</TD>"
+    let width = span > 1 ? " COLSPAN=\"\(span)\"" : ""
+    return text.isEmpty
+      ? "<TD\(width)></TD>" : "<TD ALIGN=\"\(alignment)\"\(width)>\(style.markup(text))</TD>"
   }
 }

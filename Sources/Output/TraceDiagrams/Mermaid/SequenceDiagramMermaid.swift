@@ -7,6 +7,14 @@ extension SequenceDiagram {
   /// Over that length Mermaid silently draws something else; elements are then left out of the middle, and counted.
   public func mermaid() -> String { SequenceDiagramMermaid(diagram: self).text() }
 
+  /// What the text shows and omits, on one line and without a full stop.
+  package var mermaidSummary: String {
+    let drawn = SequenceDiagramMermaid(diagram: self).drawn.count
+    guard drawn < elements.count else { return omission.sentence }
+    return
+      "showing \(Numerals.grouped(drawn)) of \(Numerals.grouped(elements.count)) arrows and notes; Mermaid holds no more, but an .svg file does"
+  }
+
   /// The same with a final comment, by which `render` knows that it may replace the file.
   package func signedMermaid() -> String { mermaid() + MermaidFile.signature + "\n" }
 
@@ -21,10 +29,11 @@ private struct SequenceDiagramMermaid {
   /// Mermaid's limit is 50,000 UTF-16 units, and no text has more of those than UTF-8 bytes.
   static let lengthMaximum = 49_000
 
-  /// The most bytes that a wait and a date add to a block once the blocks before it are left out.
-  private static let gapMaximum = 120
+  /// The most bytes that a wait, a date and frames add to a block once the blocks before it are left out.
+  private static let gapMaximum = 250
 
-  private static let titleMaximum = 120
+  /// A longer diagram cites only the lines of its wrong step, because comments count toward the limit.
+  private static let citingMaximum = 100
   /// A shorter wait gets no note, because the notes have their times; in nanoseconds.
   private static let waitMinimum = Duration.seconds(5).nanoseconds
 
@@ -40,26 +49,31 @@ private struct SequenceDiagramMermaid {
     ids = MermaidIDs.of(names)
   }
 
-  func text() -> String {
-    let (head, count) = (header, diagram.elements.count)
-    let required = diagram.elements.map(isKept)
-    let reserve = 400 + footer(leftOut: count).utf8.count + required.count { $0 } * Self.gapMaximum
-    let drawn = SizeBudget(limit: Self.lengthMaximum - head.utf8.count - reserve).fit(
+  /// The indices of the elements that fit.
+  var drawn: [Int] {
+    let count = diagram.elements.count
+    let required = zip(diagram.elements, diagram.stagings).map { isKept($0) || $1.isWrong }
+    let reserve = 600 + footer(leftOut: count).utf8.count + required.count { $0 } * Self.gapMaximum
+    return SizeBudget(limit: Self.lengthMaximum - header.utf8.count - reserve).fit(
       zip(blocks(Array(0..<count)), required).map { (text: $0, isKept: $1) })
-    return head + blocks(drawn).joined() + footer(leftOut: count - drawn.count)
+  }
+
+  func text() -> String {
+    let drawn = drawn
+    return header + blocks(drawn).joined() + footer(leftOut: diagram.elements.count - drawn.count)
   }
 
   private var header: String {
     let participants = zip(ids, names).prefix(Self.participantMaximum).map { id, name in
       "  participant \(id)\(id == name ? "" : " as \(MermaidText.escaped(name))")\n"
     }
-    return "sequenceDiagram\n" + title + participants.joined()
-  }
-
-  /// Mermaid draws a title above the diagram, on one line.
-  private var title: String {
-    diagram.title.map { "  title \(MermaidText.escaped(ClippedText.words($0, limit: Self.titleMaximum)))\n" }
-      ?? ""
+    guard let title = diagram.title else { return "sequenceDiagram\n" + participants.joined() }
+    // Mermaid begins a title near the middle of the diagram, and clips it at the edge.
+    let fits = TextStyle(size: 16).width(of: title) <= Double(max(ids.count, 1)) * 100 + 100
+    guard fits || ids.isEmpty else {
+      return "sequenceDiagram\n" + participants.joined() + over(joined(wrapped([title])))
+    }
+    return "sequenceDiagram\n  title \(MermaidText.escaped(title))\n" + participants.joined()
   }
 
   /// Breaks sentences to the width of the diagram, because Mermaid does not.
@@ -77,8 +91,17 @@ private struct SequenceDiagramMermaid {
   /// A note has its time, and its date if that is new.
   private func blocks(_ indices: [Int]) -> [String] {
     var (previous, shownDate): (WallTime?, String?) = (nil, nil)
-    return indices.map { i in
+    let hasGaps = indices.count < diagram.elements.count
+    return indices.enumerated().map { offset, i in
       let element = diagram.elements[i]
+      func staged(_ block: String, at i: Int) -> String {
+        let before = indices[..<offset].last
+        let gap = before.map { $0 + 1 < i } == true ? over("rows are left out here") : ""
+        return gap
+          + framed(
+            annotated(block, at: i, hasBars: !hasGaps), at: i, between: before,
+            indices.dropFirst(offset + 1).first)
+      }
       guard let time = diagram.times[i] else { return staged(block(element, moment: ""), at: i) }
       let wait = previous.flatMap {
         Wait.words(from: $0.nanoseconds, to: time.nanoseconds, atLeast: Self.waitMinimum)
@@ -93,18 +116,36 @@ private struct SequenceDiagramMermaid {
     }
   }
 
-  /// Adds a story's comment, its activation bars, and one rectangle around the rows of the wrong step.
-  private func staged(_ block: String, at i: Int) -> String {
+  /// Adds a story's comment and its activation bars.
+  private func annotated(_ block: String, at i: Int, hasBars: Bool) -> String {
     let staging = diagram.stagings[i]
-    let opens = staging.isWrong && diagram.stagings[..<i].last?.isWrong != true
-    let closes = staging.isWrong && diagram.stagings.dropFirst(i + 1).first?.isWrong != true
+    let cites = !staging.sources.isEmpty && (staging.isWrong || diagram.elements.count <= Self.citingMaximum)
     let sources = ClippedText.end(staging.sources.uniqued.joined(separator: ", "), limit: 400)
-    var text = opens ? "  rect \(Self.witnessColor)\n" : ""
-    if !sources.isEmpty { text += "  %% \(MermaidText.escaped(sources))\n" }
-    text += block
-    for lane in staging.activates { text += "  activate \(ids[lane])\n" }
-    for lane in staging.deactivates { text += "  deactivate \(ids[lane])\n" }
-    return text + (closes ? "  end\n" : "")
+    let bars =
+      staging.activates.map { "  activate \(ids[$0])\n" }
+      + staging.deactivates.map { "  deactivate \(ids[$0])\n" }
+    return (cites ? "  %% \(MermaidText.escaped(sources))\n" : "") + block + (hasBars ? bars.joined() : "")
+  }
+
+  /// Opens and closes the frames that an element does not share with its drawn neighbors.
+  private func framed(_ block: String, at i: Int, between before: Int?, _ after: Int?) -> String {
+    let own = frames(at: i)
+    func sharedCount(with other: Int?) -> Int {
+      guard let other, abs(other - i) == 1 else { return 0 }
+      return zip(own, frames(at: other)).prefix { $0 == $1 }.count
+    }
+    let openings = own.dropFirst(sharedCount(with: before)).map { "  \($0.opening)\n" }
+    return openings.joined() + block
+      + String(repeating: "  end\n", count: own.count - sharedCount(with: after))
+  }
+
+  /// A partition, a loop and the wrong step, the outermost first.
+  private func frames(at i: Int) -> [(opening: String, number: Int)] {
+    let staging = diagram.stagings[i]
+    var frames = staging.isInPartition ? [("rect \(Self.originColor)", 0)] : []
+    if let loop = staging.loop { frames.append(("loop \(Numerals.grouped(loop.count)) times", loop.first)) }
+    if staging.isWrong { frames.append(("rect \(Self.witnessColor)", 0)) }
+    return frames
   }
 
   private func block(_ element: SequenceDiagram.Element, moment: String) -> String {

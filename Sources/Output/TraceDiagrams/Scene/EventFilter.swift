@@ -55,6 +55,12 @@ public struct EventFilter: Sendable {
     return !isBefore(event, term, from) && !isAfter(event, term, to)
   }
 
+  func admits(_ selected: SelectedEvent, _ symbols: TraceSymbols?) -> Bool {
+    var located = selected.event
+    if let symbols { located.position = symbols.located(located.position) }
+    return admits(located, term: located.latestTerm(leaving: selected.after))
+  }
+
   private func isBefore(_ event: TraceEvent, _ term: Observed<Term>, _ bound: Bound?) -> Bool {
     switch bound {
     case nil: false

@@ -15,10 +15,10 @@ struct EventPool {
   /// The number of events after the last marked line in which its damage is sought.
   private static let aftermathSize = 1_000
 
-  @Indirect private var marks: StoryMarks
-  private(set) var tracker: StateTracker
-  private let terms: Set<Term>
-  private let indices: [LogIndex]
+  private let citedLines: Set<SourcePosition>
+  var tracker: StateTracker
+  private var terms: Set<Term> = []
+  private var indices: [LogIndex] = []
   private var ends: EndsBuffer<SelectedEvent>
   private var related = EndsBuffer<SelectedEvent>(capacity: endSize)
   private var elections = EndsBuffer<SelectedEvent>(capacity: endSize)
@@ -40,11 +40,15 @@ struct EventPool {
   ///   - capacity: the number of events up to which all that the filter admits are kept.
   ///   - endsWithMarks: whether only a short aftermath is kept after the last marked line, so that more is kept before it.
   init(marks: StoryMarks, tracker: StateTracker, capacity: Int, endsWithMarks: Bool) {
-    awaited = endsWithMarks ? Set(marks.all.map(\.position)) : nil
-    self.tracker = tracker
-    self.marks = marks
+    self.init(citing: Set(marks.all.map(\.position)), tracker: tracker, capacity: capacity)
+    if endsWithMarks { awaited = citedLines }
     terms = Set(marks.all.flatMap(\.statements).compactMap(\.term))
     indices = (marks.logIndices + (marks.finding?.argument.indices ?? [])).uniqued
+  }
+
+  init(citing lines: Set<SourcePosition>, tracker: StateTracker, capacity: Int) {
+    citedLines = lines
+    self.tracker = tracker
     ends = EndsBuffer(capacity: max(capacity, Self.endSize))
   }
 
@@ -78,7 +82,8 @@ struct EventPool {
     let isOrigin = indices.contains { selected.logBefore[$0].term != selected.logAfter[$0].term }
     if selected.isTurn || isOrigin || (selected.isAdmitted && !wasAdmitted) { addBystanders(of: selected) }
     wasAdmitted = selected.isAdmitted
-    guard selected.isAdmitted else { return }
+    // The story needs its lines, even if the filter hides some.
+    guard selected.isAdmitted else { return addToWindow(selected) }
     if awaited?.isEmpty != true { ends.append(selected) }
     if selected.event.kind.isElectionStep { elections.append(selected) }
     if isOrigin || isRelated(selected) { related.append(selected) }
@@ -133,7 +138,7 @@ struct EventPool {
   }
 
   private mutating func addToWindow(_ selected: SelectedEvent) {
-    if marks.mark(at: selected.event.position) != nil {
+    if citedLines.contains(selected.event.position) {
       windows += recent.suffix(Self.windowSize)
       recent = []
       awaited?.remove(selected.event.position)

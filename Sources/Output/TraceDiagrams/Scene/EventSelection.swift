@@ -24,8 +24,10 @@ public struct EventSelection: Sendable {
   /// The model checker's behavior that is drawn, and the places of its chosen steps, the most important first.
   @Indirect var behavior: DrawnBehavior?
   var places: [Int] = []
-  /// Nil unless the events are those of beats.
+  /// Nil if the run has no story.
   var beats: Beats?
+  /// Whether the story has chosen the events, and not the user.
+  var isStory = false
   /// The fields that decide each message of a story.
   var fields: [Message: SequenceWords.Fields] = [:]
   /// What a state graph says of those messages, by the line of each beat.
@@ -53,6 +55,8 @@ extension EventSelection {
     self = selector.finish()
   }
 
+  package var hasMessages: Bool { events.contains { $0.event.kind.message != nil } }
+
   /// The marks of the beats, if these make an argument.
   package var beatMarks: [StoryMark]? { beats != nil && marks?.finding != nil ? marks?.all : nil }
 
@@ -60,7 +64,7 @@ extension EventSelection {
   var voters: [ServerID] {
     if hasPrintedMessages { return printingServers }
     let hasStory = marks?.finding != nil || behavior != nil
-    return hasStory && !isFromLogs ? beats?.servers ?? [] : []
+    return hasStory && isStory && !isFromLogs ? beats?.servers ?? [] : []
   }
 
   /// Whether the events are a story of a test or a model, whose reader looks a line up by its number and not by its time.
@@ -71,9 +75,12 @@ extension EventSelection {
     asides = script.asides(SequenceWords(self, symbols: script.sentences.symbols))
   }
 
-  /// Numbers the beats, whose events have these ordinals, in place of the report's lines.
-  mutating func markOnlyBeats(at ordinals: [Int], _ lines: LinePlaces) {
-    if let beats { marks?.markOnly(beats, lines) }
+  /// Numbers the beats in place of the report's lines.
+  mutating func markOnly(_ argued: EventBeats, _ lines: LinePlaces) {
+    let ordinals = argued.beats.all.flatMap { $0.companions.map(\.place) + [$0.place] }.map {
+      argued.ordered.events[$0].ordinal
+    }
+    marks?.markOnly(argued.beats, lines)
     for i in events.indices {
       events[i].mark = ordinals.contains(events[i].ordinal) ? marks?.mark(at: events[i].event.position) : nil
     }
@@ -116,7 +123,7 @@ extension EventSelection {
     let drawn = Set(
       events.compactMap(\.mark?.position) + places.compactMap { behavior?.steps[$0].state.position })
     // The heading describes a past incident well enough without its line.
-    let cited = marks?.focus?.past == nil && beats == nil ? marks?.numbered ?? [] : []
+    let cited = marks?.focus?.past == nil && !isStory ? marks?.numbered ?? [] : []
     let missing = cited.filter {
       // The heading already draws the conclusion from an incident's evidence.
       !drawn.contains($0.position) && $0.word != "evidence"
@@ -136,7 +143,7 @@ extension EventSelection {
       group,
       begin != .max
         ? "The earlier part of the logs and routine events are not drawn."
-        : beats == nil ? omission.note : nil,
+        : isStory ? nil : omission.note,
     ]
     .compactMap { $0 }.joined(separator: " ")
     return remarks + sentences.shortenedNames.asList + (extent.isEmpty ? [] : [extent])

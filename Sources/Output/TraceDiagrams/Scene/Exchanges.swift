@@ -19,21 +19,22 @@ struct Exchanges {
   private var crashes: [ServerID: Int] = [:]
 
   /// The places of each exchange's events, in the order of reading.
-  ///
+  private(set) var all: [[Int]] = []
+  /// For each reply that may as well answer another request, the place of that request's arrival.
+  private(set) var rivals: [Int: Int] = [:]
+
   /// - Parameter joinsCopies: whether a duplicate belongs to the exchange of its original.
-  static func all(of events: [SelectedEvent], pairing: MessagePairing, joinsCopies: Bool = true) -> [[Int]] {
-    var exchanges = Exchanges(parents: Array(events.indices))
+  init(of events: [SelectedEvent], pairing: MessagePairing, joinsCopies: Bool = true) {
+    parents = Array(events.indices)
     for place in events.indices {
-      exchanges.link(place, pairing.departures[place])
-      if joinsCopies { exchanges.link(place, pairing.originals[place]) }
-      exchanges.follow(place, in: events)
+      link(place, pairing.departures[place])
+      if joinsCopies { link(place, pairing.originals[place]) }
+      follow(place, in: events)
     }
     var members = [[Int]](repeating: [], count: events.count)
-    for place in events.indices { members[exchanges.root(of: place)].append(place) }
-    return members.filter { !$0.isEmpty }
+    for place in events.indices { members[root(of: place)].append(place) }
+    all = members.filter { !$0.isEmpty }
   }
-
-  private init(parents: [Int]) { self.parents = parents }
 
   /// Links an event to the request, call or crash that it continues, or remembers it if it begins an exchange.
   private mutating func follow(_ place: Int, in events: [SelectedEvent]) {
@@ -66,7 +67,12 @@ struct Exchanges {
     case .snapshotInstalled:
       link(place, pending.last { $0.message.body.type == .installSnapshotRequest }?.value)
     case .messageSent(let message) where message.body.isResponse:
-      link(place, requests[server]?.answer(with: message, rpc: rpc)?.value)
+      let candidates = requests[server]?.candidates(for: message, rpc: rpc) ?? []
+      guard let likeliest = requests[server]?.answer(with: message, rpc: rpc) else { return }
+      link(place, likeliest.value)
+      guard !likeliest.isCertain else { return }
+      rivals[place] =
+        candidates.last { !$0.message.agrees(with: likeliest.message) && $0.message.mayGet(message) }?.value
     case .clientCalled(let operation):
       calls[Call(client: operation.client, request: operation.request)] = place
     case .clientReturned(let operation):
@@ -96,6 +102,12 @@ struct Exchanges {
 }
 
 extension Message {
+  fileprivate func mayGet(_ reply: Message) -> Bool {
+    guard reply.body.isPositive == true else { return true }
+    return term.agrees(with: reply.term)
+      && Observed(body.reachedIndex).agrees(with: Observed(reply.body.reachedIndex))
+  }
+
   /// Whether appended entries can come from this request.
   ///
   /// - Parameter isSure: whether the request must list them.

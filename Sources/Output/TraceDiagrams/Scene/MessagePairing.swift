@@ -68,6 +68,18 @@ package struct MessagePairing {
     }
   }
 
+  /// Pairs the rows of a diagram as their script did, which also saw the equal messages that are not drawn.
+  init(rows: [SelectedEvent]) {
+    self.init(rows.map(\.event))
+    let sendings = rows.indices.filter { rows[$0].event.departingMessage != nil }
+    let places = Dictionary(sendings.map { (rows[$0].ordinal, $0) }) { first, _ in first }
+    for (place, row) in rows.enumerated() where row.event.arrivingMessage != nil {
+      guard let sent = row.cue?.sending.flatMap({ places[$0] }) else { continue }
+      if let other = departures[place], arrivals[other] == place { arrivals[other] = nil }
+      join(sent, place)
+    }
+  }
+
   /// Joins arrivals with sendings: within their round if the content does not show it, and otherwise in the order of sending.
   ///
   /// Rounds are matched from the end, so that requests which waited for a paused server keep their order.

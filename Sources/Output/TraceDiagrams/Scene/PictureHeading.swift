@@ -38,15 +38,19 @@ struct PictureHeading: Sendable {
     } else {
       self.init(title: report.finding?.withoutFullStop ?? (report.name == nil ? outcome : report.clause))
     }
-    // A server's name keeps its spelling.
-    let names = words.sentences.symbols.servers.flatMap {
-      [words.name($0), Sentences(symbols: words.sentences.symbols).name($0)]
+    capitalize(words.sentences)
+    if let property = report.name { name = "Violates \(property): \(report.clause)" }
+    if verdict == .inconclusive, title != outcome { remarks += [outcome + "."] }
+  }
+
+  /// A server's name keeps its spelling.
+  mutating func capitalize(_ sentences: Sentences) {
+    let names = sentences.symbols.servers.flatMap {
+      [sentences.name($0), Sentences(symbols: sentences.symbols).name($0)]
     }
     title =
       names.contains(where: title.hasPrefix)
       ? title.asSentenceStart : title.prefix(1).uppercased() + title.dropFirst()
-    if let property = report.name { name = "Violates \(property): \(report.clause)" }
-    if verdict == .inconclusive, title != outcome { remarks += [outcome + "."] }
   }
 
   /// The heading of a correct run: its leaders and commits, and then the verdict.
@@ -55,8 +59,9 @@ struct PictureHeading: Sendable {
       fact.statement?.ledTerm.map { ServerTerm(server: fact.server, term: $0) }
     }
     let sorted = leaders.sorted { $0.term < $1.term }
+    let hasCommit = story.steps.flatMap(\.facts).contains { $0.statement?.commitIndex != nil }
     var clauses = sorted.prefix(1).map {
-      "\(sentences.name($0.server)) is elected in term \($0.term) and commits"
+      "\(sentences.name($0.server)) is elected in term \($0.term)" + (hasCommit ? " and commits" : "")
     }
     if sorted.count > 1, let last = sorted.last {
       let verb = last.server == sorted[sorted.count - 2].server ? "is elected again" : "takes over"
@@ -76,7 +81,7 @@ struct PictureHeading: Sendable {
   init(_ cluster: ClusterAccount, _ focus: Focus, _ words: StatisticsSentences) {
     let state = cluster.state.map { "\($0.word): " } ?? ""
     if let past = focus.past, !focus.isCurrent {
-      let age = past.age.hasSuffix(" ago") ? "That was \(past.age.dropLast(4)) before the logs end. " : ""
+      let age = past.timeToEnd.map { "That was \($0) before the logs end. " } ?? ""
       self.init(
         title: past.sentence.withoutFullStop,
         sentence: Self.stateAtEnd(of: cluster.course, words).map { age + $0 })

@@ -18,6 +18,7 @@ public struct StateGraph: Sendable {
     /// Nil for a step of a behavior, which is listed with its number instead.
     var shortLocation: String?
     var importance: Importance
+    var position: SourcePosition?
   }
 
   /// How a line that the report cites is marked.
@@ -78,42 +79,26 @@ public struct StateGraph: Sendable {
   public let columns: [StateColumn]
   public let omission: Omission
 
-  @Indirect private(set) var marks: StoryMarks?
-  /// Whether the nodes are states that a model checker printed.
-  let isBehavior: Bool
-  /// The log indices that the proof is about.
-  let citedIndices: [LogIndex]
-  /// How many unmarked events a node lists.
-  let listMaximum: Int
   /// The end of the summary, beginning with "; ", if states had to be merged; otherwise empty.
-  let remark: String
-  /// The sentences that say what the diagram omits.
-  let remarks: [String]
+  private let remark: String
+  /// In the DOT language.
+  private(set) var text = ""
 
   /// More states than this are too many to take in at a glance.
   private static let pageMaximum = 16
   /// The same for the changes of a cluster without a violation, which only illustrate the title.
   private static let changeMaximum = 7
 
-  /// Merges states until the diagram fits 1,400 × 1,100 pixels.
+  /// Merges states until they are few enough to take in.
   public init(_ selection: EventSelection, symbols: TraceSymbols) {
-    self = Self.fittingPage(selection, symbols: symbols)
-  }
-
-  private static func fittingPage(_ selection: EventSelection, symbols: TraceSymbols) -> StateGraph {
     let path = StatePath(selection, symbols: symbols)
     let cuts = path.cuts.filter { selection.behavior == nil || !path.repeatsTable(at: $0) }
     let isCluster = path.showsOnlyChanges && selection.marks?.isViolation == false
-    var count = min(cuts.count, isCluster ? Self.changeMaximum : Self.pageMaximum)
-    // The first cuts of a behavior are its last state and its wrong step, which are drawn even if they do not fit.
-    let least = selection.behavior == nil ? 1 : 2
-    while true {
-      let remark =
-        count < cuts.count && selection.behavior == nil ? "; states are merged to fit the page" : ""
-      let graph = StateGraph(selection, path, cuts: cuts.prefix(count), listMaximum: 4, remark: remark)
-      if count <= least || StateGraphDOT(graph).height <= GraphPage.size.height { return graph }
-      count -= 1
-    }
+    let count = isCluster ? Self.changeMaximum : Self.pageMaximum
+    let isMerged = count < cuts.count && selection.behavior == nil
+    self.init(
+      selection, path, cuts: cuts.prefix(count), remark: isMerged ? "; states are merged to fit the page" : ""
+    )
   }
 
   /// Merges states only as far as the layout requires.
@@ -125,15 +110,15 @@ public struct StateGraph: Sendable {
       cuts.count > count && selection.behavior == nil
       ? "; \(Numerals.count(cuts.count + 1, "state")) merged into \(count + 1)" : ""
     self.init(
-      selection, path, cuts: cuts.prefix(count), listMaximum: cuts.count > count ? 6 : 20,
+      selection, path, cuts: cuts.prefix(count),
       remark: remark + budget.remark)
   }
 
   private init(
-    _ selection: EventSelection, _ path: StatePath, cuts: ArraySlice<Int>, listMaximum: Int, remark: String
+    _ selection: EventSelection, _ path: StatePath, cuts: ArraySlice<Int>, remark: String
   ) {
     var selection = selection
-    isBehavior = selection.behavior != nil
+    let isBehavior = selection.behavior != nil
     if isBehavior { selection.omission.shown = cuts.count }
     let isKnown = selection.behavior == nil && !StateColumn.informative(about: path.initial).isEmpty
     let isInitialKnown = !path.opening.isEmpty || (isKnown && path.steps.first?.onlyReveals != true)
@@ -182,7 +167,7 @@ public struct StateGraph: Sendable {
     violations = path.violations
     furtherViolations = selection.context.furtherViolations
     let rows = nodes.flatMap { $0.rows.map(\.server) }
-    citedIndices = selection.marks?.violatedIndices ?? []
+    let citedIndices = selection.marks?.violatedIndices ?? []
     let showsAll = !selection.isFromLogs || !citedIndices.isEmpty
     // A term that all servers share is in the title. After days without a line, only a leader's term is still known.
     let sharesTerm = selection.behavior?.steps[0].state.globalTerm != nil
@@ -197,39 +182,17 @@ public struct StateGraph: Sendable {
         || last.contains { $0.text(column) != nil }
     }
     omission = selection.omission
-    marks = selection.marks
-    self.listMaximum = isBehavior ? 2 : listMaximum
     self.remark = remark
-    remarks = selection.remarks(path.labels.sentences)
+    text = dot(of: selection, path.labels.sentences)
+  }
+
+  /// What the diagram shows, without a full stop.
+  var summary: String {
+    let isCounting = omission.unit == "event" && remark.isEmpty && unnamedCount > 0
+    return omission.sentence + remark
+      + (isCounting ? "; edges only count \(Numerals.grouped(unnamedCount)) of them" : "")
   }
 
   /// All events between a node and the one before it.
   func steps(leadingTo node: Int) -> [Step] { nodes[node].steps + (node > 0 ? [edges[node - 1].step] : []) }
-}
-
-/// The text around the states.
-extension StateGraph {
-  var isViolation: Bool { marks?.isViolation ?? !violations.isEmpty }
-
-  var headline: String { marks?.title ?? violationSentences.first ?? "States of the cluster" }
-
-  var explanations: [String] {
-    let further =
-      furtherViolations > 0 ? ["\(Numerals.count(furtherViolations, "more violation")) found."] : []
-    return marks?.explanation ?? violationSentences.dropFirst().map { $0 + "." } + further
-  }
-
-  /// What the diagram shows, without a full stop.
-  var summary: String { omission.sentence + remark }
-
-  var legend: [String] {
-    [
-      isBehavior
-        ? "A step has the number of the state that it leads to."
-        : "Each list of events is followed by the last known state of each server.",
-      edges.contains(where: \.isCrash) ? "Dashed arrow: \(isBehavior ? "restart" : "crash")." : nil,
-    ].compactMap { $0 }
-  }
-
-  private var violationSentences: [String] { violations.map { "Violates \($0.property): \($0.clash)" } }
 }

@@ -250,7 +250,7 @@ struct StatePath {
       label: selected.mark?.sentence ?? "\(labels.name(selected.event.server)) \(labels.label(selected))",
       location: location, witnesses: mark.map { [$0.number] } ?? [], mark: mark,
       shortLocation: isOneFile ? "line \(name.split(separator: ":").last ?? "")" : name,
-      importance: selected.importance)
+      importance: selected.importance, position: position)
   }
 
   /// The report's mark, or without a report the event's place in the proof.
@@ -292,7 +292,7 @@ struct StatePath {
   }
 }
 
-extension EventRanking {
+extension PooledEvents {
   /// For each kept event, the latest omitted event of every server, if it has one since the previous kept event.
   func latest(before kept: [SelectedEvent]) -> [SelectedEvent] {
     let ordinals = Set(kept.map(\.ordinal))

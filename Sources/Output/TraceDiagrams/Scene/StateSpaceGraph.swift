@@ -132,10 +132,15 @@ package struct StateSpaceGraph<System: TransitionSystem> {
     for link in census.links where link.source != link.target && !onPath.contains([link.source, link.target])
     {
       guard let source = nodeOfGroup[link.source], let target = nodeOfGroup[link.target] else { continue }
-      let text = graph.fold == .whole ? words(link.action) : Numerals.grouped(link.stepCount)
+      let text = graph.fold == .whole ? words(link.action) : kind(of: link.action)
       graph.edges.append(
         FoldedGraph.Edge(source: source, target: target, lines: [text], count: link.stepCount))
     }
+  }
+
+  /// An action without its servers, whose names a fold may have exchanged.
+  private func kind(of action: System.Action) -> String {
+    (action as? Action).map(ActionWords.kind) ?? words(action)
   }
 
   private var finding: FoldedGraph.Finding? {
@@ -159,7 +164,7 @@ package struct StateSpaceGraph<System: TransitionSystem> {
     graph.summary = "showing \(extent), \(graph.fold.words)"
     graph.legend = [
       path.steps.isEmpty ? nil : "Thick arrows: a shortest path to the violation, with its steps numbered.",
-      graph.fold == .whole ? nil : "A number on a thin arrow counts steps.",
+      graph.fold == .whole ? nil : "A thin arrow names one action that leads there.",
       "Steps that stay within a node are not drawn.",
       mergesRenamed ? "States that differ only in server names are merged." : nil,
     ].compactMap { $0 }

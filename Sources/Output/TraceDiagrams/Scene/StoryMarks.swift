@@ -16,41 +16,26 @@ package struct StoryMarks: Sendable {
   let isSuspected: Bool
   /// Nil if nothing was guessed, or if the verdict's reason says so.
   private let guessRemark: String?
-  private let othersLabel: String
   /// The title of the report: "n2 and n3 were both elected leader in term 2".
   private(set) var headline: String
   /// Why the verdict is inconclusive; nil if it is not.
   let inconclusiveReason: String?
   /// Whether the steps are those of a specification in which no server was recognized.
   private(set) var hasNoServers = false
-  /// The violated rule with its reference, as a sentence that begins with "Rule:".
-  private(set) var rule: String?
-  /// The cause with its label.
-  private(set) var cause: String?
   /// The user's title; empty for a bare diagram.
   private let userTitle: String?
   /// What the diagram of a cluster is about; nil for a violation, a test or a model.
   private(set) var focus: Focus?
   /// The wrong step and its lines; nil if no step is blamed.
   private(set) var finding: CitedFinding?
-  /// The short heading, which all diagrams but the boxes of a state graph have.
+  /// The words around every diagram.
   private(set) var heading = PictureHeading(title: "")
   /// What a read that is not linearizable returned, and what it could have returned.
   private var alternatives: String?
-  /// The report's verdict, if the title is about something else.
-  private var verdict: String?
-  /// What the report says after its headline.
-  private var account: [String] = []
   /// The log indices that a violation is about: those of its lines, and the one that it says was lost.
   private(set) var violatedIndices: [LogIndex] = []
   /// The vote request that misstates its sender's log, if that is the violation.
   private var misstatement: Refutation?
-  /// The names of the other violated properties.
-  private(set) var otherProperties: [String] = []
-  /// The titles of the marked warnings.
-  private(set) var warnings: [String] = []
-  /// The number of warnings that are left out of that list.
-  private var furtherWarnings = 0
   /// The group of the violation, or else of the first warning.
   private(set) var group: GroupID?
   /// In the order of the report, one per line.
@@ -68,7 +53,6 @@ package struct StoryMarks: Sendable {
   ) {
     userTitle = title
     isSuspected = result.report.suspectsViolation
-    othersLabel = result.report.alsoViolatedLabel
     let isTrusted = result.report.guess == .trusted
     guessRemark = isSuspected || isTrusted ? GuessWords.remark : nil
     let words = StatisticsSentences(forDiagrams: result.symbols)
@@ -77,13 +61,9 @@ package struct StoryMarks: Sendable {
     inconclusiveReason = result.verdict == .inconclusive ? report.clause : nil
     let outcome =
       inconclusiveReason.map { "Inconclusive: \($0)" } ?? String(report.clause.asSentence.dropLast())
-    (property, verdict) = (report.name, report.finding.map { _ in "\(outcome)." })
+    property = report.name
     headline = report.name == nil && report.finding == nil ? outcome : report.title
     if isSuspected { property = ReportedViolation.leading(in: result.report, result.diagnosis)?.name }
-    cause = report.story?.cause.map { "\($0.label) \($0.text)" }
-    rule = report.story?.rule.map { "Rule: \($0)" }
-    otherProperties = report.story?.alsoViolated ?? []
-    account = report.story?.failures.prefix(1).map(\.sentence) ?? []
     if let behavior {
       describe(behavior)
       heading = behavior.heading.titled(title)
@@ -117,7 +97,6 @@ package struct StoryMarks: Sendable {
     // In long logs, a warning of days ago does not explain the title.
     if focus?.begin != nil { shown = shown.filter((report.cluster?.warnings ?? []).contains) }
     if includesWarnings || !isViolation { mark(shown, words, lines) }
-    if !isViolation { warnings += DeviationSentences.summary(of: result.report).map { [$0] } ?? [] }
     let cited = all.indices.filter { all[$0].part != .context && all[$0].part != .consequence }
     for (number, place) in zip(1..., cited) { all[place].number = number }
   }
@@ -174,44 +153,8 @@ package struct StoryMarks: Sendable {
 
   package var isViolation: Bool { property != nil }
 
-  /// The first line of a diagram: "Violates ElectionSafety: n2 and n3 were both elected leader in term 2".
-  var title: String {
-    if let userTitle { return userTitle }
-    guard let property, !isSuspected else { return headline }
-    return "Violates \(property): \(headline)"
-  }
-
   /// Whether the diagram has no title and no prose.
   var isBare: Bool { userTitle == "" }
-
-  /// The sentences that follow the title.
-  var explanation: [String] {
-    guard !isBare else { return [] }
-    let others = otherProperties.isEmpty ? nil : "\(othersLabel) \(otherProperties.joined(separator: ", "))."
-    let further = furtherWarnings > 0 ? ["\(Numerals.count(furtherWarnings, "more warning")) not shown."] : []
-    let findings = [unsaidCause, alternatives, rule, others, guessRemark].compactMap { $0 }
-    let unsaid = warnings.filter { !headline.lowercased().contains($0.lowercased()) }.map {
-      "Warning: \($0)."
-    }
-    let lines = Array([account, findings, unsaid, further].joined())
-    // The state of a cluster is one paragraph, as in the report.
-    guard focus != nil else { return lines + verdict.asList }
-    return [(account + verdict.asList).joined(separator: " ")].filter { !$0.isEmpty }
-      + lines.dropFirst(account.count)
-  }
-
-  /// The cause, without its first sentence if that has hardly a word that the title lacks.
-  private var unsaidCause: String? {
-    func stems(_ text: some StringProtocol) -> Set<Substring> {
-      let words = text.lowercased().split { !$0.isLetter && !$0.isNumber }
-      return Set(words.filter { $0.count > 3 || $0.contains(where: \.isNumber) }.map { $0.prefix(5) })
-    }
-    guard let cause, let colon = cause.firstIndex(of: ":") else { return cause }
-    let end = cause.firstRange(of: ". ")?.upperBound ?? cause.endIndex
-    let said = stems(([title] + account).joined(separator: " ")).union(["proba"])
-    guard colon < end, stems(cause[colon..<end]).subtracting(said).count < 2 else { return cause }
-    return end < cause.endIndex && focus == nil ? String(cause[end...]) : nil
-  }
 
   /// The log indices that the marked lines are about.
   var logIndices: [LogIndex] { all.flatMap(\.statements).compactMap(\.logIndex).uniqued }
@@ -219,14 +162,10 @@ package struct StoryMarks: Sendable {
   /// Marks the line that decides each incident in focus, or one line for each voter that a quorum lacks.
   private mutating func describe(_ cluster: ClusterAccount, _ words: StatisticsSentences, _ lines: LinePlaces)
   {
-    if !cluster.remarks.isEmpty { account = [cluster.remarks.joined(separator: " ")] }
     let focus = Focus(cluster)
     self.focus = focus
-    cause = focus.past.map { "\($0.age.hasSuffix(" ago") ? $0.age : "Earlier"): \($0.sentence)" }
     guard let first = focus.incidents.first else { return }
-    let says = IncidentSentences(first, words)
     group = cluster.group.group
-    if focus.past == nil { cause = says.cause.map { "\(says.label): \($0)" } }
     let missing = first.missingVoters.map(\.party)
     let others = focus.incidents.dropFirst().filter { !$0.victims.contains(where: missing.contains) }
     let evidence = ([first] + others).prefix(Self.listMaximum).flatMap { incident -> [any Fact] in
@@ -244,8 +183,6 @@ package struct StoryMarks: Sendable {
 
   private mutating func describe(_ behavior: DrawnBehavior) {
     (group, property, hasNoServers) = (behavior.group, behavior.violatedRule, behavior.source.hasNoServers)
-    account = behavior.explanation.map { $0.label.isEmpty ? $0.text : "\($0.label) \($0.text)" }
-      .map { $0.last?.isLetter == true ? $0 + "." : $0 }
     if behavior.isTitledByFailure {
       headline = behavior.headline
     } else if inconclusiveReason == nil {
@@ -329,11 +266,9 @@ package struct StoryMarks: Sendable {
   private mutating func mark(_ found: [ClusterWarning], _ words: StatisticsSentences, _ lines: LinePlaces) {
     let group = group ?? found.first?.group
     self.group = group
-    defer { furtherWarnings = found.count - warnings.count }
     for warning in found.filter({ $0.group == group }).prefix(Self.listMaximum) {
-      warnings.append(words.title(warning))
       // The heading quotes the tester.
-      if warning.kind == .testFailed, focus == nil, !account.isEmpty { continue }
+      if warning.kind == .testFailed, focus == nil { continue }
       for fact in warning.facts.prefix(Self.listMaximum) { mark(fact, "warning", words, lines) }
     }
   }

@@ -92,9 +92,7 @@ package struct StorySelector {
       hasPrintedMessages = true
     }
     var selected = pool.advance(event.withCanonicalServers(symbols), ordinal: ordinal, dialect: dialect)
-    var located = selected.event
-    located.position = symbols.located(event.position)
-    selected.isAdmitted = filter.admits(located, term: event.latestTerm(leaving: selected.after))
+    selected.isAdmitted = filter.admits(selected, symbols)
     tally.count(event, isAdmitted: selected.isAdmitted)
     if !pool.isComplete { pool.add(selected) }
   }
@@ -102,15 +100,29 @@ package struct StorySelector {
   /// The chosen events, and what was left out.
   package func finish() -> EventSelection {
     if let behavior { return selection(of: behavior) }
-    let ranking = EventRanking(pool.events, marks: marks)
-    switch extent {
-    case .upTo(let maximum): return selection(ranking, ranking.places(upTo: maximum))
-    case .story:
-      if let beats = selectionOfBeats(ranking) { return beats }
-      let maximum =
-        picture == .stateGraph ? picture.defaultMaximum : max(Self.operationMaximum, marks.all.count)
-      return story(ranking, upTo: maximum)
+    let pooled = PooledEvents(pool.events, marks: marks)
+    let argued = marks.finding.flatMap {
+      $0.group == group ? EventBeats($0, in: pooled.markedPool, Sentences(forDiagrams: symbols)) : nil
     }
+    guard case .upTo(let maximum) = extent else {
+      return selectionOfBeats(argued, pooled) ?? selectionWithoutStory(pooled)
+    }
+    let story =
+      argued.map { SequenceScript($0.beats, in: $0.ordered, Sentences(forDiagrams: symbols)).events } ?? []
+    return selection(pooled, pooled.places(upTo: maximum, story: Set(story.map(\.ordinal))), argued)
+  }
+
+  private func selectionWithoutStory(_ pooled: PooledEvents) -> EventSelection {
+    let maximum =
+      picture == .stateGraph ? picture.defaultMaximum : max(Self.operationMaximum, marks.all.count)
+    guard let incident = marks.focus else {
+      return selection(pooled, pooled.operations(upTo: maximum) ?? pooled.places(upTo: maximum), nil)
+    }
+    let begin = group == marks.group ?? group ? incident.begin : nil
+    var selection = selection(
+      pooled, Array(pooled.landmarks(since: begin ?? .min, citing: maximum).prefix(maximum)), nil)
+    if let begin { focus(&selection, on: begin) }
+    return selection
   }
 
   private func selection(of behavior: DrawnBehavior) -> EventSelection {
@@ -118,47 +130,48 @@ package struct StorySelector {
     guard case .upTo(let maximum) = extent else {
       return selector.selectionOfBeats(context: context, Sentences(forDiagrams: symbols))
     }
-    var selection = selector.selection(upTo: maximum, context: context)
+    var selection = selector.selection(upTo: maximum, context: context, Sentences(forDiagrams: symbols))
     selection.isExhaustive = extent == .all
     return selection
   }
 
   /// Nil for a history of clients, and for the state graph of a cluster without a violation.
-  private func selectionOfBeats(_ ranking: EventRanking) -> EventSelection? {
+  private func selectionOfBeats(_ argued: EventBeats?, _ pooled: PooledEvents) -> EventSelection? {
     let sentences = Sentences(forDiagrams: symbols)
-    let argued = marks.finding.flatMap {
-      $0.group == group ? EventBeats($0, in: ranking.markedPool, sentences) : nil
-    }
-    let hasClients = ranking.events.contains { symbols.areClients($0.event.server) }
+    let hasClients = pooled.events.contains { symbols.areClients($0.event.server) }
     guard argued != nil || !hasClients && (picture == .sequenceDiagram || marks.focus == nil) else {
       return nil
     }
     let begin = group == marks.group ?? group ? marks.focus?.begin : nil
     let chosen =
-      argued ?? EventBeats(of: ranking.landmarks(since: begin ?? .min), in: ranking.markedPool, sentences)
-    var selection = selection(of: chosen, ranking, rowMaximum: SequenceScript.rowMaximum, since: begin)
+      argued
+      ?? EventBeats(
+        of: pooled.landmarks(since: begin ?? .min).map { pooled.events[$0].ordinal }, in: pooled.markedPool,
+        sentences)
+    var selection = selection(of: chosen, pooled, rowMaximum: SequenceScript.rowMaximum, since: begin)
     // A cluster's faults are rows too.
     let faults = selection.conditions.hasPeriods ? ConditionRows(selection).notes.values.joined().count : 0
     if faults > 0 {
       selection = self.selection(
-        of: chosen, ranking, rowMaximum: SequenceScript.rowMaximum - faults, since: begin)
+        of: chosen, pooled, rowMaximum: SequenceScript.rowMaximum - faults, since: begin)
     }
-    let anchors = chosen.beats.all.flatMap { $0.companions.map(\.place) + [$0.place] }
-    if argued != nil {
-      selection.markOnlyBeats(at: anchors.map { chosen.ordered.events[$0].ordinal }, LinePlaces(symbols))
-    }
+    if let argued { selection.markOnly(argued, LinePlaces(symbols)) }
     return selection
   }
 
-  private func selection(of chosen: EventBeats, _ ranking: EventRanking, rowMaximum: Int, since begin: Int64?)
+  private func selection(of chosen: EventBeats, _ pooled: PooledEvents, rowMaximum: Int, since begin: Int64?)
     -> EventSelection
   {
     var script = SequenceScript(
       chosen.beats, in: chosen.ordered, rowMaximum: rowMaximum, Sentences(forDiagrams: symbols))
     if hasPrintedMessages { script.addPrintedMessages(within: rowMaximum) }
-    var selection = selection(ranking, keeping: script.events)
-    selection.takeWords(of: script)
-    selection.beats = chosen.beats
+    let showsEachStep = picture == .sequenceDiagram && !isFromLogs && !hasPrintedMessages && begin == nil
+    if showsEachStep, let whole = script.withCausalPast() ?? script.withCausalPast(where: \.isOwnStepOrLoss) {
+      script = whole
+    }
+    var selection = selection(pooled, drawing: script)
+    selection.beats = script.beats
+    selection.isStory = true
     // What a diagnosis guesses about silent servers would only distract from such a story.
     if selection.isStoryOfLines { selection.conditions = ConditionPlacement() }
     if Set(chosen.beats.all.map { symbols.located($0.position).file }).count > 1 {
@@ -173,20 +186,6 @@ package struct StorySelector {
     return selection
   }
 
-  private func story(_ ranking: EventRanking, upTo maximum: Int) -> EventSelection {
-    guard let begin = marks.focus?.begin, group == marks.group ?? group else {
-      return selection(ranking, ranking.storyPlaces(upTo: maximum, eventCount: tally.total))
-    }
-    let places = ranking.places(upTo: maximum, above: .routine, since: begin)
-    // An incident that no event shows is drawn after the latest election.
-    let elections = ranking.events.indices.filter { ranking.events[$0].becomes(.leader) }
-    let latest = elections.max { ranking.events[$0].displayKey < ranking.events[$1].displayKey }
-    var selection = selection(
-      ranking, places.isEmpty ? (latest ?? ranking.events.indices.last).asList : places)
-    focus(&selection, on: begin)
-    return selection
-  }
-
   /// Leaves out the servers that were no longer members when an incident began.
   private func focus(_ selection: inout EventSelection, on begin: Int64) {
     selection.begin = begin
@@ -195,26 +194,50 @@ package struct StorySelector {
     selection.preceding.removeAll { former.contains($0.event.server) }
   }
 
-  private func selection(_ ranking: EventRanking, _ places: [Int]) -> EventSelection {
-    selection(ranking, keeping: places.sorted().map { ranking.events[$0] })
+  /// Every one of these events, with the story's words for its steps among them.
+  private func selection(_ pooled: PooledEvents, _ places: [Int], _ argued: EventBeats?) -> EventSelection {
+    let events = places.sorted().map { pooled.events[$0] }
+    guard picture == .sequenceDiagram else {
+      var selection = selection(pooled, keeping: events)
+      selection.beats = argued?.beats
+      return selection
+    }
+    let sentences = Sentences(forDiagrams: symbols)
+    let ordered = argued?.ordered ?? OrderedEvents(pooled.markedPool, appliedAt: [], sentences)
+    let ordinals = Set(events.map(\.ordinal))
+    let shown = Set(ordered.events.indices.filter { ordinals.contains(ordered.events[$0].ordinal) })
+    let script = SequenceScript(
+      argued?.beats ?? Beats(servers: ordered.servers), in: ordered, showing: shown,
+      drawsBroadcasts: hasPrintedMessages, sentences)
+    var selection = selection(pooled, drawing: script)
+    selection.beats = argued?.beats
+    if let argued { selection.markOnly(argued, LinePlaces(symbols)) }
+    return selection
   }
 
-  private func selection(_ ranking: EventRanking, keeping events: [SelectedEvent]) -> EventSelection {
+  private func selection(_ pooled: PooledEvents, drawing script: SequenceScript) -> EventSelection {
+    var selection = selection(pooled, keeping: script.events)
+    selection.takeWords(of: script)
+    selection.omission = tally.omission(keeping: script.shownEvents)
+    return selection
+  }
+
+  private func selection(_ pooled: PooledEvents, keeping events: [SelectedEvent]) -> EventSelection {
     let kept = events.map(marks.withoutMisstatedLog)
     var selection = EventSelection(events: kept, omission: tally.omission(keeping: kept), context: context)
-    selection.marks = ranking.marks
+    selection.marks = pooled.marks
     selection.isComplete = isComplete
     if hasPrintedMessages {
-      let messages = ranking.events.compactMap(\.event.kind.message)
+      let messages = pooled.events.compactMap(\.event.kind.message)
       let ends = messages.map(\.source) + messages.compactMap(\.destination.value)
-      selection.printingServers = (ranking.events.map(\.event.server) + ends).uniqued.sorted()
+      selection.printingServers = (pooled.events.map(\.event.server) + ends).uniqued.sorted()
     }
     selection.isExhaustive = extent == .all
-    selection.background = ranking.background(besides: kept).map(marks.withoutMisstatedLog)
+    selection.background = pooled.background(besides: kept).map(marks.withoutMisstatedLog)
     (selection.conditions, selection.isFromLogs) = (conditions, isFromLogs)
     selection.end = filter.to != nil || filter.key != nil ? .min : filter.period?.until?.nanoseconds ?? .max
     guard picture == .stateGraph else { return selection }
-    selection.preceding = ranking.latest(before: kept).map(marks.withoutMisstatedLog)
+    selection.preceding = pooled.latest(before: kept).map(marks.withoutMisstatedLog)
     return selection
   }
 }

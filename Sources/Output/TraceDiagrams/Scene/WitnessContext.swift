@@ -1,7 +1,7 @@
 import RaftTraceChecker
 import TraceFormat
 
-/// The positions of the drawn violations' witnesses, and the servers and terms that they mention.
+/// The positions of the drawn violations' witnesses.
 ///
 /// A witness is a line that proves part of a violation. Witnesses are numbered from 1 across all drawn
 /// violations, in the order in which they should be read.
@@ -13,8 +13,6 @@ struct WitnessContext: Sendable {
   /// How many violations are not drawn.
   let furtherViolations: Int
   private var numbers: [SourcePosition: Int] = [:]
-  private var servers: Set<ServerID> = []
-  private var terms: Set<Term> = []
 
   /// - Parameter violations: all that were found; within the first one's group, the first of each name is drawn.
   init(_ violations: [ReportedViolation]) {
@@ -27,22 +25,17 @@ struct WitnessContext: Sendable {
     furtherViolations = violations.count - drawn.count
     for witness in self.violations.flatMap(\.witnesses) {
       if numbers[witness.position] == nil { numbers[witness.position] = numbers.count + 1 }
-      servers.insert(witness.server)
-      if let term = witness.statement.term { terms.insert(term) }
     }
   }
 
   /// The group of the violations; nil when there is none.
   var group: GroupID? { violations.first?.group }
 
+  var lines: Set<SourcePosition> { Set(numbers.keys) }
+
   /// The witness's number; nil if the line is not a witness.
   func number(of position: SourcePosition) -> Int? { numbers[position] }
 
-  /// Whether the event is an election step of a witness's server in a witness's term.
-  func isNear(_ event: TraceEvent, term: Observed<Term>) -> Bool {
-    guard let term = term.value, terms.contains(term), event.kind.isElectionStep else { return false }
-    return servers.contains(event.server)
-  }
 }
 
 extension Statement {

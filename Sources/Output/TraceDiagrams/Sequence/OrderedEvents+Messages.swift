@@ -13,7 +13,7 @@ extension OrderedEvents {
     let places = exchange(of: place)
     guard let first = places.first(where: { message(at: $0) != nil }), let reply = message(at: first),
       reply.body.isResponse
-    else { return places }
+    else { return places + places.compactMap { rivals[$0] }.flatMap(exchange) }
     let request = events[..<first].lastIndex { selected in
       guard let sent = selected.event.departingMessage, sent.body.replyType == reply.body.type else {
         return false
@@ -23,7 +23,7 @@ extension OrderedEvents {
       return isOnRoute && sent.term.agrees(with: reply.term)
         && Observed(acknowledged).agrees(with: Observed(sent.body.reachedIndex))
     }
-    return request.asList + places
+    return request.asList + request.flatMap { pairing.arrivals[$0] }.asList + places
   }
 
   /// The exchange that an event is part of, or else the one whose message its server is handling.

@@ -55,6 +55,8 @@ public struct SequenceDiagram: Sendable {
   /// What a story adds to an element.
   struct Staging: Sendable {
     var isWrong = false
+    var isInPartition = false
+    var loop: Repetitions.Loop?
     /// The lines of the trace that it stands for.
     var sources: [String] = []
     /// The participants whose interrupted handlers begin, and end, with the element.
@@ -93,8 +95,9 @@ public struct SequenceDiagram: Sendable {
     title = isBare ? nil : selection.marks?.heading.title
     let repeats =
       builder.skipped > 0 ? ["Repeated notes and messages of a server to itself are not drawn."] : []
-    let doubts = selection.marks?.heading.remarks ?? []
+    let failure = selection.behavior == nil || selection.isStory ? nil : selection.marks?.heading.sentence
+    let doubts = failure.asList + (selection.marks?.heading.remarks ?? [])
     remarks =
-      doubts + selection.remarks(Sentences(forDiagrams: symbols)) + (selection.beats == nil ? repeats : [])
+      doubts + selection.remarks(Sentences(forDiagrams: symbols)) + (selection.isStory ? [] : repeats)
   }
 }

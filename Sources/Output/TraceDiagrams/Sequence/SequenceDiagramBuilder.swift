@@ -46,11 +46,17 @@ struct SequenceDiagramBuilder {
   /// The places of the requests that were drawn before their arrival, so that they precede their replies.
   private var drawnEarly: Set<Int> = []
   private var latestSendings: [[Int]: Int] = [:]
+  /// The current position in the display order, and what encloses its elements.
+  private var step = 0
+  private var cutOff: [ServerID] = []
+  private var loop: Repetitions.Loop?
+  /// The ordinals of the events at which interrupted handlers end.
+  private var handlerEnds: Set<Int> = []
 
   init(_ selection: EventSelection, symbols: TraceSymbols) {
     self.selection = selection
     events = selection.events
-    pairing = MessagePairing(events.map(\.event))
+    pairing = MessagePairing(rows: events)
     order = DisplayOrder(events, pairing: pairing, byTime: selection.marks != nil).places
     lines = LinePlaces(symbols)
     words = SequenceWords(selection, symbols: symbols)
@@ -59,11 +65,12 @@ struct SequenceDiagramBuilder {
     let noted = Set(notes.values.joined().map(\.change.server))
     let bystanders = selection.background.filter(\.isAdmitted).map(\.event.server).filter(noted.contains)
     participants = Participants(
-      events, bystanders: bystanders + selection.voters, sentences: words.labels.sentences)
+      events, bystanders: bystanders + selection.voters + events.flatMap { $0.cue?.cutOff ?? [] },
+      sentences: words.labels.sentences)
     lastTurn = Array(repeating: -1, count: participants.names.count)
     lastNote = Array(repeating: "", count: participants.names.count)
     stepOfPlace = Array(repeating: -1, count: events.count)
-    for exchange in Exchanges.all(of: events, pairing: pairing)
+    for exchange in Exchanges(of: events, pairing: pairing).all
     where exchange.contains(where: { events[$0].event.kind.message?.body.isVoteAnswer == true }) {
       let votes = exchange.filter { events[$0].event.kind.countedAs == .votes }
       answered.formUnion(votes)
@@ -74,15 +81,21 @@ struct SequenceDiagramBuilder {
   mutating func build() -> [SequenceDiagram.Element] {
     let endings = selection.marks == nil ? violationEndings() : [:]
     for (step, place) in order.enumerated() {
+      self.step = step
+      if loop != events[place].cue?.loop { loop = nil }
       drawConditions(before: events[place].ordinal)
       let selected = events[place]
       drawAcross(selected.cue?.skipped)
+      drawPartition(cuttingOff: selected.cue?.cutOff ?? [])
+      loop = selected.cue?.loop
       draw(place)
       drawHandlers(at: selected)
       stepOfPlace[place] = step
       if selected.isTurn, let lane = participants.lane(of: selected.event) { lastTurn[lane] = step }
       for violation in endings[place] ?? [] { add(.violation(violation), at: nil) }
     }
+    loop = nil
+    cutOff = []
     drawConditions(before: nil)
     drawAcross(selection.beats?.ending)
     return elements
@@ -91,7 +104,7 @@ struct SequenceDiagramBuilder {
   private mutating func add(_ element: SequenceDiagram.Element, at time: WallTime?) {
     elements.append(element)
     times.append(time)
-    stagings.append(SequenceDiagram.Staging())
+    stagings.append(SequenceDiagram.Staging(isInPartition: !cutOff.isEmpty, loop: loop))
   }
 
   /// Gives the latest element the lines and the part of the story's events that it stands for.
@@ -108,6 +121,12 @@ struct SequenceDiagramBuilder {
     }
   }
 
+  private mutating func drawPartition(cuttingOff servers: [ServerID]) {
+    guard servers != cutOff else { return }
+    cutOff = servers
+    drawAcross(words.partition(cuttingOff: servers))
+  }
+
   private mutating func drawAcross(_ text: String?) {
     guard let text else { return }
     add(.note(Note(participant: 0, lines: [text], witness: nil, isAcross: true)), at: nil)
@@ -117,8 +136,8 @@ struct SequenceDiagramBuilder {
     guard let cue = selected.cue, let lane = participants.lane(of: selected.event),
       let last = stagings.indices.last
     else { return }
-    if cue.handlerEnd != nil { stagings[last].activates.append(lane) }
-    if events.contains(where: { $0.cue?.handlerEnd == selected.ordinal }) {
+    if let end = cue.handlerEnd, handlerEnds.insert(end).inserted { stagings[last].activates.append(lane) }
+    if handlerEnds.contains(selected.ordinal) {
       stagings[last].deactivates.append(lane)
     }
   }
@@ -126,7 +145,7 @@ struct SequenceDiagramBuilder {
   /// Whether a story's message keeps the order of both lanes better if it is drawn where it is sent.
   private func isBestDrawnAtOnce(_ sent: Int, _ arrival: Int) -> Bool {
     guard events[sent].cue != nil, events[arrival].event.kind.name == .messageReceived else { return false }
-    let between = order.drop { $0 != sent }.dropFirst().prefix { $0 != arrival }.map { events[$0] }
+    let between = order[(step + 1)...].lazy.prefix { $0 != arrival }.map { [events] in events[$0] }
     let isReply = events[sent].event.departingMessage?.body.isResponse == true
     return !between.contains { other in
       let isInSameTerm = other.term.agrees(with: events[sent].term)
@@ -271,7 +290,7 @@ struct SequenceDiagramBuilder {
   private mutating func drawNote(at place: Int) {
     let selected = events[place]
     guard let lane = participants.lane(of: selected.event) else { return }
-    if let cue = selected.cue {
+    if let cue = selected.cue, !cue.isPlain {
       guard !cue.isSilent else { return }
       add(
         .note(Note(participant: lane, lines: words.lines(selected), witness: nil)),
@@ -281,7 +300,8 @@ struct SequenceDiagramBuilder {
     let state = selected.step.map { "State \($0.number), " } ?? ""
     let (line, mark) = (state + words.note(selected), witness([place]))
     let isAlone = mark != nil || selected.event.kind.countedAs == .lifecycle
-    guard isAlone || line != lastNote[lane] || selected.event.kind.operation != nil else {
+    guard isAlone || selected.cue != nil || line != lastNote[lane] || selected.event.kind.operation != nil
+    else {
       skipped += 1
       return
     }
@@ -292,7 +312,7 @@ struct SequenceDiagramBuilder {
       wait = Wait.words(from: start.nanoseconds, to: time.nanoseconds)
     }
     if !isAlone, wait == nil, case .note(var note)? = elements.last, note.participant == lane,
-      note.witness == nil,
+      note.witness == nil, !note.isAcross, stagings.last?.loop == loop, stagings.last?.sources == [],
       note.lines.count < Self.noteLineMaximum
     {
       note.lines.append(line)
@@ -305,7 +325,7 @@ struct SequenceDiagramBuilder {
   private func witness(_ places: [Int]) -> SequenceDiagram.WitnessMark? {
     guard selection.marks == nil else {
       guard let mark = places.compactMap({ events[$0].mark }).first, mark.part != .context,
-        events[places[0]].cue == nil
+        events[places[0]].cue?.isPlain ?? true
       else { return nil }
       let caller = words.labels.sentences.caller(of: mark.position)
       return SequenceDiagram.WitnessMark(

@@ -5,8 +5,8 @@ import TraceFormat
 extension SequenceScript {
   /// One for each drawn event, by its place.
   var cues: [Int: Cue] {
-    var cues: [Int: Cue] = [:]
-    for place in exchanged {
+    var cues = wholeCues ?? [:]
+    for place in exchanged where wholeCues == nil {
       let isOtherStepOfModel = ordered.events[place].step != nil
       cues[place] = Cue(lines: isOtherStepOfModel || isToldByArrows(place) ? [] : nil)
     }
@@ -14,7 +14,7 @@ extension SequenceScript {
     for place in exchanged where ordered.events[place].event.arrivingMessage != nil {
       let next = ordered.events.dropFirst(place + 1).first
       if next?.step != nil, next?.event.position == ordered.events[place].event.position {
-        cues[place + 1] = Cue(lines: [])
+        cues[place + 1] = wholeCues?[place + 1] ?? Cue(lines: [])
       }
     }
     for place in elections {
@@ -22,7 +22,10 @@ extension SequenceScript {
     }
     for beat in beats.all {
       for companion in beat.companions { cues[companion.place] = Cue(part: beat.part) }
-      cues[beat.place] = cue(for: beat)
+      let own = cue(for: beat)
+      cues[beat.place] =
+        own.isSilent && beat.part == .origin
+        ? wholeCues?[beat.place].flatMap { $0.lines == nil ? nil : $0 } ?? own : own
     }
     // A server that is seen to stop must not act again without a restart.
     for beat in beats.all where beat.statement == .stopped {
@@ -38,7 +41,7 @@ extension SequenceScript {
     places.filter(exchanged.contains).compactMap(ordered.message)
   }
 
-  private func isToldByArrows(_ place: Int) -> Bool {
+  func isToldByArrows(_ place: Int) -> Bool {
     let selected = ordered.events[place]
     if let message = selected.event.arrivingMessage ?? selected.event.departingMessage {
       let isBroadcast = drawsBroadcasts && !message.body.isResponse && ordered.servers.count > 1
@@ -46,12 +49,7 @@ extension SequenceScript {
       return exchanged.contains(place) && hasReceiver && message.destination != .known(message.source)
     }
     if selected.becomes(.candidate) {
-      return exchanged.contains { other in
-        let step = ordered.events[other]
-        let isRequest = step.event.departingMessage?.body.type == .requestVoteRequest
-        return other != place && step.election == selected.election
-          && (isRequest || step.event.kind.grantsVote)
-      }
+      return selected.election.map(solicited.contains) ?? false
     }
     switch selected.event.kind {
     case .voteDecided, .entriesAppended:
@@ -110,7 +108,7 @@ extension SequenceScript {
     return [SequenceWords.withoutSubject(beat.caption, sentences.name(beat.server))]
   }
 
-  private func isSentAlone(_ entry: LogEntry, by leader: ServerID) -> Bool {
+  func isSentAlone(_ entry: LogEntry, by leader: ServerID) -> Bool {
     drawnMessages(among: Array(exchanged)).contains { message in
       guard case .appendEntriesRequest(let request) = message.body else { return false }
       return message.source == leader && message.term == entry.term
@@ -119,7 +117,7 @@ extension SequenceScript {
   }
 
   /// Names the voters unless they are all the lanes.
-  private func leadership(in term: Term, at place: Int) -> [String] {
+  func leadership(in term: Term, at place: Int) -> [String] {
     let members = ordered.changes[place].after.members.flatMap { id in
       Set(sentences.symbols[id].voters.map(sentences.symbols.canonical)) == Set(beats.servers) ? nil : id
     }
@@ -155,8 +153,10 @@ extension SequenceScript {
   func asides(_ words: SequenceWords) -> [SourcePosition: String] {
     var asides: [SourcePosition: String] = [:]
     for beat in beats.all {
-      let request = drawnMessages(among: ownMessages(of: beat).first ?? []).first {
-        !$0.body.isResponse && $0.source != beat.server
+      let own = ownMessages(of: beat).first ?? []
+      let isPairingCertain = own.allSatisfy { ordered.rivals[$0] == nil }
+      let request = drawnMessages(among: own).first {
+        isPairingCertain && !$0.body.isResponse && $0.source != beat.server
       }
       let isArrival =
         ordered.events[beat.place].event.arrivingMessage != nil && beat.statement?.isAboutMessage == true
@@ -182,6 +182,11 @@ extension SequenceScript {
       $0.part == .wrongStep
         && ordered.changes[$0.place].before.commit != ordered.changes[$0.place].after.commit
     }
+    let payloads = Dictionary(
+      grouping: exchanged.compactMap(ordered.message).compactMap(\.soleEntry), by: \.index
+    )
+    .mapValues { Set($0.compactMap(\.payload.value)) }
+    let doubtful = Set(ordered.rivals.values)
     var all: [Message: SequenceWords.Fields] = [:]
     for place in exchanged.sorted() {
       guard let message = ordered.message(at: place) else { continue }
@@ -196,12 +201,24 @@ extension SequenceScript {
       fields.replyTerm =
         !terms.allSatisfy { $0.agrees(with: message.term) } || isWrong && !beats.argument.isAboutLogs
       fields.logEnd = beats.argument.isAboutLogs || isRefused
-      fields.previous = beats.argument.isAboutLogs && (isRefused || isCited)
+      let mayBeRefused =
+        isRefused || exchange.contains(where: doubtful.contains) || all[message]?.previous == true
+      fields.previous =
+        mayBeRefused && (wholeCues != nil || beats.argument.isAboutLogs)
+        || isCited && beats.argument.isAboutLogs
+      fields.payload = message.soleEntry.flatMap { payloads[$0.index]?.count } ?? 0 > 1
       fields.commit =
         (isCited && beats.argument.isAboutCommits || isWrong && commitsWrongly)
         && message.body.commit != .zero
       all[message] = fields
     }
     return all
+  }
+}
+
+extension Message {
+  fileprivate var soleEntry: LogEntry? {
+    guard case .appendEntriesRequest(let request) = body, request.entries.isWhole else { return nil }
+    return request.entries.entries.sole
   }
 }

@@ -16,12 +16,23 @@ struct SequenceScript {
     var skipped: String?
     /// For the arrival of a request whose handler is interrupted, the ordinal of the handler's last event.
     var handlerEnd: Int?
+    /// Whether the event is no part of a story, so that it may share a note with its neighbors.
+    var isPlain = false
+    /// Whether the event's usual words follow `lines`.
+    var keepsOwnWords = false
+    var loop: Repetitions.Loop?
+    /// For an arrival, the ordinal of its sending.
+    var sending: Int?
+    /// The servers that the tester has cut off.
+    var cutOff: [ServerID] = []
 
     var isSilent: Bool { lines == [] && verdict == nil }
   }
 
-  /// With its note of remarks, a diagram has 25.
-  static let rowMaximum = 24
+  /// With the notes of its title and its remarks, a diagram has 25.
+  static let rowMaximum = 23
+  /// A story with more changes of partition than this draws none.
+  private static let partitionMaximum = 4
 
   let ordered: OrderedEvents
   let beats: Beats
@@ -34,6 +45,39 @@ struct SequenceScript {
   private(set) var elections: Set<Int> = []
   /// The exchanges on which each decision rests, by the place of its beat.
   private(set) var backings: [Int: [Int]] = [:]
+  /// The elections of which a request or a vote is drawn.
+  private(set) var solicited: Set<ServerTerm> = []
+  /// If every step of a stretch is drawn, their cues.
+  private(set) var wholeCues: [Int: Cue]?
+  private var repetitions: Repetitions?
+
+  /// Draws each of these events, and the beats that are among them.
+  init(
+    _ story: Beats, in ordered: OrderedEvents, showing places: Set<Int>, isBrief: Bool = false,
+    drawsBroadcasts: Bool = false, _ sentences: Sentences
+  ) {
+    var beats = story
+    beats.all.removeAll { !places.contains($0.place) }
+    for i in beats.all.indices { beats.all[i].skipped = nil }
+    beats.ending = nil
+    self.beats = beats
+    self.ordered = ordered
+    self.sentences = sentences
+    self.drawsBroadcasts = drawsBroadcasts
+    for beat in beats.all {
+      backings[beat.place] = backing(of: beat).filter { ordered.message(at: $0) != nil }
+    }
+    for place in places { draw(place) }
+
+    var notes = notes(at: places.sorted(), isBrief: isBrief)
+    for beat in beats.all where notes[beat.place] == nil { notes[beat.place] = Cue() }
+    let found = Repetitions(notes, sparing: Set(beats.all.map(\.place)), in: ordered)
+    for place in found.folded { notes[place] = nil }
+    for (place, loop) in found.loops { notes[place]?.loop = loop }
+    exchanged = Set(notes.keys)
+    wholeCues = notes
+    repetitions = found
+  }
 
   init(_ beats: Beats, in ordered: OrderedEvents, rowMaximum: Int = rowMaximum, _ sentences: Sentences) {
     self.ordered = ordered
@@ -74,12 +118,20 @@ struct SequenceScript {
     for place in places {
       // A duplicate without its original would be a riddle.
       let original = ordered.pairing.originals[place].flatMap { exchanged.contains($0) ? nil : $0 }
-      exchanged.insert(original ?? place)
+      draw(original ?? place)
       guard let request = ordered.message(at: place), request.body.comesFromLeader,
         let term = request.term.value
       else { continue }
       addElection(of: ServerTerm(server: request.source, term: term), before: place)
     }
+  }
+
+  private mutating func draw(_ place: Int) {
+    exchanged.insert(place)
+    let step = ordered.events[place]
+    let isRequest = step.event.departingMessage?.body.type == .requestVoteRequest
+    let isOthersVote = step.event.kind.grantsVote && !step.isBookkeeping && !step.becomes(.candidate)
+    if isRequest || isOthersVote, let election = step.election { solicited.insert(election) }
   }
 
   private mutating func addElection(of leader: ServerTerm, before place: Int) {
@@ -89,7 +141,7 @@ struct SequenceScript {
     if !isTold, let election = ordered.election(leader, before: place) { elections.insert(election) }
   }
 
-  private var rowCount: Int {
+  var rowCount: Int {
     let arrows = exchanged.count { place in
       let event = ordered.events[place].event
       let impliesRequest = event.kind.countedAs == .votes && ordered.exchange(of: place).first == place
@@ -97,8 +149,23 @@ struct SequenceScript {
       return impliesRequest || event.kind.message != nil && !hasDrawnSending
     }
     let counts = beats.all.count { $0.skipped != nil } + beats.ending.asList.count
-    return arrows + counts + cues.values.count { !$0.isSilent }
+    var cues = cues
+    let partitions = addPartitions(to: &cues)
+    return arrows + counts + partitions + cues.values.count { !$0.isSilent }
   }
+
+  /// - Returns: how often the drawn partition changes.
+  private func addPartitions(to cues: inout [Int: Cue]) -> Int {
+    let places = cues.keys.sorted()
+    let cutOff = places.map(ordered.cutOff)
+    let changes = zip([[]] + cutOff, cutOff).count { $0 != $1 }
+    guard wholeCues != nil || changes <= Self.partitionMaximum else { return 0 }
+    for (place, servers) in zip(places, cutOff) { cues[place]?.cutOff = servers }
+    return changes
+  }
+
+  /// The events that are drawn, or that a loop stands for.
+  var shownEvents: [SelectedEvent] { (cues.keys + (repetitions?.folded ?? [])).map { ordered.events[$0] } }
 
   /// The term that the beat's server begins to lead.
   func ledTerm(at beat: Beat) -> Term? {
@@ -185,9 +252,11 @@ struct SequenceScript {
     var cues = cues
     addHandlers(to: &cues)
     addCounts(to: &cues)
+    _ = addPartitions(to: &cues)
     let events = cues.map { place, cue in
       var selected = ordered.events[place]
       selected.cue = cue
+      selected.cue?.sending = ordered.pairing.departures[place].map { ordered.events[$0].ordinal }
       let isOnlySign = selected.event.kind.message != nil && !exchanged.contains(place)
       if isOnlySign { selected.event.kind = .observed }
       return selected
@@ -203,9 +272,10 @@ struct SequenceScript {
       guard case .messageReceived = event.kind, let end = handler.last(where: { cues[$0] != nil }) else {
         continue
       }
-      let isInterrupted = cues.keys.contains { place in
+      let isInterrupted = (arrival..<max(arrival, end)).contains { place in
+        guard cues[place] != nil else { return false }
         let other = ordered.events[place]
-        guard place > arrival, place < end, other.event.position != event.position,
+        guard place > arrival, other.event.position != event.position,
           other.event.server == event.server, !handler.contains(place)
         else { return false }
         return other.event.kind.grantsVote && other.event.arrivingMessage == nil || other.becomes(.leader)

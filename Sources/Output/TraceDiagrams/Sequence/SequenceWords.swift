@@ -13,6 +13,7 @@ struct SequenceWords {
     /// The entry that a request follows.
     var previous = false
     var commit = false
+    var payload = false
   }
 
   let labels: EventLabels
@@ -37,7 +38,18 @@ struct SequenceWords {
 
   /// The note of an event, with the red caption last.
   func lines(_ selected: SelectedEvent) -> [String] {
-    (selected.cue?.lines ?? [note(selected)]) + (selected.cue?.verdict).asList
+    deeds(selected) + (selected.cue?.verdict).asList
+  }
+
+  func deeds(_ selected: SelectedEvent) -> [String] {
+    guard let cue = selected.cue, let lines = cue.lines else { return [note(selected)] }
+    return lines + (cue.keepsOwnWords ? [note(selected)] : [])
+  }
+
+  /// What the tester's network does from here on.
+  func partition(cuttingOff servers: [ServerID]) -> String {
+    guard !servers.isEmpty else { return "every server reaches a majority again" }
+    return "the test has cut off \(sentences.names(servers)) from the majority"
   }
 
   /// What a server does, without its name; for a marked event, in the report's words.
@@ -91,8 +103,10 @@ struct SequenceWords {
   {
     let terms = request.entries.entries.map(\.term).uniqued
     let hasOtherTerm = request.entries.isWhole && terms.count == 1 && terms != [term]
+    let payload = fields.payload ? request.entries.entries.first?.payload.value.flatMap(sentences.text) : nil
     let content = entries(request.entries).map {
       $0 + (hasOtherTerm ? sentences.phrase(terms[0], after: "of") : "")
+        + (payload.map { ": " + ClippedText.end($0, limit: 16) } ?? "")
     }
     let start = request.entries.entries.isEmpty ? "prevLogIndex 0" : nil
     let previous = request.prevLogIndex.value.flatMap {
@@ -120,7 +134,9 @@ struct SequenceWords {
       return "\(vote.verb) \(candidate)" + labels.suffix(vote.term)
     case .leaderObserved(let leader):
       return (leader == event.server ? "leader" : "follows \(labels.name(leader))") + term
-    case .entriesAppended(let batch): return "appends " + (entries(batch) ?? "entries")
+    case .entriesAppended(let batch):
+      let term = batch.isWhole ? batch.entries.map(\.term).uniqued.sole : nil
+      return "appends " + (entries(batch) ?? "entries") + sentences.phrase(term ?? .unknown, after: "of")
     case .logTruncated(let index): return "truncates from index \(index)"
     case .committed(let advance): return "commits up to index \(advance.index)"
     case .applied(let entry): return "applies entry \(entry.index)"

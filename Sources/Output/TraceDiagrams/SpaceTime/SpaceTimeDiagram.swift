@@ -24,7 +24,7 @@ package struct SpaceTimeDiagram {
       + (selection.marks?.heading.remarks ?? [])
     let steps = selection.marks?.numbered.map { "\($0.number ?? 0). \($0.sentence) (\($0.location))." } ?? []
     title = selection.marks?.heading.name ?? "Space-time diagram"
-    summary = ((selection.marks?.explanation ?? []) + steps + remarks).joined(separator: " ")
+    summary = ((selection.marks?.heading.sentence).asList + steps + remarks).joined(separator: " ")
     heading = selection.marks.map { TextBlock($0.heading, width: width) } ?? TextBlock(width: width)
     legend = Self.legend(of: scene, layout, width: width)
     var footer = TextBlock(width: width)
@@ -39,6 +39,7 @@ package struct SpaceTimeDiagram {
   package var drawing: Drawing {
     var canvas = Canvas()
     heading.draw(x: Self.margin, top: 16, into: &canvas)
+    drawFrames(into: &canvas)
     drawAxis(into: &canvas)
     for lane in scene.lanes.indices { draw(lane: lane, into: &canvas) }
     for (lane, top, bottom) in layout.handlers {
@@ -46,7 +47,7 @@ package struct SpaceTimeDiagram {
         x: layout.x(of: lane) - 11, y: lanesTop + top, width: 22, height: bottom - top,
         stroke: Palette.darkGrey)
     }
-    for (text, y) in layout.pauses {
+    for (text, y) in layout.pauses + layout.frames.map({ ($0.text, $0.top + 11) }) {
       canvas.label(text, x: Self.margin, y: lanesTop + y, .remark, hasHalo: true)
     }
     for line in layout.lines {
@@ -61,6 +62,21 @@ package struct SpaceTimeDiagram {
     legend.draw(x: Self.margin, top: legendTop, into: &canvas)
     footer.draw(x: Self.margin, top: legendTop + legend.height + 4, into: &canvas)
     return Drawing(canvas: canvas, width: layout.width, height: height, title: title, description: summary)
+  }
+
+  private func drawFrames(into canvas: inout Canvas) {
+    for (kind, _, top, bottom) in layout.frames {
+      let x = Self.margin - (kind == .loop ? 5 : 10)
+      let width = layout.width - 2 * x
+      switch kind {
+      case .partition:
+        canvas.rectangle(x: x, y: lanesTop + top, width: width, height: bottom - top, fill: Palette.faintGrey)
+      case .loop:
+        canvas.frame(
+          x: x, y: lanesTop + top, width: width, height: bottom - top, stroke: Palette.darkGrey, dashes: "3 3"
+        )
+      }
+    }
   }
 
   /// The roomiest layout that leaves space on a page for a heading and a legend.

@@ -37,6 +37,7 @@ struct SpaceTimeLayout {
   private(set) var moments: [(text: String, y: Double)] = []
   private(set) var pauses: [(text: String, y: Double)] = []
   private(set) var handlers: [(lane: Int, top: Double, bottom: Double)] = []
+  private(set) var frames: [(kind: SpaceTimeScene.Frame, text: String, top: Double, bottom: Double)] = []
   /// Where each band of a lane begins.
   private(set) var bands: [[(band: SpaceTimeScene.Band, y: Double)]]
 
@@ -90,6 +91,12 @@ struct SpaceTimeLayout {
       case .band(let lane, let band, let isAtNote): begin(band, of: lane, isAtNote: isAtNote)
       case .pause(let text): if spacing > 1 || i == scene.items.count - 1 { pause(text) }
       case .count(let text): pause(text)
+      case .frame(let kind, let text?):
+        let top = freeRow() - 10
+        frames.append((kind, text, top, top))
+      case .frame(let kind, nil):
+        let bottom = freeRow() - 6
+        if let open = frames.lastIndex(where: { $0.kind == kind }) { frames[open].bottom = bottom }
       case .handler(let lane, begins: true): handlers.append((lane, cursor, cursor))
       case .handler(let lane, begins: false):
         if let open = handlers.lastIndex(where: { $0.lane == lane }) { handlers[open].bottom = cursor }
@@ -126,13 +133,19 @@ struct SpaceTimeLayout {
   }
 
   private mutating func pause(_ text: String) {
-    let y = max(cursor + 8, axisEnd, columnEnds.max() ?? 0, bandEnds.max() ?? 0) + 12
+    let y = freeRow()
     pauses.append((text, y))
+  }
+
+  /// Keeps a row free across all lanes, and returns its middle.
+  private mutating func freeRow() -> Double {
+    let y = max(cursor + 8, axisEnd, columnEnds.max() ?? 0, bandEnds.max() ?? 0) + 12
     cursor = y + 10
     axisEnd = cursor
     columnEnds = columnEnds.map { _ in y + 14 }
     laneEnds = laneEnds.map { max($0, y + 14) }
     broadcast = []
+    return y
   }
 
   /// Ends the arrows that would cross a new text, if they are about to arrive.
@@ -146,7 +159,7 @@ struct SpaceTimeLayout {
     var busy: Set<Int> = []
     for item in scene.items[(index + 1)...].prefix(Self.lookahead) {
       switch item {
-      case .pause, .count, .handler: return
+      case .pause, .count, .handler, .frame: return
       case .note(let note): noted.insert(note.lane)
       case .band(let lane, _, _): changed.insert(lane)
       case .departure(let number): busy.insert(scene.arrows[number].source)

@@ -80,6 +80,9 @@ struct SpaceTimeScene {
     var look: Course { isPrinted && course != .lost ? .delivered : course }
   }
 
+  /// What encloses several rows.
+  enum Frame { case partition, loop }
+
   enum Item {
     case note(Note)
     /// The ends of an arrow, by its index in `arrows`.
@@ -93,6 +96,8 @@ struct SpaceTimeScene {
     case count(String)
     /// An end of the bar that shows a request's handler to be interrupted.
     case handler(lane: Int, begins: Bool)
+    /// The top of a frame with its words, or without words its bottom.
+    case frame(Frame, String?)
   }
 
   var lanes: [Lane] = []

@@ -39,6 +39,9 @@ struct SpaceTimeSceneBuilder {
   private var ownBands: [Band]
   private var pauses: [Moment: String] = [:]
   private var conditions: [Int: ServerCondition] = [:]
+  /// The cue of the latest drawn event, and the ordinals at which interrupted handlers end.
+  private var latestCue = SequenceScript.Cue()
+  private var handlerEnds: Set<Int> = []
   /// The log entries that each lane showed last.
   private var strips: [[LogStrip.Cell]]
 
@@ -107,6 +110,7 @@ struct SpaceTimeSceneBuilder {
       addPause(before: row, change: nil)
       let cue = events[place].cue
       if let skipped = cue?.skipped { scene.items.append(.count(skipped)) }
+      if let cue { addFrames(of: cue) }
       scene.items += (arrows.arrivals[place] ?? []).map { .arrival($0) }
       let hasWords = cue.map { !$0.isSilent } ?? !arrows.shown.contains(place)
       let hasNote =
@@ -118,6 +122,8 @@ struct SpaceTimeSceneBuilder {
       addHandler(at: events[place])
       endBands(after: row)
     }
+    if latestCue.loop != nil { scene.items.append(.frame(.loop, nil)) }
+    if !latestCue.cutOff.isEmpty { scene.items.append(.frame(.partition, nil)) }
     if let text = pauses[Moment(row: .max, change: nil)] {
       scene.items.append(.pause(text + ", the logs end"))
     }
@@ -163,10 +169,26 @@ struct SpaceTimeSceneBuilder {
     if let text = pauses[Moment(row: row, change: change)] { scene.items.append(.pause(text)) }
   }
 
+  private mutating func addFrames(of cue: SequenceScript.Cue) {
+    if latestCue.loop != nil, cue.loop != latestCue.loop { scene.items.append(.frame(.loop, nil)) }
+    if cue.cutOff != latestCue.cutOff {
+      if !latestCue.cutOff.isEmpty { scene.items.append(.frame(.partition, nil)) }
+      if !cue.cutOff.isEmpty {
+        scene.items.append(.frame(.partition, words.partition(cuttingOff: cue.cutOff)))
+      }
+    }
+    if let loop = cue.loop, loop != latestCue.loop {
+      scene.items.append(.frame(.loop, "\(Numerals.grouped(loop.count)) times"))
+    }
+    latestCue = cue
+  }
+
   private mutating func addHandler(at selected: SelectedEvent) {
     guard let cue = selected.cue, let lane = participants.lane(of: selected.event) else { return }
-    if cue.handlerEnd != nil { scene.items.append(.handler(lane: lane, begins: true)) }
-    if events.contains(where: { $0.cue?.handlerEnd == selected.ordinal }) {
+    if let end = cue.handlerEnd, handlerEnds.insert(end).inserted {
+      scene.items.append(.handler(lane: lane, begins: true))
+    }
+    if handlerEnds.contains(selected.ordinal) {
       scene.items.append(.handler(lane: lane, begins: false))
     }
   }
@@ -213,13 +235,13 @@ struct SpaceTimeSceneBuilder {
     guard let lane = participants.lane(of: event) else { return }
     let line = String(lines.location(event.position, isNamed: false).drop { $0 == ":" || $0 == " " })
     let note = SpaceTimeScene.Note(
-      lane: lane, text: text ?? selected.cue?.lines?.joined(separator: ", ") ?? words.note(selected),
+      lane: lane, text: text ?? words.deeds(selected).joined(separator: ", "),
       verdict: selected.cue?.verdict, symbol: Self.symbol(of: selected), mark: selected.mark,
       log: strip(of: selected, lane: lane),
       moment: hasTimes
         ? event.time.value.map(clock.stamp) : showsLines ? line : selected.step.map { "\($0.number)" },
       date: hasTimes ? event.time.value.flatMap(clock.date) : nil,
-      citesLine: hasTimes || !showsLines || selected.cue.map { $0.part == .wrongStep } ?? true)
+      citesLine: hasTimes || !showsLines || selected.cue.map { $0.part == .wrongStep || $0.isPlain } ?? true)
     scene.items.append(.note(note))
   }
 

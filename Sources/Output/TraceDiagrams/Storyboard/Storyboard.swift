@@ -24,7 +24,7 @@ package struct Storyboard {
 
   /// Nil unless the selection is one of beats.
   package init?(_ selection: EventSelection, symbols: TraceSymbols) {
-    guard let beats = selection.beats?.limited(to: Beat.maximum), !beats.all.isEmpty,
+    guard selection.isStory, let beats = selection.beats?.limited(to: Beat.maximum), !beats.all.isEmpty,
       var heading = selection.marks?.heading
     else {
       return nil

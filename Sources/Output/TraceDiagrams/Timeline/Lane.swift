@@ -27,8 +27,6 @@ package struct Lane {
     /// The line that shows its beginning.
     package var line: SourcePosition?
     var term: Term?
-    /// The cause of a fault or an incident, in a few words.
-    var reason: String?
 
     var isFault: Bool { tone == .out || tone == .impaired }
   }
@@ -126,12 +124,12 @@ extension Lane.Bar {
   /// The bar of a condition between two positions of a `TimelineClock`.
   init(
     style: TimelineStyle, from: Int64, to: Int64, labels: [String], title: String, line: SourcePosition?,
-    term: Term? = nil, reason: String? = nil
+    term: Term? = nil
   ) {
     self.init(
       during: Interval(positions: from, max(from, to)), tone: Lane.Tone(style, isTest: false) ?? .idle,
       labels: labels,
-      isGuess: style.isGuess, title: title, style: style, line: line, term: term, reason: reason)
+      isGuess: style.isGuess, title: title, style: style, line: line, term: term)
   }
 
   package var from: Int64 { during.begin.position }

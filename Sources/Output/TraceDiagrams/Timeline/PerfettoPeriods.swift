@@ -19,7 +19,7 @@ extension PerfettoPeriod {
             term: period.term.map { (value: $0, isExact: period.state == .leader) }, line: period.line)
         }
       }
-      let outages = OutageBars(cluster, clock, words).bars.map { bar in
+      let outages = Lane(outagesOf: cluster, clock, words).bars.map { bar in
         PerfettoPeriod(
           group: cluster.group, track: .outages, name: bar.style?.word, begin: bar.from, end: bar.to,
           details: bar.title, term: nil, line: bar.line)

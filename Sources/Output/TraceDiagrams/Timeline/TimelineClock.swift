@@ -185,3 +185,22 @@ extension StatisticsTimeline.Lane {
   /// Tolerates a few lines without timestamps, such as a runtime's crash output.
   fileprivate var isMostlyTimed: Bool { 3 * stamps.count(where: \.time.isKnown) >= 2 * stamps.count }
 }
+
+extension TimelineClock {
+  /// The axis positions of an incident's first and last sign; an ongoing one reaches the end of the axis.
+  package func period(of incident: Incident, in history: ClusterHistory) -> ClosedRange<Int64> {
+    let period = range(of: incident.interval)
+    if incident.isOngoing { return period.lowerBound...range.upperBound }
+    guard incident.impact == .down else { return period }
+    // The errors that explain a downtime may begin before it and end after it.
+    let moments = incident.victims.compactMap { $0.server.flatMap(history.server) }.flatMap { server in
+      zip(server.processes, server.processes.dropFirst()).flatMap { ended, next -> [Int64] in
+        guard let start = next.start.flatMap({ at($0, of: server.id) }), period.contains(start) else {
+          return []
+        }
+        return [start] + ended.end.flatMap { bounds(of: $0.moment, of: server.id).latest }.asList
+      }
+    }
+    return (moments.min() ?? period.lowerBound)...(moments.max() ?? period.upperBound)
+  }
+}

@@ -21,6 +21,7 @@ package struct ViewerTrace {
     self.notes = notes
     let symbols = recording.result.symbols
     let headline = Headline(recording.result)
+    let course = recording.result.course
     var records: [GroupID: [ViewerRecording.Record]] = [:]
     for record in recording.records { records[record.event.group, default: []].append(record) }
     let groups = records.keys.sorted().sorted(by: symbols.isListedBefore)
@@ -30,7 +31,7 @@ package struct ViewerTrace {
         clusters: recording.result.diagnosis.statistics?.groups.filter { $0.group == group } ?? [],
         period: recording.result.diagnosis.statistics?.period,
         conditions: ConditionPlacement(recording.result, group: group), behavior: recording.behaviors[group],
-        account: headline.cluster,
+        account: headline.cluster, course: course,
         story: groups.count == 1 ? headline.correctRun(of: group, recording.result) : nil,
         words: StatisticsSentences(forDiagrams: symbols))
     }

@@ -28,7 +28,8 @@ extension ReportText {
   private var nextCommands: [ShellCommand] {
     switch report.verdict {
     case .violates:
-      onInput(["minimize", "-o", "small.ndjson"]) + onInput(["render", "-o", "trace.svg"]) + explainViolation
+      onInput(["minimize", "-o", "small.ndjson"]) + onInput(["render", "-o", "trace.svg"]) + treeOfEntries
+        + explainViolation
     case .conforms: stats + onInput(["render", "-o", "trace.svg"]) + explain(.notObservable)
     case .inconclusive where report.events == 0:
       [ShellCommand(["raft-trace", "formats"])] + (context.isFromLogs ? onInput(["formats", "--draft"]) : [])
@@ -37,6 +38,12 @@ extension ReportText {
         ShellCommand(["raft-trace", "formats"])
       ]
     }
+  }
+
+  /// Suggests the tree of entries if some are lost or in conflict.
+  var treeOfEntries: [ShellCommand] {
+    let isApt = !context.inputs.isEmpty && report.violations.contains(where: \.kind.isAboutBranches)
+    return isApt ? onInput(["render", "--view", "logs"]) : []
   }
 
   /// Suggests `stats` for server logs, whose history is of interest even without a violation.

@@ -32,9 +32,8 @@ public enum ActionWords {
   }
 
   package static func words(_ packet: Packet) -> String {
-    let kind = String(describing: packet.kind)
     let answer = packet.kind.isAnswer ? (packet.flag ? " (yes)" : " (no)") : ""
-    return "\(kind.prefix(1).uppercased())\(kind.dropFirst())\(answer) for term \(packet.term)"
+    return "\(name(of: packet.kind))\(answer) for term \(packet.term)"
   }
 
   private static func words(_ membership: Membership, _ name: (ServerID) -> String) -> String {
@@ -51,6 +50,34 @@ extension Packet.Kind {
     case .requestVoteRequest, .preVoteRequest, .appendEntriesRequest, .installSnapshotRequest,
       .installSnapshotResponse, .timeoutNow:
       false
+    }
+  }
+}
+
+extension ActionWords {
+  private static func name(of kind: Packet.Kind) -> String {
+    let name = String(describing: kind)
+    return name.prefix(1).uppercased() + name.dropFirst()
+  }
+
+  /// What an action is, without its servers and values.
+  package static func kind(of action: Action) -> String {
+    switch action {
+    case .electionTimeout: "timeout"
+    case .clientAppend: "append"
+    case .sendAppendEntries: "send entries"
+    case .sendHeartbeat: "send heartbeat"
+    case .receive(let packet, _): "handle " + name(of: packet.kind)
+    case .lose: "lose message"
+    case .restart: "restart"
+    case .stepDown: "step down"
+    case .apply: "apply"
+    case .takeSnapshot: "take snapshot"
+    case .sendInstallSnapshot: "send snapshot"
+    case .changeMembership, .leaveJointMembership: "change members"
+    case .transferLeadership: "transfer leadership"
+    case .abortTransfer: "abort transfer"
+    case .requestRead: "read"
     }
   }
 }

@@ -55,7 +55,7 @@ class ShownLog {
 
   /** @param {bigint} index */
   has(index) {
-    return this.end === null ? this.term(index) !== null : index <= this.end;
+    return this.end === null ? this.term(index) !== null || index <= this.commit : index <= this.end;
   }
 }
 
@@ -76,7 +76,8 @@ function havePayloadsOfInterest(logs) {
  */
 function chooseIndices(logs, cited, room) {
   const ends = logs.map((log) => log.end || (log.segments.length > 0 ? log.segments[0].last : ZERO));
-  const highest = ends.reduce((a, b) => (a > b ? a : b), ZERO);
+  // A server has the entries that it commits, even if no line shows their terms.
+  const highest = [...ends, ...logs.map((log) => log.commit)].reduce((a, b) => (a > b ? a : b), ZERO);
   const changes = [0, 1].flatMap((i) => logs.flatMap((log) => (log.segments[i] ? [log.segments[i].first, log.segments[i].first - ONE] : [])));
   const wanted = [...cited, highest, ...ends, ...logs.map((log) => log.commit), ...changes];
   for (let distance = ONE; distance < room; distance++) wanted.push(...[highest, ...cited, ...ends].map((index) => index - distance));

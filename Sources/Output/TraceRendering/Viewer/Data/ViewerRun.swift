@@ -56,7 +56,7 @@ struct ViewerRun {
   init(
     group: GroupID, records: [Record], total: Int, clusters: [StatisticsReport.Group], period: Period?,
     conditions: ConditionPlacement, behavior: DrawnBehavior? = nil, account: ClusterAccount? = nil,
-    story: Story? = nil,
+    course: ClusterCourse? = nil, story: Story? = nil,
     words: StatisticsSentences
   ) {
     let symbols = words.sentences.symbols
@@ -85,7 +85,9 @@ struct ViewerRun {
     times = StrayTimes.repaired(steps.map(\.event.time.value), of: steps.map(\.event.server)).map(
       \.?.nanoseconds)
     clock = ViewerClock(first: times.compactMap { $0 }.min())
-    scenes = clusters.map { GroupLanes($0, words: words, period: period) }.filter { $0.scale == .time }
+    scenes = clusters.map { GroupLanes($0, words: words, period: period, course: course) }.filter {
+      $0.scale == .time
+    }
     if let course = account?.course, course.group.group == group, symbols.hasServerLogs, !scenes.isEmpty {
       phases = Lane(phasesOf: course).bars
     }

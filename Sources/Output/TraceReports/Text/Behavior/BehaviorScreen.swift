@@ -172,7 +172,10 @@ struct BehaviorScreen {
       )
       .first
         ?? .explain(account.violation?.rule ?? ConformanceDescription.name)
-    page.next { command.lines(width: $0, fileMaximum: whole.options.fileMaximum) }
+    page.next { width in
+      command.lines(width: width, fileMaximum: whole.options.fileMaximum)
+        + whole.treeOfEntries.flatMap { $0.lines(width: width, fileMaximum: 0) }
+    }
   }
 
   /// The command with which TLC shortens and explains its own counterexample.

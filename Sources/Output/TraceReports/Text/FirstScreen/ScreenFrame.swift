@@ -76,13 +76,17 @@ struct ScreenFrame {
       page.next { width in
         let wrapped = command.lines(width: width, fileMaximum: whole.options.fileMaximum)
         let fits = wrapped.count == 1 || limits.wrapsCommand && wrapped.count == 2
-        return fits ? wrapped : command.lines(width: width, fileMaximum: 0)
+        let tree = isDrawable || report.verdict != .violates ? [] : whole.treeOfEntries
+        return (fits ? wrapped : command.lines(width: width, fileMaximum: 0))
+          + tree.flatMap { $0.lines(width: width, fileMaximum: 0) }
       }
     }
   }
 
   /// More events than this are easier to understand after minimization.
   static let drawableEvents = 40
+
+  private var isDrawable: Bool { context.isFromLogs || report.events <= Self.drawableEvents }
 
   private var nextCommand: ShellCommand {
     func run(_ words: String...) -> ShellCommand? {
@@ -93,8 +97,7 @@ struct ScreenFrame {
         ["raft-trace", "check", "--each"], options: context.readingOptions, files: context.inputs.map(\.file))
     }
     guard report.verdict != .violates else {
-      let isSmall = context.isFromLogs || report.events <= Self.drawableEvents
-      return (isSmall ? run("view") : run("minimize", "-o", "small.ndjson"))
+      return (isDrawable ? whole.treeOfEntries.first ?? run("view") : run("minimize", "-o", "small.ndjson"))
         ?? .explain(ReportedViolation.all(in: report).first?.rule ?? ConformanceDescription.name)
     }
     let warning =
