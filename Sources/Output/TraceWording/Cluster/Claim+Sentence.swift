@@ -37,7 +37,7 @@ extension Claim {
       return "the \(isPlural ? "voters" : "only voter") \(be)\(names)"
     case .tally where !says.others.isEmpty:
       return
-        "\(who) \(probably)needs \(says.count ?? 0) votes, and gets no answer from \(others)"
+        "\(who) \(probably)needs \(says.count ?? 0) votes, and no line shows an answer from \(others)"
     case .tally:
       let needed = says.count ?? 0
       return

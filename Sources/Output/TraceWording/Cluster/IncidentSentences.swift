@@ -30,7 +30,9 @@ package struct IncidentSentences {
     let begin = voters.first { incident.culprits.contains($0.party) }?.fault.during.begin ?? .distantPast
     var sentences = [statement.opening + "."] + statement.remarks + repetition.asList
     if statement.cause.isEndOfProcess, !others.isEmpty,
-      others.allSatisfy({ $0.fault.during.begin + .seconds(1) < begin })
+      others.allSatisfy({
+        $0.fault.during.begin + ($0.fault.kind == .down ? Thresholds.step : Thresholds.staleReport) < begin
+      })
     {
       sentences[0] = "\(statement.opening) while \(names) \(isOne ? "was" : "were") already out."
     }

@@ -7,7 +7,7 @@ struct PastEvents {
     /// When it ended; nil without timestamps.
     let time: WallTime?
     var sentences: [String]
-    let line: SourcePosition?
+    var line: SourcePosition?
     /// Lower for what cost more.
     let impact: Incident.Impact
     var isPlanned = false
@@ -155,6 +155,8 @@ struct PastEvents {
         }
         return folded(latest, count: alike.joined().count, since: begin)
       }
+      latest.began = round[0].interval.begin
+      latest.line = event(round[0]).line
       let isRolling =
         round.allSatisfy { $0.victims.count == 1 }
         && zip(round, round.dropFirst()).allSatisfy { $0.lastTime <= $1.interval.begin }
@@ -279,12 +281,15 @@ struct PastEvents {
       ends.map { ($0, $0.reason) } + unplaced.map { ($0, $0.reason) }
     let facts = all.filter { fact, _ in
       let (time, leader) = (fact.datingLines.latest, fact.subject.map(Party.server))
-      let beginsOutage = events.contains {
-        $0.impact == .noLeader
-          && $0.began.map { Interval(at: $0).contains(time ?? .distantPast, slack: Thresholds.reaction) }
-            == true
+      let isInOutage = events.contains { event in
+        guard
+          event.impact == .noLeader
+            || event.incident?.evidence.contains(where: { $0 is ClusterHistory.VoterShortage }) == true
+        else { return false }
+        return time.map { event.began.isAtOrBefore($0 + Thresholds.reaction) && event.time.isAtOrAfter($0) }
+          == true
       }
-      return !beginsOutage && fact.mainLine.map(cited.contains) != true
+      return !isInOutage && fact.mainLine.map(cited.contains) != true
         && !incidents.contains {
           $0.isNear(time)
             && ($0.victims.isEmpty
