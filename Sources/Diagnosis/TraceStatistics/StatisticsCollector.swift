@@ -126,11 +126,7 @@ public struct StatisticsCollector {
     let assigned = ClusterErrors(errors, groups: groups.map { byGroup[$0, default: []] }, of: tracks, symbols)
     // A screen prefers the larger of two quiet groups, so each size has its own count.
     var ledCounts: [Int: Int] = [:]
-    func analyze(
-      _ record: GroupRecord, _ place: Int, missing: MissingEntries?
-    )
-      -> StatisticsReport.Group
-    {
+    func analyze(_ record: GroupRecord, _ place: Int) -> StatisticsReport.Group {
       var options = self.options
       if ledCounts[record.servers.count, default: 0] < Self.describedMinimum {
         options.describesQuietGroups = true
@@ -139,8 +135,7 @@ public struct StatisticsCollector {
       return LineNumbers(symbols: symbols).turned(
         GroupAnalysis(
           group: record, hosts: hosts ?? HostEvidence([], connections: [:], symbols), options: options,
-          gaps: gaps,
-          missingEntries: missing, errors: assigned[place],
+          gaps: gaps, missingEntries: missingEntries[record.group], errors: assigned[place],
           allFiles: errors, keepsLedger: groups.count <= Self.ledgerMaximum,
           hasOperator: symbols.run.kind != .model
         ).report)
@@ -167,8 +162,7 @@ public struct StatisticsCollector {
         hosts = HostEvidence(
           (places + others).map { tracks[$0] }, connections: alignment.connections, exits: exits, symbols)
       }
-      var answers = analyze(
-        record, place, missing: missingEntries[group])
+      var answers = analyze(record, place)
       answers.add(symbols.run.lifetimes, in: period)
       if let watch = progress[group], record.progress != nil {
         (answers.isFromTest, answers.firstPartialLine) = (true, watch.firstPartialLine)
@@ -188,7 +182,7 @@ public struct StatisticsCollector {
     if groups.isEmpty, assigned[0] != nil {
       let empty = GroupRecord(
         group: TraceSymbols.defaultGroup, symbols: symbols, tracks: [], period: period, clocks: HostClocks())
-      report.groupWithoutEvents = analyze(empty, 0, missing: nil)
+      report.groupWithoutEvents = analyze(empty, 0)
     } else if report.clusters.isEmpty {
       report.groupWithoutEvents = answered.first { $0.situation != nil }
     }
@@ -218,10 +212,9 @@ public struct StatisticsCollector {
       group: group, symbols: symbols, tracks: all, period: period, clocks: alignment.clocks)
     if record.identifyLeaders() {
       alignment.rename(symbols)
-      (record, hosts) = (
-        GroupRecord(group: group, symbols: symbols, tracks: all, period: period, clocks: alignment.clocks),
-        nil
-      )
+      record = GroupRecord(
+        group: group, symbols: symbols, tracks: all, period: period, clocks: alignment.clocks)
+      hosts = nil
     }
     if hosts == nil {
       hosts = HostEvidence(tracks, connections: alignment.connections, exits: exits, symbols)

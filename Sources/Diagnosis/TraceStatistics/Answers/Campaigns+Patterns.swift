@@ -19,8 +19,7 @@ extension Campaigns {
       }
     }
     let terms = lines.keys.sorted()
-    guard terms.count > 1 else { return rivalries }
-    let (first, last) = (terms[0], terms[terms.count - 1])
+    guard terms.count > 1, let first = terms.first, let last = terms.last else { return rivalries }
     return SplitVotes(
       count: terms.count, first: first, last: last, showsRejections: true,
       lines: [first, last].compactMap { lines[$0] })

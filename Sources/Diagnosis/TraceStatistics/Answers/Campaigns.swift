@@ -50,9 +50,7 @@ struct Campaigns {
   var answer: StatisticsAnswer {
     let campaigns = group.allCampaigns
     let termless = termless + failedAttempts
-    guard
-      !campaigns.isEmpty || !termless.isEmpty || group.servers.contains(where: { $0.logsRefusals })
-    else {
+    guard !campaigns.isEmpty || !termless.isEmpty || group.servers.contains(where: \.logsRefusals) else {
       return .notObservable(.campaigns, [.votes] + group.missingLogs)
     }
     let failed = campaigns.filter { !hasWon($0) }

@@ -23,9 +23,8 @@ struct DisruptiveServers {
   private func activity(of server: ServerID, _ campaigns: [Campaign], _ leaderships: Int)
     -> CandidateActivity?
   {
-    guard let first = campaigns.first?.begin.position, let last = campaigns.last?.begin.position else {
-      return nil
-    }
+    let lines = campaigns.map(\.begin.position).firstAndLast
+    guard let first = lines.first else { return nil }
     // A leadership that ended before the first campaign was not won by any of them.
     let ends = history.unplacedLeaders.filter { $0.server == server && $0.witness == nil }.compactMap(
       \.lines.first)
@@ -33,6 +32,6 @@ struct DisruptiveServers {
     return CandidateActivity(
       server: server, elections: max(campaigns.count { !$0.isPreVote }, wins),
       preVoteRounds: campaigns.count(where: \.isPreVote), wins: wins,
-      rejections: campaigns.reduce(0) { $0 + $1.refused.count }, lines: [first, last].uniqued)
+      rejections: campaigns.reduce(0) { $0 + $1.refused.count }, lines: lines)
   }
 }

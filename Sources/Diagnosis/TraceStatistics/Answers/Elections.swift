@@ -50,9 +50,7 @@ struct Elections {
     }
     guard highest > lowest else { return nil }
     // An entry of a term shows that it had a leader.
-    let led = logs.termsOfEntries.union(group.leaderTerms.map(\.term)).filter {
-      $0 > lowest && $0 <= highest
-    }.count
+    let led = logs.termsOfEntries.union(group.leaderTerms.map(\.term)).count { $0 > lowest && $0 <= highest }
     let total = Int(clamping: highest.rawValue - lowest.rawValue)
     let widest = rises.max {
       $0.last.term.rawValue - $0.joined.term.rawValue < $1.last.term.rawValue - $1.joined.term.rawValue

@@ -6,11 +6,9 @@ extension StatisticsReport.Group {
     if lifetimes.isReplaced(group) { end() }
     guard let lifetime = lifetimes.beginning(of: group) else { return }
     let beginning = LifetimeBeginning(lifetime)
-    let facts = [any Fact](
-      joining: [beginning],
-      lifetime.loss.map { RecoveryLoss($0, returning: lifetime.returningServers) }.asList)
+    let losses = lifetime.loss.map { RecoveryLoss($0, returning: lifetime.returningServers) }.asList
     if let split = lifetime.split {
-      let incident = Incident(split, of: beginning, evidence: facts)
+      let incident = Incident(split, of: beginning, losses: losses)
       situation?.incidents.insert(incident, at: 0)
       warnings.append(ClusterWarning(.splitCluster, group: group, facts: [incident]))
     }
@@ -26,7 +24,8 @@ extension StatisticsReport.Group {
         !$0.lines.contains(where: beginning.lines.contains)
       }
       warnings.removeAll { $0.kind == kind }
-      warnings.append(ClusterWarning(kind, group: group, facts: facts + others))
+      warnings.append(
+        ClusterWarning(kind, group: group, facts: [any Fact](joining: [beginning], losses, others)))
     }
     warnings.sort { $0.kind < $1.kind }
   }
@@ -46,9 +45,7 @@ extension StatisticsReport.Group {
 }
 
 extension Incident {
-  fileprivate init(
-    _ split: ClusterLifetime.Split, of beginning: LifetimeBeginning, evidence facts: [any Fact]
-  ) {
+  fileprivate init(_ split: ClusterLifetime.Split, of beginning: LifetimeBeginning, losses: [RecoveryLoss]) {
     let sign = ServerNote(
       party: .server(split.line.server),
       kind: split.isCertain
@@ -62,6 +59,6 @@ extension Incident {
     }
     self.init(
       split, founders: beginning.servers,
-      evidence: [any Fact](joining: [beginning, sign], leader.asList, Array(facts.dropFirst())))
+      evidence: [any Fact](joining: [beginning, sign], leader.asList, losses))
   }
 }

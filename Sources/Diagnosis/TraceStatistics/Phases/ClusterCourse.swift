@@ -68,8 +68,8 @@ package struct ClusterCourse: Sendable {
       (phases, faults) = ([last], last.faults)
     }
     bounds = statistics.period
-    guard bounds.until != nil else { return }
-    chosenPhase = Self.phase(of: statistics.period, group, clusters, open, blindness)
+    guard let until = bounds.until else { return }
+    chosenPhase = Self.phase(of: statistics.period, until: until, group, clusters, open, blindness)
     chosenPhase?.worsen(by: phases)
   }
 
@@ -137,10 +137,10 @@ package struct ClusterCourse: Sendable {
   }
 
   private static func phase(
-    of period: Period, _ group: StatisticsReport.Group, _ clusters: [StatisticsReport.Group],
+    of period: Period, until end: WallTime, _ group: StatisticsReport.Group,
+    _ clusters: [StatisticsReport.Group],
     _ open: OpenFindings, _ blindness: Phase.Blindness?
   ) -> Phase {
-    let end = period.until ?? open.end ?? group.firstTime
     var phase = Phase(during: Interval(period.since ?? min(group.firstTime, end), end))
     let incidents = open.incidents + open.pastIncidents.filter { !$0.isPlanned && !$0.isSymptom }
     if let worst = incidents.min(by: { $0.impact < $1.impact }) {

@@ -15,14 +15,12 @@ extension WarningKind {
       if evidence.isGuess, evidence.group.group != TraceSymbols.defaultGroup { return [] }
       // The elections of one server that cannot reach the others are reported as NoQuorum.
       let storms = evidence.all(ElectionStorm.self).filter { storm in
-        storm.onlyCandidate.map { candidate in
-          !evidence.diagnosis.isNoise(storm)
-            && !evidence.all(Isolation.self).contains { $0.server == candidate }
-        } ?? true
+        guard let candidate = storm.onlyCandidate else { return true }
+        return !evidence.diagnosis.isNoise(storm)
+          && !evidence.all(Isolation.self).contains { $0.server == candidate }
       }
-      return storms.isEmpty
-        ? []
-        : [any Fact](
-          joining: storms, evidence.all(SlowLogGrowth.self), evidence.all(TermsWithoutEntries.self))
+      guard !storms.isEmpty else { return [] }
+      return [any Fact](
+        joining: storms, evidence.all(SlowLogGrowth.self), evidence.all(TermsWithoutEntries.self))
     })
 }
