@@ -24,9 +24,7 @@ extension Rule {
         Proposition(.suffers, [party], others: [party], cause: .sealed),
         during: Interval(start.time, seen.end),
         .open, from: [started] + refusals.support, assuming: refusals.isEmpty ? .notUnsealed : nil,
-        fact: ServerNote(
-          party: party, kind: .startedSealed,
-          lines: [start.line]))
+        fact: ServerNote(party: party, kind: .startedSealed, lines: [start.line]))
     }
   }
 }

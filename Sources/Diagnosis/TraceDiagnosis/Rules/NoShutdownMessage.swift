@@ -3,11 +3,8 @@ import TraceCore
 extension Rule {
   /// A process that ended without a shutdown message crashed or was killed.
   static let noShutdownMessage = Rule(name: "NoShutdownMessage") { seen, ledger in
-    let downs = Dictionary(
-      grouping: ledger.all(.down).filter { ($0.fact as? ProcessStop)?.manner == .killed }
-    ) {
-      $0.lines.last
-    }
+    let kills = ledger.all(.down).filter { ($0.fact as? ProcessStop)?.manner == .killed }
+    let downs = Dictionary(grouping: kills, by: \.lines.last)
     for (server, process, next) in seen.detailedProcesses
     where process.endedSilently && process.exit == nil {
       let party = Party.server(server)

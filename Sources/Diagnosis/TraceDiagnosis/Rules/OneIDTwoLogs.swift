@@ -12,10 +12,7 @@ extension Rule {
         during: Interval(time, seen.end),
         .open, from: ledger.log(of: party), assuming: .firstStillRuns,
         lines: lines,
-        fact: ServerNote(
-          party: party,
-          kind: .startedInSecondLog, lines: lines
-        ))
+        fact: ServerNote(party: party, kind: .startedInSecondLog, lines: lines))
     }
   }
 }

@@ -24,8 +24,7 @@ extension Rule {
           Proposition(.failing, [party]), during: Interval(own.period.begin, seen.end), .current,
           from: [cause] + (isAtEnd ? ledger.clocksAtEnd(of: party, seen) : []),
           assuming: isAtEnd ? nil : .notRestarted, lines: [stop],
-          fact: ServerNote(
-            party: party, kind: .stoppedRaft, lines: [stop]))
+          fact: ServerNote(party: party, kind: .stoppedRaft, lines: [stop]))
         continue
       }
       let extent = isDown && key.cause != Cause.memberRemoved ? min(own.extent, .open) : own.extent
@@ -145,8 +144,7 @@ private struct OwnErrors {
   private func isSurvived(_ problem: Problem) -> Bool {
     guard problem.count < Thresholds.repetitions, !problem.isOngoing,
       problem.cause?.warnings.isEmpty == true,
-      !ledger.has(.down, about: problem.reporter, during: problem.interval),
-      !ledger.has(.leadershipEnded, about: problem.reporter, during: problem.interval)
+      !ledger.has(.down, .leadershipEnded, about: problem.reporter, during: problem.interval)
     else { return false }
     let lastLine = seen.coverage.logs[problem.reporter]?.last.time
     return lastLine.isAfter(problem.interval.end)

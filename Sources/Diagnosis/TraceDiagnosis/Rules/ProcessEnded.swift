@@ -97,10 +97,8 @@ private struct ProcessEnded {
     let start = ledger.observe(
       Proposition(.started, [party]), during: Interval(at: seen.time(restart)),
       lines: [restart.stamp.position])
-    let begun = min(
-      seen.time(restart),
-      (isSeenLate ? newProcess : seen.errors.start(of: party, after: seen.time(shown))?.time)
-        ?? .distantFuture)
+    let launch = isSeenLate ? newProcess : seen.errors.start(of: party, after: seen.time(shown))?.time
+    let begun = min(seen.time(restart), launch ?? .distantFuture)
     let isEndTimed = isDated || process.endsAtItsLastLine
     let period = Interval(isEndTimed ? seen.time(shown) : begun, begun)
     var says = Proposition(.down, [party])
@@ -336,9 +334,7 @@ extension Observations {
     let elected = history.leaderships.suffix(1).filter { $0.leader == party.server }
       .map { Coverage.Mark(time: self.time($0.start), line: $0.start) }
       .filter { $0.time > time + Thresholds.reaction }
-    let starts = [startBySystemd(of: party, after: time), errors.start(of: party, after: time)].compactMap {
-      $0
-    }
+    let starts = startBySystemd(of: party, after: time).asList + errors.start(of: party, after: time).asList
     return (contact.asList + own + elected + starts).min { $0.time < $1.time }
   }
 

@@ -3,9 +3,7 @@ import TraceCore
 extension Rule {
   /// A fault that recurs until the logs end is probably not over.
   static let recurringFault = Rule(name: "RecurringFault") { seen, ledger in
-    guard seen.seesErrors, seen.hasTimestamps, !seen.group.servers.contains(where: \.isComplete) else {
-      return
-    }
+    guard seen.seesDatedLogs else { return }
     let losses = (ledger.lostLeaders(seen) + ledger.stalledLeaders(seen)).series(until: seen.end)
     ledger.conclude(.keepsLosingLeader, from: losses, seen)
     let counted = Set(losses.flatMap(\.claims).map(\.id))

@@ -9,12 +9,9 @@ extension Rule {
     for end in ledger.all(.leadershipEnded) where seen.seesErrors && seen.hasTimestamps {
       guard let party = end.subject, let silence = seen.timeUnaware(after: end),
         !ledger.has(
-          .down, .unreachable, .cutOff, .removed, .absent, .failing, about: party, during: silence.during)
+          .down, .unreachable, .cutOff, .removed, .absent, .failing, about: party, during: silence.during),
+        !ledger.isPaused(party, during: silence.during)
       else { continue }
-      let stall = ledger.all(.suffers, about: party, during: silence.during).first {
-        $0.says.cause == Cause.paused
-      }
-      guard stall == nil else { continue }
       let cause = ledger.conclude(
         Proposition(.suffers, [party], others: [party], cause: .silentFormerLeader), during: silence.during,
         silence.isOver ? .ended : .open, from: [end] + ledger.log(of: party), assuming: .collectedTogether,
@@ -27,6 +24,10 @@ extension Rule {
 extension Ledger {
   /// The claims that servers take no part when the logs end, by their own lines.
   var gone: [Claim] { current(.down, .absent) }
+
+  func isPaused(_ party: Party, during period: Interval) -> Bool {
+    all(.suffers, about: party, during: period).contains { $0.says.cause == Cause.paused }
+  }
 
   fileprivate mutating func addAbsence(for cause: Claim) {
     let isOver = cause.extent == .ended

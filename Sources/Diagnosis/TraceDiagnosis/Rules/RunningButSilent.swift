@@ -6,10 +6,7 @@ extension Rule {
     let reports = ledger.reports.filter { $0.problem.effect == .silent && $0.problem.isWithinCluster }
     for effect in ledger.all(.unreachable, .cutOff) {
       guard let party = effect.subject, ledger.isLastingSilence(effect), !seen.isStranded(party),
-        !ledger.all(.suffers, about: party, during: effect.during).contains(where: {
-          $0.says.cause == Cause.paused
-        }),
-        !ledger.isFaultOfPeers(effect, seen)
+        !ledger.isPaused(party, during: effect.during), !ledger.isFaultOfPeers(effect, seen)
       else { continue }
       // A server that was paused logs its timeouts only when it resumes.
       let early = Interval(

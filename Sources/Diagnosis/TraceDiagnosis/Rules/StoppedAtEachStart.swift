@@ -25,10 +25,7 @@ extension Rule {
       ledger.conclude(
         Proposition(.suffers, [party], others: [party], cause: .stoppedAfterStart), during: period, .open,
         from: shutdowns, assuming: all.last?.manner == nil ? .stoppedAgain : nil, lines: lines,
-        fact: ServerNote(
-          party: party,
-          kind: .stoppedAtEachStart,
-          lines: lines))
+        fact: ServerNote(party: party, kind: .stoppedAtEachStart, lines: lines))
     }
   }
 }

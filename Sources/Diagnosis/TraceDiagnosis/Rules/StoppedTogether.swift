@@ -3,9 +3,7 @@ import TraceCore
 extension Rule {
   /// If every server ends without a shutdown, and none notices the loss of another, they probably stopped together.
   static let stoppedTogether = Rule(name: "StoppedTogether") { seen, ledger in
-    guard seen.seesErrors, seen.hasTimestamps, !seen.group.servers.contains(where: \.isComplete) else {
-      return
-    }
+    guard seen.seesDatedLogs else { return }
     let gaps = ledger.all(.down, .absent).compactMap { seen.silence(before: $0, ledger) }.sorted {
       $0.during.end < $1.during.end
     }

@@ -45,11 +45,7 @@ struct Noise {
       guard sign.trouble == .peerUnreachable else { return true }
       let (begin, end) = (seen.time(sign.first, of: record.server), seen.time(sign.last, of: record.server))
       if sign.symptom == .harmless { return false }
-      if let departures = seen.departures[record.server],
-        departures.explain(sign.symptom, during: sign.period)
-      {
-        return false
-      }
+      if seen.departures[record.server]?.explain(sign.symptom, during: sign.period) == true { return false }
       return !problems.contains { noise in
         guard noise.effect.isAboutLink, noise.culprit?.server == sign.peer else { return false }
         return begin >= noise.interval.begin - Thresholds.jitter
@@ -82,14 +78,11 @@ struct Noise {
     // The only voter needs nobody to join, unless it keeps trying.
     let isRepeated = problem.count >= Thresholds.repetitions
     if isAlone { return !isRepeated }
+    guard !hasLostState else { return false }
     // A restarted member tries the addresses that it remembers once.
-    if !isRepeated, !hasLostState, problem.level <= .warning,
-      seen.errors.hadLeader(problem.reporter, in: ..<start)
-    {
-      return true
-    }
-    return !hasLostState
-      && seen.errors.hadLeader(problem.reporter, in: start..<problem.interval.end)
+    let isSingleAttempt = !isRepeated && problem.level <= .warning
+    if isSingleAttempt, seen.errors.hadLeader(problem.reporter, in: ..<start) { return true }
+    return seen.errors.hadLeader(problem.reporter, in: start..<problem.interval.end)
   }
 
   // MARK: - Start-up
@@ -100,7 +93,7 @@ struct Noise {
     let processes = seen.processes(of: problem.reporter)
     return processes.contains { process in
       guard let start = process.start, let time = start.time, start.stamp.position.file == line.file,
-        problem.lies(between: time - Thresholds.startup, and: time + Thresholds.startup)
+        Interval(at: time).contains(problem.interval, slack: Thresholds.startup)
       else { return false }
       let startup = Interval(time, min(time + Thresholds.settling, process.ended?.time ?? .distantFuture))
       guard line < start.stamp.position else {
@@ -148,7 +141,7 @@ struct Noise {
       return false
     }
     return seen.startTimes(of: problem.reporter).contains {
-      problem.lies(between: $0 - Thresholds.startup, and: $0 + Thresholds.pause)
+      Interval($0 - Thresholds.startup, $0 + Thresholds.pause).contains(problem.interval)
     }
   }
 
@@ -216,11 +209,4 @@ struct Noise {
 extension Sign {
   /// Whether a new server logs it while its peers are not up yet: no leader, no voters, or a closed connection.
   fileprivate var mayAwaitPeers: Bool { [.leaderUnknown, .noVoters].contains(trouble) || symptom == .closed }
-}
-
-extension Problem {
-  /// Whether its first line is not before one time, and its last line is not after another.
-  fileprivate func lies(between begin: WallTime, and end: WallTime) -> Bool {
-    interval.begin >= begin && interval.end <= end
-  }
 }

@@ -28,6 +28,8 @@ final class Observations {
   var group: GroupRecord { evidence.group }
   var end: WallTime { coverage.end }
   var hasTimestamps: Bool { coverage.lastTime != nil }
+  /// Whether the rules see errors and timestamps, and no server has the complete trace of a test.
+  var seesDatedLogs: Bool { seesErrors && hasTimestamps && !group.servers.contains(where: \.isComplete) }
 
   init(_ analysis: HistoryAnalysis, _ files: [FileErrors], allFiles: [FileID: FileErrors]) {
     seesErrors = !files.isEmpty || allFiles.isEmpty
@@ -124,11 +126,8 @@ final class Observations {
         during: problem.interval, problem.hasEnded ? .ended : .open, lines: problem.lines,
         fact: problem)
     }
-    ledger.omittedCount = evidence.processes.values.reduce(
-      history.leaderships.count - detailedLeaderships.count
-    ) {
-      $0 + max($1.count - Thresholds.detail, 0)
-    }
+    let omittedProcesses = evidence.processes.values.reduce(0) { $0 + max($1.count - Thresholds.detail, 0) }
+    ledger.omittedCount = omittedProcesses + history.leaderships.count - detailedLeaderships.count
   }
 
   private func enterElections(into ledger: inout Ledger) {

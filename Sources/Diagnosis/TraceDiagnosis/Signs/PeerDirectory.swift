@@ -64,10 +64,9 @@ struct PeerDirectory {
     // A line that names one peer and one address shows the peer's address.
     for error in errors {
       guard let address = error.address,
-        case let named = named(in: error, besides: reporter(of: error).server),
-        named.count == 1, error.showsLinkError
+        let peer = named(in: error, besides: reporter(of: error).server).sole, error.showsLinkError
       else { continue }
-      hosts[Self.host(of: address), default: []].insert(named[0])
+      hosts[Self.host(of: address), default: []].insert(peer)
     }
     for (host, owners) in hosts where servers[host] == nil {
       servers[host] = owners.count == 1 ? owners.first : .some(nil)
@@ -93,10 +92,9 @@ struct PeerDirectory {
     let identities = Set(addresses.filter(Self.isBareID))
     for error in errors {
       guard let address = error.address, !identities.contains(address),
-        case let named = error.names.filter(identities.contains),
-        named.count == 1
+        let identity = error.names.filter(identities.contains).sole
       else { continue }
-      strangers[named[0]] = strangers[Self.host(of: address), default: address]
+      strangers[identity] = strangers[Self.host(of: address), default: address]
     }
   }
 
@@ -111,8 +109,7 @@ struct PeerDirectory {
   func reporter(of error: ErrorGroup) -> Party {
     if let server = error.server.map(symbols.canonical) { return .server(server) }
     let file = error.first.position.file
-    let owners = writers(of: file)
-    return owners.count == 1 ? .server(owners[0]) : .file(mainLog(of: file))
+    return writers(of: file).sole.map(Party.server) ?? .file(mainLog(of: file))
   }
 
   /// The other server that an error is about.

@@ -55,10 +55,9 @@ struct ProblemBuilder {
 
   init(_ errors: [ErrorGroup], _ evidence: GroupEvidence, _ directory: PeerDirectory, _ coverage: Coverage) {
     (self.evidence, self.directory, self.coverage, isEmpty) = (evidence, directory, coverage, errors.isEmpty)
-    if !errors.isEmpty {
-      readMarks(errors)
-      readFailedStarts(errors)
-    }
+    guard !errors.isEmpty else { return }
+    readMarks(errors)
+    readFailedStarts(errors)
     var bursts: [Key: [Problem]] = [:]
     var keys: [Key] = []
     let troubles = SignKinds.troubles(ofWordings: errors, in: evidence.group)
@@ -81,16 +80,13 @@ struct ProblemBuilder {
       }
     }
     for error in errors where error.wholeText != nil {
-      if error.match?.cause.effect == .harmless, error.level > .routine {
-        var warning = Self.whole(error.bursts.map { problem($0, of: error, mappedTo: nil) }, of: error)
-        warning?.cause = nil
-        harmlessWarnings += warning.asList
-      }
-      guard error.match?.side == .ending || [.connected, .led].contains(error.match?.cause.effect) else {
-        continue
-      }
-      signsOfRecovery +=
-        Self.whole(error.bursts.map { problem($0, of: error, mappedTo: nil) }, of: error).asList
+      let isHarmless = error.match?.cause.effect == .harmless && error.level > .routine
+      let isRecovery = error.match?.side == .ending || [.connected, .led].contains(error.match?.cause.effect)
+      guard isHarmless || isRecovery else { continue }
+      var sum = Self.whole(error.bursts.map { problem($0, of: error, mappedTo: nil) }, of: error)
+      if isRecovery { signsOfRecovery += sum.asList }
+      sum?.cause = nil
+      if isHarmless { harmlessWarnings += sum.asList }
     }
     problems = keys.flatMap { fold(bursts[$0, default: []]) }.sorted { $0.interval.begin < $1.interval.begin }
   }
@@ -152,14 +148,13 @@ struct ProblemBuilder {
 
   private mutating func readMarks(_ errors: [ErrorGroup]) {
     for error in errors {
+      let reporter = directory.reporter(of: error)
       if error.match?.cause.effect == .closed, let peer = directory.peer(of: error) {
-        let reporter = directory.reporter(of: error)
         closings[peer, default: []] += error.bursts.map {
           Mark(time: time(of: $0.first, reporter), line: $0.first.position)
         }
       }
       guard error.isMark, let match = error.match else { continue }
-      let reporter = directory.reporter(of: error)
       let marks = error.bursts.flatMap { [$0.first, $0.last] }.map {
         Mark(time: time(of: $0, reporter), line: $0.position)
       }

@@ -31,7 +31,7 @@ enum SignKinds {
     .Trouble]
   {
     var byLine: [SourcePosition: TroubleReport.Trouble] = [:]
-    for record in group.servers where !errors.isEmpty {
+    for record in group.servers {
       // A panic is what follows from an error, and not its kind.
       for sign in record.troubles where sign.trouble != .panic {
         (byLine[sign.first.position], byLine[sign.last.position]) = (sign.trouble, sign.trouble)
