@@ -141,19 +141,15 @@ struct FollowerWatch {
   }
 
   var failures: [ProgressFailure] {
-    func failure(_ kind: ProgressFailure.Kind, _ standstill: Standstill?, if isLasting: (Standstill) -> Bool)
-      -> ProgressFailure?
-    {
-      guard let standstill, isLasting(standstill) else { return nil }
+    func failure(_ kind: ProgressFailure.Kind, _ standstill: Standstill?) -> ProgressFailure? {
+      guard let standstill, standstill.repetition.isLasting else { return nil }
       return ProgressFailure(
         kind, of: server, peer: standstill.peer, in: standstill.term, standstill.repetition,
         indices: [standstill.shown, standstill.due])
     }
-    var ended = failure(.commitIgnored, endedCommits) { _ in true }
+    var ended = failure(.commitIgnored, endedCommits)
     ended?.lastsToEnd = false
-    return [
-      failure(.entriesRejected, rejections) { $0.repetition.isLasting },
-      failure(.commitIgnored, shownCommits) { $0.repetition.isLasting } ?? ended,
-    ].compactMap { $0 }
+    let ignored = failure(.commitIgnored, shownCommits) ?? ended
+    return failure(.entriesRejected, rejections).asList + ignored.asList
   }
 }

@@ -92,8 +92,7 @@ struct CampaignBuilder {
 
   /// Decides from the next milestone whether the server raised the term itself.
   private mutating func settleRise(_ milestone: Milestone) {
-    guard let rise = risen else { return }
-    risen = nil
+    guard let rise = risen.take() else { return }
     if milestone.stamp == rise, case .role(.candidate) = milestone.kind { return }
     if case .campaign = milestone.kind { return }
     if case .asked(_, isPreVote: false, _, _) = milestone.kind { return }
@@ -108,8 +107,7 @@ struct CampaignBuilder {
 
   /// A repeated candidate line begins the next campaign, unless it is the line that requests the votes.
   private mutating func settleRepetition(_ milestone: Milestone) {
-    guard let stamp = repeated else { return }
-    repeated = nil
+    guard let stamp = repeated.take() else { return }
     if milestone.stamp != stamp { begin(isPreVote: false, nil, stamp) }
   }
 
@@ -202,11 +200,10 @@ struct CampaignBuilder {
   }
 
   private mutating func close(_ outcome: Campaign.Outcome, _ stamp: Stamp?) {
-    guard var own = open else { return }
+    guard var own = open.take() else { return }
     own.outcome = outcome
     own.end = stamp
     done.append(own)
-    open = nil
   }
 }
 

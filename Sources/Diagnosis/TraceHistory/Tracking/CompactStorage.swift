@@ -42,9 +42,8 @@ package struct CompactOptional {
       return Stamp(at: position)
     }
     set {
-      (nanoseconds, key) = (
-        newValue?.position.time?.nanoseconds ?? .min, newValue.map { LineKey($0.position) }
-      )
+      nanoseconds = newValue?.position.time?.nanoseconds ?? .min
+      key = newValue.map { LineKey($0.position) }
     }
   }
 }

@@ -260,8 +260,7 @@ extension ServerRecord {
   ///
   /// Nil if its lines show neither roles nor configurations, because warnings alone would not show an election in between.
   fileprivate var ownName: ServerID? {
-    let showsRole = milestones.contains { if case .role = $0.kind { true } else { false } }
-    guard showsRole || !memberships.isEmpty else { return nil }
+    guard milestones.contains(where: \.showsRole) || !memberships.isEmpty else { return nil }
     for spell in troubles where spell.endsLeadership {
       let stretch = segments.last { $0.begin.isAbove(spell.first) }
       if let leader = stretch?.leader, leader != server { return leader }

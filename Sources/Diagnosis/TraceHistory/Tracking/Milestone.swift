@@ -52,6 +52,7 @@ package struct VoterState {
 extension Milestone {
   package var configuration: ConfigurationID? { if case .configuration(let id, _) = kind { id } else { nil } }
   package var isStart: Bool { if case .start = kind { true } else { false } }
+  var showsRole: Bool { if case .role = kind { true } else { false } }
   var isCampaign: Bool { if case .campaign = kind { true } else { false } }
 
   /// Whether it is a start without stored state.

@@ -41,9 +41,7 @@ package struct Repetition: Hashable, Sendable {
 
   package var lines: [SourcePosition] { [first.position, last.position].uniqued }
 
-  package func duration(clock: ServerID) -> DurationBounds {
-    DurationBounds(exactly: first.duration(to: last), clock: clock)
-  }
+  package func duration(clock: ServerID) -> DurationBounds { DurationBounds(exactly: length, clock: clock) }
 }
 
 extension Repetition? {

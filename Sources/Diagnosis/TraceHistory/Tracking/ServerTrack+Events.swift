@@ -4,7 +4,7 @@ extension ServerTrack {
   mutating func take(_ observation: Observation, of kind: EventKind, _ stamp: Stamp) {
     if observation.role == .known(.leader) { noteLeading(stamp) }
     if case .known(let named) = observation.leader {
-      if named == nil, case .observed = kind, !observation.role.isKnown { countDenial(stamp) }
+      if named == nil, case .observed = kind, !observation.role.isKnown { denials.addOrBegin(stamp) }
       // A voter that rejects a request because it has a leader shows only what it believes.
       let isBelief = if case .voteDecided = kind { true } else { false }
       note(leader: named, termIsShown: observation.currentTerm.isKnown && !isBelief, isSign: !isBelief, stamp)
@@ -83,9 +83,6 @@ extension ServerTrack {
     if case .messageReceived = event.kind { return }
     heard = nil
   }
-
-  /// Counts a line that says only that the server has no leader.
-  private mutating func countDenial(_ stamp: Stamp) { denials.addOrBegin(stamp) }
 
   /// Records a start, a request to stop or a stop that the process logged outside of its groups.
   mutating func consider(ofProcess event: TraceEvent) {

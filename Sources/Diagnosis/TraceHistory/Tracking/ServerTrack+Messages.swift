@@ -55,9 +55,7 @@ extension ServerTrack {
   private var mayLead: Bool {
     guard role != nil else { return true }
     return leader == nil && lastLog.term.value == term
-      && !milestones.dropFirst(segments[segments.count - 1].firstMilestone).contains {
-        if case .role = $0.kind { true } else { false }
-      }
+      && !milestones.dropFirst(segments[segments.count - 1].firstMilestone).contains(where: \.showsRole)
   }
 
   /// Records a message before it has changed the server's term.

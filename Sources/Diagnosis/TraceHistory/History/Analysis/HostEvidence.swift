@@ -64,7 +64,7 @@ extension Stamp {
   /// Whether this line precedes another one of the same server: by its timestamp, or else by its place in the same file.
   func isBefore(_ other: Stamp) -> Bool {
     if let time = time.value, let later = other.time.value, time != later { return time < later }
-    return position.file == other.position.file && position < other.position
+    return isAbove(other)
   }
 }
 

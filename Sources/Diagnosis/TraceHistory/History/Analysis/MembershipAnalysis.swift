@@ -213,10 +213,7 @@ package struct MembershipAnalysis {
       case (.voter, .learner): .demoted
       case (_, .learner): .addedAsLearner
       }
-    changes.append(
-      (
-        ClusterHistory.MembershipChange(server: server, kind: kind, lines: [sighting.stamp.position]),
-        sighting
-      ))
+    let change = ClusterHistory.MembershipChange(server: server, kind: kind, lines: [sighting.stamp.position])
+    changes.append((change, sighting))
   }
 }

@@ -100,14 +100,9 @@ struct PeerReports {
     return own.first?.lastMomentOpen
   }
 
-  /// The later of a known time and the last contact with a server.
+  /// The later of a known time and the last line before a limit that shows a message from a server or a connection to it.
   private func lastSign(of server: ServerID, besides known: WallTime?, until limit: WallTime?) -> WallTime? {
-    [known, lastContact(with: server, until: limit)].compactMap(\.self).max()
-  }
-
-  /// The time of the last line that shows a message from the server or a connection to it, if that is before a limit.
-  private func lastContact(with server: ServerID, until limit: WallTime?) -> WallTime? {
-    guard reports[server] != nil else { return nil }
+    guard reports[server] != nil else { return known }
     let messages = group.servers.compactMap { record in
       record.contacts.received[server].flatMap { clock.sighting($0.last, of: record.server).time }
     }
@@ -115,7 +110,8 @@ struct PeerReports {
     let connected = (limit == nil ? connections[server, default: []] : []).compactMap {
       clock.sighting($0.stamp, of: $0.reporter).time
     }
-    return (messages + connected).filter { !limit.isBefore($0) }.max()
+    let contacts = (messages + connected).filter { !limit.isBefore($0) }
+    return (known.asList + contacts).max()
   }
 
   /// Whether a connection was refused over a link that works; a live host refuses instead of timing out.
