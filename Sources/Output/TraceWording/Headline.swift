@@ -96,13 +96,8 @@ package struct Headline {
     let isSuspected = open.contains { $0.kind.category == .suspectedViolation } || !report.doubts.isEmpty
     let count = report.properties.count
     let chosen = count == 1 ? "the chosen property" : "the \(count) chosen properties"
-    let claim =
-      switch (report.isRestricted && count > 0, isSuspected) {
-      case (false, false): "no safety violation"
-      case (false, true): "no proven safety violation"
-      case (true, false): "no violation of \(chosen)"
-      case (true, true): "no proven violation of \(chosen)"
-      }
+    let violation = report.isRestricted && count > 0 ? "violation of \(chosen)" : "safety violation"
+    let claim = isSuspected ? "no proven \(violation)" : "no \(violation)"
     if !report.allowed.isEmpty, context.unfinishedCount == 0 { return "\(claim) apart from what is allowed" }
     if context.unfinishedCount > 0 { return "\(claim) in the part that was read" }
     if !report.serversInParts.isEmpty { return "\(claim) where the order is known" }

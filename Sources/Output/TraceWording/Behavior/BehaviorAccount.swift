@@ -46,7 +46,6 @@ package struct BehaviorAccount {
     if let reason = InconclusiveReason(report, context: context) {
       return words.failureClause.map { "\($0); \(reason.clause)" } ?? reason.clause
     }
-    let scope = report.isRestricted ? "the chosen properties" : "Raft's safety"
     let clause =
       "no violation of \(scope)" + (context.unfinishedCount > 0 ? " in the part that was read" : "")
     guard let failure = words.failureClause else { return clause }
@@ -67,17 +66,16 @@ package struct BehaviorAccount {
   package var title: String? {
     guard violation == nil, let failure = words.failureClause else { return nil }
     let isNamed = behavior.failure?.name.map { failure.hasPrefix(VisibleText.escaped($0)) } ?? false
-    return isNamed ? failure : failure.prefix(1).uppercased() + failure.dropFirst()
+    return isNamed ? failure : failure.withCapital
   }
 
   /// What the check found, for a picture whose title is the model checker's result.
   package var assessment: String {
     let clause = InconclusiveReason(report, context: context).map { "Inconclusive: \($0.clause)" }
-    return
-      (clause
-      ?? "This check found no violation of \(report.isRestricted ? "the chosen properties" : "Raft's safety")")
-      + "."
+    return (clause ?? "This check found no violation of \(scope)") + "."
   }
+
+  private var scope: String { report.isRestricted ? "the chosen properties" : "Raft's safety" }
 
   /// Nil unless the violation is a missing quorum of members that the states do not show, and no damage follows.
   private var assumedMembers: String? {

@@ -59,9 +59,8 @@ extension BehaviorSentences {
       : (step.onlyShowsFault ? nil : definedAction(of: step.state)) ?? "The step to state \(step.state)"
     switch step.fault {
     case .secondVote(let first, let second, let term):
-      let (first, second) = (
-        sentences.name(first, from: step.server), sentences.name(second, from: step.server)
-      )
+      let first = sentences.name(first, from: step.server)
+      let second = sentences.name(second, from: step.server)
       return (
         sentences.secondVote(of: step.server, in: term),
         "\(action) let \(server) vote for \(second), although it had voted for \(first) in that term."

@@ -8,6 +8,10 @@ struct StepEffect {
     let rest: String
 
     init(_ verb: String, _ rest: String = "") { (self.verb, self.rest) = (verb, rest) }
+
+    func text(isSingular: Bool) -> String {
+      verb + (isSingular ? "s" : "") + (rest.isEmpty ? "" : " \(rest)")
+    }
   }
 
   /// Nil in an excerpt that lacks this state; the step's events then stand in for the comparison.
@@ -36,9 +40,7 @@ struct StepEffect {
   var text: String? {
     let clauses = all.map(\.deeds).uniqued.map { deeds in
       let servers = all.filter { $0.deeds == deeds }.map(\.server)
-      let words = deeds.map {
-        $0.verb + (servers.count == 1 ? "s" : "") + ($0.rest.isEmpty ? "" : " \($0.rest)")
-      }
+      let words = deeds.map { $0.text(isSingular: servers.count == 1) }
       return "\(sentences.names(servers)) \(Numerals.list(words, "and"))"
     }
     return clauses.isEmpty ? withoutServer : clauses.joined(separator: "; ")
@@ -51,9 +53,7 @@ struct StepEffect {
     }
     let effects =
       deeds.count > 1 ? deeds.filter { !["receive", "accept", "answer"].contains($0.verb) } : deeds
-    let words = (effects.isEmpty ? deeds : effects).prefix(2).map {
-      $0.verb + "s" + ($0.rest.isEmpty ? "" : " \($0.rest)")
-    }
+    let words = (effects.isEmpty ? deeds : effects).prefix(2).map { $0.text(isSingular: true) }
     return "\(sentences.name(server)) \(Numerals.list(words, "and"))"
   }
 

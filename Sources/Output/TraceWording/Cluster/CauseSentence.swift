@@ -67,8 +67,7 @@ struct CauseSentence {
 
   private func sentence(_ template: String, isGuess: Bool) -> String {
     let text = filled(conjugated(template, isGuess: isGuess))
-    return template.first?.isUppercase == true
-      ? text.prefix(1).uppercased() + text.dropFirst() : text.asSentenceStart
+    return template.first?.isUppercase == true ? text.withCapital : text.asSentenceStart
   }
 
   private func isPlural(_ parties: [Party]) -> Bool { words.distinctNames(parties).count > 1 }
@@ -142,10 +141,10 @@ extension String {
     [
       "a peer", "all servers ", "each of ", "its peers", "the ", "one more", "writes ", "probably ",
       "server ",
-    ].contains(
-      where: hasPrefix)
-      ? prefix(1).uppercased() + dropFirst() : self
+    ].contains(where: hasPrefix) ? withCapital : self
   }
+
+  var withCapital: String { prefix(1).uppercased() + dropFirst() }
 
   /// A sentence as a part of another one: without the capital letter of its article.
   var asClause: String {

@@ -148,13 +148,11 @@ package struct IncidentSentences {
       return nil
     }
     if claim.kind == .leadershipEnded {
-      switch (claim.fact as? ClusterHistory.LeadershipEnd)?.reason {
-      case .silent? where incident.cause == nil:
+      if case .silent? = (claim.fact as? ClusterHistory.LeadershipEnd)?.reason, incident.cause == nil {
         return "\(words.names(victims)) lost leadership, probably because its heartbeats stopped arriving"
-      default:
-        return
-          "\(words.names(victims)) \(incident.cause?.name == "FollowersSilentAtOnce" ? "stepped down" : "lost leadership")"
       }
+      let deed = incident.cause?.name == "FollowersSilentAtOnce" ? "stepped down" : "lost leadership"
+      return "\(words.names(victims)) \(deed)"
     }
     if claim.kind == .noQuorum {
       return "the cluster \(claim.isGuess ? "probably " : "")\(incident.isOngoing ? "has" : "had") no quorum"

@@ -249,13 +249,10 @@ struct PastEvents {
 
   private func sentence(ofChange fact: any Fact) -> String {
     guard let end = fact as? ClusterHistory.LeadershipEnd, let next = end.successor?.leader,
-      next != end.server
+      next != end.server, end.reason == .transfer, !end.isGuess, end.transferee ?? next == next
     else { return words.sentence(fact) }
     let (old, new) = (words.name(Party.server(end.server)), words.name(Party.server(next)))
-    if end.reason == .transfer, !end.isGuess, end.transferee ?? next == next {
-      return "\(old) transferred its leadership to \(new)."
-    }
-    return words.sentence(fact)
+    return "\(old) transferred its leadership to \(new)."
   }
 
   /// The changes of leader that are part of no incident and no warning.

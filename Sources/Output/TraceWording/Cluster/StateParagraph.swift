@@ -127,9 +127,8 @@ struct StateParagraph {
       say("A slow disk or network, or a short election timeout, usually causes that many.")
     case .withoutLeader(let lacking):
       let clause = (lacking.first(where: \.isGuess) ?? lacking[0]).clause(words, about: fault.servers)
-      let (ends, isElection) = (
-        isOneLog ? "log ends" : "logs end", !group.history.finalState.candidates.isEmpty
-      )
+      let ends = isOneLog ? "log ends" : "logs end"
+      let isElection = !group.history.finalState.candidates.isEmpty
       say(isElection ? "\(clause): the \(ends) during an election." : "\(clause) when the \(ends).", lacking)
     }
   }
@@ -158,9 +157,8 @@ struct StateParagraph {
 
   private mutating func addLearners() {
     guard !phase.learners.isEmpty, !phase.isShutDown else { return }
-    let (who, probably) = (
-      words.names(phase.learners), ledger.current(.voters).first?.isGuess == true ? "probably " : ""
-    )
+    let who = words.names(phase.learners)
+    let probably = ledger.current(.voters).first?.isGuess == true ? "probably " : ""
     say(
       phase.learners.count == 1
         ? "\(who) is \(probably)a learner, and does not count towards the quorum."
@@ -169,8 +167,7 @@ struct StateParagraph {
 
   private mutating func addShutdown() {
     let downs = ledger.current(.down).filter { ledger.current(.removed, about: $0.subject).isEmpty }
-    let stops = downs.map(\.during.begin).sorted()
-    let last = stops.last.flatMap(ledger.dated).map { ", the last at \(times.full($0))" }
+    let last = downs.map(\.during.begin).max().flatMap(ledger.dated).map { ", the last at \(times.full($0))" }
     say("All servers were shut down on request\(last ?? "").", downs)
   }
 
@@ -437,10 +434,8 @@ struct StateParagraph {
       reachEnd && voters.count > 2 && voters.allSatisfy { voter in logs.contains { $0.subject == voter } }
     let subject =
       isOneLog ? "The log shows" : hasAll ? "The logs of all \(voters.count) voters show" : "The logs show"
-    let (other, their) = (
-      !open.interventions.isEmpty ? "other " : past.endsWithPlanned ? "unplanned " : "",
-      isOneLog ? "its" : "their"
-    )
+    let other = !open.interventions.isEmpty ? "other " : past.endsWithPlanned ? "unplanned " : ""
+    let their = isOneLog ? "its" : "their"
     stated.hasEnd = end != nil
     let unknown = group.situation?.otherErrors.first { $0.level >= .error && !begin.isAfter($0.interval.end) }
     defer {
@@ -456,10 +451,8 @@ struct StateParagraph {
       return say(
         "\(subject) no fault when \(isOneLog ? "it ends" : "they end")\(end.map { " at \($0)" } ?? "").")
     }
-    say(
-      isWhole
-        ? "\(subject) no \(other)incident in the \(span) up to \(end)."
-        : "\(subject) no \(other)incident in \(their) last \(span), up to \(end).")
+    let period = isWhole ? "the \(span)" : "\(their) last \(span),"
+    say("\(subject) no \(other)incident in \(period) up to \(end).")
   }
 
   /// A dead server logs nothing, so the absence of incidents says little about these servers.

@@ -10,9 +10,8 @@ extension Attempts: WordedFact {
 extension CandidateActivity: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
     let (name, started) = (words.name(server), words.count(elections, "election"))
-    let (rounds, won) = (
-      words.count(preVoteRounds, "pre-vote round"), wins == 0 ? "none" : words.grouped(wins)
-    )
+    let rounds = words.count(preVoteRounds, "pre-vote round")
+    let won = wins == 0 ? "none" : words.grouped(wins)
     let rejected = rejections > 0 ? " It received \(words.count(rejections, "rejection"))." : ""
     return switch (elections, preVoteRounds) {
     case (_, 0): "\(name) started \(started) and won \(won).\(rejected)"

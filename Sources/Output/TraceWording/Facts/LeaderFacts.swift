@@ -33,12 +33,10 @@ extension Failover: WordedFact {
       case (false, false): "\(new) replaced \(old) as leader\(term)."
       }
     guard let outage, let length = outage.briefLength(words, marksGuess: false) else { return change }
-    return switch (outage.endsWithCommit, outage.isGuess) {
-    case (true, true): "\(change) Commits probably resumed after \(length)."
-    case (true, false): "\(change) Commits resumed after \(length)."
-    case (false, true): "\(change) The time without a leader was probably \(length)."
-    case (false, false): "\(change) The time without a leader was \(length)."
-    }
+    let probably = outage.isGuess ? "probably " : ""
+    return outage.endsWithCommit
+      ? "\(change) Commits \(probably)resumed after \(length)."
+      : "\(change) The time without a leader was \(probably)\(length)."
   }
 }
 

@@ -20,10 +20,8 @@ extension MessageFlow: WordedFact {
 extension ProblemWithAllPeers: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
     let (name, times) = (words.name(server), count > 1 ? " (\(words.times(count)))" : "")
-    let report =
-      trouble == .lateHeartbeat
-      ? "\(name) sent late heartbeats to all its peers at the same time\(times)."
-      : "\(name) lost contact with all its peers at the same time\(times)."
+    let deed = trouble == .lateHeartbeat ? "sent late heartbeats to" : "lost contact with"
+    let report = "\(name) \(deed) all its peers at the same time\(times)."
     return "\(report) Unless they all stopped, the fault is in its own host or link."
   }
 }

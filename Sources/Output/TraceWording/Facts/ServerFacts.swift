@@ -94,12 +94,9 @@ extension ClockOffset: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
     let least = min(bounds.lowerBound.magnitude, bounds.upperBound.magnitude)
     let direction = bounds.lowerBound > .zero ? "ahead of" : "behind"
-    guard !isInDoubt else {
-      return
-        "If the logs are from the same run of the cluster, \(words.name(server))'s clock is at least \(words.duration(least)) \(direction) \(words.name(reference))'s."
-    }
+    let basis = isInDoubt ? "If the logs are from the same run of the cluster," : "Messages show that"
     return
-      "Messages show that \(words.name(server))'s clock is at least \(words.duration(least)) \(direction) \(words.name(reference))'s."
+      "\(basis) \(words.name(server))'s clock is at least \(words.duration(least)) \(direction) \(words.name(reference))'s."
   }
 }
 
@@ -107,7 +104,7 @@ extension ConfigurationUse: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
     let when = [term.map { "term \($0)" }, index.map { "index \($0)" }].compactMap { $0 }
     return
-      "Voters\(when.isEmpty ? "" : " (\(when.joined(separator: ", ")))"): \(words.members(configuration))."
+      "Voters\(when.isEmpty ? "" : " (\(when.joined(separator: ", ")))"): \(words.sentences.phrase(configuration))."
   }
 }
 

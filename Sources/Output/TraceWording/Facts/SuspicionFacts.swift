@@ -3,7 +3,7 @@ import TraceFormat
 
 extension Contradiction: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
-    witnesses.map { words.sentence($0) }.joined(separator: ", and ") + "."
+    witnesses.map { words.sentences.sentence($0) }.joined(separator: ", and ") + "."
   }
 }
 
@@ -29,13 +29,13 @@ extension TestFailure: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
     guard let message = test.message else { return "The tester gives no reason." }
     return "The tester says “\(words.escaped(message))”."
-      + (words.meaning(ofTesterMessage: message).map { " \($0)" } ?? "")
+      + (TesterMessages.meaning(of: message).map { " \($0)" } ?? "")
   }
 }
 
 extension UnloggedStep: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
     guard let step else { return "\(words.name(server))'s log lacks a step." }
-    return "\(words.sentence(shown, of: server)), but \(words.absence(of: step))."
+    return "\(words.sentences.sentence(shown, of: server)), but \(words.sentences.absence(of: step))."
   }
 }

@@ -114,20 +114,8 @@ package struct InputAccount {
   private var length: String? {
     let periods = (diagnosis.statistics?.clusters ?? []).flatMap(\.datedLogs).map(\.during)
     guard period == nil, let longest = periods.max(by: { $0.length < $1.length }) else { return nil }
-    // A timestamp without a year cannot be compared with one that has it.
-    let dates = [longest.begin, longest.end].map {
-      ClockWords(context.symbols).date($0)?.count
-    }
-    guard dates[0] == dates[1] else { return nil }
-    let seconds = Int(longest.length.components.seconds)
-    let hours = seconds / 3600
-    switch seconds {
-    case ..<2: return nil
-    case ..<120: return "\(seconds) seconds"
-    case ..<7200: return "\(seconds / 60) minutes"
-    case ..<172_800: return "\(hours) hours"
-    default: return Numerals.count(hours / 24, "day")
-    }
+    let times = TimeWords(clock: ClockWords(context.symbols), end: longest.end)
+    return longest.length < .seconds(2) ? nil : times.span(since: longest.begin, isSpelledOut: true)
   }
 
   private var scope: String? {

@@ -7,7 +7,7 @@ extension BrokenRule {
     ofTerms ?? ofVotes ?? ofLeaderLog ?? ofFollowerLog ?? ofCommits ?? ofStorage ?? ofLeadership
   }
 
-  private var form: (RuleTable, ReplayValue?, ReplayValue?, Statement) {
+  var form: (RuleTable, ReplayValue?, ReplayValue?, Statement) {
     (miss.rule.entry, miss.expected, miss.found, refutation.shown)
   }
 

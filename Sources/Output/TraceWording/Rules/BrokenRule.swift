@@ -20,7 +20,7 @@ struct BrokenRule {
   var headline: String { specialHeadline ?? sentences.headline(miss.rule.entry, by: refutation.server) }
 
   private var specialHeadline: String? {
-    switch (miss.rule.entry, miss.expected, miss.found, refutation.shown) {
+    switch form {
     case (.requestShowsOwnLog, _, _, _) where understatesLastTerm:
       "\(n)'s vote request showed too low a term for its last entry"
     case (.requestShowsOwnLog, _, _, _) where followsAcknowledgement:
@@ -78,42 +78,28 @@ struct BrokenRule {
 
   /// The two explanations of a step, if the messages do not show which holds.
   var alternatives: String? {
-    if miss.rule.entry == .requestShowsOwnLog, understatesLastTerm {
-      return
-        "Either only the request has the wrong term, as after a compaction, or \(n) compares other logs with that term too."
-    }
-    if miss.rule.entry == .voteIsKept, case .sent = refutation.shown, hasOnlyCampaigned {
-      return
-        "Either \(n) gives up its election when it votes for another server, or it still counts its own vote."
-    }
-    if miss.rule.entry == .requestShowsOwnLog, followsAcknowledgement {
-      return "Either the request understates the log, as by omitting a snapshot, or \(n) lost these entries."
-    }
-    if miss.rule.entry == .logAfterAccept, case .sent = refutation.shown, precedesApply {
-      return "Either \(n) kept a conflicting entry, or it applied the command of another index."
-    }
-    if miss.rule.entry == .responseOfRequestTerm, refutation.causes.count > 1 {
-      return
-        "Either the handler does not put currentTerm into its reply, or \(n) did not keep a term that it had reached."
-    }
-    if miss.rule.entry == .appliedInOrder, case .installedSnapshot = refutation.shown {
-      return "Either the state machine ignored this snapshot, or it went back to it."
-    }
-    if miss.rule.entry == .appliedInOrder, refutation.trigger == nil, refutation.causes.count == 1,
-      case .installedSnapshot = refutation.causes[0].statement
-    {
-      return
-        "Either the state machine took the snapshot only after this entry, or it applied the entry on top of the snapshot."
-    }
-    if miss.rule.entry == .appliedInOrder, repeatsLastEntry {
-      return "Either the state machine ignored the entry the second time, or it executed the command twice."
-    }
-    guard hasRestarted, case .sent = refutation.shown else { return nil }
-    return switch miss.rule.entry {
-    case .voteLogUpToDate, .acknowledgedEntryIsKept:
+    switch (miss.rule.entry, refutation.shown) {
+    case (.requestShowsOwnLog, _) where understatesLastTerm:
+      "Either only the request has the wrong term, as after a compaction, or \(n) compares other logs with that term too."
+    case (.voteIsKept, .sent) where hasOnlyCampaigned:
+      "Either \(n) gives up its election when it votes for another server, or it still counts its own vote."
+    case (.requestShowsOwnLog, _) where followsAcknowledgement:
+      "Either the request understates the log, as by omitting a snapshot, or \(n) lost these entries."
+    case (.logAfterAccept, .sent) where precedesApply:
+      "Either \(n) kept a conflicting entry, or it applied the command of another index."
+    case (.responseOfRequestTerm, _) where refutation.causes.count > 1:
+      "Either the handler does not put currentTerm into its reply, or \(n) did not keep a term that it had reached."
+    case (.appliedInOrder, .installedSnapshot):
+      "Either the state machine ignored this snapshot, or it went back to it."
+    case (.appliedInOrder, _) where refutation.trigger == nil && followsOnlyInstallation:
+      "Either the state machine took the snapshot only after this entry, or it applied the entry on top of the snapshot."
+    case (.appliedInOrder, _) where repeatsLastEntry:
+      "Either the state machine ignored the entry the second time, or it executed the command twice."
+    case (.voteLogUpToDate, .sent) where hasRestarted, (.acknowledgedEntryIsKept, .sent) where hasRestarted:
       "Either \(n) did not persist or restore its log, or this reply is wrong."
-    case .voteIsKept: "Either \(n) did not persist or restore its vote, or it ignored that vote."
-    case .staleRequestIsRejected:
+    case (.voteIsKept, .sent) where hasRestarted:
+      "Either \(n) did not persist or restore its vote, or it ignored that vote."
+    case (.staleRequestIsRejected, .sent) where hasRestarted:
       "Either \(n) did not persist or restore its term, or it did not compare the terms."
     default: nil
     }
@@ -132,8 +118,7 @@ struct BrokenRule {
 
   /// Whether the line applies the same index as the line before it, in a trace of messages.
   var repeatsLastEntry: Bool {
-    guard case .applied(let entry) = refutation.shown, refutation.causes.count == 1,
-      case .applied(let earlier) = refutation.causes[0].statement
+    guard case .applied(let entry) = refutation.shown, case .applied(let earlier)? = onlyCause
     else { return false }
     return earlier.index == entry.index
   }
@@ -162,19 +147,20 @@ struct BrokenRule {
   }
 
   /// Whether a server's vote for itself is known only from its vote request.
-  private var hasOnlyCampaigned: Bool {
-    refutation.causes.count == 1
-      && refutation.causes[0].statement.shownMessage?.body.type == .requestVoteRequest
+  private var hasOnlyCampaigned: Bool { onlyCause?.shownMessage?.body.type == .requestVoteRequest }
+
+  private var followsOnlyInstallation: Bool {
+    if case .installedSnapshot? = onlyCause { true } else { false }
   }
+
+  private var onlyCause: Statement? { refutation.causes.count == 1 ? refutation.causes[0].statement : nil }
 
   private var precedesApply: Bool {
     refutation.causes.contains { if case .applied = $0.statement { true } else { false } }
   }
 
   var hasRestarted: Bool {
-    refutation.causes.contains { line in
-      if case .started = line.statement { line.server == refutation.server } else { false }
-    }
+    refutation.causes.contains { $0.statement.isStart && $0.server == refutation.server }
   }
 }
 

@@ -12,7 +12,7 @@ package struct RuleSentences {
 
   /// Makes a sentence of a rule's clause and its reference.
   static func rule(_ clause: String, _ reference: String) -> String {
-    "\(clause.prefix(1).uppercased())\(clause.dropFirst()) (\(reference))."
+    "\(clause.withCapital) (\(reference))."
   }
 }
 
@@ -48,7 +48,7 @@ extension Sentences {
           : "One is \(phrase(a)), and the other is \(phrase(b))."
       // These do not begin with a server's name, which keeps its spelling.
       case .predecessorsDiffer, .stateHashesDiffer, .acknowledgedWriteLost, .notLinearizable:
-        "\(whole.prefix(1).uppercased())\(whole.dropFirst())."
+        whole.withCapital + "."
       default: whole + "."
       }
     return RuleSentences(headline: headline, cause: cause, rule: rule)
@@ -110,8 +110,6 @@ extension Statement {
     default: nil
     }
   }
-}
 
-extension Statement {
   fileprivate var isAboutStorage: Bool { if case .persisted = self { true } else { changesLog || isStart } }
 }

@@ -55,10 +55,7 @@ extension Packet.Kind {
 }
 
 extension ActionWords {
-  private static func name(of kind: Packet.Kind) -> String {
-    let name = String(describing: kind)
-    return name.prefix(1).uppercased() + name.dropFirst()
-  }
+  private static func name(of kind: Packet.Kind) -> String { String(describing: kind).withCapital }
 
   /// What an action is, without its servers and values.
   package static func kind(of action: Action) -> String {

@@ -23,8 +23,7 @@ package struct ClockWords: Sendable {
   package func date(_ time: WallTime) -> String? {
     let date = time.iso8601.prefix(10)
     guard !date.hasPrefix("1970") else { return nil }
-    return ["1999", "2000", "2001"].contains(date.prefix(4))
-      ? String(date.dropFirst(5)) : date + (isUTC ? " UTC" : "")
+    return hasYear(time) ? String(date) + (isUTC ? " UTC" : "") : String(date.dropFirst(5))
   }
 
   /// False for a simulator's clock, and for a log without years.

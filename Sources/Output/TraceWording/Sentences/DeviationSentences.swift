@@ -34,16 +34,15 @@ package struct DeviationSentences {
   }
 
   /// Whether no other reading of the steps can break safety.
-  var isCertainlyHarmless: Bool {
-    deviation.lines.allSatisfy { BrokenRule($0, sentences)?.alternatives == nil }
+  var isCertainlyHarmless: Bool { doubt == nil }
+
+  private var doubt: String? {
+    deviation.lines.lazy.compactMap { BrokenRule($0, sentences)?.alternatives }.first
   }
 
   /// Why the steps are not a violation.
   package var reason: String {
-    guard let doubt = deviation.lines.lazy.compactMap({ BrokenRule($0, sentences)?.alternatives }).first
-    else {
-      return "This cannot break safety. " + (deviation.rule.harmlessness ?? "")
-    }
+    guard let doubt else { return "This cannot break safety. " + (deviation.rule.harmlessness ?? "") }
     return "\(doubt) Only the second can break safety."
   }
 

@@ -133,9 +133,7 @@ extension Sentences {
     guard let first = details(a), let second = details(b) else { return fact }
     return "\(fact): one with \(first) and one with \(second)"
   }
-}
 
-extension Sentences {
   /// Where the fault may be when a server truncates committed entries.
   package func earlierCause(ofLossAt server: ServerID) -> String {
     "\(name(server)) may just have followed a leader that lacks these entries. Check whether a server that "

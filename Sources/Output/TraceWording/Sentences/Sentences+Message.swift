@@ -15,9 +15,7 @@ extension Sentences {
       let peer = message.destination.value
     {
       let (candidate, term) = (name(peer, from: server), phrase(message.term, after: "in"))
-      return isGranted
-        ? "\(name(server)) grants \(candidate) its vote\(term)"
-        : "\(name(server)) denies \(candidate) its vote\(term)"
+      return "\(name(server)) \(isGranted ? "grants" : "denies") \(candidate) its vote\(term)"
     }
     if case .appendEntriesResponse(let reply) = message.body, let success = reply.success.value,
       let peer = message.destination.value

@@ -27,17 +27,12 @@ extension Sentences {
     refutation.missingStep.map { "The logs were declared complete, and \(absence(of: $0))." } ?? ""
   }
 
-  /// What was replayed, to follow "Replayed".
-  package func subject(of partial: PartialReplayResult) -> String {
-    partial.loggedSteps.isEmpty ? "terms and votes only" : "elections and terms"
-  }
-
   /// What was replayed, and why the rest was not.
   package func scope(of partial: PartialReplayResult, ofLogs: Bool) -> String {
     guard !partial.loggedSteps.isEmpty else {
-      return "\(subject(of: partial)); any step may be missing from \(ofLogs ? "these logs" : "the input")"
+      return "terms and votes only; any step may be missing from \(ofLogs ? "these logs" : "the input")"
     }
-    if partial.showsReplication { return "\(subject(of: partial)); only the properties check replication" }
-    return "\(subject(of: partial)); \(ofLogs ? "these logs do" : "the input does") not show replication"
+    if partial.showsReplication { return "elections and terms; only the properties check replication" }
+    return "elections and terms; \(ofLogs ? "these logs do" : "the input does") not show replication"
   }
 }

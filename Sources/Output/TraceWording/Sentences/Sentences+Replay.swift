@@ -6,7 +6,8 @@ import TraceFormat
 extension Sentences {
   /// What a step of Raft requires as a formula, and what the trace shows instead.
   public func sentence(_ nearMiss: NearMiss) -> String {
-    let contrast = contrast(nearMiss)
+    let values = [expectation(nearMiss).map { "expected \($0)" }, finding(nearMiss).map { "found \($0)" }]
+    let contrast = values.compactMap { $0 }.joined(separator: ", ")
     return "requires \(nearMiss.rule.formula)" + (contrast.isEmpty ? "" : "; \(contrast)")
   }
 
@@ -84,13 +85,5 @@ extension Sentences {
     case .atLeast: "at least "
     case .above: "more than "
     }
-  }
-
-  /// The expected and the found value of a requirement; empty if it has neither.
-  private func contrast(_ nearMiss: NearMiss) -> String {
-    [
-      expectation(nearMiss).map { "expected \($0)" },
-      finding(nearMiss).map { "found \($0)" },
-    ].compactMap { $0 }.joined(separator: ", ")
   }
 }

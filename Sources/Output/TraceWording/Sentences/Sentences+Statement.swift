@@ -14,7 +14,8 @@ extension Sentences {
     case .followsLeader(let leader, let term): "\(n) follows \(name(leader)) as leader in term \(term)"
     case .voted(let candidate, let term): "\(n) votes for \(name(candidate, from: server)) in term \(term)"
     case .votedForNobody(let term): "\(n) has not voted in term \(term)"
-    case .countedVote(let voter, let term): countsVote(of: voter, server, term)
+    case .countedVote(let voter, let term):
+      "\(n) counts \(voter == server ? "its own vote" : "the vote of \(name(voter))") in term \(term)"
     case .candidateLog(let candidate, let term, let log): asksForVotes(candidate, term, log, seenBy: server)
     case .logEnd(let log): phrase(log).map { "\(n)'s log \($0)" } ?? "\(n) has a log"
     case .appended(let entry): "\(n) appends \(phrase(entry))"
@@ -30,7 +31,9 @@ extension Sentences {
     case .verified(let index):
       "\(n) receives a request that covers its log up to index \(index), and none that goes further"
     case .truncated(let index): "\(n) truncates its log from index \(index)"
-    case .committed(let index, let term): commits(n, index, term)
+    case .committed(let index, let term):
+      index == .zero
+        ? "\(n) has committed nothing" : "\(n) commits up to \(phrase(LogEntry(index: index, term: term)))"
     case .applied(let entry): "\(n) applies \(phrase(entry))"
     case .appliedThrough(let index):
       index == .zero ? "\(n) has applied nothing" : "\(n) has applied up to index \(index)"
@@ -53,11 +56,6 @@ extension Sentences {
     }
   }
 
-  private func countsVote(of voter: ServerID, _ candidate: ServerID, _ term: Term) -> String {
-    let vote = voter == candidate ? "its own vote" : "the vote of \(name(voter))"
-    return "\(name(candidate)) counts \(vote) in term \(term)"
-  }
-
   private func asksForVotes(
     _ candidate: ServerID, _ term: Term, _ log: LogEnd, seenBy server: ServerID
   ) -> String {
@@ -67,10 +65,5 @@ extension Sentences {
       : "\(name(server)) receives \(name(candidate))'s vote request for term \(term)"
     let owner = candidate == server ? "its" : "\(name(candidate))'s"
     return request + (phrase(log).map { "; \(owner) log \($0)" } ?? "")
-  }
-
-  private func commits(_ name: String, _ index: LogIndex, _ term: Observed<Term>) -> String {
-    guard index != .zero else { return "\(name) has committed nothing" }
-    return "\(name) commits up to \(phrase(LogEntry(index: index, term: term)))"
   }
 }

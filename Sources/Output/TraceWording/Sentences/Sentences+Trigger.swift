@@ -24,10 +24,10 @@ extension Sentences {
       return
         "\(sender)'s \(message.body.type.title) on \(place) should have made \(who) a follower. \(who) probably took the new term and went on as leader."
     case .requestVoteResponse(let reply) where rule == .leaderHasVotes:
-      guard isEarlier || reply.voteGranted == .known(false) else { return nil }
-      return reply.voteGranted == .known(false)
-        ? "\(who) probably counted \(sender)'s refusal, on \(place)."
-        : "\(who) probably counted \(sender)'s vote of an earlier term, on \(place)."
+      if reply.voteGranted == .known(false) {
+        return "\(who) probably counted \(sender)'s refusal, on \(place)."
+      }
+      return isEarlier ? "\(who) probably counted \(sender)'s vote of an earlier term, on \(place)." : nil
     case .appendEntriesResponse where rule == .leaderHasVotes,
       .installSnapshotResponse where rule == .leaderHasVotes:
       guard message.term.value == refutation.shownTerm else { return nil }

@@ -122,9 +122,8 @@ package struct DerivationBuilder {
   /// A short derivation has one step for the claims that are alike.
   private mutating func steps(_ claims: [Claim], _ ledger: Ledger, _ group: GroupID) -> [Derivation.Step] {
     guard opened != nil else { return claims.map { step($0, ledger, group) } }
-    var (rest, all) = (
-      claims.map { $0.kind == .reported ? ledger.restated(by: $0) ?? $0 : $0 }, [Derivation.Step]()
-    )
+    var rest = claims.map { $0.kind == .reported ? ledger.restated(by: $0) ?? $0 : $0 }
+    var all: [Derivation.Step] = []
     if let i = rest.firstIndex(where: { $0.kind == .reported && $0.lines.first == decidingLine }),
       decidingLine != nil
     {

@@ -60,12 +60,10 @@ package enum DurationWords {
     case (.zero?, .zero?): nil
     case (let lower?, let upper?) where lower >= upper || text(lower) == text(upper):
       text(lower)
-    case (.zero?, let upper?): "at most \(text(atMost: upper))"
+    case (.zero?, let upper?), (nil, let upper?): "at most \(text(atMost: upper))"
     case (let lower?, let upper?): "\(text(lower)) to \(text(atMost: upper))"
-    case (.zero?, nil): nil
+    case (.zero?, nil), (nil, nil): nil
     case (let lower?, nil): "at least \(text(lower))"
-    case (nil, let upper?): "at most \(text(atMost: upper))"
-    case (nil, nil): nil
     }
   }
 

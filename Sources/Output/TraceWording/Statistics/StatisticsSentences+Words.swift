@@ -35,15 +35,13 @@ extension StatisticsSentences {
   package func names(_ servers: [ServerID]) -> String { sentences.names(servers) }
   /// The ID that the logs use for the server.
   package func identity(of server: ServerID) -> String { VisibleText.name(sentences.symbols[server]) }
-  package func members(_ configuration: ConfigurationID) -> String { sentences.phrase(configuration) }
 
   /// A program's own words, with control characters spelled out.
   package func text(_ detail: NameID) -> String { VisibleText.escaped(sentences.symbols[detail]) }
   package func escaped(_ text: String) -> String { VisibleText.escaped(text) }
-  package func meaning(ofTesterMessage message: String) -> String? { TesterMessages.meaning(of: message) }
 
   package func grouped(_ number: Int) -> String { Numerals.grouped(number) }
-  package func count(_ number: Int, _ one: String, _ many: String?) -> String {
+  package func count(_ number: Int, _ one: String, _ many: String? = nil) -> String {
     Numerals.count(number, one, many)
   }
   package func times(_ number: Int) -> String { Numerals.times(number) }
@@ -54,14 +52,6 @@ extension StatisticsSentences {
   package func duration(atMost length: Duration) -> String { DurationWords.text(atMost: length) }
   /// Nil if neither bound says anything.
   package func duration(_ bounds: DurationBounds) -> String? { DurationWords.text(bounds) }
-
-  package func sentence(_ witness: Witness) -> String { sentences.sentence(witness) }
-  package func sentence(_ statement: Statement, of server: ServerID) -> String {
-    sentences.sentence(statement, of: server)
-  }
-  package func absence(of step: MissingStep) -> String { sentences.absence(of: step) }
-
-  package func count(_ number: Int, _ noun: String) -> String { count(number, noun, nil) }
 
   package func entries(_ number: Int) -> String { count(number, "entry", "entries") }
 

@@ -134,10 +134,8 @@ extension [StatisticsReport.Group] {
       guard self[a].history.isReplaced == self[b].history.isReplaced else {
         return self[b].history.isReplaced
       }
-      let (first, second) = (
-        self[a].warnings.first(where: { !$0.isAboutOneElection })?.kind,
-        self[b].warnings.first(where: { !$0.isAboutOneElection })?.kind
-      )
+      let first = self[a].warnings.first(where: { !$0.isAboutOneElection })?.kind
+      let second = self[b].warnings.first(where: { !$0.isAboutOneElection })?.kind
       guard first == second else { return first.map { name in second.map { name < $0 } ?? true } ?? false }
       return (self[a].shownLeaderships.count, self[a].servers.count) > (
         self[b].shownLeaderships.count, self[b].servers.count

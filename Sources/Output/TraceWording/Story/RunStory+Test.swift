@@ -33,7 +33,7 @@ extension RunStory {
     }
     let outage = warnings.first { $0.kind == .leaderless }
     var opening = failed.count > 1 ? ["\(failed.count) tests failed."] : failed.map { $0.sentence(words) }
-    advice = failed.first?.testerMessage.flatMap(words.meaning(ofTesterMessage:))
+    advice = failed.first?.testerMessage.flatMap(TesterMessages.meaning(of:))
     if let suspect = Self.suspect(in: report, for: failed) {
       opening.append("The probable cause is that \(words.sentences.fault(suspect)).")
       told = Story(of: suspect, as: .probablyWrong, report)
@@ -86,7 +86,7 @@ extension RunStory {
       remarks.append("This happened in group \(words.sentences.name(warning.group)).")
     }
     if let step = warning.missingStep {
-      rule = step.rule.prefix(1).uppercased() + step.rule.dropFirst() + (step.rule.hasSuffix(".") ? "" : ".")
+      rule = step.rule.withCapital + (step.rule.hasSuffix(".") ? "" : ".")
     }
     if advice == nil || warning.missingStep != nil { advice = warning.advice(isTest: true) }
   }

@@ -115,9 +115,8 @@ extension StatisticsSentences {
       if case .commitBeyondLog? = story.clash { return "\(who) tries to commit up to entry \(index)" }
     case (.statement(.votedForNobody(let term)), _): return "\(who) now has no vote in term \(term)"
     case (.statement(.configurationIs(let voters)), _):
-      return story.breaks(.configurationIsLatest) || story.traced != nil
-        ? "\(who) now uses the configuration {\(members(voters))}"
-        : "\(who) proposes the configuration {\(members(voters))}"
+      let isInUse = story.breaks(.configurationIsLatest) || story.traced != nil
+      return "\(who) \(isInUse ? "now uses" : "proposes") the configuration {\(sentences.phrase(voters))}"
     case (.statement(.roleIs), let refutation?), (.statement(.leads), let refutation?):
       return sentences.wrongStep(of: refutation)
     default: break

@@ -8,7 +8,7 @@ extension ClusterWarning {
     // A server's name keeps its spelling.
     let beginsWithName = servers.contains { title.hasPrefix(words.name($0) + " ") }
     let isWord = !beginsWithName && Self.firstWords.contains(title.prefix { $0 != " " })
-    return (isWord ? title.prefix(1).uppercased() + title.dropFirst() : title) + "."
+    return (isWord ? title.withCapital : title) + "."
   }
 
   private static let firstWords = Set(
@@ -45,8 +45,7 @@ extension ClusterWarning {
     case .noQuorum: return "\(who) could not reach a quorum"
     case .leaderless:
       guard let clause = claimed(words) else { return "\(who) had no leader" }
-      return claims.map(\.kind) == [.lacksLeader]
-        ? "\(clause) when its log ends" : "\(clause) when the logs end"
+      return "\(clause) when \(claims.map(\.kind) == [.lacksLeader] ? "its log ends" : "the logs end")"
     case .commitStalled: return "the commit index of leader \(first) stopped advancing"
     case .followerStuck: return report == nil ? "\(first) does not catch up" : "\(first) failed to catch up"
     case .forcedNewCluster: return "an operator forced a new cluster on \(who)"
