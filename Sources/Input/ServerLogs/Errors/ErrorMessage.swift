@@ -75,10 +75,8 @@ struct ErrorMessage {
       }
     }
     let peers = mentioned.isEmpty ? [] : others.filter { $0.span.contains(phrase: Array("peer-id=".utf8)) }
-    let shown =
-      errors.isEmpty
-      ? Array((mentioned.prefix(2) + peers + mentioned + others).uniqued.prefix(3).prefix { $0.count <= 48 })
-      : []
+    let ranked: [[UInt8]] = Array(mentioned.prefix(2)) + peers + mentioned + others
+    let shown = errors.isEmpty ? Array(ranked.uniqued.prefix(3).prefix { $0.count <= 48 }) : []
     let message = ([line.value(of: messageKey) ?? []] + errors).joined(separator: ": ".utf8)
     let text = ([Array(message)] + shown).joined(separator: " ".utf8)
     let rest = others.filter { !shown.contains($0) }.joined(separator: " ".utf8)
