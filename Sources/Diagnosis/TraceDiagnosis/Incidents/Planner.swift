@@ -45,7 +45,7 @@ struct Planner {
     }
     // The steps after a destructive one rely on it.
     let destroys =
-      (!plan.isConditional || advice.confirmation != nil) && allowsDestruction(incident)
+      !plan.isConditional && allowsDestruction(incident)
       && advice.repair.contains { $0.isDestructive && fitsQuorum($0, incident) }
     if destroys, advice.repair.contains(where: \.needsConfirmedServer) { plan.isConditional = true }
     let allowed = advice.repair.prefix { destroys || !$0.isDestructive }
