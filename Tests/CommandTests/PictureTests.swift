@@ -98,12 +98,12 @@ struct PictureTests {
   func stateNumbers(_ name: String) throws {
     let source = try PackageFile.text("Tests/Fuzzing/Seeds/tlc.out").split(
       separator: "\n", omittingEmptySubsequences: false)
-    let cards = try render("--all --as dot", "Tests/Fuzzing/Seeds/\(name)").matches(
-      of: #/(?s)State (\d+).*?tooltip="(?:[^"]*\\n)?[^" ]*:(\d+)(?:#(\d+))?: /#)
-    #expect(cards.count > 1)
-    for card in cards.dropFirst() {
-      let number = card.3 ?? source[(Int(card.2) ?? 1) - 1].firstMatch(of: /State (\d+):/)?.1
-      #expect(card.1 == number)
+    let states = try render("--all --as dot", "Tests/Fuzzing/Seeds/\(name)").matches(
+      of: #/(?s)>State (\d+)<.*? -> .*?\(tlc[^:]*:(\d+)(?:#(\d+))?\)/#)
+    #expect(states.count > 1)
+    for state in states.dropFirst() {
+      let number = state.3 ?? source[(Int(state.2) ?? 1) - 1].firstMatch(of: /State (\d+):/)?.1
+      #expect(state.1 == number)
     }
   }
 

@@ -16,7 +16,7 @@ struct RenderTests {
     for name in ["one", "two"] {
       let outcome = try sandbox.run("raft-trace render \(Self.sample) -o \(name).\(ending)")
       #expect(outcome.status == 0, "\(outcome.errors)")
-      let shown = ending == "mmd" ? "15 of 19 events; omitted: " : "5 steps of 19 events; "
+      let shown = ending == "mmd" ? "16 of 19 events; omitted: " : "5 steps of 19 events; "
       #expect(outcome.errors.hasPrefix("\(name).\(ending): showing \(shown)"))
     }
     let bytes = try sandbox.bytes(of: "one.\(ending)")

@@ -48,7 +48,7 @@ struct Render: Subcommand {
 
   @Option(
     help:
-      "The diagram: storyboard, state, sequence, timeline, or logs for the tree of entries. The name space-time also means sequence. (default: sequence for Mermaid, for a client history, and for messages with --all or a filter, state for .dot, timeline for a cluster without a violation, for a stuck test and with --marks, otherwise storyboard)"
+      "Draw a storyboard, state, sequence, timeline or logs. The last is the tree of entries. The name space-time also means sequence. (default: sequence for Mermaid, for a client history, and for messages with --all or a filter, state for .dot, timeline for a cluster without a violation, for a stuck test and with --marks, otherwise storyboard)"
   )
   var view: DiagramView?
 

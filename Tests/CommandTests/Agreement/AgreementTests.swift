@@ -117,10 +117,10 @@ struct AgreementTests {
 
   private func compareStateGraph(_ outputs: Outputs, _ history: ReportedHistory) throws {
     let dot = try outputs.diagram("--all --as dot", of: history)
-    let drawn = dot.matches(of: /:\d+: (\S+) becomes leader(?: in term (\d+))?/).compactMap {
+    let prose = Self.prose(dot.replacing(#"\l"#, with: " "))
+    let drawn = prose.matches(of: /(\S+) becomes leader(?: in term (\d+))?/).compactMap {
       ReportedHistory.leader(named: $0.1, term: $0.2)
     }
-    let prose = Self.prose(dot)
     let elected = history.leaders { Self.cites($0, $1, in: prose) }
     expect(drawn, agreeWith: history, elected: elected, in: "state graph")
     expectFindings(of: outputs, in: prose, "state graph")

@@ -136,19 +136,15 @@ struct DrawnMoment {
 
   /// The roles in each state that stands for a short time.
   static func all(inStateGraph dot: String) -> [DrawnMoment] {
-    let rows = dot.split(separator: "\n").map { line in
+    let rows = dot.split(separator: "\n").filter { $0.contains("<TR>") }.map { line in
       line.split(separator: "<").compactMap { $0.split(separator: ">").dropFirst().first.map(String.init) }
     }
     var states: [(time: Int?, standings: [String: Standing])] = []
-    var isInTable = false
     for cells in rows {
       if let title = cells.first, title.hasPrefix("State ") {
         states.append((title.split(separator: " ").last.flatMap(time), [:]))
-        isInTable = false
-      } else if isInTable, cells.count > 1 {
+      } else if !states.isEmpty, cells.count > 1 {
         states[states.count - 1].standings[cells[0]] = Standing(cells[1])
-      } else if cells.first == "role" {
-        isInTable = !states.isEmpty
       }
     }
     return states.compactMap { state in state.time.map { DrawnMoment(time: $0, standings: state.standings) } }

@@ -96,7 +96,7 @@ struct PastedPictureTests {
     let graph = try Self.graph(recording)
     #expect(
       !graph.nodes.indices.flatMap { graph.steps(leadingTo: $0) }.contains {
-        $0.shortLocation?.hasPrefix("line ") == true
+        $0.shortLocation.hasPrefix("line ")
       })
   }
 

@@ -194,12 +194,3 @@ extension Phase {
     }
   }
 }
-
-extension StatisticsReport.Group {
-  /// The phases of this group by itself, with only those open faults that stop it; empty without timestamps.
-  package var phases: [Phase] {
-    guard let ledger, let end = timelines.end else { return [] }
-    let stops = ledger.current(.noLeader, .noQuorum).map { ClusterFault($0, ledger, in: group) }
-    return PhaseSweep(self, ledger, open: stops, blindness: nil).phases(from: firstTime, until: end)
-  }
-}

@@ -15,13 +15,12 @@ extension DrawnBehavior {
     }
     return steps.map { step in
       let (number, position) = (step.state.number, step.state.position)
-      let mark = marks?.mark(at: position).map {
-        StateGraph.Mark(
-          number: number, word: $0.word, sentence: $0.sentence, part: $0.part, location: $0.location)
-      }
+      let mark = marks?.mark(at: position)?.part
       let drawn = StateGraph.Step(
         number: number, label: step.sentence, location: labels.sentences.location(position),
-        witnesses: mark == nil ? [] : [number], mark: mark, shortLocation: nil, importance: step.importance,
+        witnesses: mark == nil ? [] : [number], mark: mark,
+        shortLocation: LinePlaces(labels.sentences.symbols).location(position, isNamed: true),
+        importance: step.importance,
         position: position)
       return StatePath.Step(
         step: drawn, servers: servers.map { step.sketch(of: $0, showsVotes: showsVotes, labels) },

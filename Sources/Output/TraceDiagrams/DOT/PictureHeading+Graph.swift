@@ -21,8 +21,8 @@ extension PictureHeading {
     ]
     let rows = texts.flatMap { text, style in
       style.lines(of: text, width: Self.graphWidth, maximum: 8).map {
-        let markup = LabelStyle(size: Int(style.size), isBold: style.isBold, colour: style.colour).markup($0)
-        return "\n    <TR><TD ALIGN=\"LEFT\">\(markup)</TD></TR>"
+        let font = LabelStyle(size: Int(style.size), isBold: style.isBold, colour: style.colour)
+        return "\n    <TR><TD ALIGN=\"LEFT\" WIDTH=\"\(font.width(of: $0))\">\(font.markup($0))</TD></TR>"
       }
     }
     return

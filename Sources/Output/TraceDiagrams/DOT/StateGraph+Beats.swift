@@ -38,7 +38,9 @@ extension StateGraph {
     let findings = violations.map { "Violates \($0.property): \($0.clash)" }
     var heading = PictureHeading(title: findings.first ?? "States of the cluster")
     heading.remarks = findings.dropFirst().map { $0 + "." }
-    return StoryGraph(beats, heading: selection.marks?.heading ?? heading, of: selection, sentences).drawing
+    heading = selection.marks?.heading ?? heading
+    if selection.isExhaustive { heading.remarks += selection.marks?.warnings ?? [] }
+    return StoryGraph(beats, heading: heading, of: selection, sentences).drawing
       .dot
   }
 
@@ -46,7 +48,9 @@ extension StateGraph {
     let node = nodes[number]
     let steps = steps(leadingTo: number)
     let named = named(among: steps)
-    let captions = named.map { caption(of: steps[$0]) }
+    let captions = named.map { steps[$0] }.map {
+      $0.shortLocation.isEmpty ? $0.label : "\($0.label) (\($0.shortLocation))"
+    }
     let story = steps.last?.position.flatMap { told[$0] }
 
     var beat = Beat(ofState: number, caption: captions.last ?? "")
@@ -69,11 +73,6 @@ extension StateGraph {
       if let id = ids[row.server.name] { beat.values[id] = ServerValues(row.server, columns: columns) }
     }
     return beat
-  }
-
-  private func caption(of step: Step) -> String {
-    guard let place = step.shortLocation, !place.isEmpty else { return step.label }
-    return "\(step.label) (\(place))"
   }
 
 }

@@ -76,7 +76,7 @@ package struct LogTreeGraph {
 
   private func tags(of servers: [ServerID]) -> [String] {
     let odd = servers.filter(tree.serversOffPath.contains).sorted().map {
-      "\(sentences.name($0)) has this entry after different ones"
+      "\(sentences.name($0)) has the last of these after other entries"
     }
     let sorted = servers.filter { !tree.serversOffPath.contains($0) }.sorted {
       NaturalOrder.isBefore(sentences.name($0), sentences.name($1))

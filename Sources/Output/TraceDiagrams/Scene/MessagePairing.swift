@@ -71,10 +71,11 @@ package struct MessagePairing {
   /// Pairs the rows of a diagram as their script did, which also saw the equal messages that are not drawn.
   init(rows: [SelectedEvent]) {
     self.init(rows.map(\.event))
+    let copies = Set(originals.keys).union(originals.values)
     let sendings = rows.indices.filter { rows[$0].event.departingMessage != nil }
     let places = Dictionary(sendings.map { (rows[$0].ordinal, $0) }) { first, _ in first }
     for (place, row) in rows.enumerated() where row.event.arrivingMessage != nil {
-      guard let sent = row.cue?.sending.flatMap({ places[$0] }) else { continue }
+      guard let sent = row.cue?.sending.flatMap({ places[$0] }), !copies.contains(sent) else { continue }
       if let other = departures[place], arrivals[other] == place { arrivals[other] = nil }
       join(sent, place)
     }

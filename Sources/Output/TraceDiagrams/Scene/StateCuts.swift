@@ -55,7 +55,7 @@ struct StateCuts {
     var cuts: [(place: Int, rank: Int)] = []
     var (earlier, shown) = (standing(path.initial), standing(path.initial))
     for (i, step) in steps.enumerated() {
-      let (part, now) = (step.step.mark?.part, standing(step.servers))
+      let (part, now) = (step.step.mark, standing(step.servers))
       let cited = !step.violated.isEmpty ? 100 : part == .cause ? 90 : part == .proof ? 80 : nil
       guard cited != nil || now != shown else { continue }
       let changed = now.indices.filter { now[$0] != shown[$0] }
@@ -105,10 +105,10 @@ struct StateCuts {
     if isLast { return 200 }
     if !step.violated.isEmpty { return 100 }
     guard !isSame(step.servers, shown) else { return nil }
-    if let mark = step.step.mark { return mark.part == .cause ? 90 : 80 }
+    if let mark = step.step.mark { return mark == .cause ? 90 : 80 }
     guard let next else { return step.step.importance.rawValue }
     // A reader compares the state after the cause or the violation with the one before it.
-    if next.step.mark?.part == .cause || !next.violated.isEmpty { return 70 }
+    if next.step.mark == .cause || !next.violated.isEmpty { return 70 }
     guard let row = step.row else { return nil }
     let (before, now, later) = (shown[row], step.servers[row], next.servers[row])
     // Merging would hide a new role or term that the next step replaces.

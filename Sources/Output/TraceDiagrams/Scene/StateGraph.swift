@@ -14,22 +14,10 @@ public struct StateGraph: Sendable {
     public var location: String
     /// The numbers with which the event is marked as proof or cause; empty if it is neither.
     public var witnesses: [Int]
-    var mark: Mark?
-    /// Nil for a step of a behavior, which is listed with its number instead.
-    var shortLocation: String?
+    var mark: StoryMark.Part?
+    var shortLocation: String
     var importance: Importance
     var position: SourcePosition?
-  }
-
-  /// How a line that the report cites is marked.
-  struct Mark: Hashable, Sendable {
-    var number: Int
-    /// "proof", "cause" or "suspect"; nil for evidence.
-    var word: String?
-    var sentence: String
-    var part: StoryMark.Part
-    /// What is cited in place of the step's line, such as the definition of an action.
-    var location: String?
   }
 
   /// How informative the state after an event is; the last case is the most informative.

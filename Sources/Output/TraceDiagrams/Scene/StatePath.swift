@@ -244,25 +244,14 @@ struct StatePath {
     let position = selected.event.position
     let location = selected.mark?.location ?? labels.sentences.location(position)
     let name = String(location.split(separator: "/").last ?? "")
-    let mark = mark(selected)
+    // Without a report, a line has its place in the proof.
+    let cited = selection.marks == nil ? selection.context.number(of: position) : selected.mark?.number
     return StateGraph.Step(
       number: number,
       label: selected.mark?.sentence ?? "\(labels.name(selected.event.server)) \(labels.label(selected))",
-      location: location, witnesses: mark.map { [$0.number] } ?? [], mark: mark,
+      location: location, witnesses: cited.asList, mark: cited == nil ? nil : selected.mark?.part ?? .proof,
       shortLocation: isOneFile ? "line \(name.split(separator: ":").last ?? "")" : name,
       importance: selected.importance, position: position)
-  }
-
-  /// The report's mark, or without a report the event's place in the proof.
-  private func mark(_ selected: SelectedEvent) -> StateGraph.Mark? {
-    guard selection.marks == nil else {
-      guard let mark = selected.mark, let number = mark.number else { return nil }
-      return StateGraph.Mark(number: number, word: mark.role, sentence: mark.sentence, part: mark.part)
-    }
-    guard let number = selection.context.number(of: selected.event.position) else { return nil }
-    let proof = violations.flatMap(\.proofs).first { $0.number == number }
-    let label = "\(labels.name(selected.event.server)) \(labels.label(selected))"
-    return StateGraph.Mark(number: number, word: "proof", sentence: proof?.sentence ?? label, part: .proof)
   }
 
   /// Marks the step that completes each proof, if that step is drawn.

@@ -30,8 +30,10 @@ package struct StoryMarks: Sendable {
   private(set) var finding: CitedFinding?
   /// The words around every diagram.
   private(set) var heading = PictureHeading(title: "")
-  /// What a read that is not linearizable returned, and what it could have returned.
-  private var alternatives: String?
+  /// The broken rule and the other violated properties, for a screen reader.
+  private(set) var findings: [String] = []
+  /// The warnings that the title does not state.
+  private(set) var warnings: [String] = []
   /// The log indices that a violation is about: those of its lines, and the one that it says was lost.
   private(set) var violatedIndices: [LogIndex] = []
   /// The vote request that misstates its sender's log, if that is the violation.
@@ -64,12 +66,16 @@ package struct StoryMarks: Sendable {
     property = report.name
     headline = report.name == nil && report.finding == nil ? outcome : report.title
     if isSuspected { property = ReportedViolation.leading(in: result.report, result.diagnosis)?.name }
+    findings =
+      (report.story?.rule).asList
+      + (report.story?.alsoViolated ?? []).map { "\(result.report.alsoViolatedLabel) \($0)." }
     if let behavior {
       describe(behavior)
       heading = behavior.heading.titled(title)
       for mark in behavior.marks { add(mark) }
       return
     }
+    var alternatives: String?
     if let story = result.diagnosis.story {
       group = story.group
       markSteps(of: story, words, lines)
@@ -97,6 +103,8 @@ package struct StoryMarks: Sendable {
     // In long logs, a warning of days ago does not explain the title.
     if focus?.begin != nil { shown = shown.filter((report.cluster?.warnings ?? []).contains) }
     if includesWarnings || !isViolation { mark(shown, words, lines) }
+    let titles = shown.map { words.title($0) }.filter { !headline.lowercased().contains($0.lowercased()) }
+    if !isViolation { warnings = titles.map { "Warning: \($0)." } }
     let cited = all.indices.filter { all[$0].part != .context && all[$0].part != .consequence }
     for (number, place) in zip(1..., cited) { all[place].number = number }
   }

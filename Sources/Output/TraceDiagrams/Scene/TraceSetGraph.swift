@@ -25,7 +25,7 @@ package struct TraceSetGraph {
     let path = StatePath(selection, symbols: symbols)
     let end = path.steps.firstIndex {
       selection.behavior == nil
-        ? $0.violated.contains(selection.marks?.property ?? "") : $0.step.mark?.part == .cause
+        ? $0.violated.contains(selection.marks?.property ?? "") : $0.step.mark == .cause
     }
     let steps = path.steps.prefix(end.map { $0 + 1 } ?? .max)
     var finding: FoldedGraph.Finding?

@@ -292,8 +292,9 @@ struct SequenceDiagramBuilder {
     guard let lane = participants.lane(of: selected.event) else { return }
     if let cue = selected.cue, !cue.isPlain {
       guard !cue.isSilent else { return }
+      let location = cue.part == .wrongStep && !selection.isStory ? selected.mark?.location : nil
       add(
-        .note(Note(participant: lane, lines: words.lines(selected), witness: nil)),
+        .note(Note(participant: lane, lines: words.lines(selected) + location.asList, witness: nil)),
         at: selected.event.time.value)
       return stage([place])
     }

@@ -20,8 +20,10 @@ extension SequenceScript {
     let ends = past.filter { isNeeded(ordered.events[$0]) }.flatMap {
       [$0] + ordered.pairing.departures[$0].asList
     }
+    let drawn = exchanged.union(ends)
+    let signs = Set(beats.all.map(\.place)).subtracting(drawn)
     let whole = SequenceScript(
-      beats, in: ordered, showing: exchanged.union(ends + beats.all.map(\.place)), isBrief: true, sentences)
+      beats, in: ordered, showing: drawn.union(signs), signs: signs, isBrief: true, sentences)
     return whole.rowCount <= Self.rowMaximum ? whole : nil
   }
 
@@ -31,6 +33,7 @@ extension SequenceScript {
   func notes(at places: [Int], isBrief: Bool) -> [Int: Cue] {
     let linesWithArrows = Set(
       places.filter { ordered.message(at: $0) != nil }.map { ordered.events[$0].event.position })
+    let isLog = sentences.symbols.hasServerLogs
     var leaders: Set<ServerTerm> = []
     var notes: [Int: Cue] = [:]
     for place in places {
@@ -39,11 +42,12 @@ extension SequenceScript {
       let isOtherRowOfStep = beats.areStates && selected.step == nil
       if isOtherRowOfStep, !isMessage { continue }
 
-      let ledTerm = isOtherRowOfStep ? nil : selected.after.ledTerm
+      // A server log may show a role or a configuration that has ended since.
+      let ledTerm = isOtherRowOfStep || isLog && !selected.isElected ? nil : selected.after.ledTerm
       let newTerm = ledTerm.flatMap {
         leaders.insert(ServerTerm(server: selected.event.server, term: $0)).inserted ? $0 : nil
       }
-      let office = newTerm.map { leadership(in: $0, at: place) } ?? []
+      let office = newTerm.map { isLog ? ["leader in term \($0)"] : leadership(in: $0, at: place) } ?? []
       let showsOnlyState = isMessage || selected.event.kind == .observed && !linesWithArrows.isEmpty
       if selected.mark != nil, beats.all.isEmpty {
         notes[place] = Cue(isPlain: true)
@@ -54,7 +58,7 @@ extension SequenceScript {
       } else if !office.isEmpty, selected.step == nil {
         notes[place] = Cue(
           lines: office, keepsOwnWords: !selected.isElected || selected.event.kind.countedAs == .log)
-      } else if selected.step == nil, isToldByArrows(place) {
+      } else if selected.step == nil, isToldByArrows(place), !(isLog && selected.becomes(.candidate)) {
         notes[place] = Cue(lines: [])
       } else if !isBrief || isWorthRow(place, hasMessages: !linesWithArrows.isEmpty) {
         notes[place] = Cue(isPlain: !isBrief)

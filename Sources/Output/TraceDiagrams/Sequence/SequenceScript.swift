@@ -51,9 +51,10 @@ struct SequenceScript {
   private(set) var wholeCues: [Int: Cue]?
   private var repetitions: Repetitions?
 
-  /// Draws each of these events, and the beats that are among them.
+  /// Draws each of these events, and the beats that are among them; of `signs`, only the beat is drawn.
   init(
-    _ story: Beats, in ordered: OrderedEvents, showing places: Set<Int>, isBrief: Bool = false,
+    _ story: Beats, in ordered: OrderedEvents, showing places: Set<Int>, signs: Set<Int> = [],
+    isBrief: Bool = false,
     drawsBroadcasts: Bool = false, _ sentences: Sentences
   ) {
     var beats = story
@@ -67,14 +68,14 @@ struct SequenceScript {
     for beat in beats.all {
       backings[beat.place] = backing(of: beat).filter { ordered.message(at: $0) != nil }
     }
-    for place in places { draw(place) }
-
-    var notes = notes(at: places.sorted(), isBrief: isBrief)
+    let drawn = places.subtracting(signs).sorted()
+    for place in drawn { draw(place) }
+    var notes = notes(at: drawn, isBrief: isBrief)
     for beat in beats.all where notes[beat.place] == nil { notes[beat.place] = Cue() }
     let found = Repetitions(notes, sparing: Set(beats.all.map(\.place)), in: ordered)
     for place in found.folded { notes[place] = nil }
     for (place, loop) in found.loops { notes[place]?.loop = loop }
-    exchanged = Set(notes.keys)
+    exchanged = Set(notes.keys).subtracting(signs)
     wholeCues = notes
     repetitions = found
   }

@@ -46,6 +46,14 @@ extension ReportText {
     return isApt ? onInput(["render", "--view", "logs"]) : []
   }
 
+  /// The same as one line below another command.
+  func treeOfEntries(width: Int) -> [String] {
+    treeOfEntries.flatMap { command in
+      let whole = command.lines(width: width, fileMaximum: options.fileMaximum)
+      return whole.count == 1 ? whole : command.lines(width: width, fileMaximum: 0)
+    }
+  }
+
   /// Suggests `stats` for server logs, whose history is of interest even without a violation.
   private var stats: [ShellCommand] {
     context.isFromLogs && !context.inputs.isEmpty ? onInput(["stats"]) : []

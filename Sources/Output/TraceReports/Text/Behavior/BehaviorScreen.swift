@@ -174,7 +174,7 @@ struct BehaviorScreen {
         ?? .explain(account.violation?.rule ?? ConformanceDescription.name)
     page.next { width in
       command.lines(width: width, fileMaximum: whole.options.fileMaximum)
-        + whole.treeOfEntries.flatMap { $0.lines(width: width, fileMaximum: 0) }
+        + whole.treeOfEntries(width: width)
     }
   }
 

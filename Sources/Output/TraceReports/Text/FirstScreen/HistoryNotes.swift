@@ -28,8 +28,8 @@ struct HistoryNotes {
     // Leaderships are large and this runs for each attempt at a layout, so it works with their indices.
     let all = history.leaderships
     let gaps = group.shownLeaderships.filter { all[$0].predecessor != nil && all[$0].rivals.isEmpty }
-    func length(_ i: Int) -> Int64 { all[i].outageBefore.atMost ?? all[i].outageBefore.atLeast ?? 0 }
-    guard let longest = gaps.max(by: { length($0) < length($1) }), length(longest) >= Self.outageMinimum,
+    let lengths = gaps.map { all[$0].outageBefore.atMost ?? all[$0].outageBefore.atLeast ?? 0 }
+    guard let (longest, length) = zip(gaps, lengths).max(by: { $0.1 < $1.1 }), length >= Self.outageMinimum,
       history.change(before: longest)?.isReelectionOfOnlyVoter != true,
       let text = all[longest].outageBefore.briefLength(words)
     else { return nil }

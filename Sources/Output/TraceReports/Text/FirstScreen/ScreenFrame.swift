@@ -76,9 +76,9 @@ struct ScreenFrame {
       page.next { width in
         let wrapped = command.lines(width: width, fileMaximum: whole.options.fileMaximum)
         let fits = wrapped.count == 1 || limits.wrapsCommand && wrapped.count == 2
-        let tree = isDrawable || report.verdict != .violates ? [] : whole.treeOfEntries
+        let tree = isDrawable || report.verdict != .violates ? [] : whole.treeOfEntries(width: width)
         return (fits ? wrapped : command.lines(width: width, fileMaximum: 0))
-          + tree.flatMap { $0.lines(width: width, fileMaximum: 0) }
+          + tree
       }
     }
   }
