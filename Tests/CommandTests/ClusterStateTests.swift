@@ -17,7 +17,7 @@ struct ClusterStateTests {
   @Test(arguments: [
     (
       "Weeks/week-healthy-now", ["NO FAULT n3 leads term 5", "all 3 voters", "last 30 hours"],
-      "30 h ago The cluster refused writes", "To fix"
+      "31 h ago The cluster refused writes", "To fix"
     ),
     (
       "Weeks/replaced-members-replaced", ["NO FAULT n2 leads term 3", "all 5 voters"],
@@ -81,7 +81,7 @@ struct ClusterStateTests {
   }
 
   @Test(arguments: [
-    (["[ERR] JetStream cluster could not frobnicate"], "FAULT The server logged errors"),
+    (["[ERR] JetStream cluster could not frobnicate"], "UNKNOWN The server logged errors"),
     (
       ["a", "b"].map { "[WRN] JetStream cluster stream 'A > \($0)' has NO quorum, stalled." },
       "either group"

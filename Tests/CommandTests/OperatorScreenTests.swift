@@ -12,6 +12,10 @@ struct OperatorScreenTests {
     ("sealed-json", ["OUTAGE", "not unsealed"], "n1 leads"),
     ("frozen-leader", ["UNKNOWN", "No line shows n3 taking part"], "NO FAULT"),
     ("lost-digit", ["n2.log.gz:14 may be truncated"], "VIOLATES"),
+    ("tail-after-removal", ["CONFORMS"], "Start n1"),
+    ("connected-without-leader", ["UNKNOWN", "n2 taking part"], "NO FAULT"),
+    ("election-before-outage", ["no leader"], "Signs of recovery"),
+    ("sealed-tails", ["no leader", "the server of n2.log"], "2 others"),
   ])
   func screen(folder: String, said: [String], unsaid: String) throws {
     let output = try Sandbox().run("cd Tests/Fixtures/Operators/\(folder) && raft-trace check *.log.gz")

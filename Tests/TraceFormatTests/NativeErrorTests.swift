@@ -5,6 +5,23 @@ import TraceFormat
 
 @Suite("Native format: errors give the position, the found value and the expected one")
 struct NativeErrorTests {
+  @Test(
+    "A word that resembles no known one gets the list",
+    arguments: [
+      (
+        #"{"event":"xyz","server":"n1"}"#,
+        #"t.ndjson:2:10: found "xyz" in the key "event", expected the name of an event: "start", "stop", "#
+      ),
+      (
+        #"{"event":"start","server":"n1","wholly unrelated":4}"#,
+        #"t.ndjson:2:32: found "wholly unrelated", expected a key of an event: "event", "server", "#
+      ),
+    ])
+  func knownWords(line: String, beginning: String) {
+    let complaint: String? = NativeReading.complaint(line)
+    #expect(complaint?.hasPrefix(beginning) == true)
+  }
+
   @Test("Each complaint", arguments: NativeErrorTests.complaints)
   func complaint(line: String, expected: String) {
     #expect(NativeReading.complaint(line) == expected)
@@ -16,16 +33,8 @@ struct NativeErrorTests {
       #"t.ndjson:2:10: found "strat" in the key "event", expected the name of an event, perhaps "start""#
     ),
     (
-      #"{"event":"xyz","server":"n1"}"#,
-      #"t.ndjson:2:10: found "xyz" in the key "event", expected the name of an event"#
-    ),
-    (
       #"{"event":"start","server":"n1","trem":4}"#,
       #"t.ndjson:2:32: found "trem", expected a key of an event, perhaps "term""#
-    ),
-    (
-      #"{"event":"start","server":"n1","wholly unrelated":4}"#,
-      #"t.ndjson:2:32: found "wholly unrelated", expected a key of an event"#
     ),
     (
       #"{"event":"start","server":"n1","server":"n1"}"#,

@@ -44,9 +44,13 @@ extension Paste {
       $0.lines[0] < $1.lines[0]
     }
     let troubles = errors.map { $0.lines[0] } + seen.group.servers.flatMap(\.troubles).map(\.first.position)
-    let lastError = errors.flatMap(\.lines).max()
+    let errorLines = errors.flatMap(\.lines)
     recoveries = seen.errors.signsOfRecovery.filter { sign in
-      troubles.contains { $0 < sign.lines[0] } && lastError.map { $0 < sign.lines[0] } != false
+      func isEarlier(_ line: SourcePosition) -> Bool {
+        line.file == sign.lines[0].file
+          ? line < sign.lines[0] : sign.lines[0].time.isAfter(line.time ?? .distantFuture)
+      }
+      return troubles.contains(where: isEarlier) && errorLines.allSatisfy(isEarlier)
     }.sorted { $0.lines[0] < $1.lines[0] }
     // What failed needs no explanation of its own if its server logged why.
     let reasons = problems.filter { $0.cause?.role == .reason && $0.effect == .stops }

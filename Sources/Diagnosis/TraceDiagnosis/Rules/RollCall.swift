@@ -48,16 +48,18 @@ extension Observations {
       let successor = history.leaderships.last.flatMap { $0.leader == party.server ? nil : time($0.start) }
       let isUnaware =
         record.segments.last?.leads == true && successor.isAfter(coverage.logs[party]?.last.time ?? end)
-      // A follower that finds no leader campaigns, so its later lines about Raft are a sign too.
+      // A follower that finds no leader campaigns, so its later lines are a sign too.
       let lastStep = record.last.map { time($0, of: record.server) }
       let start = startTimes(of: party).last.flatMap {
-        record.segments.last?.leader != nil || lastStep.isAfter($0 + Thresholds.settling) ? nil : $0
+        record.segments.last?.leader != nil
+          || (coverage.logs[party]?.last.time).isAfter($0 + Thresholds.settling) ? nil : $0
       }
       let launch = errors.lastStart(of: party).flatMap { lastStep.isAtOrAfter($0.time) ? nil : $0.time }
       let changes = [start, launch, isUnaware ? successor : nil]
       guard let since = changes.compactMap(\.self).max() else { return false }
-      return !errors.hadLeader(party, in: since...)
-        && !(errors.contacts(with: party).last?.time).isAtOrAfter(since)
+      // A connection shows nothing if the server has found no leader since.
+      let isConnected = (errors.contacts(with: party).last?.time).isAtOrAfter(max(since, lastStep ?? since))
+      return !errors.hadLeader(party, in: since...) && !isConnected
     }
   }
 

@@ -178,7 +178,7 @@ package struct IncidentSentences {
     let isAboutCluster = [.noLeader, .noQuorum, .refusesWrites].contains(incident.effects.first?.kind)
     let named = isAboutCluster ? [] : incident.victims
     let because = isGuess ? "probably because" : "because"
-    let missing = incident.missingVoters.map(\.party).uniqued
+    let missing = words.missingVoters(of: incident)
     if missing.count > 1, !missing.allSatisfy(incident.culprits.contains) {
       // A failed link does not show which of its ends is out.
       guard let caller = incident.missingVoters.first(where: { $0.fault.kind == .cutOff })?.fault.subject,

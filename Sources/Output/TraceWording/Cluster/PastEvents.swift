@@ -41,8 +41,7 @@ struct PastEvents {
         && !stops.contains(where: incident.isPart(ofCommonStop:))
     }.sorted { $0.lastTime < $1.lastTime }
     events = restarts(all.filter(\.isPlannedStop)) + incidents(all.filter { !$0.isPlannedStop })
-    events +=
-      outages(besides: shown, all) + planned(changes)
+    events += outages(besides: shown, all, stops) + planned(changes)
     events += commonStops(stops)
     let recent = events.filter { !$0.isPlanned && $0.impact != .none && course.open.isRecent($0.time) }
     let worst = recent.min { ($0.impact, $1.order) < ($1.impact, $0.order) }
@@ -166,8 +165,8 @@ struct PastEvents {
     }
   }
 
-  /// The outages of the phases that lasted longer than a restart, unless an incident states them.
-  private func outages(besides current: [Incident], _ past: [Incident]) -> [Event] {
+  /// The outages of the phases that lasted longer than a restart, unless an incident or a common stop states them.
+  private func outages(besides current: [Incident], _ past: [Incident], _ stops: [Claim]) -> [Event] {
     let shortages = past.filter { !$0.isPlannedStop }.flatMap(\.evidence).all(
       ClusterHistory.VoterShortage.self)
     let told =
@@ -179,6 +178,7 @@ struct PastEvents {
       guard let claim = claims.first(where: { $0.during.overlaps(period) }), let fact = claim.fact,
         !told.contains(fact.lines), !claim.says.subjects.allSatisfy(looping.contains),
         course.bounds.overlaps(fact.lines),
+        !stops.contains(where: { $0.during.overlaps(period, slack: Thresholds.reaction) }),
         let sentence = sentence(ofOutage: claim, during: period)
       else { return nil }
       return Event(
@@ -211,7 +211,7 @@ struct PastEvents {
 
   private func commonStops(_ all: [Claim]) -> [Event] {
     guard let last = all.last else { return [] }
-    let sentence = last.clause(words).asSentenceStart + ", and then began to restart."
+    let sentence = "The restart began after \(last.clause(words))."
     let latest = Event(time: last.during.end, sentences: [sentence], line: last.lines.first, impact: .split)
     return [folded(latest, count: all.count, since: all[0].during.end)]
   }

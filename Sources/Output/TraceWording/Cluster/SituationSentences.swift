@@ -33,6 +33,12 @@ extension StatisticsSentences {
     return " --since \((time - .seconds(13 * 3600)).iso8601.prefix { $0 != "T" })"
   }
 
+  /// A log's writer and a peer of the same name may be one server, so they count once.
+  func missingVoters(of incident: Incident) -> [Party] {
+    let parties = incident.missingVoters.map(\.party)
+    return parties.grouped { $0.server.map(sentences.symbols.displayName) ?? name($0) }.map { $0[0] }
+  }
+
   package func label(of survivor: BestSurvivor) -> String {
     survivor.basis == .dataDirectories && survivor.absent.isEmpty ? "To recover:" : "If the others are gone:"
   }
@@ -44,10 +50,10 @@ extension StatisticsSentences {
 
   package func title(ofErrors errors: [Problem], areAll: Bool, followsOthers: Bool) -> String {
     if areAll { return "Warnings and errors" }
-    if errors.allSatisfy({ !$0.isWithinCluster }) { return "Errors that name no known peer" }
-    if followsOthers { return "Other errors" }
-    return errors.allSatisfy { $0.cause == nil }
-      ? "Errors without a known cause" : "Errors without a known effect"
+    let kind = errors.allSatisfy { $0.level < .error } ? "Warnings" : "Errors"
+    if errors.allSatisfy({ !$0.isWithinCluster }) { return "\(kind) that name no known peer" }
+    if followsOthers { return "Other \(kind.lowercased())" }
+    return "\(kind) without a known \(errors.allSatisfy { $0.cause == nil } ? "cause" : "effect")"
   }
 
   /// The title of the lines of a paste that have no cause.

@@ -205,9 +205,10 @@ struct StateParagraph {
       ? "The cluster has \(probably)had no \(lacking) since \(times.moment(claim.during.begin))"
       : "The cluster \(probably)has no \(lacking)"
     let because = !claim.isGuess && voters.contains { $0.fault.isGuess } ? "probably because" : "because"
+    let named = words.missingVoters(of: incident)
     let condition = voters.allSatisfy { $0.fault.kind == .down } ? "down" : "out"
     say(
-      "\(effect), \(because) \(words.names(missing)) \(missing.count == 1 ? "is" : "are") \(condition).",
+      "\(effect), \(because) \(words.names(named)) \(named.count == 1 ? "is" : "are") \(condition).",
       [claim] + incident.explanations)
     return covered
   }

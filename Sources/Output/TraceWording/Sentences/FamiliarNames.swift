@@ -55,6 +55,9 @@ struct FamiliarNames {
     }
     names = zip(symbols.servers, wanted).map { server, wanted in
       let name = claims[wanted]?.count == 1 ? wanted : own[server]
+      if name.hasPrefix(FileServers.prefix), symbols.isNamedByFile(server) {
+        return "the server of \(name.dropFirst(FileServers.prefix.count))"
+      }
       let isNumber = !name.isEmpty && name.count < 4 && name.allSatisfy { $0.isASCII && $0.isNumber }
       return isNumber && claims["server \(name)"] == nil ? "server \(name)" : name
     }

@@ -162,6 +162,11 @@ rules:
   - line: "removed member {peer:hex} from cluster {_:word}"
     event: troubleReported
     set: {trouble: memberRemoved}
+  # Later versions log configurations, but an excerpt may lack the one that had the member.
+  - line: "removed member"
+    keys: {removed-remote-peer-id: "{peer:hex}"}
+    event: troubleReported
+    set: {trouble: memberRemoved}
 
   # Roles and elections. A pre-candidate has not incremented its term yet.
   - line: "{server} became pre-candidate at term {currentTerm}"
