@@ -35,11 +35,14 @@ package struct GuessedLines {
       reader.unwrap(like: unwrapping)
     }
     var wanted = Dictionary(grouping: places) { [$0.line, $0.state] }
+    let numbers = Set(places.map(\.line))
     var lines = QuotedLines()
     while !wanted.isEmpty, let line = try? reader.nextReadable() {
       let (number, entry) = reader.unwrapping.place(of: UInt32(clamping: line.number))
       reader.withBytes(of: line) { bytes in
-        guard let place = wanted.removeValue(forKey: [number, entry])?.first else { return lines.skip(bytes) }
+        guard numbers.contains(number), let place = wanted.removeValue(forKey: [number, entry])?.first else {
+          return lines.skip(bytes)
+        }
         symbols.run.quotations[symbols.describe(place)] = String(
           decoding: lines.quotation(of: bytes), as: UTF8.self)
       }

@@ -1,19 +1,33 @@
 /// Quick tests for the words that logs of Raft have in common.
 package enum RaftWords {
-  private static let words = ["raft", "leader", "election", "candidate", "vote"].map { Array($0.utf8) }
-  private static let stateWords = [
+  /// Words in small letters, with a table that rules out most places of a text by two letters.
+  private struct WordList {
+    let all: [[UInt8]]
+    /// For each first letter, a bit for each letter that may follow.
+    private var pairs = [UInt32](repeating: 0, count: 32)
+
+    init(_ words: [String]) {
+      all = words.map { Array($0.utf8) }
+      for word in all { pairs[Int(word[0] & 31)] |= 1 << (word[1] & 31) }
+    }
+
+    func mayBegin(with first: UInt8, _ second: UInt8) -> Bool {
+      pairs[Int(first & 31)] &>> UInt32(second & 31) & 1 == 1 && first.isLetter
+    }
+  }
+
+  private static let words = WordList(["raft", "leader", "election", "candidate", "vote"])
+  private static let stateWords = WordList([
     "term", "epoch", "lead", "candidate", "follower", "vot", "elect", "campaign", "commit", "appl", "start",
     "boot", "recover", "restor", "init", "launch", "listen", "step",
-  ].map { Array($0.utf8) }
-  private static let messageWords = [
+  ])
+  private static let messageWords = WordList([
     "appen", "heart", "send", "sent", "rece", "recv", "crash", "timeout", "down", "dead", "kill", "stop",
     "offline",
-  ].map {
-    Array($0.utf8)
-  }
-  private static let leaderWords = ["lead", "elect", "majority"].map { Array($0.utf8) }
-  private static let progressWords = ["apply", "applie", "commit"].map { Array($0.utf8) }
-  private static let voteWords = ["vote", "voting"].map { Array($0.utf8) }
+  ])
+  private static let leaderWords = WordList(["lead", "elect", "majority"])
+  private static let progressWords = WordList(["apply", "applie", "commit"])
+  private static let voteWords = WordList(["vote", "voting"])
 
   /// The first lines of a log that contain a Raft word, up to about `lengthMaximum` bytes or the first read error.
   package static func lines(of log: LineReader, lengthMaximum: Int) -> [UInt8] {
@@ -54,11 +68,12 @@ package enum RaftWords {
   }
 
   private static func contains(
-    _ words: [[UInt8]], _ text: Span<UInt8>, isWordStart: Bool, unlessBefore next: Unicode.Scalar? = nil
+    _ words: WordList, _ text: Span<UInt8>, isWordStart: Bool, unlessBefore next: Unicode.Scalar? = nil
   ) -> Bool {
-    for i in text.indices where text[i].isLetter && !(isWordStart && i > 0 && text[i - 1].isWordByte) {
+    for i in text.indices.dropLast() where words.mayBegin(with: text[i], text[i + 1]) {
+      if isWordStart, i > 0, text[i - 1].isWordByte { continue }
       let letter = text[i] | 0x20
-      for word in words where letter == word[0] && has(word, text, at: i) {
+      for word in words.all where letter == word[0] && has(word, text, at: i) {
         let end = i + word.count
         if end == text.count || Unicode.Scalar(text[end]) != next { return true }
       }

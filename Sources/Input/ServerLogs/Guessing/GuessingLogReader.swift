@@ -235,8 +235,10 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
         }
         guard let finished = event.finished(of: owner, at: position, time: time) else { continue }
         events.append(finished)
-        record.checkedKinds.formUnion(
-          event.checkedKind(of: context.server, isStated: match.rule.isPart).asList)
+        if let kind = event.checkedKind(of: context.server, isStated: match.rule.isPart) {
+          record.checkedKinds.insert(kind)
+        }
+        guard records != nil else { continue }
         record.events.append(
           FilledEvent(name: event.name, server: server, assignments: event.assignments, configuration: nil))
       }

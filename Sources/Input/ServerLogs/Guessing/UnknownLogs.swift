@@ -57,8 +57,8 @@ package final class UnknownLogs {
     if isFirst {
       haveOnlyErrors =
         mapping.statedRules == nil && mapping.partRules.isEmpty
-        && unsampled.contains { LogEvidence.hasErrors($0.prefix(LogSample.longLength)) }
         && !unsampled.contains { LogGuess($0).isRaftLog }
+        && unsampled.contains { LogEvidence.hasErrors($0.prefix(LogSample.longLength)) }
       style = StyleSurvey(samples).style
       learnWholeNames(samples)
       rules = RuleBook(style: style, mapping: mapping)

@@ -14,16 +14,24 @@ struct GuessedLine {
   /// Whether the line has a time, or a counter in its place.
   var hasTimestamp = false
   var time: Timestamp?
+  fileprivate(set) var knownShape: MessageShape?
+
+  var shape: MessageShape { knownShape ?? MessageShape(pieces) }
 
   /// Whether any word is about Raft.
   var mayShowStep: Bool { RaftWords.mayShowStep(Array(pieces.text.utf8).span) }
 
   /// The values, in the order of a rule's placeholders.
-  var values: [String] { pieces.filter { $0.text == nil }.map { $0.value ?? "" } }
+  var values: [String] {
+    var values: [String] = []
+    values.reserveCapacity(pieces.count)
+    for piece in pieces where piece.text == nil { values.append(piece.value ?? "") }
+    return values
+  }
 }
 
 /// Splits the lines of one log.
-struct LineSplitter {
+final class LineSplitter {
   /// The longest line whose fields are read.
   private static let recordLengthMaximum = 16 << 10
   /// The number of bytes at the start of a line that are searched for a time.
@@ -34,6 +42,7 @@ struct LineSplitter {
   private let names: Set<String>
   private var diagram = MermaidCalls()
   private var records: RecordSplitter
+  private var layouts = RecentShapes<MessageLayout?>()
 
   init(names: Set<String>) {
     self.names = names
@@ -41,30 +50,40 @@ struct LineSplitter {
   }
 
   /// The statements of a line; a diagram or a list of servers may have several.
-  mutating func split(_ line: Span<UInt8>) -> [GuessedLine] {
+  func split(_ line: Span<UInt8>) -> [GuessedLine] {
     let text = Self.plain(line.extracting(first: Self.recordLengthMaximum))
     var statements = statements(in: text)
     if statements.count == 1 { statements[0].text = text }
     return statements
   }
 
-  private mutating func statements(in line: [UInt8]) -> [GuessedLine] {
+  private func statements(in line: [UInt8]) -> [GuessedLine] {
     var text = line
     if let calls = diagram.records(in: text) { return calls.flatMap { records.split($0, hasOwnKeys: false) } }
     if let record = Self.record(text) { return records.split(record) }
     let stamp = Self.timestamp(of: text)
     if let stamp { text = Self.plain(Self.removing(stamp.range, from: text).span) }
-    let pieces = Self.pieces(of: text, names: names)
-    let lines =
-      (Self.record(text) ?? Self.recordAfterPrefix(text)).map { records.split($0) } ?? [
-        GuessedLine(pieces: pieces, wording: pieces)
-      ]
-    return lines.map { line in
-      var line = line
-      line.hasTimestamp = line.hasTimestamp || stamp != nil
-      line.time = line.time ?? stamp?.time
-      return line
+    let record = Self.record(text) ?? Self.recordAfterPrefix(text)
+    var lines = record.map { records.split($0) } ?? [statement(of: text)]
+    for i in lines.indices {
+      if stamp != nil { lines[i].hasTimestamp = true }
+      if lines[i].time == nil { lines[i].time = stamp?.time }
     }
+    return lines
+  }
+
+  private func statement(of message: [UInt8]) -> GuessedLine {
+    var found: [MessagePiece]?
+    let layout = layouts.value(for: message.span) {
+      let pieces = Self.pieces(of: message, names: names)
+      found = pieces
+      return MessageLayout(pieces, of: message)
+    }
+    var line = GuessedLine()
+    line.pieces = found ?? layout?.pieces(of: message) ?? Self.pieces(of: message, names: names)
+    line.wording = line.pieces
+    line.knownShape = layout?.shape ?? MessageShape(line.pieces)
+    return line
   }
 
   static func pieces(of message: [UInt8], names: Set<String>) -> [MessagePiece] {
@@ -80,7 +99,9 @@ struct LineSplitter {
 
   /// The text without colour codes and `http://`, and with one space for each run of white space inside it.
   static func plain(_ line: Span<UInt8>) -> [UInt8] {
-    let bytes = line.copied
+    let unindented = line.extracting(line.skipping(from: 0) { $0.is(" ") }...)
+    let bytes = unindented.copied
+    if isPlain(unindented) { return bytes }
     var text: [UInt8] = []
     text.reserveCapacity(bytes.count)
     var i = 0
@@ -96,6 +117,16 @@ struct LineSplitter {
     }
     if text.last == 0x20 { text.removeLast() }
     return text
+  }
+
+  private static func isPlain(_ line: Span<UInt8>) -> Bool {
+    var previous: UInt8 = 0
+    for i in line.indices {
+      let isRepeated = line[i] == previous && (previous.is(" ") || previous.is("/"))
+      if line[i] < 0x20 || isRepeated { return false }
+      previous = line[i]
+    }
+    return !previous.is(" ")
   }
 
   private static func record(_ text: [UInt8]) -> KeyedLine? {
@@ -115,7 +146,9 @@ struct LineSplitter {
   private static func removing(_ range: Range<Int>, from text: [UInt8]) -> [UInt8] {
     let margin =
       text.span.byte(range.lowerBound - 1).is("[") && text.span.byte(range.upperBound).is("]") ? 1 : 0
-    return Array(text[..<(range.lowerBound - margin)] + text[(range.upperBound + margin)...])
+    var rest = text
+    rest.removeSubrange(range.lowerBound - margin..<range.upperBound + margin)
+    return rest
   }
 
   /// The range of a line's timestamp, and its time unless it is only a counter.

@@ -11,7 +11,7 @@ struct LogSample {
   var lines: some Collection<GuessedLine> { clusters.joined() }
 
   init(_ lines: [ArraySlice<UInt8>], names: Set<String>) {
-    var splitter = LineSplitter(names: names)
+    let splitter = LineSplitter(names: names)
     var tests = TesterOutput(expectsTests: true)
     for text in lines {
       switch tests.consider(text.span, line: 0) {

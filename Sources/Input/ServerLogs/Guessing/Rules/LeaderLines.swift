@@ -10,7 +10,7 @@ struct LeaderLines {
 
   /// The answers so far, by a hash of the line without its digits.
   private var known: [UInt64: Kind] = [:]
-  private var splitter = LineSplitter(names: [])
+  private let splitter = LineSplitter(names: [])
 
   /// Past `RuleBook.shapeCountMaximum` different lines, a new one counts as none.
   mutating func kind(of text: Span<UInt8>) -> Kind {

@@ -49,7 +49,7 @@ struct LineRule: Sendable {
   var hasTerm: Bool { slots.contains(where: \.isTerm) }
 
   /// Whether the rule reads no more than a server and a term.
-  var onlyObserves: Bool { events.map(\.name) == [.observed] }
+  var onlyObserves: Bool { events.count == 1 && events[0].name == .observed }
 }
 
 /// A rule with the values of one line.

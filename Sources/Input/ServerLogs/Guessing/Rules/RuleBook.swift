@@ -5,7 +5,7 @@ struct RuleBook {
 
   private let style: LogStyle
   private let stated: StatedRules?
-  private var known: [String: LineRule?] = [:]
+  private var known: [MessageShape: LineRule?] = [:]
 
   private let parts: [PartRule]
   /// The kinds of line that `--line` has taken from the guess.
@@ -51,16 +51,18 @@ struct RuleBook {
   }
 
   mutating func match(whole line: GuessedLine) -> RuleMatch? {
-    let shape = line.pieces.shape
-    if known[shape] == nil {
-      if known.count == Self.shapeCountMaximum { known.removeAll() }
-      known[shape] = .some(
-        stated == nil
-          ? LineMeaning(line, style: style).rule?.yielding(to: statedKinds)
-          : stated?.rule(ofShape: line.pieces))
-    }
-    guard let rule = known[shape] ?? nil else { return stated?.match(text: line.pieces.text) }
+    let found = if let known = known[line.shape] { known } else { learnRule(of: line) }
+    guard let rule = found else { return stated?.match(text: line.pieces.text) }
     return RuleMatch(rule: rule, values: line.values)
+  }
+
+  private mutating func learnRule(of line: GuessedLine) -> LineRule? {
+    if known.count == Self.shapeCountMaximum { known.removeAll() }
+    let rule =
+      stated == nil
+      ? LineMeaning(line, style: style).rule?.yielding(to: statedKinds) : stated?.rule(ofShape: line.pieces)
+    known[line.shape] = .some(rule)
+    return rule
   }
 }
 

@@ -6,12 +6,11 @@ struct StepSampler {
     _ record: GuessingLogReader.Record, at number: Int, _ style: LogStyle,
     _ samples: inout [StepSample.Kind: StepSample]
   ) {
-    let open = StepSample.Kind.allCases.filter { samples[$0]?.isChecked != true }
-    guard !open.isEmpty else { return }
     let isNew =
       rankedShapes.count < RuleBook.shapeCountMaximum
-      && rankedShapes.insert(record.line.pieces.shape.hashValue).inserted
-    for kind in open {
+      && rankedShapes.insert(record.line.shape.digest).inserted
+    guard isNew || !record.checkedKinds.isEmpty else { return }
+    for kind in StepSample.Kind.allCases where samples[kind]?.isChecked != true {
       if record.checkedKinds.contains(kind) {
         samples[kind] = StepSample(checked: LikelyStep.excerpt(of: record.line, kind), line: number)
       } else if isNew, record.checkedKinds.isEmpty, record.rule?.mayHide(kind) != false,

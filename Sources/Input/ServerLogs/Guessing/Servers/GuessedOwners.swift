@@ -1,5 +1,5 @@
 /// Decides to which server each line of an unknown log belongs, and turns the line's values into those of fields.
-struct GuessedOwners {
+final class GuessedOwners {
   let authors: LogAuthors
   /// The servers of the pods or hosts that a collector names.
   private(set) var serversOfSources: [LineSource: ServerID] = [:]
@@ -19,7 +19,7 @@ struct GuessedOwners {
   }
 
   /// Nil if the line names no server although several write the log, or if it is about another server's step.
-  mutating func server(of match: RuleMatch, source: LineSource?) -> ServerID? {
+  func server(of match: RuleMatch, source: LineSource?) -> ServerID? {
     let named = match[.event(.server)].map { name($0) }
     switch authors.kind {
     case .several:
@@ -38,20 +38,20 @@ struct GuessedOwners {
     }
   }
 
-  mutating func server(of source: LineSource) -> ServerID {
+  func server(of source: LineSource) -> ServerID {
     let server = serversOfSources[source] ?? names.serverOfFile(path, source: source)
     serversOfSources[source] = server
     return server
   }
 
-  private mutating func ownServer() -> ServerID {
+  private func ownServer() -> ServerID {
     let server = serverOfFile ?? (authors.ownName ?? authors.nameOfFile).map { names.server($0) }
     let own = server ?? names.serverOfFile(path)
     serverOfFile = own
     return own
   }
 
-  private mutating func name(_ value: String) -> String {
+  private func name(_ value: String) -> String {
     if let name = canonicalNames[value] { return name }
     if canonicalNames.count == RuleBook.shapeCountMaximum { canonicalNames = [:] }
     let name = logs.directory.name(value, logs.style)
@@ -60,7 +60,7 @@ struct GuessedOwners {
   }
 
   /// The event of a rule with the values of a line; nil for a message that does not concern the server.
-  mutating func event(_ rule: EventRule, _ match: RuleMatch, of server: ServerID) -> LineEvent? {
+  func event(_ rule: EventRule, _ match: RuleMatch, of server: ServerID) -> LineEvent? {
     var event = LineEvent(rule.name)
     for case (.field(let field), let text) in zip(match.rule.slots, match.values)
     where rule.takes(field) && field != .event(.server) && field != .event(.group) {
@@ -91,7 +91,7 @@ struct GuessedOwners {
     return event
   }
 
-  private mutating func value(_ text: String, as kind: FieldKind) -> UInt64? {
+  private func value(_ text: String, as kind: FieldKind) -> UInt64? {
     switch kind {
     case .number: return UInt64(count: text)
     case .server: return peer(text)
@@ -104,9 +104,9 @@ struct GuessedOwners {
   }
 
   /// Nil for a word that means nobody, as 0 does unless a server has that name.
-  private mutating func peer(_ text: String) -> UInt64? {
+  private func peer(_ text: String) -> UInt64? {
     let name = name(text)
-    let isNegative = logs.style.prefix.count == 1 && text == logs.style.prefix + "-1"
+    let isNegative = text.hasSuffix("-1") && logs.style.prefix.count == 1 && text == logs.style.prefix + "-1"
     let isNobody = isNegative || text.meansNobody || text == "0" && !logs.directory.names.contains(name)
     return isNobody ? nil : UInt64(symbols.canonical(names.server(name)).rawValue)
   }

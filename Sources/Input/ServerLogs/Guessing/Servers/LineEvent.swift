@@ -1,10 +1,13 @@
 /// An event of a line while its fields can still be completed or withheld.
 struct LineEvent {
+  private static let usualFieldCount = 8
+
   var name: EventName
   private(set) var assignments: [LineFacts.Assignment] = []
 
   init(_ name: EventName, term: UInt64? = nil) {
     self.name = name
+    assignments.reserveCapacity(Self.usualFieldCount)
     self[.ownTerm] = term
   }
 
@@ -77,11 +80,12 @@ struct LineContext {
 extension LineContext {
   init(_ match: RuleMatch, _ line: GuessedLine, number: Int, of server: ServerID) {
     self.init(
-      server: UInt64(server.rawValue), number: number, shape: line.pieces.shape.hashValue,
+      server: UInt64(server.rawValue), number: number, shape: line.shape.digest,
       isRecord: line.fields[.term] != nil || line.fields[.index] != nil)
     time = line.time?.nanoseconds
-    let terms = zip(match.rule.slots, match.values).filter { $0.0.isTerm }
-    highestTerm = terms.compactMap { UInt64(count: $0.1) }.max()
+    for (slot, text) in zip(match.rule.slots, match.values) where slot.isTerm {
+      if let term = UInt64(count: text) { highestTerm = max(highestTerm ?? 0, term) }
+    }
     let type = match.rule.constant(.message(.type)).map { MessageType.allCases[Int($0)] }
     isAboutElection = match.rule.slots.contains(.mention(.election)) || type == .requestVoteResponse
   }
