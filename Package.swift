@@ -40,7 +40,7 @@ let optimized = tuned(
 let compact = tuned("-Osize")
 
 /// For targets whose code runs once for each report; TraceDiagrams is none of them, because it sees every event.
-let unoptimized = tuned("-Onone")
+let unoptimized = tuned("-Onone", "-no-emit-module-separately-wmo")
 
 // `inlinable` lets other targets inline and specialize the functions that run once for each line or event.
 #if os(Linux) && compiler(>=6.3) && !compiler(>=6.4)

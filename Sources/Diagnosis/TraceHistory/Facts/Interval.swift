@@ -27,7 +27,7 @@ package struct Interval: Hashable, Sendable {
   package var length: Duration { end - begin }
 
   package func overlaps(_ other: Interval, slack: Duration = .zero) -> Bool {
-    begin <= other.end + slack && other.begin <= end + slack
+    begin - other.end <= slack && other.begin - end <= slack
   }
 
   package func contains(_ time: WallTime, slack: Duration = .zero) -> Bool {

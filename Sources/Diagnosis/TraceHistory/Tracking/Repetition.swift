@@ -55,5 +55,8 @@ extension Repetition? {
 
 extension Array where Element: Hashable {
   /// The elements that a fact cites of a series, each once.
-  package var firstAndLast: [Element] { (first.asList + last.asList).uniqued }
+  package var firstAndLast: [Element] {
+    guard let first, let last else { return [] }
+    return first == last ? [first] : [first, last]
+  }
 }

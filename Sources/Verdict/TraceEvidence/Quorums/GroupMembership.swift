@@ -106,9 +106,12 @@ package struct GroupMembership {
   package func configurations(inLogEndingWith last: LogPosition, use: SourceDialect.ConfigurationUse)
     -> (possible: [ConfigurationID], isExhaustive: Bool)
   {
-    let held = entries.filter { $0.mayBe(inLogEndingWith: last) }
-    let certain = held.filter { $0.isCertain(inLogEndingWith: last) }.compactMap(\.index).max()
-    guard use == .onAppend, let certain else { return (held.map(\.configuration).uniqued, false) }
-    return (held.filter { $0.index ?? certain >= certain }.map(\.configuration).uniqued, true)
+    var certain: LogIndex?
+    for entry in entries where use == .onAppend && entry.isCertain(inLogEndingWith: last) {
+      if let index = entry.index { certain = max(certain ?? .zero, index) }
+    }
+    let first = certain ?? .zero
+    let held = entries.filter { $0.index ?? first >= first && $0.mayBe(inLogEndingWith: last) }
+    return (held.map(\.configuration).uniqued, certain != nil)
   }
 }

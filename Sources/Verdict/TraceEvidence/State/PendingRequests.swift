@@ -108,9 +108,12 @@ package struct PendingRequests<Value> {
   private mutating func forgetOldest() -> [Message] {
     let oldest = open.removeFirst()
     links[oldest.link].isWhole = false
-    func isUseless(_ request: Request) -> Bool { request.link == oldest.link && request.isProbablyAnswered }
-    defer { open.removeAll(where: isUseless) }
-    return [oldest.message] + open.filter(isUseless).map { $0.message }
+    var forgotten = [oldest.message]
+    for offset in open.indices.reversed()
+    where open[offset].link == oldest.link && open[offset].isProbablyAnswered {
+      forgotten.insert(open.remove(at: offset).message, at: 1)
+    }
+    return forgotten
   }
 
   private func isCandidate(_ offset: Int, on link: Int, _ rpc: UInt64?) -> Bool {

@@ -6,7 +6,7 @@ package import TraceCore
 package struct ServerIncarnation {
   /// 0 for the incarnation whose start is not shown; each start increments it.
   package private(set) var incarnation: UInt32
-  package private(set) var start: Cited<Recovered>?
+  @Indirect package private(set) var start: Cited<Recovered>?
   /// Whether a line shows its end, so that later lines belong to another incarnation.
   package private(set) var hasEnded = false
   /// The latest term, with the first line that showed it.
@@ -19,7 +19,7 @@ package struct ServerIncarnation {
   /// Being *seen* as a follower does not count, because the server may be about to become a candidate in that term.
   package private(set) var assumedRole: Cited<(role: Role, term: Term)>?
   /// The shortest log that the server has shown in its latest campaign.
-  package private(set) var campaign: Cited<CandidateLog>?
+  @Indirect package private(set) var campaign: Cited<CandidateLog>?
   /// Nil unless the server has led the latest term that it showed.
   package private(set) var office: Office?
   package private(set) var commitIndex: Cited<LogIndex>?

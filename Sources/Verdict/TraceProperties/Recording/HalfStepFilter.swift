@@ -11,11 +11,13 @@ package struct HalfStepFilter {
     guard batch.dialect.isComplete else { return events }
     var released: [StepJoiner.Held] = []
     var dropped: Set<Int> = []
-    for i in events.indices {
-      let slot = slots.slot(of: events[i], input: batch.source)
+    // A span lends its events, where an array would copy them.
+    let lent = events.span
+    for i in lent.indices {
+      let slot = slots.slot(of: lent[i], input: batch.source)
       let isHeld = joiner.holds(
-        events[i], slot: slot, dialect: batch.dialect, input: batch.source, released: &released)
-      if isHeld, events[i].kind == .observed { dropped.insert(i) }
+        lent[i], slot: slot, dialect: batch.dialect, input: batch.source, released: &released)
+      if isHeld, lent[i].kind.name == .observed { dropped.insert(i) }
     }
     return dropped.isEmpty ? events : events.indices.filter { !dropped.contains($0) }.map { events[$0] }
   }

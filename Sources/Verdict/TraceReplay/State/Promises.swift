@@ -73,8 +73,8 @@ struct Promises {
   }
 
   private func place(of term: Term) -> Int {
-    !votes.isEmpty && votes[votes.count - 1].term == term
-      ? votes.count - 1 : votes.partitioningIndex { $0.term >= term }
+    guard !votes.isEmpty, votes[votes.count - 1].term >= term else { return votes.count }
+    return votes[votes.count - 1].term == term ? votes.count - 1 : votes.partitioningIndex { $0.term >= term }
   }
 
   mutating func forgetEntries() {

@@ -73,7 +73,9 @@ struct ReplayedGroup {
 
   /// Whether the leader of a term up to this one may have committed an index.
   func mayHaveCommitted(_ index: LogIndex, through term: Term) -> Bool {
-    terms.contains { $0.key <= term && $0.value.commitLimit >= index }
+    // The latest leaders have committed most, so they usually spare the search.
+    let isRecent = [term, term.previous].contains { terms[$0].map { $0.commitLimit >= index } ?? false }
+    return isRecent || terms.contains { $0.key <= term && $0.value.commitLimit >= index }
   }
 }
 

@@ -18,7 +18,7 @@ struct UnplacedLeaders {
       }
     }
     // For display only: the timestamps of different servers prove no order.
-    guard all.allSatisfy({ $0.lines[0].time != nil }) else { return }
+    guard all.count > 1, all.allSatisfy({ $0.lines[0].time != nil }) else { return }
     all = all.sorted(byTime: \.lines[0].time)
   }
 
