@@ -53,7 +53,7 @@ compiled-tests: unoptimized
 
 # The Swift tests of every stage, the samples and the README's commands, each with few inputs.
 test: compiled-tests
-	$(DEMO)/raft-tracePackageTests.xctest $(TESTING)
+	Tests/with-progress $(DEMO)/raft-tracePackageTests.xctest $(TESTING)
 
 # Everything at full size, on the program that is shipped.
 test-all: test-swift
@@ -61,7 +61,7 @@ test-all: test-swift
 
 test-swift: compiled-tests release
 	Tests/link-optimized $(DEMO) .build/release
-	LONG_TESTS=1 .build/release/long-tests $(TESTING)
+	LONG_TESTS=1 Tests/with-progress .build/release/long-tests $(TESTING)
 
 # The tests of one file, without optimization: make quick TEST=SecretMaskTests
 quick: dependencies
