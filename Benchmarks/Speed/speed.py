@@ -30,6 +30,7 @@ from inputs import (
     simulation,
 )
 from measure import Command, first_run, measure, ratio
+from runs import lab_prints, membership_changes
 
 ROOT = Path(__file__).resolve().parents[2]
 STEPS = 200_000
@@ -48,6 +49,11 @@ class Setup:
     runs: int
     folder: Path
     models: Path | None
+
+    @property
+    def few_runs(self) -> int:
+        """The runs of a slow command."""
+        return min(self.runs, 5)
 
     def native(self, steps: int = STEPS) -> list[Path]:
         return [native_trace(self.binary, steps, self.folder)]
@@ -110,9 +116,36 @@ def viewer(setup: Setup) -> Iterator[Row]:
         paths = long_logs(system, LOG_MEGABYTES, setup.folder)
         view: list[str | Path] = [setup.binary, "view", "--no-open", "--force", "-o", setup.folder / "viewer.html", *paths]
         commands: list[list[str | Path]] = [["lnav", "-n", *paths], [setup.binary, "check", *paths], view, [*view, "--redact"]]
-        peer, *ours = measure([Command(words) for words in commands], min(setup.runs, 5))
+        peer, *ours = measure([Command(words) for words in commands], setup.few_runs)
         ratios = [f"{ratio(cost.cpu, peer.cpu):.2f}×" for cost in ours]
         yield [f"{title}, {size(paths)}", milliseconds(peer.cpu), *ratios, f"{max(cost.memory for cost in ours[1:]):.0f} MiB"]
+
+
+def prints(setup: Setup) -> Iterator[Row]:
+    """CPU time beside lnav for a log whose meaning is guessed."""
+    path = lab_prints(18 * MEGABYTE, setup.folder)
+    ours, peer = measure([Command([setup.binary, "check", path], 2), Command(["lnav", "-n", path])], setup.few_runs)
+    yield ["input", "lnav", "`check`"]
+    yield [f"a lab's debug prints, {size([path])}", milliseconds(peer.cpu), f"{ratio(ours.cpu, peer.cpu):.2f}×"]
+
+
+def scaling(setup: Setup) -> Iterator[Row]:
+    """CPU time at ten times the changes of membership, and at ten times the groups."""
+
+    def changes(*, elects: bool, renames: bool) -> list[Command]:
+        traces = [membership_changes(count, setup.folder, elects=elects, renames=renames) for count in (500, 5000)]
+        return [Command([setup.binary, "check", trace]) for trace in traces]
+
+    fleets = [fleet(count, setup.folder) for count in (1000, 10_000)]
+    cases = {
+        "`check`, 500 changes of membership, each after an election": changes(elects=True, renames=False),
+        "`check`, 500 changes of membership, with new names": changes(elects=False, renames=True),
+        "`diff`, 1,000 groups": [Command([setup.binary, "diff", trace, trace]) for trace in fleets],
+    }
+    yield ["work", "CPU time", "ten times as many", "ratio"]
+    for title, commands in cases.items():
+        few, many = measure(commands, setup.few_runs)
+        yield [title, milliseconds(few.cpu), milliseconds(many.cpu), f"{ratio(many.cpu, few.cpu):.1f}×"]
 
 
 def groups(setup: Setup) -> Iterator[Row]:
@@ -120,7 +153,7 @@ def groups(setup: Setup) -> Iterator[Row]:
     yield ["work", "10,000 groups", "one group", "ratio"]
     traces = [fleet(10_000, setup.folder), fleet(1, setup.folder, terms=30_000)]
     for subcommand in ("check", "stats"):
-        many, one = measure([Command([setup.binary, subcommand, trace]) for trace in traces], min(setup.runs, 3))
+        many, one = measure([Command([setup.binary, subcommand, trace]) for trace in traces], setup.few_runs)
         yield [f"`{subcommand}`", milliseconds(many.cpu), milliseconds(one.cpu), f"{ratio(many.cpu, one.cpu):.2f}×"]
 
 
@@ -152,7 +185,7 @@ def growth(setup: Setup) -> Iterator[Row]:
         "etcd debug logs": (setup.etcd(), setup.etcd(10 * LOG_MEGABYTES)),
     }
     for title, inputs in cases.items():
-        costs = measure([Command([setup.binary, "check", *paths]) for paths in inputs], min(setup.runs, 3))
+        costs = measure([Command([setup.binary, "check", *paths]) for paths in inputs], setup.few_runs)
         for paths, cost in zip(inputs, costs, strict=True):
             yield [title, size(paths), milliseconds(cost.cpu), f"{cost.memory:.0f} MiB"]
 
@@ -173,7 +206,7 @@ def model(setup: Setup) -> Iterator[Row]:
     binaries = [setup.binary, *([setup.baseline] if setup.baseline else [])]
     yield ["work", "per CPU second", "peak memory", *(["baseline", "speed-up"] if setup.baseline else [])]
     for words in (simulation(STEPS), ["explore", "--restarts", "0", "--no-symmetry"]):
-        costs = measure([Command([binary, *words]) for binary in binaries], min(setup.runs, 3))
+        costs = measure([Command([binary, *words]) for binary in binaries], setup.few_runs)
         states = re.search(rb"([\d,]+) distinct", costs[0].output) if words[0] == "explore" else None
         amount, unit = (int(states[1].replace(b",", b"")), "states") if states else (STEPS, "steps")
         rates = [f"{round(amount / median(cost.cpu), -3):,.0f} {unit}" for cost in costs]
@@ -184,12 +217,14 @@ def model(setup: Setup) -> Iterator[Row]:
 TABLES: dict[str, Callable[[Setup], Iterator[Row]]] = {
     "peers": peers,
     "viewer": viewer,
+    "prints": prints,
+    "scaling": scaling,
     "groups": groups,
     "cores": cores,
     "growth": growth,
     "sizes": sizes,
     "model": model,
-    "shortening": lambda setup: shortening.rows(setup.binary, setup.models, min(setup.runs, 3)),
+    "shortening": lambda setup: shortening.rows(setup.binary, setup.models, setup.few_runs),
 }
 
 
