@@ -58,7 +58,7 @@ struct ConvertedDiagnosisTests {
       "\(outcome.output)")
   }
 
-  @Test(arguments: ["check", "stats"])
+  @Test(arguments: TestScale.sample(["check", "stats"]))
   func aTraceWithoutItsErrorsKeepsItsStateInJSON(command: String) throws {
     let sandbox = try Sandbox()
     let conversion = "raft-trace convert samples/etcd-leader-killed/*.log"

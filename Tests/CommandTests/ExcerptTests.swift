@@ -8,11 +8,11 @@ struct ExcerptTests {
 
   @Test(
     "The cause stays, and a second run changes nothing",
-    arguments: [
+    arguments: TestScale.sample([
       ("leads-on-timeout-now.ndjson", #""type":"TimeoutNow""#),
       ("counts-learner.ndjson", "counts-learner.ndjson:14"),
       ("wiped-voter/*.log", "fir.log:9"),
-    ])
+    ]))
   func cause(files: String, line: String) throws {
     let sandbox = try Sandbox()
     #expect(try sandbox.run("raft-trace minimize -o a.ndjson \(Self.folder)/\(files)").status == 0)
@@ -26,7 +26,7 @@ struct ExcerptTests {
     #expect(second == excerpt)
   }
 
-  @Test("The failing case has the original's values")
+  @Test("The failing case has the original's values", .long)
   func failingCase() throws {
     let outcome = try Sandbox().run(
       "raft-trace minimize --json -o a.ndjson \(Self.folder)/counts-learner.ndjson")
@@ -39,7 +39,7 @@ struct ExcerptTests {
     #expect(failing["actual"]?["commitIndex"]?.number == 5)
   }
 
-  @Test("A request whose effect shows only at a later one is an input too")
+  @Test("A request whose effect shows only at a later one is an input too", .long)
   func earlierRequest() throws {
     let outcome = try Sandbox().run(
       "raft-trace minimize --json -o a.ndjson \(Self.folder)/truncates-on-late-request.ndjson")
@@ -49,7 +49,7 @@ struct ExcerptTests {
 
   @Test(
     "The case shows what makes the step wrong, and nothing that the trace contradicts",
-    arguments: [
+    arguments: TestScale.sample([
       (
         "samples/tutorial-replication/leader-completeness.ndjson",
         "before it replies, it receives RequestVote(term 2", true
@@ -59,7 +59,7 @@ struct ExcerptTests {
       ),
       ("\(folder)/old-snapshot.ndjson", "When it receives InstallSnapshot", true),
       ("\(folder)/omitted-appends.ndjson", "Its log is empty", false),
-    ])
+    ]))
   func wording(file: String, words: String, isSaid: Bool) throws {
     let report = try Sandbox().run("raft-trace minimize --max-seconds 2 -o a.ndjson \(file)").output
     #expect(report.contains("case of"))

@@ -22,10 +22,13 @@ struct GuessedViolationTests {
       """, to: "run.log")
   }
 
-  @Test(arguments: [
-    "check", "check <", "check --details", "check --json", "check --output markdown", "check --output junit",
-    "check --output sarif", "minimize -o small.ndjson", "minimize -o small.ndjson <",
-  ])
+  @Test(
+    arguments: TestScale.sample(
+      [
+        "check", "check <", "check --details", "check --json", "check --output markdown",
+        "check --output junit",
+        "check --output sarif", "minimize -o small.ndjson", "minimize -o small.ndjson <",
+      ], quick: 2))
   func `A report states the condition and quotes both lines`(command: String) throws {
     let outcome = try sandbox.run("raft-trace \(command) run.log")
     #expect(outcome.status == (command.hasPrefix("check") ? 2 : 0))
@@ -35,11 +38,12 @@ struct GuessedViolationTests {
     #expect(!outcome.output.contains(/VIOLATES|Also violated|Held:|<failure/), "\(outcome)")
   }
 
-  @Test(arguments: [
-    "check --each", "check --follow --input-format guess", "check --follow --input-format guess --json",
-    "render -o - --as mmd", "render -o - --as dot",
-    "render -o - --as svg",
-  ])
+  @Test(
+    arguments: TestScale.sample([
+      "check --each", "check --follow --input-format guess", "check --follow --input-format guess --json",
+      "render -o - --as mmd", "render -o - --as dot",
+      "render -o - --as svg",
+    ]))
   func `Other outputs state the condition`(command: String) throws {
     let outcome = try sandbox.run(
       "cat run.log | raft-trace \(command) \(command.contains("each") ? "run.log" : "-")")
@@ -53,7 +57,7 @@ struct GuessedViolationTests {
     #expect(report["ifGuessIsRight"]?["story"] != nil)
   }
 
-  @Test(arguments: ["SuspectedTwoLeaders", "SuspectedSecondVote"])
+  @Test(arguments: TestScale.sample(["SuspectedTwoLeaders", "SuspectedSecondVote"]))
   func `The released warnings still fail a check`(name: String) throws {
     #expect(try sandbox.run("raft-trace check --fail-on \(name) run.log").status == 1)
     #expect(try sandbox.run("raft-trace check --json run.log").output.contains(name))

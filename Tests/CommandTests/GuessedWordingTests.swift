@@ -1,3 +1,4 @@
+import RaftTraceTestSupport
 import Testing
 
 @Suite("A trusted guess accuses the faulty prints, and no others", .serialized)
@@ -25,17 +26,19 @@ struct GuessedWordingTests {
     #expect(outcome.status == 0, "\(outcome)")
   }
 
-  @Test(arguments: [
-    (election + "n2 restarted|n2 voted for n3 in term 1", "OneVotePerTerm"),
-    (election + "n2 granting vote to n3 for term 1 (not voted yet)", "OneVotePerTerm"),
-    (election + "n1 applied index 1: SET x 1|n2 applied index 1: SET x 2", "StateMachineSafety"),
-    (election + "n1 committed \"a\" at index 1|n2 committed \"b\" at index 1", "StateMachineSafety"),
-    (election + "n1 commitIndex 0 -> 5|n1 commitIndex 5 -> 3", "CommitMonotonic"),
-    (
-      "from,to,type,term,granted|n2,n1,RequestVoteReply,1,true|n2,n3,RequestVoteReply,1,true",
-      "OneVotePerTerm"
-    ),
-  ])
+  @Test(
+    arguments: TestScale.sample(
+      [
+        (election + "n2 restarted|n2 voted for n3 in term 1", "OneVotePerTerm"),
+        (election + "n2 granting vote to n3 for term 1 (not voted yet)", "OneVotePerTerm"),
+        (election + "n1 applied index 1: SET x 1|n2 applied index 1: SET x 2", "StateMachineSafety"),
+        (election + "n1 committed \"a\" at index 1|n2 committed \"b\" at index 1", "StateMachineSafety"),
+        (election + "n1 commitIndex 0 -> 5|n1 commitIndex 5 -> 3", "CommitMonotonic"),
+        (
+          "from,to,type,term,granted|n2,n1,RequestVoteReply,1,true|n2,n3,RequestVoteReply,1,true",
+          "OneVotePerTerm"
+        ),
+      ], quick: 2))
   func `A fault is found and minimized`(lines: String, property: String) throws {
     let outcome = try run("check --trust-guess", lines)
     #expect(outcome.output.hasPrefix("VIOLATES \(property)"), "\(outcome)")

@@ -48,7 +48,7 @@ struct HelpTests {
 
   @Test(
     "--help begins with examples, which are valid command lines",
-    arguments: TestScale.sample(commands, quick: 2))
+    arguments: TestScale.sample(commands, quick: 1))
   func examples(command: String) throws {
     let sandbox = try Sandbox()
     let help = try sandbox.run("COLUMNS=200 raft-trace \(command) --help").output

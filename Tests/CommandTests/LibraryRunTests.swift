@@ -17,6 +17,6 @@ struct LibraryRunTests {
     #expect(wrong.isEmpty || (marked - 12...marked + 12).contains { wrong.contains(.integer($0)) })
   }
 
-  @Test("Every command says what is allowed and what was not checked")
+  @Test("Every command says what is allowed and what was not checked", .long)
   func transcript() throws { try expectTranscript("Tests/Fixtures/Libraries/commands.txt") }
 }

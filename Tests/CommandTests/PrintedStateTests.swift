@@ -81,11 +81,12 @@ struct PrintedStateTests {
   }
 
   @Test(
-    arguments: [
-      "terms", "from 0", "sentinel", "index and term", "objects from 0", "snapshot", "snapshot from 0",
-      "tail", "end", "Go",
-      "Python", "by name", "CSV", "array", "dictionary", "commas",
-    ], [false, true])
+    arguments: TestScale.sample(
+      [
+        "terms", "from 0", "sentinel", "index and term", "objects from 0", "snapshot", "snapshot from 0",
+        "tail", "end", "Go",
+        "Python", "by name", "CSV", "array", "dictionary", "commas",
+      ], quick: 3), [false, true])
   func `Each form of a run gets the same verdict`(form: String, isFaulty: Bool) throws {
     var lines = Self.run(isFaulty: isFaulty).map { Self.record($0, as: form) }
     if form == "CSV" { lines.insert("node,term,state,log,commit", at: 0) }

@@ -5,15 +5,17 @@ import Testing
 struct RenderOutputTests {
   private static let render = "raft-trace render samples/vote-forgotten/trace.ndjson"
 
-  @Test(arguments: [
-    ("mermaid", "# A store\n\nRun make.\n"),
-    ("md", "```mermaid\nsequenceDiagram\n  participant a\n  a->>b: hello\n```\n"),
-    ("mmd", "sequenceDiagram\n  participant a\n  Note over a: leader in term 1\n  a->>b: hello\n"),
-    ("mmd", "sequenceDiagram\n  participant a\n  %% written by raft-trace\n  a->>b: hello\n"),
-    ("dot", "digraph mine { a -> b }\n"),
-    ("svg", "<?xml version=\"1.0\"?>\n<svg><!-- Title: raft_trace --><svg/></svg>\n"),
-    ("html", "<!DOCTYPE html>\n<title>Notes on raft-trace</title>\n"),
-  ])
+  @Test(
+    arguments: TestScale.sample(
+      [
+        ("mermaid", "# A store\n\nRun make.\n"),
+        ("md", "```mermaid\nsequenceDiagram\n  participant a\n  a->>b: hello\n```\n"),
+        ("mmd", "sequenceDiagram\n  participant a\n  Note over a: leader in term 1\n  a->>b: hello\n"),
+        ("mmd", "sequenceDiagram\n  participant a\n  %% written by raft-trace\n  a->>b: hello\n"),
+        ("dot", "digraph mine { a -> b }\n"),
+        ("svg", "<?xml version=\"1.0\"?>\n<svg><!-- Title: raft_trace --><svg/></svg>\n"),
+        ("html", "<!DOCTYPE html>\n<title>Notes on raft-trace</title>\n"),
+      ], quick: 2))
   func aUsersFileNeedsForce(format: String, text: String) throws {
     let sandbox = try Sandbox()
     let command = "\(Self.render) --output-format \(format) -o mine"
@@ -30,13 +32,15 @@ struct RenderOutputTests {
     #expect(outcome.status == 0, "\(outcome.errors)")
   }
 
-  @Test(arguments: [
-    ("> x.svg", "x.svg", "<?xml"), ("> x.md", "x.md", "```mermaid"),
-    ("> run.log", "raft-trace.svg", "<?xml"), ("| cat", "raft-trace.svg", "<?xml"),
-    (">> notes.md", "raft-trace.svg", "<?xml"), ("-o empty.md", "empty.md", "```mermaid"),
-    ("-o /dev/stdout | cat > piped", "piped", "<?xml"),
-    ("--output-format md -o /dev/stdout >> notes.md", "notes.md", "notes\n```mermaid"),
-  ])
+  @Test(
+    arguments: TestScale.sample(
+      [
+        ("> x.svg", "x.svg", "<?xml"), ("> x.md", "x.md", "```mermaid"),
+        ("> run.log", "raft-trace.svg", "<?xml"), ("| cat", "raft-trace.svg", "<?xml"),
+        (">> notes.md", "raft-trace.svg", "<?xml"), ("-o empty.md", "empty.md", "```mermaid"),
+        ("-o /dev/stdout | cat > piped", "piped", "<?xml"),
+        ("--output-format md -o /dev/stdout >> notes.md", "notes.md", "notes\n```mermaid"),
+      ], quick: 2))
   func destination(ending: String, file: String, start: String) throws {
     let sandbox = try Sandbox()
     let outcome = try sandbox.run("echo notes > notes.md; touch empty.md; \(Self.render) \(ending)")

@@ -65,7 +65,7 @@ struct ConversionTests {
   }
 
   @Test(
-    "Damaged logs of servers",
+    "Damaged logs of servers", .long,
     arguments: TestScale.sample(["samples/etcd-two-leaders", "samples/nats-double-vote"]),
     TestScale.sample(1...UInt64(6)))
   func logs(sample: String, seed: UInt64) throws {

@@ -54,7 +54,7 @@ struct DamagedLogTests {
     #expect(try proof(lines) == (needed == 2 ? [[1, 2], [2]] : nil))
   }
 
-  @Test("A term that a terminal has split or cut proves nothing", arguments: [true, false])
+  @Test("A term that a terminal has split or cut proves nothing", arguments: TestScale.sample([true, false]))
   func terminal(wraps: Bool) throws {
     let lines =
       hashicorp(start)
@@ -150,7 +150,7 @@ struct DamagedLogTests {
     #expect(report.status(.electionSafety) == .held && report.verdict == .conforms)
   }
 
-  @Test("A start counts however long its process takes to name itself")
+  @Test("A start counts however long its process takes to name itself", .long)
   func silentProcess() throws {
     let heard = "self:7 from:8@b:1 last_log_index:9 rejected:0 term:1"
     let start = ["3", "1"].map { "current_term:\($0) voted_for:0 start_index:1 n_entries:9" }

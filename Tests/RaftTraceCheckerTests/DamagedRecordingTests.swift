@@ -44,7 +44,7 @@ struct DamagedRecordingTests {
     "rabbitmq": ["TIME [error] <0.912.0> PLAIN login refused: user 'app' - invalid credentials"],
   ]
 
-  @Test(arguments: TestScale.sample(recordings.filter { $0.hasSuffix("healthy") }, quick: 2), [10, 20, 50])
+  @Test(arguments: TestScale.sample(recordings.filter { $0.hasSuffix("healthy") }, quick: 1), [10, 20, 50])
   func theTailOfAHealthyLogHasNoFault(recording: String, lineCount: Int) throws {
     let errors = Self.clientErrors[String(recording.prefix { $0 != "-" }), default: []]
     let tails = try logs(recording).map { log in
@@ -106,7 +106,7 @@ struct DamagedRecordingTests {
     }
   }
 
-  @Test(arguments: TestScale.sample(recordings))
+  @Test(.long, arguments: TestScale.sample(recordings))
   func aPassageOfAnotherLogCountsOnce(recording: String) throws {
     let whole = try logs(recording)
     let expected = try outcome(whole)

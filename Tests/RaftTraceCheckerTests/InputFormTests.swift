@@ -35,7 +35,7 @@ struct InputFormTests {
     #expect(sample.violates ? outcome.violations.allSatisfy { $0.count > 1 } : outcome.warnings.isEmpty)
   }
 
-  @Test(arguments: TestScale.sample(InputForm.all, quick: 3))
+  @Test(arguments: TestScale.sample(InputForm.all, quick: 1))
   func `One form`(form: InputForm) throws {
     let samples = InputSample.all.indices.filter { form.kinds.contains(InputSample.all[$0].kind) }
     // To keep the test short, the forms take turns with the healthy samples.

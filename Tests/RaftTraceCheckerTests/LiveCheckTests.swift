@@ -302,7 +302,7 @@ struct LiveCheckTests {
   }
 
   @Test(
-    "Logs that arrive in pieces give the result of the whole files, and nothing is withdrawn",
+    "Logs that arrive in pieces give the result of the whole files, and nothing is withdrawn", .long,
     arguments: TestScale.sample(["etcd-two-leaders", "etcd-leader-killed", "nats-double-vote"]))
   func samples(sample: String) throws {
     let folder = "\(PackageFile.root)/samples/\(sample)"

@@ -28,7 +28,7 @@ struct LogRobustnessTests {
     "nats-2.15/s3-partition-leader", "ovsdb-3.1/s5-members-transfer", "rabbitmq-3.10/s1-clean",
   ]
 
-  @Test(arguments: TestScale.sample(scenarios))
+  @Test(.long, arguments: TestScale.sample(scenarios))
   func `A damaged log violates nothing`(scenario: String) throws {
     let files = RealCluster(scenario).logs
     try #require(files.count >= 3)

@@ -43,7 +43,7 @@ struct LongRecoveryTests {
     #expect(try check([later[0], earlier[1] + later[1], earlier[2] + later[2]]).verdict == .inconclusive)
   }
 
-  @Test("Warnings do not use up the look-ahead, and come out as they went in")
+  @Test("Warnings do not use up the look-ahead, and come out as they went in", .long)
   func warnings() {
     let symbols = TraceSymbols()
     symbols.noteServerLogs()

@@ -12,7 +12,7 @@ struct RealClusterVerdictTests {
   }
 
   @Test(
-    "etcd's server logs conform, in any order of the files, at the default level too",
+    "etcd's server logs conform, in any order of the files, at the default level too", .long,
     arguments: TestScale.sample([
       "etcd-3.5/s1-clean", "etcd-3.5/s1b-default-level", "etcd-3.5/s2-kill9-leader",
       "etcd-3.5/s3-partition-leader",

@@ -21,7 +21,7 @@ struct RearrangedLogTests {
       && !result.diagnosis.warnings.contains { $0.name.category == .suspectedViolation }
   }
 
-  @Test(arguments: TestScale.sample(RearrangedSample.Run.all), TestScale.sample([false, true]))
+  @Test(.long, arguments: TestScale.sample(RearrangedSample.Run.all), TestScale.sample([false, true]))
   func `A healthy or recovered run never violates, and a violating run never plainly conforms`(
     run: RearrangedSample.Run, isComplete: Bool
   ) throws {

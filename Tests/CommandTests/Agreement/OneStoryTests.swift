@@ -33,7 +33,7 @@ struct OneStoryTests {
     }
   }
 
-  @Test("A sample has one wrong step", arguments: TestScale.sample(try Samples.violatingTraces()))
+  @Test("A sample has one wrong step", .long, arguments: TestScale.sample(try Samples.violatingTraces()))
   func sample(files: String) throws { try expectOneStory(files, Sandbox()) }
 
   @Test("A mutant has one wrong step", .long, arguments: MutationCatalogue.all.map { $0.name })

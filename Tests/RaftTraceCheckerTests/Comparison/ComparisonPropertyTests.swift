@@ -41,7 +41,9 @@ struct ComparisonPropertyTests {
     }
   }
 
-  @Test("Servers with different names are matched once they are declared the same", arguments: seeds)
+  @Test(
+    "Servers with different names are matched once they are declared the same",
+    arguments: TestScale.sample(seeds, quick: 5))
   func renamed(seed: UInt64) throws {
     let trace = SimulatedCluster.run(seed: seed)
     let twins = try Renaming.twins(of: trace)
@@ -89,7 +91,7 @@ struct ComparisonPropertyTests {
     #expect(report.verdict == (own.a > 0 ? .differ : .same))
   }
 
-  @Test("B against A mirrors A against B", arguments: seeds)
+  @Test("B against A mirrors A against B", arguments: TestScale.sample(seeds, quick: 5))
   func mirror(seed: UInt64) throws {
     let (x, y) = (SimulatedCluster.run(seed: seed), SimulatedCluster.run(seed: seed + 100))
     let (there, back) = (x.compared(with: y), y.compared(with: x))

@@ -37,11 +37,12 @@ struct SimulatedDiagnosisTests {
   }
 
   @Test(
-    arguments: [
-      (TimedCluster.Bug.timeoutsNotRandomized, EarlyWarningName.timeoutsNotRandomized),
-      (.timerNotReset, .timerNotReset),
-      (.commitNeverAdvances, .commitStalled), (.nextIndexNeverLowered, .followerStuck),
-    ], UInt64(1)...2)
+    arguments: TestScale.sample(
+      [
+        (TimedCluster.Bug.timeoutsNotRandomized, EarlyWarningName.timeoutsNotRandomized),
+        (.timerNotReset, .timerNotReset),
+        (.commitNeverAdvances, .commitStalled), (.nextIndexNeverLowered, .followerStuck),
+      ], quick: 2), UInt64(1)...2)
   func aLivenessBugIsTheFirstWarning(bug: (TimedCluster.Bug, EarlyWarningName), seed: UInt64) throws {
     // A follower misses entries, and the next leader starts at the end of its own log.
     let faults: [Int: TimedCluster.Fault] =

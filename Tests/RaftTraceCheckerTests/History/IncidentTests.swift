@@ -130,7 +130,7 @@ import TraceFormat
   }
 
   /// Three of five servers were killed for 12 s, and the fourth heard from the leader for another 2 s.
-  @Test func aLeaderServesOnlyWhileItReachesAQuorum() throws {
+  @Test(.long) func aLeaderServesOnlyWhileItReachesAQuorum() throws {
     let history = try Incident("etcd-majority-killed").history()
     #expect(history.leaderships.first?.end?.reason == .quorumLost)
     #expect(try #require(history.outages.last).bounds(12.67, slack: 1))

@@ -64,7 +64,7 @@ struct EvidenceLadderTests {
 
   @Test(
     "No rung loses a mutant's violation",
-    arguments: TestScale.sample(MutationCatalogue.all.map { $0.name }, quick: 12))
+    arguments: TestScale.sample(MutationCatalogue.all.map { $0.name }, quick: 3))
   func faulty(name: String) throws {
     let mutation = try #require(MutationCatalogue.named(name))
     for known in try mutation.counterexamples().counterexamples where !known.lines.isEmpty {
@@ -84,7 +84,7 @@ struct EvidenceLadderTests {
     }
   }
 
-  @Test("No rung accuses a correct run, whole or with a gap", arguments: TestScale.seeds(quick: 3, full: 100))
+  @Test("No rung accuses a correct run, whole or with a gap", arguments: TestScale.seeds(quick: 1, full: 100))
   func correct(seed: UInt64) {
     var random = SeededRandom(seed: seed)
     let run = Self.correctRun(seed, &random)

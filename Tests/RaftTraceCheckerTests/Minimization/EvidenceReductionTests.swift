@@ -25,14 +25,15 @@ struct EvidenceReductionTests {
   }
 
   @Test(
-    "of runs of mutants that show everything, as one trace",
+    "of runs of mutants that show everything, as one trace", .long,
     arguments: TestScale.sample(0..<Self.mutations.count))
   func completeRuns(_ number: Int) throws {
     _ = try expectations(number, steps: 250, showing: nil, inFiles: false).expectAll()
   }
 
   @Test(
-    "of runs of mutants that show only some aspects", arguments: TestScale.sample(0..<Self.mutations.count))
+    "of runs of mutants that show only some aspects", .long,
+    arguments: TestScale.sample(0..<Self.mutations.count))
   func maskedRuns(_ number: Int) throws {
     for seed in UInt64(1)...2 {
       var random = SeededRandom(seed: seed &* 1000 &+ UInt64(number))

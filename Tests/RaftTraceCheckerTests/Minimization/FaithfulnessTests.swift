@@ -26,7 +26,8 @@ struct FaithfulnessTests {
 
   /// The faulty rules themselves are the oracle, so the test does not depend on how the minimizer describes faults.
   @Test(
-    "The faulty implementation would make the minimized run", arguments: TestScale.sample(NarrowFault.all),
+    "The faulty implementation would make the minimized run", .long,
+    arguments: TestScale.sample(NarrowFault.all),
     seeds)
   func narrowFault(_ fault: NarrowFault, seed: UInt64) throws {
     let run = try #require(Self.run(fault.model, seed: seed))
@@ -43,7 +44,8 @@ struct FaithfulnessTests {
     expectNothingNew(minimization, run.report, run.symbols)
   }
 
-  @Test("For a run with a mutation, the result violates nothing that the run satisfies", arguments: seeds)
+  @Test(
+    "For a run with a mutation, the result violates nothing that the run satisfies", .long, arguments: seeds)
   func mutation(seed: UInt64) throws {
     var random = SplitMix64(seed: seed)
     var count = 0

@@ -44,7 +44,9 @@ struct KeptStoryTests {
     try expectSameStory(run.trace, run.symbols)
   }
 
-  @Test("So does a sample", arguments: ["etcd-two-leaders", "vote-forgotten/trace.ndjson", "figure-8"])
+  @Test(
+    "So does a sample",
+    arguments: TestScale.sample(["etcd-two-leaders", "vote-forgotten/trace.ndjson", "figure-8"]))
   func sample(path: String) throws {
     let symbols = TraceSymbols()
     let files = try InputFiles([PackageFile.root + "/samples/\(path)"])

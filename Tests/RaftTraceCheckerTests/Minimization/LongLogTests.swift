@@ -87,7 +87,7 @@ struct LongLogTests {
     self.trace = trace
   }
 
-  @Test("Its steps are run again, and nothing but the fault remains")
+  @Test("Its steps are run again, and nothing but the fault remains", .long)
   func rerun() throws {
     let minimization = try #require(Minimizer(trace, symbols: symbols, target: twoLeaders).run())
     guard case .rerun(let description) = minimization.method else {

@@ -14,7 +14,7 @@ struct MinimizerPropertyTests {
   private static let seeds =
     TestScale.seeds(full: 2)
 
-  @Test("Runs with mutations of the catalogue", arguments: seeds)
+  @Test("Runs with mutations of the catalogue", .long, arguments: seeds)
   func catalogue(seed: UInt64) throws {
     var random = SplitMix64(seed: seed)
     for _ in 0..<2 {

@@ -34,7 +34,7 @@ import TraceFormat
     return reduction
   }
 
-  @Test(arguments: mutations)
+  @Test(arguments: TestScale.sample(mutations))
   func keepsTheViolationAndNothingSuperfluous(_ name: String) throws {
     let runs = try Self.runs(name)
     #expect(runs.count >= 3)
@@ -54,7 +54,7 @@ import TraceFormat
     }
   }
 
-  @Test(arguments: mutations)
+  @Test(arguments: TestScale.sample(mutations))
   func reductionIsIdempotent(_ name: String) throws {
     for (seed, run) in try Self.runs(name).prefix(4) {
       let once = try #require(Self.reduction(run).run())

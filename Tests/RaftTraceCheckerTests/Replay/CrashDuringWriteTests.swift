@@ -50,7 +50,7 @@ struct CrashDuringWriteTests {
   @Test("No recording of such a run violates, unless it declares that writes are immediate")
   func undoneSteps() {
     var exposedRuns = 0
-    for seed in TestScale.seeds(quick: 4, full: 100) {
+    for seed in TestScale.seeds(quick: 1, full: 100) {
       let run = Run(seed: seed)
       if run.undoneChanges > 0,
         TraceBuilder.check(run.events, BehaviorTrace.dialect, run.symbols).verdict == .violates

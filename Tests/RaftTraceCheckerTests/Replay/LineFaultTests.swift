@@ -29,7 +29,7 @@ struct LineFaultTests {
     }
   }
 
-  @Test("by field", arguments: TestScale.sample(LineFault.allCases))
+  @Test("by field", .long, arguments: TestScale.sample(LineFault.allCases))
   func share(_ fault: LineFault) throws {
     var (refuted, count) = (0, 0)
     for seed in Self.seeds {

@@ -62,7 +62,7 @@ struct LogReplayAlarmTests {
     try expectNoAlarm(cluster.logs, seeds: 3)
   }
 
-  @Test("Simulated runs conform as whole etcd logs", arguments: Features.all)
+  @Test("Simulated runs conform as whole etcd logs", arguments: TestScale.sample(Features.all, quick: 2))
   func simulated(_ features: Features) throws {
     var options = SimulationOptions()
     options.seed = 1

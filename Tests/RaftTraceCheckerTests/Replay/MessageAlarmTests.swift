@@ -35,7 +35,7 @@ import TraceFormat
     #expect(testedCommits > 0)
   }
 
-  @Test func `No way of recording configurations, pre-votes and reads raises an alarm`() {
+  @Test(.long) func `No way of recording configurations, pre-votes and reads raises an alarm`() {
     var changes = 0
     for seed in 1...Self.seedCount {
       var random = SeededRandom(seed: seed)
@@ -72,7 +72,7 @@ import TraceFormat
     #expect(changes > 0)
   }
 
-  @Test func `The state after all steps, or after some, raises no alarm`() {
+  @Test(.long) func `The state after all steps, or after some, raises no alarm`() {
     for seed in 1...Self.seedCount {
       var random = SeededRandom(seed: seed)
       let model = RaftModel.random(using: &random)

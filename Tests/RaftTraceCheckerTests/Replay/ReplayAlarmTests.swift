@@ -75,7 +75,7 @@ struct ReplayAlarmTests {
     }
   }
 
-  @Test("A trace that begins while the servers run", arguments: TestScale.sample(Features.all))
+  @Test("A trace that begins while the servers run", .long, arguments: TestScale.sample(Features.all))
   func begunLate(_ features: Features) throws {
     try Self.runs(features, 49_979_687) { run, random, name in
       for i in 0..<8 {

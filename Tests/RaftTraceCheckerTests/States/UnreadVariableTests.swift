@@ -73,7 +73,7 @@ struct UnreadVariableTests {
     }
   }
 
-  @Test(arguments: TestScale.sample(1...4 as ClosedRange<UInt64>))
+  @Test(.long, arguments: TestScale.sample(1...4 as ClosedRange<UInt64>))
   func statesThatAreLeftOutRaiseNoAlarm(seed: UInt64) throws {
     let states = try states(seed: seed)
     let tlc = StateSyntax.tlc.text(states).split(separator: "\nState ").map(String.init)

@@ -51,7 +51,9 @@ struct QuietGroupTests {
     }
   }
 
-  @Test("A loopback address among the members keeps its warning, although the events show only an election")
+  @Test(
+    "A loopback address among the members keeps its warning, although the events show only an election", .long
+  )
   func loopback() throws {
     let lines = ["10.0.0.1:8300", "10.0.0.2:8300", "127.0.0.1:8300"].map { server in
       let event =

@@ -99,7 +99,7 @@ struct EtcdWALTests {
 
   @Test(
     "A changed byte is reported with its record, and earlier records are kept",
-    arguments: [UInt8(0x01), 0x04, 0x80, 0xff])
+    arguments: TestScale.sample([UInt8(0x01), 0x04, 0x80, 0xff]))
   func corrupted(flipping bits: UInt8) {
     let log = Self.log
     // The frames by which the format is recognized stay.

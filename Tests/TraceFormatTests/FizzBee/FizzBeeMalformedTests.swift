@@ -100,7 +100,9 @@ struct FizzBeeMalformedTests {
     }
   }
 
-  @Test("Mutilated paths end with positions and without a crash", arguments: TestScale.sample(1...UInt64(6)))
+  @Test(
+    "Mutilated paths end with positions and without a crash", .long,
+    arguments: TestScale.sample(1...UInt64(6)))
   func mutilated(seed: UInt64) {
     var random = ReadingRandom(seed: seed)
     for text in [path.json, path.console] {

@@ -137,7 +137,7 @@ struct StateComparisonTests {
     }
   }
 
-  @Test(arguments: [StateSyntax.tlc, .itf])
+  @Test(arguments: TestScale.sample([StateSyntax.tlc, .itf]))
   func ofRandomValues(syntax: StateSyntax) throws {
     for seed in 1...10 as ClosedRange<UInt64> {
       var (random, variables) = (SeededRandom(seed: seed), [String: SpecValue]())

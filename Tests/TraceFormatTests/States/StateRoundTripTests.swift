@@ -42,7 +42,7 @@ struct StateRoundTripTests {
   }
 
   @Test(
-    "with bytes changed, cut or doubled ends in events and errors with a line",
+    "with bytes changed, cut or doubled ends in events and errors with a line", .long,
     arguments: TestScale.sample(StateSyntax.allCases))
   func fuzz(_ syntax: StateSyntax) throws {
     let format =

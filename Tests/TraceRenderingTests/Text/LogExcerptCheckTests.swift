@@ -6,7 +6,7 @@ import TraceRendering
 
 @Suite("Excerpts of logs checked again")
 struct LogExcerptCheckTests {
-  @Test("Excerpts of a sample show the same violation")
+  @Test("Excerpts of a sample show the same violation", .long)
   func sample() throws {
     try expectSameViolations((1...3).map { "\(PackageFile.root)/samples/etcd-two-leaders/n\($0).log" })
   }

@@ -69,7 +69,7 @@ struct ViewerDataTests {
 
   @Test(
     "Beyond the limit, windows around the finding and at both ends are kept",
-    arguments: [2, 8, 100, 450, 901])
+    arguments: TestScale.sample([2, 8, 100, 450, 901], quick: 2))
   func windows(limit: Int) throws {
     let recording = try Self.longTrace().recording(limit: limit)
     let run = ViewerTrace(recording, title: "").runs[0]
