@@ -92,7 +92,6 @@ package struct CarriedState {
   package var knowsLog: Bool { reading.isWhole && reading.recordsAppends }
 
   /// The AppendEntries request that the event certainly accepts, with the line of its arrival.
-  @inline(__always)
   package func acceptedRequest(by event: TraceEvent) -> Cited<AppendEntriesRequest>? {
     guard let answered, answered.isCertain, case .appendEntriesRequest(let request) = answered.message.body,
       event.message?.body.isPositive == true
@@ -114,7 +113,6 @@ package struct CarriedState {
   }
 
   /// The term in which the server takes its next event as leader.
-  @inline(__always)
   package func ledTerm(at event: TraceEvent) -> Term? {
     guard event.shownRole ?? after.role == .leader else { return nil }
     if let shown = event.observation.currentTerm.value {

@@ -11,7 +11,6 @@ package struct HalfStepFilter {
     guard batch.dialect.isComplete else { return events }
     var released: [StepJoiner.Held] = []
     var dropped: Set<Int> = []
-    // A span lends its events, where an array would copy them.
     let lent = events.span
     for i in lent.indices {
       let slot = slots.slot(of: lent[i], input: batch.source)

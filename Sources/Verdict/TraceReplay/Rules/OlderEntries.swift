@@ -32,7 +32,6 @@ extension Step {
 
   func checkTermOfCommit() {
     if process.olderCommitTerm != nil, event.committedEntry == nil { process.olderCommitTerm = nil }
-    guard event.shownRole ?? carried.after.role == .leader else { return }
     guard let commit = event.commitInShownTerm, !event.isStart, let term = carried.ledTerm(at: event) else {
       return
     }
