@@ -23,7 +23,7 @@ package struct SpaceTimeDiagram {
       ending.asList + selection.remarks(Sentences(forDiagrams: symbols))
       + (selection.marks?.heading.remarks ?? [])
     let steps = selection.marks?.numbered.map { "\($0.number ?? 0). \($0.sentence) (\($0.location))." } ?? []
-    let findings = selection.marks.map { $0.heading.sentence.asList + $0.findings } ?? []
+    let findings = selection.marks.map { $0.isBare ? [] : $0.heading.sentence.asList + $0.findings } ?? []
     title = selection.marks?.heading.name ?? "Space-time diagram"
     summary = (findings + steps + remarks).joined(separator: " ")
     heading = selection.marks.map { TextBlock($0.heading, width: width) } ?? TextBlock(width: width)
