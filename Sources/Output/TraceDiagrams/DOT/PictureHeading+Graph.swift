@@ -22,7 +22,8 @@ extension PictureHeading {
     let rows = texts.flatMap { text, style in
       style.lines(of: text, width: Self.graphWidth, maximum: 8).map {
         let font = LabelStyle(size: Int(style.size), isBold: style.isBold, colour: style.colour)
-        return "\n    <TR><TD ALIGN=\"LEFT\" WIDTH=\"\(font.width(of: $0))\">\(font.markup($0))</TD></TR>"
+        let width = Int(style.width(of: $0).rounded(.up))
+        return "\n    <TR><TD ALIGN=\"LEFT\" WIDTH=\"\(width)\">\(font.markup($0))</TD></TR>"
       }
     }
     return

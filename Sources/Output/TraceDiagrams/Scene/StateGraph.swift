@@ -75,7 +75,7 @@ public struct StateGraph: Sendable {
   /// More states than this are too many to take in at a glance.
   private static let pageMaximum = 16
   /// The same for the changes of a cluster without a violation, which only illustrate the title.
-  private static let changeMaximum = 7
+  private static let changeMaximum = 5
 
   /// Merges states until they are few enough to take in.
   public init(_ selection: EventSelection, symbols: TraceSymbols) {
