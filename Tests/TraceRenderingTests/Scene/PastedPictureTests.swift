@@ -181,6 +181,24 @@ struct PastedPictureTests {
     #expect((scene.outages.bars + scene.outages.incidents).count { $0.title?.contains("quota") == true } == 1)
   }
 
+  @Test(
+    "The viewer's bar without a leader begins and ends with the phases that have none",
+    arguments: ["consul-5306-partition", "etcd-7-kill"])
+  func outageAndPhases(_ recording: String) throws {
+    let result = try Self.check(recording)
+    let course = try #require(result.course)
+    let scene = GroupLanes(course.group, words: StatisticsSentences(forDiagrams: result.symbols))
+    let bars = scene.outages.bars.filter {
+      $0.style != .possibleOutage && $0.during.length >= Thresholds.jitter
+    }
+    let phases = course.phases.split { $0.leader != .nobody }.map { run in
+      run.reduce(run[run.startIndex].during) { $0.union($1.during) }
+    }
+    try #require(bars.count == 1 && phases.count == 1)
+    #expect((bars[0].during.begin - phases[0].begin).magnitude < .milliseconds(1))
+    #expect(bars[0].during.end == phases[0].end)
+  }
+
   @Test("Labels of marks at one moment go on different levels, and those without room are counted")
   func crowdedMarks() throws {
     let result = try Self.check("etcd-101-healthy")

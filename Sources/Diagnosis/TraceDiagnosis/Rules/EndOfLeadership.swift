@@ -5,7 +5,7 @@ extension Rule {
   static let endOfLeadership = Rule(name: "EndOfLeadership") { seen, ledger in
     for (place, elected) in zip(seen.detailedLeaderships, ledger.all(.elected)) {
       guard let end = seen.history.leaderships[place].end else { continue }
-      let time = end.moment.commonLatest ?? seen.time(end.lines.last)
+      let time = seen.time(ofEnd: end)
       let process = end.causeOfProcessEnd.flatMap { cause in
         ledger.all(.suffers, about: .server(end.server), during: Interval(at: time)).first {
           $0.says.cause == cause && (end.isGuess || !$0.isGuess)
@@ -44,6 +44,10 @@ extension ClusterHistory.LeadershipEnd {
 }
 
 extension Observations {
+  func time(ofEnd end: ClusterHistory.LeadershipEnd) -> WallTime {
+    end.moment.commonLatest ?? time(end.lines.last)
+  }
+
   /// Whether the follower that lost a leader ends its log with another one.
   fileprivate func isReplacedAtWitness(_ led: UnplacedLeader) -> Bool {
     guard led.isLost, let last = led.witness.flatMap(group.history)?.segments.last?.leader else {

@@ -1,4 +1,4 @@
-import TraceCore
+package import TraceCore
 
 /// Who leads a group, whether it has a quorum and whether it accepts writes.
 ///
@@ -7,6 +7,7 @@ package struct ClusterTimeline: Sendable {
   package enum Leader: Hashable, Sendable {
     case nobody
     case server(Party)
+    case unknown
   }
 
   package enum Margin: Sendable { case lost, bare }
@@ -22,33 +23,79 @@ package struct ClusterTimeline: Sendable {
     package var toleratedFailures: TimelinePeriod<Int>?
   }
 
-  package internal(set) var leaders: [TimelinePeriod<Leader>] = []
+  /// A time without a working leader, between the bounds that the report states.
+  package struct Gap: Sendable {
+    /// Empty if the logs give no lower bound.
+    package let certain: TimelinePeriod<Leader>
+    /// The upper bound; nil if it says nothing.
+    package var earliest: WallTime?
+    /// The index of the leadership that ends it; nil if it lasts until the logs end.
+    package var next: Int?
+  }
+
+  /// The phases and all timelines take their leaders from here; the last period has no end.
+  package private(set) var leaders: [TimelinePeriod<Leader>] = []
+  package private(set) var gaps: [Gap] = []
   package private(set) var atEnd = Condition()
 
   init() {}
 
   init(_ ledger: Ledger, _ seen: Observations, _ servers: Timelines, detail: Int) {
     atEnd = Condition(ledger, servers, at: seen.end)
-    for leadership in seen.history.leaderships.suffix(detail) { add(leadership, seen, servers) }
-    if let last = atEnd.leader { leaders.cover(with: last) }
+    guard seen.hasTimestamps else { return }
+    for place in seen.history.leaderships.indices.suffix(detail) {
+      addGap(before: place, seen)
+      addOffice(place, ledger, seen)
+    }
+    if let last = atEnd.leader, last.condition == .nobody { gaps.append(Gap(certain: last)) }
   }
 
-  /// Adds the certain part of the outage before a leadership, and its time in office.
-  private mutating func add(
-    _ leadership: ClusterHistory.Leadership, _ seen: Observations, _ servers: Timelines
-  ) {
-    let (leader, outage) = (Party.server(leadership.leader), leadership.outageBefore)
-    if let end = seen.evidence.clock.time(of: outage.end), leadership.rivals.isEmpty {
-      let during = Interval(end - (outage.least ?? .zero), end)
-      leaders.cover(
-        with: .init(condition: .nobody, during: during, isGuess: outage.isGuess, line: outage.end))
+  private mutating func change(to leader: Leader, at time: WallTime, term: Term? = nil) {
+    leaders.cover(with: TimelinePeriod(condition: leader, during: Interval(time, .distantFuture), term: term))
+  }
+
+  private mutating func addGap(before place: Int, _ seen: Observations) {
+    let next = seen.history.leaderships[place]
+    let outage = next.outageBefore
+    let previous = next.predecessor.map { seen.history.leaderships[$0] }
+    let isUsualStart = previous == nil && !outage.least.isAtLeast(Thresholds.longestTimeout)
+    let isRoutine = isUsualStart || previous?.end?.isReelectionOfOnlyVoter == true
+    guard next.rivals.isEmpty, !isRoutine, let line = outage.end, line.time != nil else { return }
+    let end = seen.time(line, preferring: next.leader)
+    let certain = Interval(end - (outage.least ?? .zero), end)
+    let earliest = end - (outage.most ?? .zero)
+    let elected = previous.map { seen.time($0.start, preferring: $0.leader) } ?? certain.begin
+    let period = TimelinePeriod<Leader>(condition: .nobody, during: certain, isGuess: outage.isGuess)
+    gaps.append(
+      Gap(certain: period, earliest: earliest > elected + Thresholds.jitter ? earliest : nil, next: place))
+    let vacancy = leaders.last.flatMap { $0.condition == .unknown ? $0.during.begin : nil }
+    guard previous == nil || vacancy != nil, certain.length > .zero else { return }
+    // The bound allows for the delay of a message, which is too short for a phase of its own.
+    let sameMoment = vacancy.flatMap { ($0 - certain.begin).magnitude < Thresholds.jitter ? $0 : nil }
+    change(to: .nobody, at: sameMoment ?? max(certain.begin, elected))
+  }
+
+  private mutating func addOffice(_ place: Int, _ ledger: Ledger, _ seen: Observations) {
+    let office = seen.history.leaderships[place]
+    let start = seen.time(office.start)
+    change(to: .server(.server(office.leader)), at: start, term: office.term)
+    guard let shown = office.end.map(seen.time(ofEnd:)) else { return }
+    // A process may start long before its first line about Raft shows that it no longer leads.
+    let crash = ledger.all(.down, about: .server(office.leader), during: Interval(start, shown)).first {
+      $0.during.begin > start && $0.during.length == .zero
     }
-    let office = Interval(seen.time(leadership.start), leadership.end?.moment.commonLatest ?? seen.end)
-    for led in servers[leader]?.periods.overlapping(office) ?? [] where led.condition == .leader {
-      let period = TimelinePeriod<Leader>(
-        condition: .server(leader), during: led.during, isGuess: led.isGuess, term: led.term, line: led.line)
-      leaders.cover(with: period.part(to: office.end))
-    }
+    let end = crash?.during.begin ?? shown
+    let successor = seen.history.leaderships.dropFirst(place + 1).first
+    let isHandedOver = successor.map { seen.time($0.start) - end }.isUnder(Thresholds.jitter)
+    if !isHandedOver { change(to: .unknown, at: max(end, start)) }
+  }
+}
+
+extension Observations {
+  /// The time of a line, by a server's clock if the line is in its log, which it may share with others.
+  fileprivate func time(_ line: SourcePosition, preferring server: ServerID) -> WallTime {
+    group.history(of: server)?.files.contains(line.file) == true
+      ? time(Stamp(at: line), of: server) : time(line)
   }
 }
 

@@ -27,6 +27,5 @@ package struct Timelines: Sendable {
 
   package mutating func relocate(_ move: (SourcePosition) -> SourcePosition) {
     for i in servers.indices { servers[i].periods.relocate(move) }
-    cluster.leaders.relocate(move)
   }
 }

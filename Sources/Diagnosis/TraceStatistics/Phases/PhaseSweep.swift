@@ -17,8 +17,8 @@ struct PhaseSweep {
   private let doubts: [Doubt]
   /// The periods within which all servers stopped.
   private let commonStops: [Interval]
-  /// The times at which the leader changed, in order.
-  private var leaders: [(time: WallTime, leader: Phase.Leader)] = []
+  private let leaders: [TimelinePeriod<ClusterTimeline.Leader>]
+  private let endOfLogs: WallTime?
 
   /// - Parameters:
   ///   - open: the faults of the last phase, which began earlier.
@@ -30,28 +30,11 @@ struct PhaseSweep {
       byTime: \.began)
     commonStops = ledger.all(.allStopped).map(\.during)
     doubts = Self.doubts(in: ledger, between: faults)
-    let ends = ledger.all(.leadershipEnded).filter { $0.fact is ClusterHistory.LeadershipEnd }
-    let endings = Dictionary(ends.map { ($0.says.count, $0.during.begin) }) { first, _ in first }
-    let elections = ledger.all(.elected)
-    let places = group.history.leaderships.indices.suffix(elections.count)
-    for (place, (count, elected)) in zip(places, zip(1..., elections)) {
-      // A leader may notice its end only after its successor's election.
-      while let last = leaders.last, last.time >= elected.during.begin { leaders.removeLast() }
-      leaders.append(
-        (elected.during.begin, .server(elected.says.subjects[0], elected.says.term, isGuess: false)))
-      // A process may start long before its first line about Raft shows that it no longer leads.
-      let office = Interval(elected.during.begin, endings[place] ?? elected.during.begin)
-      let crash = ledger.all(.down, about: elected.says.subjects[0], during: office).first {
-        $0.during.begin > office.begin && $0.during.length == .zero
-      }
-      guard let end = crash?.during.begin ?? endings[place] else { continue }
-      let outage = group.history.leaderships.dropFirst(place + 1).first?.outageBefore
-      // A transfer of leadership is no time without a leader.
-      if let next = elections.dropFirst(count).first, next.during.begin - end < Thresholds.jitter {
-        continue
-      }
-      leaders.append((max(end, elected.during.begin), (outage?.least).isOver(.zero) ? .nobody : .unknown))
-    }
+    // A picture has all leaderships, but the ledger has the faults of only the latest.
+    let isCut = group.history.leaderships.count > Thresholds.detail
+    let first = isCut ? ledger.all(.elected).first?.during.begin : nil
+    leaders = ledger.timelines.cluster.leaders.filter { !first.isAfter($0.during.begin) }
+    endOfLogs = ledger.timelines.end
   }
 
   /// The faults that an incident states and that evidence has ended, and the times without a quorum.
@@ -134,20 +117,16 @@ struct PhaseSweep {
 
   /// The latest time at which a fault began or ended, a server restarted, or the membership changed.
   var lastChange: WallTime? {
-    let restarts = doubts.filter { $0.reason == .possiblyDown && group.timelines.end.isAfter($0.during.end) }
-      .map(
-        \.during.end)
-    return
-      (faults.compactMap { $0.ended ?? $0.began } + restarts
-      + group.history.membershipChanges.compactMap(\.lines.latest))
-      .max()
+    let restarts = doubts.filter { $0.reason == .possiblyDown }.map(\.during.end).filter(endOfLogs.isAfter)
+    let changes = group.history.membershipChanges.compactMap(\.lines.latest)
+    return (faults.compactMap { $0.ended ?? $0.began } + restarts + changes).max()
   }
 
   /// The phases of a period.
   func phases(from first: WallTime, until end: WallTime) -> [Phase] {
     let changes = group.history.membershipChanges.suffix(Thresholds.detail).compactMap(\.lines.latest)
     let all =
-      faults.compactMap(\.began) + faults.compactMap(\.ended) + leaders.map(\.time) + changes
+      faults.compactMap(\.began) + faults.compactMap(\.ended) + leaders.map(\.during.begin) + changes
       + (doubts.map(\.during) + commonStops).flatMap { [$0.begin, $0.end] }
     let times = Set(all + [first]).filter { $0 >= first && $0 < end }.sorted()
     var (active, waiting): ([ClusterFault], ArraySlice<ClusterFault>) = ([], faults[...])
@@ -159,7 +138,7 @@ struct PhaseSweep {
       if changeTimes.contains(begin) { members = group.members(at: begin) }
       var phase = Phase(
         during: Interval(begin, next), voters: members?.voters, learners: members?.learners ?? [])
-      phase.leader = leaders[..<leaders.partitioningIndex { $0.time > begin }].last?.leader ?? .unknown
+      phase.leader = leader(during: phase.during)
       phase.faults = active.sorted { $0.effect < $1.effect }
       for doubt in doubts where doubt.during.begin <= begin && begin < doubt.during.end {
         phase.doubts[doubt.server] = doubt.reason
@@ -171,6 +150,15 @@ struct PhaseSweep {
         phase.blindness = .allStopped
       }
       return phase
+    }
+  }
+
+  private func leader(during time: Interval) -> Phase.Leader {
+    let period = leaders.overlapping(time).first
+    return switch period?.condition {
+    case .server(let leader): .server(leader, period?.term, isGuess: false)
+    case .nobody: .nobody
+    case .unknown, nil: .unknown
     }
   }
 

@@ -104,23 +104,26 @@ struct PhaseTimeline {
       !lanes.course.isDrawn($0, lanes.words.sentences.symbols) && !$0.history.isReplaced
     }
     let suffering = groups.lazy.filter { group in
-      group.timelines.cluster.leaders.overlapping(window).contains { period in
-        period.condition == .nobody
-          && (period.during.length >= Thresholds.settling || period.during.end >= lanes.whole.end)
-          && group.history.leaderships.first?.start.time ?? .distantPast <= period.during.begin
+      group.timelines.cluster.gaps.contains { gap in
+        let during = gap.certain.during
+        let isLasting = during.length >= Thresholds.settling || gap.next == nil
+        return during.overlaps(window) && isLasting && gap.next != 0
       }
     }
     let rows = suffering.prefix(groupMaximum).map { group in
       var lane = Lane(name: lanes.words.sentences.name(group.group))
-      for period in group.timelines.cluster.leaders {
-        let (tone, label): (Lane.Tone, String) =
-          switch period.condition {
-          case .nobody: (.outage, "no leader")
-          case .server(let leader): (.idle, "led by \(lanes.words.name(leader))")
-          }
+      let timeline = group.timelines.cluster
+      for period in timeline.leaders where period.during.begin < lanes.whole.end {
+        guard case .server(let leader) = period.condition else { continue }
+        let isOpen = period.during.end > lanes.whole.end
         lane.cover(
           with: Lane.Bar(
-            during: period.during, tone: tone, labels: [label], isGuess: period.isGuess && tone == .outage))
+            during: Interval(period.during.begin, min(period.during.end, lanes.whole.end)), tone: .idle,
+            labels: ["led by \(lanes.words.name(leader))"], isGuess: isOpen && timeline.atEnd.leader == nil))
+      }
+      for gap in timeline.gaps.map(\.certain) {
+        lane.cover(
+          with: Lane.Bar(during: gap.during, tone: .outage, labels: ["no leader"], isGuess: gap.isGuess))
       }
       return lane
     }

@@ -6,27 +6,20 @@ extension Lane {
   init(outagesOf group: StatisticsReport.Group, _ clock: TimelineClock, _ words: StatisticsSentences) {
     self.init(name: GroupLanes.clusterName)
     guard clock.scale == .time else { return }
-    for next in group.history.leaderships where next.rivals.isEmpty {
-      let outage = next.outageBefore
-      let previous = next.predecessor.map { group.history.leaderships[$0] }
-      let isRoutine =
-        previous.map { $0.end?.isReelectionOfOnlyVoter == true } ?? !outage.least.isAtLeast(
-          Thresholds.longestTimeout)
-      guard !isRoutine, let end = outage.end.flatMap({ clock.at($0, of: next.leader) }) else { continue }
-      let certain = end &- (outage.atLeast ?? 0)
-      let possible = end &- (outage.atMost ?? 0)
-      // A bound that reaches back to the previous election says nothing.
-      let elected = previous.flatMap { clock.at($0.start, of: $0.leader) } ?? certain
-      if possible > elected &+ Thresholds.jitter.nanoseconds {
-        add(.possibleOutage, possible, certain, outage, words)
+    for gap in group.timelines.cluster.gaps {
+      let isFinal = gap.next == nil
+      // The moment in which the last servers shut down is no outage.
+      if isFinal, group.history.finalState.hasShutDown, gap.certain.during.length < Thresholds.shutdown {
+        continue
       }
-      add(.outage(isGuess: outage.isGuess), certain, end, outage, words)
+      let outage = gap.next.map { group.history.leaderships[$0].outageBefore } ?? group.history.finalOutage
+      let certain = clock.range(of: gap.certain.during)
+      if let earliest = gap.earliest.map({ clock.range(of: Interval(at: $0)).lowerBound }) {
+        add(.possibleOutage, earliest, certain.lowerBound, outage, words)
+      }
+      let end = isFinal ? clock.range.upperBound : certain.upperBound
+      add(.outage(isGuess: gap.certain.isGuess), certain.lowerBound, end, outage, words)
     }
-    guard let last = group.timelines.cluster.atEnd.leader, last.condition == .nobody else { return }
-    // The moment in which the last servers shut down is no outage.
-    if group.history.finalState.hasShutDown, last.during.length < Thresholds.shutdown { return }
-    let begin = clock.range(of: last.during).lowerBound
-    add(.outage(isGuess: last.isGuess), begin, clock.range.upperBound, group.history.finalOutage, words)
   }
 
   private mutating func add(
