@@ -40,6 +40,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
   /// The latest win in a line without a server.
   private var namelessWin: (term: UInt64, shape: Int, group: GroupID)?
   private var sampler = StepSampler()
+  private var hits = RecentShapes<BlockScan.Hit>()
   private var testClusters = SuccessiveClusters()
   /// Whether a lab's test has passed; the next one starts its servers before it prints its name.
   private var isBetweenTests = false
@@ -92,8 +93,12 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
       // `==> n1 is leader <==` is no heading of a section.
       let isEmphasized = bytes.byte(0).is("=") && leaderLines.kind(of: bytes) != .none
       guard isEmphasized || writers.enter(bytes, lines.origin, at: position) == .program else { return }
+      let hit = hits.value(for: bytes) { [logs] in
+        BlockScan.Hit(
+          header: LineHeader(bytes), hasMappingWord: !logs.rules.ignores(bytes), hasCauseWord: nil)
+      }
       if !logs.haveOnlyErrors || records != nil {
-        read(bytes, isTerminated: line.isTerminated, into: &events)
+        read(bytes, hit, isTerminated: line.isTerminated, into: &events)
       } else if tally.lines < Self.sampledLineMaximum, RaftWords.mayShowLeader(bytes) {
         for statement in splitter.split(bytes) { sample(Record(line: statement, rule: nil)) }
       }
@@ -101,9 +106,10 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
       let source = lines.origin.source
       let server = source.flatMap { owners.serversOfSources[$0.place] }
       writers.leave(
-        bytes, hasFormat: source?.program.isEmpty == true, showsRaft: events.count > before, server: server)
+        bytes, hasFormat: source?.program.isEmpty == true, hasLevel: hit.header != nil,
+        showsRaft: events.count > before, server: server)
       guard !tally.tests.isLabOutput,
-        let error = writers.errorLog.candidate(bytes, number: line.number, tag: source?.program)
+        let error = writers.errorLog.candidate(bytes, number: line.number, hit: hit, tag: source?.program)
       else { return }
       var position = position
       position.time = time(of: LineHeader.timestamp(of: bytes))
@@ -135,7 +141,9 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     }
   }
 
-  private mutating func read(_ bytes: Span<UInt8>, isTerminated: Bool, into events: inout [TraceEvent]) {
+  private mutating func read(
+    _ bytes: Span<UInt8>, _ hit: BlockScan.Hit, isTerminated: Bool, into events: inout [TraceEvent]
+  ) {
     switch tally.tests.consider(bytes, line: latestLine) {
     case .beginsTest: return beginCluster()
     case .tester:
@@ -143,11 +151,11 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
       return
     case .other:
       runs.consider(bytes)
-      if records == nil, logs.rules.ignores(bytes) { return }
+      if records == nil, !hit.hasMappingWord { return }
     }
     let endsInValue = !isTerminated && bytes.byte(bytes.count - 1).isWordByte
     let isTorn =
-      bytes.byte(0).isDigit
+      bytes.byte(0).isDigit && hit.header != nil
       && TornLine.secondHeader(of: bytes, inLast: bytes.count).map { bytes[$0 - 1].isWordByte } == true
     guard !isTorn else { return tally.noteTornLine(bytes, at: lineOfFile) }
     for line in statements(in: bytes) {

@@ -66,9 +66,13 @@ struct LogEvidence {
     case .leaderObserved: role = .leader
     case .voteGranted: hasVotes = hasVotes || isLikeLog
     case .messageSent, .messageReceived:
+      let wording = Array(words.joined(separator: " ").utf8)
+      let isAboutVote = Platform.firstOffset(of: "vote", in: wording.span) != nil
       // Many programs send heartbeats.
-      guard hasTerm || words.contains(where: { $0.contains("vote") || $0.contains("append") }) else { return }
-      role = words.contains { $0.contains("vote") } ? .candidate : .leader
+      guard hasTerm || isAboutVote || Platform.firstOffset(of: "append", in: wording.span) != nil else {
+        return
+      }
+      role = isAboutVote ? .candidate : .leader
     default: if role == nil, !rule.slots.contains(.mention(.election)) { return }
     }
     electionLines.all += 1

@@ -103,9 +103,14 @@ struct FileWriters {
   }
 
   /// Ends a line with what the reader has found in it.
-  mutating func leave(_ line: Span<UInt8>, hasFormat: Bool, showsRaft: Bool, server: ServerID?) {
+  mutating func leave(
+    _ line: Span<UInt8>, hasFormat: Bool, hasLevel: Bool? = nil, showsRaft: Bool, server: ServerID?
+  ) {
     if showsRaft { writers[current].showsRaft = true }
-    if !writers[current].isSampled { writers[current].sample(line, hasFormat: hasFormat) }
+    // Stack traces and banners have no format.
+    if !writers[current].isSampled, hasFormat || hasLevel ?? (LineHeader(line) != nil) {
+      writers[current].sample(line, hasFormat: hasFormat)
+    }
     if hasFormat || showsRaft, let host = source?.name { writers[current].processes[host]?.server = server }
   }
 

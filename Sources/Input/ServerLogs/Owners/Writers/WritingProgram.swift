@@ -42,8 +42,6 @@ struct WritingProgram {
 
   /// - Parameter hasFormat: whether the line has the format of the server's lines.
   mutating func sample(_ line: Span<UInt8>, hasFormat: Bool) {
-    // Stack traces and banners have no format.
-    guard hasFormat || LineHeader(line) != nil else { return }
     signs.read(line)
     lineCount += 1
     if hasFormat { formattedCount += 1 }
