@@ -35,6 +35,20 @@ struct BackgroundEventTests {
     #expect(report.failedRequirements == [.leaderHasVotes])
   }
 
+  @Test("A term that the server only should have adopted does not fall, but one that it has shown does")
+  func shownAndImpliedTerms() throws {
+    func shows(_ term: Int) -> String {
+      #"{"event":"observed","server":"n1","after":{"currentTerm":\#(term)}}"#
+    }
+    func hasFallen(from term: Int) throws -> Bool {
+      let yields = #"{"event":"roleChanged","server":"n1","role":"follower","after":{"currentTerm":1}}"#
+      let report = try trace.replacing(9, with: shows(term)).replacing(10, with: yields).check()
+      return report.violations.contains { $0.kind == .termMonotonic }
+    }
+    #expect(try !hasFallen(from: 1))
+    #expect(try hasFallen(from: 2))
+  }
+
   @Test("The server may crash before it adopts the term", arguments: lines)
   func crash(_ line: String) throws {
     let start = #"{"event":"start","server":"n1","after":{"currentTerm":1,"votedFor":"n1"}}"#
