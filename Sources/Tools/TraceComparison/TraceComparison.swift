@@ -31,16 +31,27 @@ public struct TraceComparison {
     let pairing = ServerPairing(sides.map(\.symbols), shown: sides.map(\.servers), renames: options.renames)
     report.isPairedByOrder = pairing.isByOrder
     let translations = SideTranslation.pair(sides.map(\.symbols), pairing)
-    var servers = HistoryPair.all(sides, pairing).map {
-      ServerAlignment(
-        $0, symbols: sides.map(\.symbols), translations: translations, options: options, fields: fields)
+    var shownFields = Sides<FieldSet>(a: [], b: [])
+    var shownEvents = Sides<Set<EventName>>(a: [], b: [])
+    // An alignment is large, and a store of many groups has one for each server of each.
+    var diverging: [ServerAlignment] = []
+    let pairs = HistoryPair.all(sides, pairing)
+    report.servers.reserveCapacity(pairs.count)
+    for (number, pair) in pairs.enumerated() {
+      var server = ServerAlignment(
+        pair, symbols: sides.map(\.symbols), translations: translations, options: options, fields: fields)
+      server.align(number: number)
+      report.servers.append(server.result)
+      report.leftOut += server.leftOut
+      for side in ComparedSide.allCases {
+        shownFields[side] = shownFields[side].union(server.shownFields[side])
+        shownEvents[side].formUnion(server.shownEvents[side])
+      }
+      if server.result.divergence != nil { diverging.append(server) }
     }
-    for i in servers.indices { servers[i].align(number: i) }
-    report.servers = servers.map(\.result)
-    report.leftOut = servers.flatMap(\.leftOut)
-    report.ownFields = ownFields(servers)
-    report.ownEvents = ownEvents(servers)
-    order(servers, translations, &report)
+    report.ownFields = ownFields(among: shownFields)
+    report.ownEvents = ownEvents(among: shownEvents)
+    order(diverging, translations, &report)
     report.verdict = verdict(report)
     return report
   }
@@ -58,10 +69,7 @@ public struct TraceComparison {
     return comparesPayloads ? fields : fields.subtracting(.payloads)
   }
 
-  private func ownEvents(_ servers: [ServerAlignment]) -> Sides<[EventName]> {
-    let shown = servers.reduce(Sides<Set<EventName>>(a: [], b: [])) {
-      Sides(a: $0.a.union($1.shownEvents.a), b: $0.b.union($1.shownEvents.b))
-    }
+  private func ownEvents(among shown: Sides<Set<EventName>>) -> Sides<[EventName]> {
     func own(_ side: ComparedSide) -> [EventName] {
       EventName.allCases.filter { name in
         shown[side].contains(name) && !shown[side.other].contains(name)
@@ -71,10 +79,7 @@ public struct TraceComparison {
     return Sides(a: own(.a), b: own(.b))
   }
 
-  private func ownFields(_ servers: [ServerAlignment]) -> Sides<[String]> {
-    let shown = servers.reduce(Sides<FieldSet>(a: [], b: [])) {
-      Sides(a: $0.a.union($1.shownFields.a), b: $0.b.union($1.shownFields.b))
-    }
+  private func ownFields(among shown: Sides<FieldSet>) -> Sides<[String]> {
     func names(_ side: ComparedSide) -> [String] {
       let own = shown[side].intersection(fields).subtracting(shown[side.other]).fields.map(\.name)
       let common = Set(shown[side.other].fields.map(\.name))
@@ -85,11 +90,11 @@ public struct TraceComparison {
 
   /// Finds the divergences that no other precedes, and puts the earliest first.
   private func order(
-    _ servers: [ServerAlignment], _ translations: Sides<SideTranslation>, _ report: inout ComparisonReport
+    _ alignments: [ServerAlignment], _ translations: Sides<SideTranslation>, _ report: inout ComparisonReport
   ) {
     let diverging = report.divergences
     for side in ComparedSide.allCases {
-      let places = diverging.map { servers[$0].place(side) }
+      let places = alignments.map { $0.place(side) }
       let caused = DivergenceOrder(places: places, translation: translations[side]).caused
       for (number, isCaused) in zip(diverging, caused) where isCaused {
         report.servers[number].divergence?.isCaused = true
@@ -163,6 +168,8 @@ struct HistoryPair {
     if shown.a.count == 1, shown.b.count == 1 { return [Sides(a: shown.a[0], b: shown.b[0])] }
     let a = Dictionary(shown.a.map { (sides.a.symbols[$0], $0) }) { first, _ in first }
     let b = Dictionary(shown.b.map { (sides.b.symbols[$0], $0) }) { first, _ in first }
-    return Set(a.keys).union(b.keys).sorted(by: NaturalOrder.isBefore).map { Sides(a: a[$0], b: b[$0]) }
+    // Groups mostly appear in order, which makes the sort linear.
+    let names = shown.a.map { sides.a.symbols[$0] } + shown.b.map { sides.b.symbols[$0] }
+    return names.uniqued.sorted(by: NaturalOrder.isBefore).map { Sides(a: a[$0], b: b[$0]) }
   }
 }
