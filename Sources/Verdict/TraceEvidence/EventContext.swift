@@ -2,6 +2,7 @@ package import TraceCore
 
 /// The context that a property receives with each event.
 package struct EventContext {
+  nonisolated(unsafe) private static let blank = CarriedState()
   /// The index into per-server state: a dense number for the lines of one server in one group and file.
   package let slot: Int
   /// A copy for each event would be costly, so a context must not outlive the call that receives it.
@@ -32,7 +33,7 @@ package struct EventContext {
   package static func ofClient(
     in group: GroupID, dialect: SourceDialect, symbols: TraceSymbols, _ body: (EventContext) -> Void
   ) {
-    withUnsafePointer(to: CarriedState()) {
+    withUnsafePointer(to: blank) {
       body(EventContext(slot: 0, state: $0, dialect: dialect, group: Int(group.rawValue), symbols: symbols))
     }
   }

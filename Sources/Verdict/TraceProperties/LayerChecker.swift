@@ -114,8 +114,9 @@ struct LayerChecker {
   }
 
   private mutating func check(_ event: TraceEvent, slot: Int, _ dialect: SourceDialect, _ input: Int) {
+    readings.main.current.select(slot)
     // A server that logs after its end has restarted, whether or not a line says so.
-    if readings.main.hasEnded(slot: slot), !event.isStart {
+    if readings.main.current.after.hasEnded, !event.isStart {
       restart(
         TraceEvent(group: event.group, server: event.server, position: event.position, kind: .start),
         slot: slot, dialect)
@@ -134,16 +135,17 @@ struct LayerChecker {
   private mutating func restart(_ start: TraceEvent, slot: Int, _ dialect: SourceDialect) {
     take(start, vote: voteTerms.confirmed(by: start, slot), slot: slot, dialect)
     replay.noteRestart(slot: slot, dialect: dialect)
+    if start.isUnseen || !dialect.isComplete { readings.main.current.implied.forget() }
   }
 
   /// Passes an event to the replay, and returns what the properties must see if that differs from the line.
   private mutating func judge(
     _ event: TraceEvent, slot: Int, _ dialect: SourceDialect, _ input: Int, isEarlierVote: Bool = false
   ) -> EventKind? {
-    readings.main.withState(before: event, slot: slot, dialect: dialect) {
-      replay.consider(
-        event, slot: slot, carried: $0, dialect: dialect, input: input, isEarlierVote: isEarlierVote)
-    }
+    readings.main.prepare(for: event, slot: slot, dialect)
+    return replay.consider(
+      event, slot: slot, carried: &readings.main.current, dialect: dialect, input: input,
+      isEarlierVote: isEarlierVote)
   }
 
   /// Checks the lines that are held back, because nothing will complete their step.

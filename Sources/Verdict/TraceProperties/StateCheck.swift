@@ -4,10 +4,7 @@ import TraceCore
 struct StateCheck {
   /// Whether a source that is read as written is taken to show every change.
   private var trustsWriting = true
-  /// The state of the server in `currentSlot`, whose place in `others` is unused.
-  private var current = CarriedState()
-  private var currentSlot = 0
-  private var others = SlotArray(CarriedState.Lasting())
+  var current = CarriedState()
   private var branchReaders = SlotArray(BranchReader())
   private var commitReaders = SlotArray(CommitReader())
   private var trees = SlotArray(EntryTree())
@@ -19,7 +16,7 @@ struct StateCheck {
 
   init(_ catalogue: [PropertyKind]?) { properties = catalogue.map(PropertySet.init) }
 
-  /// A copy that allows for missing lines from here on, with the properties to which that matters.
+  /// A copy that allows for missing lines from here on, with the properties to which that matters; no replay advances it.
   var cautious: StateCheck {
     var copy = self
     copy.trustsWriting = false
@@ -36,29 +33,12 @@ struct StateCheck {
     return Dictionary(uniqueKeysWithValues: groups.map { (GroupID(UInt32($0)), trees[$0].habits) })
   }
 
-  func hasEnded(slot: Int) -> Bool { slot == currentSlot ? current.after.hasEnded : others[slot].hasEnded }
-
-  /// Runs `body` with a server's state before its next event.
-  mutating func withState<Result>(
-    before event: TraceEvent, slot: Int, dialect: SourceDialect,
-    _ body: (UnsafePointer<CarriedState>) -> Result
-  ) -> Result {
-    prepare(for: event, slot: slot, dialect)
-    return withUnsafeMutablePointer(to: &current) { body($0) }
-  }
-
-  private mutating func prepare(for event: TraceEvent, slot: Int, _ dialect: SourceDialect) {
-    select(slot)
+  /// Makes `current` a server's state before its next event.
+  mutating func prepare(for event: TraceEvent, slot: Int, _ dialect: SourceDialect) {
+    current.select(slot)
     let group = Int(event.group.rawValue)
     let isWhole = dialect.isComplete || trustsWriting && dialect.isReadAsWritten
-    current.assume(CarriedState.Reading(isWhole: isWhole, recordsAppends: trees[group].habits.recordsAppends))
-  }
-
-  private mutating func select(_ slot: Int) {
-    guard slot != currentSlot else { return }
-    current.exchange(with: &others[currentSlot])
-    current.exchange(with: &others[slot])
-    currentSlot = slot
+    current.assume(isWhole: isWhole, recordsAppends: trees[group].habits.recordsAppends)
   }
 
   /// - Parameters:
@@ -72,7 +52,7 @@ struct StateCheck {
     prepare(for: event, slot: slot, dialect)
     groupCount = max(groupCount, group + 1)
     if let vote { judge(vote.event, isNew: false, slot: slot, dialect, symbols) { _ in } }
-    if current.reading.isWhole, !followsGap, trees[group].habits.followsFirstEntry(event) {
+    if current.isWhole, !followsGap, trees[group].habits.followsFirstEntry(event) {
       current.log.beginEmpty()
     }
     current.follow(event, dialect: dialect)

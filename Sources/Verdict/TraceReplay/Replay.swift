@@ -47,11 +47,12 @@ package struct Replay {
   ///
   /// - Parameters:
   ///   - slot: a dense number for the server's lines in one file.
-  ///   - carried: the server's state before the event.
+  ///   - carried: the server's state before the event, whose implied values are advanced.
   ///   - isEarlierVote: whether the event only gives the term of a vote that an earlier line has shown.
   /// - Returns: what the properties must see, if that differs from the line.
   package mutating func consider(
-    _ event: TraceEvent, slot: Int, carried: UnsafePointer<CarriedState>, dialect: SourceDialect, input: Int,
+    _ event: TraceEvent, slot: Int, carried: UnsafeMutablePointer<CarriedState>, dialect: SourceDialect,
+    input: Int,
     isEarlierVote: Bool
   ) -> EventKind? {
     if !isEarlierVote { count(event, dialect) }

@@ -16,7 +16,7 @@ struct Step {
   /// A copy for each event would be costly, so a step must not outlive the call that creates it.
   struct Places {
     let event: UnsafePointer<TraceEvent>
-    let carried: UnsafePointer<CarriedState>
+    let carried: UnsafeMutablePointer<CarriedState>
     let servers: UnsafeMutablePointer<ReplayedServer>
     let group: UnsafeMutablePointer<ReplayedGroup>
     let shared: UnsafeMutablePointer<Replay.Shared>
@@ -34,9 +34,7 @@ struct Step {
   /// Whether an earlier event of the server comes from the same line, so that nothing happened between the two.
   let isContinued: Bool
   /// What was known before the line.
-  let termBefore: Term?
-  let roleBefore: Role?
-  let configurationBefore: ConfigurationID?
+  let prior: TrackedState
   /// The event as its line has it; `event` lacks the fields of a message that would mislead.
   let written: UnsafePointer<TraceEvent>
   /// A copy, because the compiler would copy the line for each use through a pointer.
@@ -57,14 +55,18 @@ struct Step {
     written = places.event
     event = places.event.pointee
     isContinued = running.pointee.position == written.pointee.position
-    termBefore = running.pointee.term
-    roleBefore = running.pointee.role
-    configurationBefore = running.pointee.configuration
+    prior = places.carried.pointee.implied
+    implied.keepsValues = dialect.isComplete
   }
 
   var state: Observation { event.observation }
   /// What the server's lines have shown before the event.
-  var carried: CarriedState { unsafeAddress { places.carried } }
+  var carried: CarriedState { unsafeAddress { UnsafePointer(places.carried) } }
+
+  var implied: TrackedState {
+    get { places.carried.pointee.implied }
+    nonmutating _modify { yield &places.carried.pointee.implied }
+  }
 
   var server: ReplayedServer {
     unsafeAddress { UnsafePointer(own) }
@@ -122,7 +124,7 @@ struct Step {
     checkRecovery()
     if showsEarlierState { checkVoteIsRemembered() }
     if event.isStart { restart() }
-    process.logged.formUnion(event.alwaysLogs)
+    implied.logged.formUnion(event.alwaysLogs)
     if !process.receivedSnapshots.isEmpty { resumeSnapshot() }
     if event.kind == .stop || event.kind == .crash { withdrawAdoption() }
 

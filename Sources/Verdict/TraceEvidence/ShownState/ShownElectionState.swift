@@ -1,6 +1,6 @@
 import TraceCore
 
-/// The part of a `ShownState` that elections change: term, role, vote and known leader.
+/// Infers the probable term, role and vote where a line does not state them, and follows the known leader.
 ///
 /// Raft §5.1, §5.2. A role, a vote and a leader belong to a term, so a change of one of these values can outdate the others.
 struct ShownElectionState: Sendable, BitwiseCopyable {
@@ -14,17 +14,14 @@ struct ShownElectionState: Sendable, BitwiseCopyable {
     case otherServer
   }
 
-  private(set) var term: ShownNumber<Term> = .unknown
-  private(set) var role: Observed<Role> = .unknown
+  var state = TrackedState()
   private(set) var leader: Observed<ServerID?> = .unknown
   /// Whether a campaign was announced, and no line has shown since whether it asks for votes or for pre-votes.
   private(set) var hasAnnouncedCampaign = false
   /// The term that the announced campaign is for, until a line shows that the server has entered it.
   private(set) var campaignTerm: Term?
-  /// The vote in the term that was shown last.
-  private var vote: Observed<ServerID?> = .unknown
-  /// Whether the current line shows the vote, which then holds even if the term is not known.
-  private var isVoteOnLine = false
+  /// The vote that the current line shows, which holds even if the term is not known.
+  private var voteOnLine: Observed<ServerID?> = .unknown
   private var isTermOnLine = false
   /// Whether the term comes from a line that reports nothing else, as some programs log before an election.
   private var isTermUnexplained = false
@@ -34,10 +31,12 @@ struct ShownElectionState: Sendable, BitwiseCopyable {
   /// How many lines ago another server's message raised the term, if that was the current line or the one before.
   private var linesSinceMessageTerm: UInt8?
 
-  /// The steps that cannot happen between two lines, because each would have a line of its own.
-  var logged = LoggedSteps()
+  var term: ShownNumber<Term> {
+    state.lastTerm.map { state.term == nil ? .atLeast($0.value) : .exactly($0.value) } ?? .unknown
+  }
 
-  var votedFor: Observed<ServerID?> { term.isExact || isVoteOnLine ? vote : .unknown }
+  var role: Observed<Role> { Observed(state.role) }
+  var votedFor: Observed<ServerID?> { voteOnLine.or(state.vote) }
 
   var isCampaigning: Bool {
     hasAnnouncedCampaign || role == .known(.candidate) || role == .known(.preCandidate)
@@ -50,11 +49,11 @@ struct ShownElectionState: Sendable, BitwiseCopyable {
   /// A leader or a candidate cannot leave its term without a change of role or a new campaign, which programs log.
   @inline(__always)
   mutating func age() {
-    isVoteOnLine = false
+    voteOnLine = .unknown
     isTermOnLine = false
     if role == .known(.leader) || isCampaigning { return }
     doubtTerm()
-    if vote == .known(nil), !logged.contains(.vote) { vote = .unknown }
+    if !state.logged.contains(.vote) { state.doubtVote() }
     if leader == .known(nil) { leader = .unknown }
   }
 
@@ -64,7 +63,9 @@ struct ShownElectionState: Sendable, BitwiseCopyable {
   @inline(__always)
   mutating func beginLine(showsMessages: Bool) {
     isTermOnLine = false
-    if logged.isEmpty { logged = showsMessages ? [.becomeFollower, .termChange] : [.becomeFollower] }
+    if state.logged.isEmpty {
+      state.logged = showsMessages ? [.becomeFollower, .termChange] : [.becomeFollower]
+    }
   }
 
   /// Notes that the next event is on another line.
@@ -80,7 +81,7 @@ struct ShownElectionState: Sendable, BitwiseCopyable {
   @inline(__always)
   mutating func enter(_ shown: Term, _ source: TermSource = .unspecified) {
     if term.lowerBound != shown { change(to: shown, source) }
-    term = .exactly(shown)
+    state.enter(shown)
     isTermOnLine = true
     isTermUnexplained = false
   }
@@ -92,19 +93,20 @@ struct ShownElectionState: Sendable, BitwiseCopyable {
     if role == .known(.leader) {
       // The first term that a leader shows is the one that it leads, unless it may have stepped down silently.
       let mayBeLedTerm = rises && !earlier.isExact && source != .otherServer
-      if !mayBeLedTerm || !(isOwn || logged.contains(.becomeFollower)) { role = .unknown }
+      if !mayBeLedTerm || !(isOwn || state.logged.contains(.becomeFollower)) { state.assume(nil) }
     } else if isOwn {
       let isNewTerm = earlier != .unknown || source == .ownCampaign || campaignTerm != nil
       if isNewTerm {
-        setRole(.known(.candidate))
+        setRole(.candidate)
         isCandidacyUnreported = true
       }
     } else if !follows || !rises {
-      setRole(.unknown)
+      setRole(nil)
     }
     campaignTerm = nil
     linesSinceMessageTerm = source == .otherServer ? 0 : nil
-    if earlier != .unknown || !isVoteOnLine { vote = .unknown }
+    if earlier != .unknown { voteOnLine = .unknown }
+    state.cast(voteOnLine.value.map { Ballot(term: shown, candidate: $0) })
     // The known leader may belong to an earlier term.
     if role != .known(.leader) { leader = role == .known(.candidate) ? .known(nil) : .unknown }
   }
@@ -129,7 +131,9 @@ struct ShownElectionState: Sendable, BitwiseCopyable {
   mutating func reach(_ shown: Term) {
     guard term.lowerBound.map({ $0 < shown }) ?? true else { return }
     change(to: shown, .otherServer)
-    term = .atLeast(shown)
+    state.enter(shown)
+    state.allowForUnloggedTerm()
+    state.doubtTerm()
     isTermUnexplained = true
   }
 
@@ -149,7 +153,7 @@ struct ShownElectionState: Sendable, BitwiseCopyable {
     isTermUnexplained = false
     isCandidacyUnreported = false
     guard !hasOwnEvents else { return }
-    role = .unknown
+    state.assume(nil)
     hasAnnouncedCampaign = true
     leader = .known(nil)
     doubtTerm()
@@ -168,7 +172,7 @@ struct ShownElectionState: Sendable, BitwiseCopyable {
     }
     if new != .preCandidate { campaignTerm = nil }
     isTermUnexplained = false
-    setRole(.known(new))
+    setRole(new)
   }
 
   /// Updates the term at a change of role whose line shows no term.
@@ -176,15 +180,15 @@ struct ShownElectionState: Sendable, BitwiseCopyable {
     switch new {
     case .candidate, .leader:
       if let campaignTerm {
-        term = .exactly(campaignTerm)
-        vote = .unknown
+        state.enter(campaignTerm)
+        voteOnLine = .unknown
       } else if new == .leader, isTermUnexplained, let shown = term.lowerBound {
-        term = .exactly(shown)
+        state.enter(shown)
       } else if new == .candidate
         ? !isCandidacyUnreported : role != .known(.candidate) && !hasAnnouncedCampaign
       {
-        term = term.asBound
-        isVoteOnLine = false
+        state.allowForUnloggedTerm()
+        doubtTerm()
       }
     case .follower, .learner: if !follows { doubtTerm() }
     case .preCandidate: if role == .known(.leader) { doubtTerm() }
@@ -199,7 +203,7 @@ struct ShownElectionState: Sendable, BitwiseCopyable {
     let hadOtherLeader = (leader.value ?? nil).map { $0 != new } ?? false
     if !isTermOnLine, hadOtherLeader || isCampaigning { doubtTerm() }
     if !keepsRole {
-      if !follows { setRole(.known(.follower)) }
+      if !follows { setRole(.follower) }
       campaignTerm = nil
     }
     leader = .known(new)
@@ -211,13 +215,13 @@ struct ShownElectionState: Sendable, BitwiseCopyable {
   }
 
   mutating func setVote(_ candidate: ServerID?) {
-    vote = .known(candidate)
-    isVoteOnLine = true
+    state.cast(term.lowerBound.map { Ballot(term: $0, candidate: candidate) })
+    voteOnLine = .known(candidate)
   }
 
   /// Notes that the server may have given up its role without a line.
   mutating func forgetRole() {
-    setRole(.unknown)
+    setRole(nil)
     leader = .unknown
   }
 
@@ -230,13 +234,12 @@ struct ShownElectionState: Sendable, BitwiseCopyable {
   /// Notes that the term may have risen without a line.
   @inline(__always)
   mutating func doubtTerm() {
-    guard !logged.contains(.termChange) else { return }
-    term = term.asBound
-    isVoteOnLine = false
+    state.doubtTerm()
+    if state.term == nil { voteOnLine = .unknown }
   }
 
-  private mutating func setRole(_ new: Observed<Role>) {
-    role = new
+  private mutating func setRole(_ new: Role?) {
+    state.assume(new)
     hasAnnouncedCampaign = false
     isCandidacyUnreported = false
   }

@@ -19,7 +19,10 @@ package struct ShownState: Sendable, BitwiseCopyable {
   package internal(set) var lastLogIndex: ShownNumber<LogIndex> = .unknown
   package internal(set) var lastLogTerm: Observed<Term> = .unknown
   package internal(set) var commitIndex: ShownNumber<LogIndex> = .unknown
-  private var membership = ShownMembership()
+  /// Whether the server has learned that it is no longer a member.
+  package private(set) var isRemoved = false
+  /// Whether a configuration of this process listed the server; one that joins first sees some without itself.
+  private var wasListed = false
   /// The line of the latest event.
   ///
   /// One line can yield several events, and nothing happens between those.
@@ -44,9 +47,7 @@ package struct ShownState: Sendable, BitwiseCopyable {
   /// The term that the server leads, if both are known.
   package var ledTerm: Term? { role == .known(.leader) ? term.value : nil }
   /// The configuration that the server last reported to use.
-  package var configuration: Observed<ConfigurationID> { membership.configuration }
-  /// Whether the server has learned that it is no longer a member.
-  package var isRemoved: Bool { membership.isRemoved }
+  package var configuration: Observed<ConfigurationID> { Observed(election.state.configuration) }
   package var isStopped: Bool { isRunning == .known(false) }
 
   /// Takes the server's next event.
@@ -80,7 +81,8 @@ package struct ShownState: Sendable, BitwiseCopyable {
   package var afterUnseenSteps: ShownState {
     guard !isStopped else { return self }
     var state = self
-    state.election.logged = []
+    state.election.state.logged = []
+    if let exact = term.value { state.election.state.enter(exact) }
     state.age()
     if role != .known(.leader) { state.election.doubtTerm() }
     return state
@@ -131,7 +133,10 @@ package struct ShownState: Sendable, BitwiseCopyable {
       election.passLine()
       line = event.position
     }
-    if !event.alwaysLogs.isEmpty, dialect.coverage != .partial { election.logged.formUnion(event.alwaysLogs) }
+    guard !event.alwaysLogs.isEmpty, dialect.coverage != .partial else { return }
+    election.state.logged.formUnion(event.alwaysLogs)
+    // The current term lasts by the new declaration too.
+    if let exact = term.value { election.state.enter(exact) }
   }
 
   @inline(__always)
@@ -184,7 +189,18 @@ package struct ShownState: Sendable, BitwiseCopyable {
         election.loseLeader()
       }
     }
-    if let id = observation.configuration.value { membership.use(id, as: event.server, symbols) }
+    if let id = observation.configuration.value { use(id, as: event.server, symbols) }
+  }
+
+  private mutating func use(_ id: ConfigurationID, as server: ServerID, _ symbols: TraceSymbols?) {
+    guard configuration != .known(id) else { return }
+    election.state.use(id)
+    guard let symbols else { return }
+    let members = symbols[id].voters + symbols[id].outgoingVoters + symbols[id].learners
+    guard !members.isEmpty else { return }
+    let isListed = members.contains { symbols.canonical($0) == symbols.canonical(server) }
+    isRemoved = !isListed && (wasListed || isRemoved)
+    wasListed = wasListed || isListed
   }
 
   private mutating func learn(
@@ -213,16 +229,20 @@ package struct ShownState: Sendable, BitwiseCopyable {
     case .messageSent(let message): if message.source == event.server { send(message, event) }
     case .messageReceived(let message): arrive(message, event, dialect)
     case .snapshotInstalled(let snapshot):
-      if let id = snapshot.configuration.value { membership.use(id, as: event.server, symbols) }
-    case .configurationInUse(let change): membership.use(change.configuration, as: event.server, symbols)
+      if let id = snapshot.configuration.value { use(id, as: event.server, symbols) }
+    case .configurationInUse(let change): use(change.configuration, as: event.server, symbols)
     case .configurationProposed(let change):
       guard dialect.configurationUse == .onAppend, !dialect.isComplete else { return }
-      membership.use(change.configuration, as: event.server, symbols)
+      use(change.configuration, as: event.server, symbols)
     case .troubleReported(let report):
       switch report.trouble {
       case .panic: isRunning = .known(false)
       case .leaderLost: election.loseLeader()
-      case .memberAdded, .memberRemoved: membership.take(report, as: event.server, symbols)
+      case .memberAdded, .memberRemoved:
+        // A report with a log index shows only a request, which may have been rejected.
+        guard let symbols, !report.index.isKnown else { return }
+        let isOwn = symbols.canonical(report.peer.value ?? event.server) == symbols.canonical(event.server)
+        if isOwn { isRemoved = report.trouble == .memberRemoved }
       default: break
       }
     case .serverNamed, .messageDropped, .messageDuplicated, .persisted, .snapshotTaken, .clientCalled,

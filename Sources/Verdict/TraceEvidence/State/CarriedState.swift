@@ -1,38 +1,31 @@
 package import TraceCore
 
-/// One server's state, carried from event to event, with what its latest event changed.
+/// Each server's state, carried from event to event; the members are those of the selected server.
 ///
-/// Raft Figure 2 (State). It does not assume that the server follows Raft, so a proof may rest on it.
+/// Raft Figure 2 (State). Only `implied` assumes that the server follows Raft.
 package struct CarriedState {
-  /// What may be assumed about the time between two lines.
-  package struct Reading {
-    /// Whether each kind of change that the trace records has a line every time.
-    package var isWhole: Bool
-    /// Whether appends are such a kind.
-    package var recordsAppends: Bool
-
-    package init(isWhole: Bool, recordsAppends: Bool) {
-      self.isWhole = isWhole
-      self.recordsAppends = recordsAppends
-    }
-  }
 
   /// The part that outlasts an event; a store of many groups keeps only this for each server.
-  package struct Lasting {
-    fileprivate var incarnation = ServerIncarnation()
-    @Indirect fileprivate var log = CarriedLog()
-    fileprivate var requests = PendingRequests<SourcePosition>()
-    fileprivate var isWhole = false
-
-    package init() {}
-
-    package var hasEnded: Bool { incarnation.hasEnded }
+  private struct Lasting {
+    var incarnation = ServerIncarnation()
+    var implied = TrackedState()
+    @Indirect var log = CarriedLog()
+    var requests = PendingRequests<SourcePosition>()
+    var isWhole = false
   }
 
+  /// The selected server, whose place in `others` is unused.
+  private var slot = 0
+  private var others = SlotArray(Lasting())
+  /// What a correct server would have; the replay advances it.
+  package var implied = TrackedState()
   package private(set) var before = ServerIncarnation()
   package private(set) var after = ServerIncarnation()
   package var log = CarriedLog()
-  package private(set) var reading = Reading(isWhole: false, recordsAppends: false)
+  /// Whether each kind of change that the trace records has a line every time.
+  package private(set) var isWhole = false
+  /// Whether appends are such a kind.
+  private var recordsAppends = false
   /// The campaign that the event wins, if only an earlier line shows its term.
   package private(set) var wonCandidacy: Cited<Term>?
   package private(set) var requests = PendingRequests<SourcePosition>()
@@ -41,27 +34,36 @@ package struct CarriedState {
 
   package init() {}
 
-  /// Exchanges the lasting part for that of another server.
-  package mutating func exchange(with other: inout Lasting) {
-    swap(&after, &other.incarnation)
-    // Servers whose lines show no log go on sharing one.
-    if !log.isBlank || !other.log.isBlank { swap(&log, &other.log) }
-    swap(&requests, &other.requests)
-    swap(&reading.isWhole, &other.isWhole)
+  package func implied(inSlot other: Int) -> TrackedState { other == slot ? implied : others[other].implied }
+
+  package mutating func select(_ next: Int) {
+    func exchange(with other: inout Lasting) {
+      swap(&after, &other.incarnation)
+      swap(&implied, &other.implied)
+      // Servers whose lines show no log go on sharing one.
+      if !log.isBlank || !other.log.isBlank { swap(&log, &other.log) }
+      swap(&requests, &other.requests)
+      swap(&isWhole, &other.isWhole)
+    }
+    guard next != slot else { return }
+    exchange(with: &others[slot])
+    exchange(with: &others[next])
+    slot = next
   }
 
   /// Sets what may be assumed about the time until the next event.
-  package mutating func assume(_ reading: Reading) {
-    if self.reading.isWhole, !reading.isWhole { log.forget() }
-    self.reading = reading
+  package mutating func assume(isWhole: Bool, recordsAppends: Bool) {
+    if self.isWhole, !isWhole { log.forget() }
+    self.isWhole = isWhole
+    self.recordsAppends = recordsAppends
   }
 
   package mutating func follow(_ event: TraceEvent, dialect: SourceDialect) {
     before = after
-    wonCandidacy = reading.isWhole ? before.candidacy(wonBy: event) : nil
+    wonCandidacy = isWhole ? before.candidacy(wonBy: event) : nil
     after.advance(past: event, wonTerm: wonCandidacy?.value, dialect)
     followRequests(event)
-    guard reading.isWhole else { return }
+    guard isWhole else { return }
     log.follow(event, dialect: dialect, isWhole: true)
     if answered != nil, let request = acceptedRequest(by: event) {
       log.learn(fromAccepted: request.value, by: event)
@@ -89,7 +91,7 @@ package struct CarriedState {
   }
 
   /// Whether the log cannot have changed without a line.
-  package var knowsLog: Bool { reading.isWhole && reading.recordsAppends }
+  package var knowsLog: Bool { isWhole && recordsAppends }
 
   /// The AppendEntries request that the event certainly accepts, with the line of its arrival.
   package func acceptedRequest(by event: TraceEvent) -> Cited<AppendEntriesRequest>? {
@@ -118,14 +120,14 @@ package struct CarriedState {
     if let shown = event.observation.currentTerm.value {
       return event.shownRole == .leader || after.office?.term == shown ? shown : nil
     }
-    guard reading.isWhole, event.observation.moment == .after, let office = after.office else { return nil }
+    guard isWhole, event.observation.moment == .after, let office = after.office else { return nil }
     return office.isHeld && !event.mayLeave(office.term) ? office.term : nil
   }
 
   /// The term that the server has led and is still in after the event.
   package func ledTerm(after event: TraceEvent) -> Term? {
     guard let term = after.office?.term, event.observation.moment == .after else { return nil }
-    let isCarried = reading.isWhole && after.office?.isHeld == true
+    let isCarried = isWhole && after.office?.isHeld == true
     return event.termAfter == term || isCarried ? term : nil
   }
 }

@@ -102,7 +102,7 @@ struct CommitReader {
   private mutating func addInCarriedTerm(
     _ commit: Commit, _ event: TraceEvent, _ context: EventContext, _ tree: inout EntryTree
   ) {
-    guard context.state.knowsLog || context.state.reading.isWhole && event.kind.name == .committed else {
+    guard context.state.knowsLog || context.state.isWhole && event.kind.name == .committed else {
       return
     }
     var commit = commit

@@ -45,7 +45,7 @@ struct RecordingHabits: Sendable {
       showsCommits =
         event.shownCommit != nil || event.committedEntry != nil || event.message?.body.commit != nil
     }
-    guard context.state.reading.isWhole else { return }
+    guard context.state.isWhole else { return }
     firstServer = firstServer ?? event.server
     if event.server != firstServer { hasSeveralServers = true }
     if context.state.log.change.isUnexplained, context.dialect.isReadAsWritten {

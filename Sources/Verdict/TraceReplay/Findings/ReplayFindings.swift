@@ -104,14 +104,14 @@ extension Step {
     if isComplete { return refute(shown, [miss], because: causes) }
     var refutation = Refutation(of: event, shown, [miss], causes: causes.compactMap(\.self))
     refutation.missingStep = step
-    process.lastTerm?.logged = []
-    process.lastVote?.logged = []
+    implied.allowForUnloggedTerm()
+    implied.allowForUnloggedVote()
     let isWhole = dialect.coverage == .whole
     if isWhole { shared.findings.hasRejectedWholeInput = true }
     // No line is missing at a deviation, so the role is still known and can expose a later violation.
     if isWhole, miss.isHarmless { return record(Finding(refutation: refutation)) }
 
-    process.lastRole = nil
+    implied.assume(nil)
     process.election = nil
     process.hasNeverLed = false
     guard shared.findings.lastRejected != event.position else { return }

@@ -25,7 +25,10 @@ extension Step {
   var moment: Moment? { dialect.isOrdered ? Moment(input: input, count: shared.lineCount) : nil }
 
   func followRecording() {
-    if process.position != nil, !isComplete { process.forgetSteps() }
+    if process.position != nil, !isComplete {
+      process.forgetSteps()
+      implied.forget()
+    }
     if event.isStart, !server.hasStarted { begin() }
     if server.hasEveryMessage, server.beginning == nil { server.beginning = moment }
     if !declaresEveryMessage { server.hasEveryMessage = false }
@@ -47,7 +50,7 @@ extension Step {
     server.beginning = moment
     server.mayHaveUnseenRequest = false
     if !isActive { server.firstCountedTerm = server.followsGap ? server.firstCountedTerm : .zero }
-    if process.lastTerm == nil, !server.followsGap { server.seenSince = state.currentTerm.value }
+    if implied.lastTerm == nil, !server.followsGap { server.seenSince = state.currentTerm.value }
     if let last = state.lastHeldIndex { server.firstNewIndex = last.next }
     if state.lastHeldIndex == .zero { limitInitialTerm(to: .zero) }
     if let term = state.currentTerm.value, term > .zero { limitInitialTerm(to: term) }
@@ -118,7 +121,7 @@ extension Step {
       if !kinds.showsLogs, commit.index > process.log.last ?? commit.index { loseEnd() }
     case .logTruncated where !rollsBack: allowForStepDown()
     case .entriesAppended(let batch):
-      if let own = process.term, batch.entries.last?.term.value ?? own > own { allowForStepDown() }
+      if let own = implied.term, batch.entries.last?.term.value ?? own > own { allowForStepDown() }
     default: break
     }
   }
@@ -126,9 +129,9 @@ extension Step {
   /// LeaderAppendOnly reports the change if the server's next line shows that the term has not ended.
   private func allowForStepDown() {
     let mayHaveUnseenCause = !dialect.showsMessages || process.hasUnknownEffect
-    guard process.role == .leader, !kinds.showsRoles, mayHaveUnseenCause else { return }
+    guard implied.role == .leader, !kinds.showsRoles, mayHaveUnseenCause else { return }
     leaveLeadership()
-    process.loseTerm()
+    loseTerm()
   }
 }
 

@@ -37,7 +37,7 @@ extension Step {
   /// Compares an acknowledgement with the follower's log at each step.
   func checkAcknowledgedIndex(_ message: Message, hasOwnTerm: Bool) {
     guard message.body.isPositive == true, let index = message.body.reachedIndex,
-      let term = message.term.value ?? process.term
+      let term = message.term.value ?? implied.term
     else { return }
     let isBeyondLog = hasOwnTerm && index > process.log.last ?? index
     if isBeyondLog { refuteSent(missOfMatch(index, verified: process.log.last ?? .zero)) }

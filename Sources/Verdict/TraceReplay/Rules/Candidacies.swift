@@ -20,7 +20,7 @@ extension Step {
     // The campaign may also follow the term of the last message, which can be any term if it is not shown.
     let followsMessage = process.cause.map { $0.value.term.value?.next ?? shown == shown } ?? false
     let showsEachTerm =
-      showsEveryCause && kinds.showsRoles || process.lastTerm?.logged.contains(.termChange) == true
+      showsEveryCause && kinds.showsRoles || implied.loggedTerm != nil
     if shown != term.next, !followsMessage, showsEachTerm {
       let miss = missOfCampaign(from: term, in: shown)
       reject(
@@ -30,9 +30,9 @@ extension Step {
     let isCandidate = isComplete && event.shownRole == .candidate
     if isCandidate { checkIsNoLeader(.becameCandidate(shown)) }
     if isComplete {
-      checkIsVoter(of: process.configuration, .becameCandidate(shown), because: process.lines.role)
+      checkIsVoter(of: implied.configuration, .becameCandidate(shown), because: process.lines.role)
     }
-    enter(shown, hasNoVote: process.term != nil, role: isCandidate ? .candidate : nil)
+    enter(shown, hasNoVote: implied.term != nil, role: isCandidate ? .candidate : nil)
     if isComplete, let k = server.campaign(shown) { server.campaigns[k].isWhole = true }
     guard isCandidate else { return }
     process.lines.role = event.witness(.becameCandidate(shown))

@@ -58,13 +58,13 @@ extension Step {
   }
 
   private func refuteCommit(_ commit: LogIndex, _ miss: NearMiss) {
-    let isCause = process.role != .leader || process.cause?.value.body.type == .appendEntriesResponse
+    let isCause = implied.role != .leader || process.cause?.value.body.type == .appendEntriesResponse
     refute(.commitIs(commit), miss, because: process.lines.role, commitLine, isCause ? causeWitness : nil)
   }
 
   /// - Parameter isAdvance: whether the event is the commit itself, and not only a state that shows it.
   func settleCommit(_ shown: LogIndex?, isAdvance: Bool) {
-    if process.commitIndex == nil, roleBefore != process.role { process.commitMayBeOld = true }
+    if process.commitIndex == nil, prior.role != implied.role { process.commitMayBeOld = true }
     guard let shown else {
       if !isContinued { process.commitIndex = nil }
       return
@@ -73,31 +73,31 @@ extension Step {
     if shown > process.commitFloor { checkRise(to: shown, isAdvance: isAdvance) }
     process.commitIndex = shown
     process.commitFloor = shown
-    process.commitTerm = process.term
+    process.commitTerm = implied.term
     process.commitMayBeOld = false
   }
 
   private func checkRise(to commit: LogIndex, isAdvance: Bool) {
     // An earlier snapshot explains the rise, or a faulty heartbeat for which the leader was blamed.
-    if commit <= process.lateSnapshotIndex || commit <= process.misreportedCommit && process.role != .leader {
+    if commit <= process.lateSnapshotIndex || commit <= process.misreportedCommit && implied.role != .leader {
       return
     }
     let ledTerm = isAdvance ? termOfOwnCommit(commit) : nil
     // Without commit events, the rise may have happened in the previous term or role.
-    let keepsRole = kinds.showsCommits || termBefore == process.term && roleBefore == process.role
+    let keepsRole = kinds.showsCommits || prior.term == implied.term && prior.role == implied.role
     let hasRisen = ledTerm != nil || keepsRole && (process.commitIndex != nil || process.commitFloor > .zero)
     let last = hasRisen ? process.log.last : nil
     if let last, commit > last {
       refuteCommit(commit, NearMiss(of: .commitWithinLog, expected: .index(last), found: .index(commit)))
     }
     let risesHere = hasRisen && !process.commitMayBeOld
-    if let term = ledTerm ?? (risesHere && process.role == .leader ? process.term : nil) {
+    if let term = ledTerm ?? (risesHere && implied.role == .leader ? implied.term : nil) {
       return checkLeaderCommit(commit, in: term)
     }
-    guard let term = process.term, process.role != .leader else { return }
-    let isFollower = server.following.term == term || isAdvance && process.role?.isPassive == true
+    guard let term = implied.term, implied.role != .leader else { return }
+    let isFollower = server.following.term == term || isAdvance && implied.role?.isPassive == true
     let isNewInTerm = (isAdvance || process.commitTerm == term) && commit > server.highestCommit
-    if risesHere, process.role != nil, dialect.showsMessages, let requests = acceptable(in: term) {
+    if risesHere, implied.role != nil, dialect.showsMessages, let requests = acceptable(in: term) {
       checkFollowerCommit(commit, in: term, requests)
     } else if isFollower, isNewInTerm, term >= server.firstFollowedTerm ?? Term(.max),
       server.following.term > .zero,
@@ -114,7 +114,7 @@ extension Step {
 
   /// The term in which the event advances a leader's commit index, rather than reporting one that it had at its election.
   private func termOfOwnCommit(_ commit: LogIndex) -> Term? {
-    guard process.lastRole?.value == .leader, let term = process.lastTerm?.value else { return nil }
+    guard implied.lastRole?.value == .leader, let term = implied.lastTerm?.value else { return nil }
     if event.committedEntry?.term.value ?? process.log.knownTerm(at: commit) == term { return term }
     let earlier = carried.after.commitIndex?.value ?? carried.after.start?.value.lastLog.index.value
     let isNew = earlier.map { commit > max($0, process.restoredIndex) } ?? false

@@ -6,7 +6,7 @@ import TraceCore
 extension Step {
   func requestVotes(_ request: RequestVoteRequest, _ message: Message, hasOwnTerm: Bool) {
     if hasOwnTerm || !isComplete { checkSenderIsCandidate(message) }
-    if let shown = message.term.value, let term = loggedTerm, shown > term { observe(term: shown) }
+    if let shown = message.term.value, let term = implied.loggedTerm, shown > term { observe(term: shown) }
     let claimed = request.lastLog.value
     let own = hasOwnTerm ? process.log.lastEntry : nil
     if let claimed, let own, claimed > own || claimed < own && !has(.comparesCommittableLogs) {
@@ -106,7 +106,7 @@ extension Step {
     guard server.campaigns[k].leads == nil else { return }
     server.campaigns[k].leads = event.witness(shown())
     if server.hasEveryMessage { checkOwnVote(k, shown()) }
-    let configuration = process.configuration ?? state.configuration.value
+    let configuration = implied.configuration ?? state.configuration.value
     if winsHere, let configuration {
       checkVotes(k, shown(), under: configuration)
     } else if server.hasEveryMessage {
@@ -139,15 +139,17 @@ extension Step {
     if showsPeersVotes {
       tested(.leaderHasVotes)
       let found = lackOfVotes(votes, shown, because: causes) { voter in
-        guard voter != event.server, let peer = peer(voter), let reached = peer.term else { return true }
-        return reached > term || reached == term && peer.vote.agrees(with: .known(event.server))
+        guard voter != event.server, let peer = peer(voter), let reached = peer.state.term else {
+          return true
+        }
+        return reached > term || reached == term && peer.state.vote.agrees(with: .known(event.server))
       }
       if let found { return record(found) }
     }
     let showsArrivals = dialect.showsMessages || process.election?.logged.contains(.voteResponse) == true
     guard server.campaigns[k].isWhole, showsArrivals || keepsConfiguration else { return }
     if showsArrivals || group.showsVoteResponses { isComplete ? tested(.leaderHasVotes) : tested() }
-    let votesForOther = process.vote.value.flatMap(\.self).map { !areOne($0, event.server) } ?? false
+    let votesForOther = implied.vote.value.flatMap(\.self).map { !areOne($0, event.server) } ?? false
     let hasOwnVote = !votesForOther || process.ownVoteTerm == term
     let found = lackOfVotes(votes, shown, because: causes) { voter in
       hasOwnVote && areOne(voter, event.server) || votes.supporters.contains { areOne($0.server, voter) }

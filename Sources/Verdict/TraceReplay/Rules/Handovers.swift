@@ -33,7 +33,7 @@ extension Step {
       return
     }
     let campaign = server.campaigns[k]
-    if process.role == .leader, process.term == campaign.term, let last = process.log.last {
+    if implied.role == .leader, implied.term == campaign.term, let last = process.log.last {
       guard let match = acknowledgement(of: target, below: last, k) else { return }
       return refuteSent(NearMiss(of: .transferTargetIsCaughtUp, expected: .index(last), found: .index(match)))
     }
@@ -51,7 +51,7 @@ extension Step {
     // The entry that ends a joint configuration is not a command.
     let mayBeChange =
       server.campaigns[k].lastChange?.index == entry.index
-      || configurationBefore.map { symbols[$0].isJoint } == true
+      || prior.configuration.map { symbols[$0].isJoint } == true
     guard !mayBeChange else { return }
     tested()
     let miss = NearMiss(of: .transferStopsCommands, expected: .server(nil), found: .server(target))

@@ -17,7 +17,7 @@ extension Step {
     if entryTerm != nil, !RaftCondition.isOfCurrentTerm(entryTerm: entryTerm, currentTerm: term) {
       refute(shown, [missOfEntryTerm(entryTerm, term)], because: causes)
     }
-    let known = [configurationBefore ?? process.configuration, state.configuration.value].compactMap(\.self)
+    let known = [prior.configuration ?? implied.configuration, state.configuration.value].compactMap(\.self)
     let needsBounds = known.isEmpty || server.campaigns[k].hasBareReplies
     if server.hasEveryMessage, needsBounds { return checkCommitSoFar(commit, k, shown) }
     let showsPeersLogs = !dialect.showsMessages && dialect.isOrdered && kinds.showsLogs
@@ -53,7 +53,7 @@ extension Step {
 
   /// Without messages a peer's log decides, unless a later leader may have replaced the entry.
   private func mayStore(_ server: ServerID, _ index: LogIndex, in term: Term) -> Bool {
-    guard server != event.server, let peer = peer(server), let reached = peer.term else { return true }
+    guard server != event.server, let peer = peer(server), let reached = peer.state.term else { return true }
     return reached > term || peer.log.contains(process.log.knownTerm(at: index), at: index) != false
   }
 

@@ -6,7 +6,7 @@ import TraceCore
 extension Step {
   /// The failed requirement if a server that does not lead creates an entry.
   var missOfNonLeader: NearMiss {
-    NearMiss(of: .onlyLeaderAppends, expected: .role(.leader), found: process.role.map { .role($0) })
+    NearMiss(of: .onlyLeaderAppends, expected: .role(.leader), found: implied.role.map { .role($0) })
   }
 
   func missOfRemoval(expected: ReplayValue?, found: ReplayValue?) -> NearMiss {
@@ -73,7 +73,7 @@ extension Step {
   func replicate(_ message: Message, to peer: ServerID, _ k: Int) {
     let term = server.campaigns[k].term
     // A server whose state shows that it does not lead is reported for that.
-    if process.term == term, process.role ?? .leader != .leader, server.campaigns[k].leads == nil { return }
+    if implied.term == term, implied.role ?? .leader != .leader, server.campaigns[k].leads == nil { return }
     lead(k, sentStatement)
     let request = message.body.append
     noteSent((request.map(\.reach) ?? message.body.commit) ?? LogIndex(.max), to: peer, k)

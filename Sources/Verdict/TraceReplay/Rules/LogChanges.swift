@@ -11,9 +11,9 @@ extension Step {
     }
     guard isComplete else { return }
     guard let first = batch.entries.first, batch.isWhole else {
-      if process.role == .leader, let count = batch.count.value, let last = process.log.last {
-        process.log.append(UInt64(clamping: count), of: process.term, after: last)
-      } else if process.role == .leader || !isAfter || state.lastHeldIndex == nil {
+      if implied.role == .leader, let count = batch.count.value, let last = process.log.last {
+        process.log.append(UInt64(clamping: count), of: implied.term, after: last)
+      } else if implied.role == .leader || !isAfter || state.lastHeldIndex == nil {
         process.log.forget(after: process.log.last ?? process.commitFloor)
       }
       return
@@ -25,7 +25,7 @@ extension Step {
   }
 
   private func misses(of batch: EntryBatch, from first: LogIndex, to end: LogIndex) -> [NearMiss] {
-    guard let role = process.role, process.term != nil, let last = process.log.last else { return [] }
+    guard let role = implied.role, implied.term != nil, let last = process.log.last else { return [] }
     tested()
     var expected = min(first, last.next)
     for entry in batch.entries {
@@ -37,7 +37,7 @@ extension Step {
     let miss: NearMiss?
     if role == .leader {
       if first <= last { return [missOfRemoval(expected: .index(last.next), found: .index(first))] }
-      miss = batch.entries.lazy.compactMap { missOfNewEntry($0.term.value, in: process.term) }.first
+      miss = batch.entries.lazy.compactMap { missOfNewEntry($0.term.value, in: implied.term) }.first
     } else if process.hasUnknownEffect {
       miss = nil
     } else if !dialect.showsMessages {
@@ -91,10 +91,11 @@ extension Step {
   /// In a trace without messages, a follower's new entry must be in the log of the term's leader.
   func missOfLeadersEntry(_ entry: LogEntry) -> NearMiss? {
     guard dialect.isOrdered else { return nil }
-    guard let leader = log(ofLeaderOf: process.term) else {
+    guard let leader = log(ofLeaderOf: implied.term) else {
       let peers = group.slots.keys.lazy.filter { slot(of: $0) != nil }.map(peer)
       let wouldShowLeader =
-        kinds.showsRoles && !server.followsGap && peers.allSatisfy { $0?.term != nil && $0?.role != nil }
+        kinds.showsRoles && !server.followsGap
+        && peers.allSatisfy { $0?.state.term != nil && $0?.state.role != nil }
       return wouldShowLeader ? missOfNonLeader : nil
     }
     guard let stored = entry.position.value, leader.contains(stored.term, at: stored.index) == false else {
@@ -108,7 +109,7 @@ extension Step {
   /// In a trace without messages, the term of an entry that a follower shares with its leader.
   func termSharedWithLeader(at index: LogIndex) -> Term? {
     let own = process.log.knownTerm(at: index)
-    return dialect.isOrdered && log(ofLeaderOf: process.term)?.knownTerm(at: index) == own ? own : nil
+    return dialect.isOrdered && log(ofLeaderOf: implied.term)?.knownTerm(at: index) == own ? own : nil
   }
 
   func truncate(from index: LogIndex) {
@@ -137,7 +138,7 @@ extension Step {
     if index <= process.commitFloor {
       return NearMiss(of: .committedNotTruncated, expected: .index(process.commitFloor), found: .index(index))
     }
-    guard process.role != nil, process.term != nil, !process.hasUnknownEffect else { return nil }
+    guard implied.role != nil, implied.term != nil, !process.hasUnknownEffect else { return nil }
     guard dialect.showsMessages else {
       return termSharedWithLeader(at: index).map { missOfConflict(.term($0), index) }
     }

@@ -12,9 +12,9 @@ extension Step {
     let term = state.lastLogTerm.value
     defer { process.lines.logEnd = Cited(state.logEnd, by: event) }
     // A follower's uncommitted entries may change unseen if the trace has neither messages nor log events.
-    let isFollowed = dialect.showsMessages || kinds.showsLogs || process.role == .leader
+    let isFollowed = dialect.showsMessages || kinds.showsLogs || implied.role == .leader
     // Without lines for roles and logs, the server may have had another role since its last line.
-    let keepsRole = termBefore == process.term && roleBefore == process.role
+    let keepsRole = prior.term == implied.term && prior.role == implied.role
     let mayHaveHadOtherRole = !kinds.showsLogs && !kinds.showsRoles && !keepsRole && shown != process.log.last
     if process.hasUnknownEffect || !isFollowed || mayHaveHadOtherRole {
       process.log.forget(after: process.commitFloor)
@@ -22,11 +22,11 @@ extension Step {
     guard let last = process.log.last else { return process.log.setEnd(shown, term: term) }
     tested()
     if shown == last { return settleSameEnd(shown, term) }
-    guard process.role == .leader else { return settleFollower(shown, last, term) }
+    guard implied.role == .leader else { return settleFollower(shown, last, term) }
     if mayRollBack(from: last, to: shown) { return process.log.setEnd(shown) }
     if shown < last { return refuteEnd([missOfRemoval(expected: .index(last), found: .index(shown))]) }
-    if let miss = missOfNewEntry(term, in: process.term) { return refuteEnd([miss]) }
-    process.log.append(shown.rawValue - last.rawValue, of: process.term, after: last)
+    if let miss = missOfNewEntry(term, in: implied.term) { return refuteEnd([miss]) }
+    process.log.append(shown.rawValue - last.rawValue, of: implied.term, after: last)
   }
 
   /// Forgets what a request or an append may have changed before a line that does not show the end of the log.
@@ -35,9 +35,9 @@ extension Step {
     if let pending = process.pending {
       let mayChange = pending.conflict != .none || pending.reach > process.log.last ?? .zero
       if pending.isAcceptable != false, mayChange { process.log.forget(after: pending.floor) }
-    } else if process.role == .leader {
+    } else if implied.role == .leader {
       process.log.forget(after: process.log.last ?? .zero)
-    } else if process.role == nil || !dialect.showsMessages || process.pendingSnapshot != nil {
+    } else if implied.role == nil || !dialect.showsMessages || process.pendingSnapshot != nil {
       process.log.forget(after: process.commitFloor)
     }
   }
@@ -58,7 +58,7 @@ extension Step {
     if let own, let term, own != term {
       let isRequested = process.pending != nil || process.pendingSnapshot != nil
       let isReplaced = replacement.map { $0.knownTerm(at: index) ?? term == term } ?? false
-      guard process.role != .leader, isReplaced || rollsBack && isRequested else {
+      guard implied.role != .leader, isReplaced || rollsBack && isRequested else {
         return refuteEnd([missOfUnsent(.term(term), expected: .term(own))])
       }
       process.log = (isReplaced ? replacement : nil) ?? ShownLog()
@@ -93,7 +93,7 @@ extension Step {
   }
 
   private func missesOfFollower(_ shown: LogIndex, _ last: LogIndex, _ term: Term?) -> [NearMiss] {
-    guard process.role != nil, process.term != nil else { return [] }
+    guard implied.role != nil, implied.term != nil else { return [] }
     let removes = shown < last
     guard dialect.showsMessages else {
       if removes, let removed = termSharedWithLeader(at: shown.next) {

@@ -80,8 +80,8 @@ extension Step {
   /// Compares a proposal with its server's state at that step.
   private func checkAtStep(_ report: QuorumRecord.Report) {
     defer { use(report.configuration) }
-    guard report.index != nil, let term = process.term, let used = process.configuration,
-      let role = process.role
+    guard report.index != nil, let term = implied.term, let used = implied.configuration,
+      let role = implied.role
     else { return }
     tested()
     let old = symbols[used]
@@ -111,7 +111,7 @@ extension Step {
     else { return }
     let term = state.role == .known(.leader) ? state.currentTerm.value : nil
     guard let k = term.flatMap({ server.campaign($0) }) else { return }
-    let old = server.campaigns[k].lastChange?.configuration ?? process.lastConfiguration?.value
+    let old = server.campaigns[k].lastChange?.configuration ?? implied.lastConfiguration?.value
     server.campaigns[k].lastChange = change(report)
     guard let old, !symbols[old].hasVoters(of: symbols[report.configuration]) else { return }
     let previous = server.campaigns[k].lastChangeOfVoters

@@ -6,7 +6,7 @@ import TraceCore
 extension Step {
   /// - Returns: whether the message can be compared with its sender's state.
   func checkTermOfMessage(_ message: Message) -> Bool {
-    guard let own = process.term, !isLeftOver(message, own) else { return false }
+    guard let own = implied.term, !isLeftOver(message, own) else { return false }
     let isGrant = message.body.type == .requestVoteResponse && message.body.isConsent
     let isAcknowledgement = message.body.isPositive == true && message.body.reachedIndex != nil
     let isVoteRequest = message.body.type == .requestVoteRequest
@@ -33,7 +33,7 @@ extension Step {
   /// Whether the message may come from a task that is left over from a term that the server has led.
   private func isLeftOver(_ message: Message, _ own: Term) -> Bool {
     guard message.body.comesFromLeader, let term = message.term.value else { return false }
-    let hasEnded = term < own || term == own && process.role ?? .leader != .leader
+    let hasEnded = term < own || term == own && implied.role ?? .leader != .leader
     guard hasEnded else { return false }
     let hasLed = server.knownCampaign(term).map { server.campaigns[$0].leads != nil } ?? false
     return hasLed || term < process.firstShownTerm || term <= server.forgottenTerm ?? .zero

@@ -39,7 +39,7 @@ extension Step {
     let office = carried.after.office?.term == term ? carried.after.office : nil
     let isStatedAdvance = state.currentTerm.isKnown && commit > office?.commitIndex ?? commit
     let isCommit = event.kind.name == .committed && isAfter
-    let showsEach = isCommit && carried.reading.isWhole
+    let showsEach = isCommit && carried.isWhole
     guard showsEach ? commit > carried.after.highestCommit?.value ?? .zero : isStatedAdvance else { return }
 
     var entry = LogEntry(index: commit, term: isCommit ? event.committedEntry?.term ?? .unknown : .unknown)

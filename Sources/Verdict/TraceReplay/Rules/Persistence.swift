@@ -100,7 +100,6 @@ extension Step {
     if !dialect.reusesIdentities { checkPromisedEntry() }
     leaveLeadership()
     var next = ReplayedServer.blank.process
-    next.logged = event.alwaysLogs
     next.hasUnknownEffect = false
     let mayLeaveStrays = !shared.namesProcesses && !isComplete
     next.applied = process.applied.afterRestart(
@@ -111,18 +110,18 @@ extension Step {
     server.settledCommit = max(answeredCommitBound, state.commitIndex.value ?? .zero)
     server.following.acceptable = Following.Acceptable()
     process = next
+    implied.forget()
+    implied.logged = event.alwaysLogs
 
     let line = event.startWitness
     if let term = state.currentTerm.value {
       enter(term)
-      if case .known(let vote) = state.votedFor {
-        process.lastVote = known(Ballot(term: term, candidate: vote))
-      }
+      if case .known(let vote) = state.votedFor { implied.cast(Ballot(term: term, candidate: vote)) }
       if isComplete, term < server.following.term { beginFollowing(term) }
     }
     process.lines = ReplayedProcess.Lines(term: line, vote: line, role: line, start: line)
-    process.lastRole = (state.role.value ?? (isComplete ? nil : .follower)).map(known)
-    process.hasNeverLed = state.role != .known(.leader) && process.logged.contains(.becomeLeader)
+    implied.assume(state.role.value ?? (isComplete ? nil : .follower))
+    process.hasNeverLed = state.role != .known(.leader) && implied.logged.contains(.becomeLeader)
     process.restore(through: max(state.lastApplied.value ?? .zero, state.snapshotIndex.value ?? .zero))
     if let shown = state.configuration.value { use(shown) }
     guard isComplete else { return }
@@ -130,7 +129,7 @@ extension Step {
     process.commitIndex = state.commitIndex.value
     process.commitFloor = state.commitIndex.value ?? .zero
     process.commitMayBeOld = false
-    if process.role == .leader, let term = process.term { beginLeadership(of: term) }
+    if implied.role == .leader, let term = implied.term { beginLeadership(of: term) }
   }
 
   /// The entries that are known to have been on disk, and the end if the start shows it.
@@ -160,7 +159,7 @@ extension Step {
     let cause = process.causeIsFresh ? process.cause?.value : nil
     var misses: [NearMiss] = []
     // A message that has no line may have raised the term, obtained the vote, or brought entries.
-    if storesAtOnce, process.isUpToDate, showsEveryCause, let term = process.term,
+    if storesAtOnce, process.isUpToDate, showsEveryCause, let term = implied.term,
       let recovered = state.currentTerm.value
     {
       tested()
@@ -169,7 +168,7 @@ extension Step {
       if recovered > term.next, kinds.showsRoles, !isFromCause {
         misses.append(missOfRecovered(recovered, term).harmless())
       }
-      if recovered == term, kinds.showsVotes, process.vote == .known(nil),
+      if recovered == term, kinds.showsVotes, implied.vote == .known(nil),
         case .known(let vote?) = state.votedFor,
         cause?.body.type != .requestVoteRequest || cause?.source != vote
       {
@@ -177,7 +176,7 @@ extension Step {
       }
     }
     let stored = storesAtOnce ? process.log.last : server.promises.disk.floor?.index
-    let knowsLastStep = process.term != nil || !storesAtOnce && endsInRecoveredTerm
+    let knowsLastStep = implied.term != nil || !storesAtOnce && endsInRecoveredTerm
     if kinds.showsLogs, knowsLastStep, let stored, let recovered = state.lastHeldIndex {
       tested()
       let differs = recovered < stored || recovered > stored && storesAtOnce && showsEveryCause
@@ -198,7 +197,7 @@ extension Step {
 
   /// Whether the last step may have changed the log so that it ends at an index.
   private func mayHaveStored(through index: LogIndex) -> Bool {
-    if process.role == .leader { return process.log.last.map { index > $0 } ?? storesAtOnce }
+    if implied.role == .leader { return process.log.last.map { index > $0 } ?? storesAtOnce }
     if !storesAtOnce, endsInRecoveredTerm,
       process.pendingSnapshot == nil
     {
@@ -213,7 +212,7 @@ extension Step {
       return true
     }
     // A newly elected leader may append a no-op entry.
-    let mayHaveWon = process.role == .candidate && process.cause?.value.body.type == .requestVoteResponse
+    let mayHaveWon = implied.role == .candidate && process.cause?.value.body.type == .requestVoteResponse
     return mayHaveWon && index == process.log.last?.next
   }
 

@@ -9,11 +9,11 @@ import TraceCore
 extension Step {
   /// Tests the state that only leaders and candidates have, once the term, the role and the log have been taken in.
   func followVolatileState() {
-    guard let role = process.role, role.isActive, let k = process.term.flatMap({ server.campaign($0) }) else {
+    guard let role = implied.role, role.isActive, let k = implied.term.flatMap({ server.campaign($0) }) else {
       return
     }
     // A server that is removed and added again starts without progress.
-    if process.configuration != configurationBefore { server.campaigns[k].shownMatches = [] }
+    if implied.configuration != prior.configuration { server.campaigns[k].shownMatches = [] }
     guard let shown = event.volatileState else { return }
     if role == .candidate, let voters = shown.votesGranted.value { checkCounted(voters, k) }
     guard role == .leader else { return }
@@ -65,7 +65,7 @@ extension Step {
 
   /// Tests a heartbeat that makes its receiver commit without a consistency check, as etcd's heartbeats do.
   func checkHeartbeat(_ request: AppendEntriesRequest, _ message: Message) {
-    guard has(.heartbeatsShowMatch), request.reach == .zero, process.role == .leader, let k = leadership,
+    guard has(.heartbeatsShowMatch), request.reach == .zero, implied.role == .leader, let k = leadership,
       let commit = request.leaderCommit.value, let follower = message.destination.value,
       let acknowledged = acknowledgement(of: follower, below: commit, k)
     else { return }

@@ -49,11 +49,11 @@ extension Step {
 
   /// Whether the trace shows each confirmation at its step, and the configuration by which it counts.
   private var showsConfirmations: Bool {
-    showsEveryCause && showsConfiguration && process.configuration != nil
+    showsEveryCause && showsConfiguration && implied.configuration != nil
   }
 
   private var readConfigurations: [ConfigurationID] {
-    (showsConfirmations ? process.configuration.map { [$0] } : nil) ?? possibleConfigurations
+    (showsConfirmations ? implied.configuration.map { [$0] } : nil) ?? possibleConfigurations
   }
 
   private func beginRead(_ operation: ClientOperation) {
@@ -66,7 +66,7 @@ extension Step {
       configurations: readConfigurations, asked: showsEveryCause ? [] : nil)
     if process.reads.count == Self.openReadMaximum { process.reads.removeFirst() }
     process.reads.append(read)
-    guard process.role == .leader, let index = operation.index.value else { return }
+    guard implied.role == .leader, let index = operation.index.value else { return }
     tested()
     refute(.clientCalled(operation), missOfReadIndex(index, read), because: process.lines.role, commitLine)
   }
@@ -97,7 +97,7 @@ extension Step {
 
   private func check(_ read: OpenRead, answer: ClientOperation) {
     let call = read.call.witness(.clientCalled(read.call.value))
-    let isLeading = process.role == .leader && process.term == read.term
+    let isLeading = implied.role == .leader && implied.term == read.term
     if read.call.value.readMethod == .known(.readIndex) {
       checkConfirmed(read, .clientAnswered(answer), call, isAtStep: isLeading && showsConfirmations)
     }

@@ -8,14 +8,14 @@ extension Step {
   func settleRole() {
     guard let shown = event.shownRole else {
       // Within a term a candidate may win or yield and a leader may step down, but no server begins a campaign.
-      guard !isContinued, !kinds.showsRoles, process.role?.isPassive == false else { return }
+      guard !isContinued, !kinds.showsRoles, implied.role?.isPassive == false else { return }
       leaveLeadership(mayContinue: true)
-      return process.lastRole = nil
+      return implied.assume(nil)
     }
-    if isComplete, shown != process.role { return change(to: shown, in: process.term) }
-    guard shown != process.lastRole?.value else {
-      process.lastRole = known(shown)
-      guard isComplete, shown == .candidate, let term = process.term else { return }
+    if isComplete, shown != implied.role { return change(to: shown, in: implied.term) }
+    guard shown != implied.lastRole?.value else {
+      implied.assume(shown)
+      guard isComplete, shown == .candidate, let term = implied.term else { return }
       if isContinued { beginElection(term) }
       return checkYields(in: term)
     }
@@ -25,30 +25,30 @@ extension Step {
       process.hasNeverLed = false
     }
     // Another thread may log the state late, unless role changes are logged before their effects.
-    process.lastRole = process.logged.contains(.termChange) ? known(shown) : nil
+    implied.assume(implied.logged.contains(.termChange) ? shown : nil)
     process.lines.role = event.witness(statement)
   }
 
   /// Takes in the line of a change of role.
   func announce(_ role: Role) {
     if isComplete {
-      guard !isAfter, role != process.role else { return }
-      if role != .candidate { return change(to: role, in: process.term) }
+      guard !isAfter, role != implied.role else { return }
+      if role != .candidate { return change(to: role, in: implied.term) }
       // A campaign changes the term too, so a new candidate is checked at the next line that shows its term.
       leaveLeadership()
-      return process.lastRole = nil
+      return implied.assume(nil)
     }
     // The application may announce the library's change again, from another thread and after the next change.
     let isEcho = event.alwaysLogs.isEmpty && event.termAfter == nil && process.declaredRoles.contains(role)
     if !event.alwaysLogs.isEmpty, !process.declaredRoles.contains(role) { process.declaredRoles.append(role) }
     if !isEcho {
       change(to: role, in: event.termAfter)
-    } else if process.lastRole?.value != role {
-      process.lastRole = nil
+    } else if implied.lastRole?.value != role {
+      implied.assume(nil)
       process.election = nil
     }
     // The step may have changed the term without showing it.
-    if event.termAfter == nil { process.lastTerm?.logged = [] }
+    if event.termAfter == nil { implied.allowForUnloggedTerm() }
   }
 
   private func change(to role: Role, in term: Term?) {
@@ -56,13 +56,13 @@ extension Step {
     if isComplete { tested() }
     switch role {
     case .leader:
-      let wins = event.isRoleChange || roleBefore != nil
+      let wins = event.isRoleChange || prior.role != nil
       statement = term.map { wins ? .becameLeader($0) : .leads($0) } ?? statement
       becomeLeader(statement, in: term)
     case .candidate:
       let begins = event.isRoleChange || event.kind == .campaignStarted
       if let term, begins { statement = .becameCandidate(term) }
-      if let term, process.role != nil {
+      if let term, implied.role != nil {
         let miss = missOfCampaign(from: term, in: term)
         refute(.becameCandidate(term), miss, because: process.lines.role)
       } else {
@@ -74,7 +74,7 @@ extension Step {
     // A missing role explains a new term too, so it is tested first.
     if !isComplete, isAfter { settleTerm() }
     leaveLeadership()
-    process.lastRole = known(role)
+    implied.assume(role)
     process.lines.role = event.witness(statement)
     process.election = nil
     if role == .candidate, let term { beginElection(term) }
@@ -86,9 +86,9 @@ extension Step {
     if state.votedFor != .known(nil), !has(.asksItself), !isComplete || !state.votedFor.isKnown {
       cast(Ballot(term: term, candidate: event.server), .becameCandidate(term))
     }
-    guard isComplete || process.logged.contains(.voteResponse) else { return }
+    guard isComplete || implied.logged.contains(.voteResponse) else { return }
     if !isComplete, !server.hasEveryMessage { server.campaigns = [] }
-    process.election = known(term)
+    process.election = implied.known(term)
     if let k = server.campaign(term) { server.campaigns[k].isWhole = true }
   }
 
@@ -97,11 +97,11 @@ extension Step {
     guard !isComplete else { return }
     checkIsNoLeader(.roleIs(.candidate, .unknown))
     process.election = nil
-    if !process.logged.contains(.termChange) { process.lastRole = nil }
+    if !implied.logged.contains(.termChange) { implied.assume(nil) }
   }
 
   func checkIsNoLeader(_ shown: Statement) {
-    guard let role = process.lastRole,
+    guard let role = implied.lastRole,
       role.isCurrent && kinds.showsRoles || role.logged.contains(.becomeFollower)
     else { return }
     tested()
@@ -112,9 +112,9 @@ extension Step {
   }
 
   private func becomeLeader(_ shown: Statement, in term: Term?) {
-    if process.logged.contains(.becomeCandidate) { tested() }
-    let before = process.role
-    if let role = process.lastRole, role.rulesOut(.becomeCandidate),
+    if implied.logged.contains(.becomeCandidate) { tested() }
+    let before = implied.role
+    if let role = implied.lastRole, role.rulesOut(.becomeCandidate),
       role.isCurrent || !has(.firstLeaderUnelected),
       term != nil || !isComplete
     {
@@ -132,20 +132,20 @@ extension Step {
       return
     }
     if before != nil { server.campaigns[k].firstCountedIndex = .zero }
-    lead(k, shown, winsHere: before != nil || event.isRoleChange || termBefore != nil && kinds.showsRoles)
+    lead(k, shown, winsHere: before != nil || event.isRoleChange || prior.term != nil && kinds.showsRoles)
     if isComplete { beginLeadership(of: term) }
   }
 
   /// An election for a term that the server was already in needs a restart that lost the term.
   private func missingCampaign(in term: Term?) -> MissingStep {
-    term != nil && term == process.term ? MissingStep(.restart) : MissingStep(.becomeCandidate, term: term)
+    term != nil && term == implied.term ? MissingStep(.restart) : MissingStep(.becomeCandidate, term: term)
   }
 
   func checkSenderIsCandidate(_ message: Message) {
-    guard let role = process.lastRole, role.rulesOut(.becomeCandidate) else { return }
+    guard let role = implied.lastRole, role.rulesOut(.becomeCandidate) else { return }
     if !isComplete { tested() }
     // A server that voted for itself has campaigned in this term, and may send the request late.
-    let mayBeLate = isComplete && process.vote == .known(event.server)
+    let mayBeLate = isComplete && implied.vote == .known(event.server)
     guard role.isOutsideElection, !mayBeLate else { return }
     let miss = NearMiss(of: .senderIsCandidate, expected: .role(.candidate), found: .role(role.value))
     reject(
@@ -154,14 +154,14 @@ extension Step {
 
   /// The role, if a step-down would have been logged before any of its effects.
   var roleBeforeEffects: Role? {
-    process.lastRole.flatMap { $0.rulesOut(.becomeFollower) && $0.rulesOut(.termChange) ? $0.value : nil }
+    implied.lastRole.flatMap { $0.rulesOut(.becomeFollower) && $0.rulesOut(.termChange) ? $0.value : nil }
   }
 
   /// Takes in a line in which the server names its leader.
   func follow(_ leader: ServerID) {
-    guard let term = event.termAfter, !process.logged.isEmpty else { return }
+    guard let term = event.termAfter, !implied.logged.isEmpty else { return }
     if areOne(leader, event.server) { return checkIsLeader(.leads(term), in: term) }
-    guard let role = roleBeforeEffects, term == process.term else { return }
+    guard let role = roleBeforeEffects, term == implied.term else { return }
     tested()
     if role == .candidate { refuseCandidate(.followsLeader(leader, term), in: term) }
   }
@@ -188,7 +188,7 @@ extension Step {
   ///
   /// - Returns: whether the message can be compared with its sender's state as leader.
   func checkSenderIsLeader(_ message: Message, hasOwnTerm: Bool) -> Bool {
-    if hasOwnTerm, process.role ?? .leader == .leader { return true }
+    if hasOwnTerm, implied.role ?? .leader == .leader { return true }
     guard hasOwnTerm || process.hasNeverLed else { return false }
     tested()
     refuseNonLeader(
@@ -197,14 +197,14 @@ extension Step {
   }
 
   private func checkIsLeader(_ shown: Statement, in term: Term?) {
-    guard let role = process.lastRole, role.logged.contains(.becomeLeader) else { return }
+    guard let role = implied.lastRole, role.logged.contains(.becomeLeader) else { return }
     tested()
     if role.value != .leader { refuseNonLeader(shown, in: term, because: process.lines.role) }
   }
 
   private func refuseNonLeader(_ shown: Statement, in term: Term?, because cause: Witness?) {
     let miss = NearMiss(
-      of: .senderIsLeader, expected: .role(.leader), found: process.lastRole.map { .role($0.value) })
+      of: .senderIsLeader, expected: .role(.leader), found: implied.lastRole.map { .role($0.value) })
     reject(shown, miss, lacking: MissingStep(.becomeLeader, term: term), because: [cause])
   }
 

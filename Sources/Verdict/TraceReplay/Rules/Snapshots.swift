@@ -80,7 +80,7 @@ extension Step {
     let sent = process.pendingSnapshot?.lastIncludedIndex
     let floor = max(process.commitFloor, process.snapshotFloor)
     let showsRequest = dialect.showsMessages && !process.mayFollowUnseenCause && !server.mayHaveUnseenRequest
-    if showsRequest, process.term != nil, sent != index {
+    if showsRequest, implied.term != nil, sent != index {
       refute(
         shown, NearMiss(of: .installIsExplained, expected: sent.map { .index($0) }, found: .index(index)),
         because: causeWitness)

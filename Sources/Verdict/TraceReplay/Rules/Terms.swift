@@ -8,9 +8,7 @@ struct Adoption {
   /// The message, if it can be ignored without harm, and whether the divergence `mayIgnoreAnswers` covers it.
   var ignorable: (message: Witness, isKnownDivergence: Bool)?
   /// The state from which the replay resumes if the server has ignored it.
-  var ignoringTerm: Term
-  var role: Known<Role>?
-  var vote: Known<Ballot>?
+  var earlier: TrackedState
   var voteLine: Witness?
   /// Whether a request of the old term may have changed the log since.
   var isBlurred = false
@@ -33,7 +31,7 @@ extension Step {
     guard let shown = state.currentTerm.value else {
       guard isComplete, !isContinued, !keepsTerm else { return }
       leaveLeadership(mayContinue: true)
-      return process.loseTerm()
+      return loseTerm()
     }
     if isAfter { process.highestReceivedTerm = shown }
     if let earlier = carried.after.term, !carried.after.isTermProvisional {
@@ -49,7 +47,7 @@ extension Step {
 
   /// Takes in the term that a line shows its server to be in.
   func observe(term shown: Term) {
-    guard let last = process.lastTerm else {
+    guard let last = implied.lastTerm else {
       process.firstShownTerm = shown
       return enter(shown)
     }
@@ -60,7 +58,7 @@ extension Step {
       process.lines.term = event.witness(ofTerm: shown)
     }
     if shown == last.value { return confirm(last) }
-    if shown > last.value, process.term != nil { return rise(from: last.value, to: shown) }
+    if shown > last.value, implied.term != nil { return rise(from: last.value, to: shown) }
     if shown < last.value {
       let miss = NearMiss(of: .termDoesNotFall, expected: .term(last.value), found: .term(shown))
       reject(.inTerm(shown), miss, lacking: MissingStep(.restart), because: [process.lines.term])
@@ -71,29 +69,37 @@ extension Step {
   /// Enters a term, with which the vote ends, and the role if every step has a line.
   func enter(_ term: Term, hasNoVote: Bool = false, role: Role? = nil) {
     leaveLeadership()
-    process.lastTerm = known(term)
+    implied.enter(term)
     process.lines.term = event.witness(ofTerm: term)
     if process.commitIndex == nil { process.commitMayBeOld = true }
-    if isComplete { process.lastRole = role.map(known) }
-    guard hasNoVote, process.lastVote?.value.term != term else { return }
-    process.lastVote = known(Ballot(term: term))
+    if isComplete { implied.assume(role) }
+    guard hasNoVote, implied.lastVote?.value.term != term else { return }
+    implied.cast(Ballot(term: term))
     process.lines.vote = isComplete ? nil : process.lines.term
+  }
+
+  /// Notes that the term may have risen, and with it changed the role and the vote.
+  func loseTerm() {
+    implied.doubtTerm()
+    implied.doubtRole()
+    implied.doubtVote()
+    process.adopted?.earlier.assume(nil)
   }
 
   /// A term that may have risen has not, so the role has lasted too, unless it can change without a line.
   private func confirm(_ term: Known<Term>) {
-    process.lastTerm = known(term.value)
+    implied.enter(term.value)
     guard isComplete, !term.isCurrent else { return }
     if process.commitIndex == nil { process.commitMayBeOld = true }
-    guard let role = process.lastRole else { return }
+    guard let role = implied.lastRole else { return }
     let hasLasted = role.isCurrent || kinds.showsRoles || role.value.isPassive
-    process.lastRole = hasLasted ? known(role.value) : nil
-    if process.role == .leader { beginLeadership(of: term.value) }
+    implied.assume(hasLasted ? role.value : nil)
+    if implied.role == .leader { beginLeadership(of: term.value) }
   }
 
   /// Whether the term is unchanged although the line does not show it, because every cause of a new term has its own line.
   private var keepsTerm: Bool {
-    guard let term = process.term, showsEveryCause, kinds.showsCampaigns, !has(.preVoteRaisesTerm) else {
+    guard let term = implied.term, showsEveryCause, kinds.showsCampaigns, !has(.preVoteRaisesTerm) else {
       return false
     }
     switch event.kind {
@@ -107,7 +113,7 @@ extension Step {
   }
 
   private func rise(from term: Term, to shown: Term) {
-    if let role = process.role, keeps(role, in: shown) {
+    if let role = implied.role, keeps(role, in: shown) {
       let miss = NearMiss(of: .higherTermIsAdopted, expected: .role(.follower), found: .role(role))
       refute(.roleIs(role, .known(shown)), miss, because: process.lines.role, causeWitness)
     } else if showsCampaign {
@@ -115,7 +121,7 @@ extension Step {
     } else {
       checkRiseIsExplained(from: term, to: shown)
     }
-    let isFirstLine = isComplete ? event.shownRole != nil : process.term != nil
+    let isFirstLine = isComplete ? event.shownRole != nil : implied.term != nil
     enter(shown, hasNoVote: isFirstLine, role: event.shownRole)
   }
 
@@ -131,10 +137,10 @@ extension Step {
     let isPassive = event.shownRole?.isPassive == true
     let cause = process.cause?.value
     var miss = NearMiss(of: .termIsExplained, expected: .term(cause?.term.value ?? term), found: .term(shown))
-    if process.lastTerm?.logged.contains(.termChange) == true, !(event.isRoleChange && isAfter && isPassive) {
+    if implied.loggedTerm != nil, !(event.isRoleChange && isAfter && isPassive) {
       let requestsVotes = !event.isReceipt && event.message?.body.type == .requestVoteRequest
       let campaigned = event.shownRole?.isActive == true || requestsVotes
-      let keepsRole = process.lastRole.map { $0.value.isActive && $0.rulesOut(.becomeFollower) } ?? false
+      let keepsRole = implied.lastRole.map { $0.value.isActive && $0.rulesOut(.becomeFollower) } ?? false
       return reject(
         .inTerm(shown), miss.harmless(if: !campaigned && !keepsRole),
         lacking: MissingStep(campaigned ? .becomeCandidate : .termChange, term: shown),
@@ -163,7 +169,7 @@ extension Step {
     process.highestReceivedTerm = max(process.highestReceivedTerm, message.term.value ?? Term(.max))
     guard let term = message.term.value else { return }
     let isIgnorable = message.body.isResponse || message.body.type == .timeoutNow
-    if let own = process.term, term > own {
+    if let own = implied.term, term > own {
       adopt(term, of: message, from: own, isIgnorable: isIgnorable)
     } else if term == process.adopted?.from {
       process.adopted?.isBlurred = true
@@ -177,33 +183,33 @@ extension Step {
     let type = message.body.type
     let isKnownDivergence =
       [.requestVoteResponse, .preVoteResponse, .timeoutNow].contains(type)
-      || type == .appendEntriesResponse && process.role != .leader
+      || type == .appendEntriesResponse && implied.role != .leader
     if type == .requestVoteRequest || isKnownDivergence && has(.mayIgnoreAnswers) { return }
     var adoption =
       process.adopted
       ?? Adoption(
         term: term, from: own, ignorable: (event.witness(.received(message)), isKnownDivergence),
-        ignoringTerm: own, role: process.lastRole, vote: process.lastVote, voteLine: process.lines.vote)
+        earlier: implied, voteLine: process.lines.vote)
     adoption.term = term
     adoption.from = own
     if !isIgnorable { adoption.ignorable = nil }
-    enter(term, hasNoVote: true, role: process.role == .learner ? .learner : .follower)
+    enter(term, hasNoVote: true, role: implied.role == .learner ? .learner : .follower)
     process.adopted = adoption
   }
 
   /// The server shows a lower term than a message that it received.
   private func refute(_ adoption: Adoption, _ shown: Term) {
-    let ignored = shown == adoption.ignoringTerm ? adoption.ignorable : nil
+    let ignored = shown == adoption.earlier.term ? adoption.ignorable : nil
     var miss = NearMiss(of: .higherTermIsAdopted, expected: .term(adoption.term), found: .term(shown))
     if ignored?.isKnownDivergence != true { miss.dialectParameter = nil }
     refute(.inTerm(shown), miss.harmless(if: ignored != nil), because: ignored?.message ?? causeWitness)
     enter(shown)
-    process.lastVote = adoption.vote
+    implied.restoreVote(of: adoption.earlier)
     process.lines.vote = adoption.voteLine
     guard ignored != nil else { return server.following.hasKeptTerm = true }
     // Go on as if the message had been lost, so that the server's further steps in its old term are still checked.
-    process.lastRole = adoption.role
-    if process.role == .leader { return beginLeadership(of: shown) }
+    implied.restoreRole(of: adoption.earlier)
+    if implied.role == .leader { return beginLeadership(of: shown) }
     if adoption.isBlurred { process.loseEffect() }
   }
 
@@ -211,7 +217,7 @@ extension Step {
   func withdrawAdoption() {
     guard precedesAdoption, let adoption = process.adopted.take() else { return }
     enter(adoption.from)
-    process.lastVote = nil
+    implied.cast(nil)
   }
 
   /// A server has adopted the term of the leader whose entries it has stored.

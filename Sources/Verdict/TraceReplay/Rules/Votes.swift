@@ -6,8 +6,8 @@ import TraceCore
 extension Step {
   func noteVoteRequest(_ message: Message) {
     server.askedTerm = max(server.askedTerm, message.term.value ?? .zero)
-    guard process.logged.contains(.voteRequest) else { return }
-    process.voteRequest = message.term.value.map { known(Ballot(term: $0, candidate: message.source)) }
+    guard implied.logged.contains(.voteRequest) else { return }
+    process.voteRequest = message.term.value.map { Ballot(term: $0, candidate: message.source) }
     process.lines.voteRequest = event.witness(.received(message))
   }
 
@@ -15,24 +15,24 @@ extension Step {
   func settleVote() {
     guard case .known(let shown) = state.votedFor else {
       // A vote that is not shown may have been given.
-      if !isContinued { process.lastVote?.isCurrent = false }
+      if !isContinued { implied.doubtVote() }
       return
     }
     var asked: Term?
     if case .voteDecided(let decision) = event.kind, !decision.isPreVote { asked = decision.term.value }
-    if let asked, let term = loggedTerm, asked > term { observe(term: asked) }
-    guard let term = state.currentTerm.value ?? process.term, shown != nil || process.term != nil else {
+    if let asked, let term = implied.loggedTerm, asked > term { observe(term: asked) }
+    guard let term = state.currentTerm.value ?? implied.term, shown != nil || implied.term != nil else {
       return
     }
-    let earlier = process.lastVote.flatMap { $0.value.term == term ? $0 : nil }
+    let earlier = implied.lastVote.flatMap { $0.value.term == term ? $0 : nil }
     if let earlier, earlier.value.candidate == shown, shown != nil || isComplete {
-      process.lastVote?.isCurrent = isComplete
+      implied.confirmVote()
       return tested()
     }
     var statement = Statement.votedForIs(shown, .known(term))
     if isComplete { statement = shown.map { .voted(candidate: $0, term) } ?? .votedForNobody(term) }
     if let shown, let earlier, earlier.value.candidate == nil, earlier.logged.contains(.vote),
-      process.term != nil,
+      implied.term != nil,
       !areOne(shown, event.server)
     {
       let miss = NearMiss(of: .voteIsAsked, expected: .server(nil), found: .server(shown))
@@ -44,25 +44,24 @@ extension Step {
     cast(Ballot(term: term, candidate: shown), statement, unless: isOfThisTerm ? .restart : .termChange)
   }
 
-  /// The current term, if the program logs each change of it before any other line shows it.
-  var loggedTerm: Term? { process.lastTerm?.logged.contains(.termChange) == true ? process.term : nil }
-
   func decide(_ decision: VoteDecision) {
     guard !decision.isPreVote else { return }
     guard let asked = decision.term.value else {
       if decision.isGranted { answerLastRequest(of: decision.candidate) }
       return
     }
-    if let term = loggedTerm, asked > term || asked < term && decision.isGranted { observe(term: asked) }
+    if let term = implied.loggedTerm, asked > term || asked < term && decision.isGranted {
+      observe(term: asked)
+    }
     guard decision.isGranted else { return }
     let statement = Statement.voted(candidate: decision.candidate, asked)
-    if isComplete, let term = process.term, asked != term {
+    if isComplete, let term = implied.term, asked != term {
       if asked < term {
         refute(statement, missOfTerm(asked, term), because: process.lines.role, causeWitness)
       }
       return
     }
-    if let request = process.voteRequest?.value, !areOne(decision.candidate, event.server) {
+    if let request = process.voteRequest, !areOne(decision.candidate, event.server) {
       tested()
       let step = MissingStep(.voteRequest, term: asked, candidate: decision.candidate)
       if let miss = missOfRequest(request, for: decision.candidate, in: asked) {
@@ -84,9 +83,9 @@ extension Step {
   /// A vote whose line does not show its term answers the last request, if every request is logged.
   @discardableResult
   private func answerLastRequest(of candidate: ServerID) -> Term? {
-    guard let request = process.voteRequest?.value, request.candidate.map({ areOne($0, candidate) }) == true
+    guard let request = process.voteRequest, request.candidate.map({ areOne($0, candidate) }) == true
     else {
-      if process.lastVote?.value.candidate == nil, !isComplete { process.lastVote = nil }
+      if implied.lastVote?.value.candidate == nil, !isComplete { implied.cast(nil) }
       return nil
     }
     checkKept(
@@ -98,23 +97,23 @@ extension Step {
 
   /// Takes in a response that grants the vote of the server's current term.
   func grant(to candidate: ServerID) {
-    guard case .known(let vote) = process.vote, let term = process.term, vote != candidate else { return }
+    guard case .known(let vote) = implied.vote, let term = implied.term, vote != candidate else { return }
     guard vote != nil else {
       return cast(Ballot(term: term, candidate: candidate), .voted(candidate: candidate, term))
     }
     let miss = NearMiss(of: .grantNeedsVote, expected: .server(vote), found: .server(candidate))
     refute(sentStatement, miss, because: process.lines.vote, causeWitness)
-    process.lastVote = known(Ballot(term: term, candidate: candidate))
+    implied.cast(Ballot(term: term, candidate: candidate))
   }
 
   func cast(_ ballot: Ballot, _ statement: Statement, unless step: LoggedStep = .restart) {
-    if process.vote == .known(nil), let candidate = ballot.candidate {
+    if implied.vote == .known(nil), let candidate = ballot.candidate {
       refute(
         statement, missOfFirstVote(for: candidate, in: ballot.term), because: causeWitness, process.lines.log,
         process.lines.role)
     }
     checkKept(ballot, statement, unless: MissingStep(step), request: causeWitness)
-    process.lastVote = known(ballot)
+    implied.cast(ballot)
     if ballot.candidate == event.server { process.ownVoteTerm = ballot.term }
     process.lines.vote = event.witness(statement)
   }
@@ -123,7 +122,7 @@ extension Step {
   private func checkKept(
     _ ballot: Ballot, _ statement: Statement, unless step: MissingStep, request: Witness?
   ) {
-    guard let known = process.lastVote?.value else { return }
+    guard let known = implied.lastVote?.value else { return }
     tested()
     guard known.term == ballot.term, let given = known.candidate else { return }
     let isAvailable = ballot.candidate.map {
@@ -143,7 +142,7 @@ extension Step {
   /// Tests a server's first vote in its term, at the step that casts it.
   private func missOfFirstVote(for candidate: ServerID, in term: Term) -> NearMiss? {
     if candidate == event.server {
-      guard kinds.showsRoles, let role = process.role, role.isPassive, !has(.asksItself) else { return nil }
+      guard kinds.showsRoles, let role = implied.role, role.isPassive, !has(.asksItself) else { return nil }
       return NearMiss(of: .ownVoteInCampaign, expected: .role(.candidate), found: .role(role))
     }
     let own = process.log.lastEntry
@@ -159,9 +158,9 @@ extension Step {
       return miss
     }
     // Without messages, the candidate's own lines must show a campaign in the term.
-    guard let peer = peer(candidate), let reached = peer.term else { return nil }
+    guard let peer = peer(candidate), let reached = peer.state.term else { return nil }
     if reached < term, kinds.showsRoles { return missOfRequest(Ballot(term: term), for: candidate, in: term) }
-    return reached == term && peer.role == .candidate ? missOfLog(peer.log.lastEntry, own) : nil
+    return reached == term && peer.state.role == .candidate ? missOfLog(peer.log.lastEntry, own) : nil
   }
 
   /// The request that arrived last must be the candidate's, in the term of the vote.
@@ -181,7 +180,7 @@ extension Step {
     let requests = answered.filter { $0.term == term }
     guard let request = requests.last?.line.receipt else { return }
     // A vote that a step has cast was tested there.
-    let wasTested = process.vote == .known(candidate) && isComplete
+    let wasTested = implied.vote == .known(candidate) && isComplete
     if server.hasEveryMessage, let k = server.campaign(term), case let own = server.campaigns[k],
       own.needsOwnVote, !wasTested
     {

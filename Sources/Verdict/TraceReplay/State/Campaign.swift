@@ -109,7 +109,7 @@ extension Step {
     let mayBeConsent = message.body.isPositive != false
     guard let term = message.term.value else {
       // The response may count for any campaign, even for one that no line has shown yet.
-      let knowsCampaign = process.role?.isActive == true && server.knownCampaign(process.term) != nil
+      let knowsCampaign = implied.role?.isActive == true && server.knownCampaign(implied.term) != nil
       if isComplete, !knowsCampaign, !isCorrected { server.firstCountedTerm = nil }
       for k in server.campaigns.indices where mayBeConsent { count(message, k) }
       return
@@ -163,7 +163,7 @@ extension Step {
 
   /// The campaign of the term that the server leads, if it leads any; nil if that term is in doubt.
   var leadership: Int? {
-    if process.role == .leader, let k = server.knownCampaign(process.term) { return k }
+    if implied.role == .leader, let k = server.knownCampaign(implied.term) { return k }
     guard server.hasEveryMessage, let k = latestCampaign else { return nil }
     let term = server.campaigns[k].term
     let isLatest = server.campaigns.allSatisfy { $0.term <= term } && server.following.term <= term

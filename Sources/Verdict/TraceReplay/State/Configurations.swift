@@ -35,8 +35,8 @@ extension Step {
   var lastReply: Cited<Message>? { process.inputs.last.flatMap { $0.value.body.isResponse ? $0 : nil } }
 
   func use(_ configuration: ConfigurationID) {
-    process.lastConfiguration = known(configuration)
-    if process.logged.contains(.configuration) {
+    implied.use(configuration)
+    if implied.logged.contains(.configuration) {
       process.lines.configuration = event.witness(.configurationIs(configuration))
     }
   }
@@ -70,7 +70,7 @@ extension Step {
 
   /// Whether a server is known not to be a member of the configuration in use.
   func isOutsideConfiguration(_ server: ServerID) -> Bool {
-    process.configuration.map { !symbols[$0].hasVoter(server) && !symbols[$0].learners.contains(server) }
+    implied.configuration.map { !symbols[$0].hasVoter(server) && !symbols[$0].learners.contains(server) }
       ?? false
   }
 
@@ -97,8 +97,8 @@ extension Step {
   func followConfiguration() {
     guard showsChangesInLog, !showsConfiguration, event.kind.name != .configurationProposed else { return }
     let keepsOwnChange =
-      process.role == .leader && leadership.flatMap { server.campaigns[$0].lastChange } != nil
+      implied.role == .leader && leadership.flatMap { server.campaigns[$0].lastChange } != nil
     guard !keepsOwnChange, !loggedConfigurations.isEmpty else { return }
-    process.lastConfiguration = latestLoggedConfiguration.map { known($0.configuration) }
+    implied.use(latestLoggedConfiguration?.configuration)
   }
 }

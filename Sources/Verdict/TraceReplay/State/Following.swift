@@ -145,8 +145,8 @@ extension Step {
 
   /// Works out what a request does to the log, in a trace of every step.
   private func expectEffect(of message: Message) {
-    let isPlaced = process.term != nil && message.term.isKnown
-    if isPlaced, message.term.value != process.term || process.role == .leader { return }
+    let isPlaced = implied.term != nil && message.term.isKnown
+    if isPlaced, message.term.value != implied.term || implied.role == .leader { return }
     let leader = log(ofLeaderOf: message.term.value)
     if case .installSnapshotRequest(let request) = message.body {
       expect(request.snapshot, from: leader)

@@ -88,14 +88,15 @@ extension Step {
   }
 
   /// Such a server as it is now; nil if its last line shows an earlier state.
-  func peer(_ peer: ServerID) -> ReplayedProcess? {
-    slot(of: peer).flatMap { places.servers[$0].process.isUpToDate ? places.servers[$0].process : nil }
+  func peer(_ peer: ServerID) -> (state: TrackedState, log: ShownLog)? {
+    guard let slot = slot(of: peer), places.servers[slot].process.isUpToDate else { return nil }
+    return (carried.implied(inSlot: slot), places.servers[slot].process.log)
   }
 
   /// The log of a term's leader, which supplies what a message does not show of its entries (Raft §5.3).
   func log(ofLeaderOf term: Term?) -> ShownLog? {
     guard let leader = group.leaders.last(where: { $0.term == term }) else { return nil }
-    let isInOffice = places.servers[leader.slot].process.lastTerm?.value == term
+    let isInOffice = carried.implied(inSlot: leader.slot).lastTerm?.value == term
     return leader.log ?? (isInOffice ? places.servers[leader.slot].process.log : ShownLog())
   }
 
@@ -107,7 +108,7 @@ extension Step {
 
   /// Keeps a leader's log for the messages that are still in flight.
   func leaveLeadership(mayContinue: Bool = false) {
-    guard process.role == .leader else { return }
+    guard implied.role == .leader else { return }
     var log = process.log
     if mayContinue { log.forget(after: log.last ?? process.commitFloor) }
     for i in group.leaders.indices where group.leaders[i].slot == slot && group.leaders[i].log == nil {

@@ -1,25 +1,6 @@
 import TraceCore
 
-/// A value that a line showed, and what is known about the steps since.
-struct Known<Value> {
-  var value: Value
-  /// Whether every step since has had a line.
-  var isCurrent: Bool
-  /// The kinds of steps that have had a line, without exception, since the value was shown.
-  var logged: LoggedSteps
-
-  /// Whether no step of this kind can have happened without a line.
-  func rulesOut(_ step: LoggedStep) -> Bool { isCurrent || logged.contains(step) }
-}
-
-/// A vote, or a request for one.
-struct Ballot {
-  var term: Term
-  /// Nil if the server has not voted.
-  var candidate: ServerID?
-}
-
-/// Figure 2's state of one incarnation of a server, with each part exact, a bound or unknown.
+/// What the rules remember about one incarnation of a server, besides its `CarriedState`.
 struct ReplayedProcess {
   /// The lines that showed a part of the state last.
   struct Lines {
@@ -36,22 +17,15 @@ struct ReplayedProcess {
   }
 
   var lines = Lines()
-  /// The steps that the process is known to log.
-  var logged = LoggedSteps()
   /// The roles that it has entered in a line that declares logged steps.
   var declaredRoles: [Role] = []
 
-  /// The current term is not lower.
-  var lastTerm: Known<Term>?
-  var lastRole: Known<Role>?
-  var lastVote: Known<Ballot>?
   /// The latest term in which it has voted, and the latest in which it has voted for itself.
   var votedTerm: Term?
   var ownVoteTerm: Term?
-  var voteRequest: Known<Ballot>?
+  var voteRequest: Ballot?
   /// The request that it received last, until its log changes.
   @Indirect var comparedLogs: ComparedLogs?
-  var lastConfiguration: Known<ConfigurationID>?
   /// The term of the election that it has started.
   var election: Known<Term>?
   /// The highest term in a message that it has sent.
@@ -111,30 +85,10 @@ struct ReplayedProcess {
   var position: SourcePosition?
   var isUpToDate = true
 
-  var term: Term? { lastTerm?.rulesOut(.termChange) == true ? lastTerm?.value : nil }
-  var role: Role? { lastRole?.isCurrent == true ? lastRole?.value : nil }
-
-  var vote: Observed<ServerID?> {
-    guard let ballot = lastVote?.value, ballot.term == term else { return .unknown }
-    return ballot.candidate != nil || lastVote?.isCurrent == true ? .known(ballot.candidate) : .unknown
-  }
-
-  var configuration: ConfigurationID? {
-    lastConfiguration?.rulesOut(.configuration) == true ? lastConfiguration?.value : nil
-  }
-
   /// Whether its steps may result from a message that it received before its first line.
   var mayFollowUnseenCause: Bool { cause == nil && hasUnknownEffect }
 
   mutating func restore(through index: LogIndex) { restoredIndex = max(restoredIndex, index) }
-
-  /// Notes that the term may have risen, and with it changed the role and the vote.
-  mutating func loseTerm() {
-    lastTerm?.isCurrent = false
-    lastRole?.isCurrent = false
-    lastVote?.isCurrent = false
-    adopted?.role = nil
-  }
 
   /// Notes that the last message may have done anything to the uncommitted entries.
   mutating func loseEffect() {
@@ -150,11 +104,5 @@ struct ReplayedProcess {
     next.inputs = inputs
     next.sender = sender
     self = next
-  }
-}
-
-extension Step {
-  func known<Value>(_ value: Value) -> Known<Value> {
-    Known(value: value, isCurrent: isComplete, logged: process.logged)
   }
 }

@@ -6,7 +6,7 @@ import TraceCore
 struct ReplayedServer {
   private static let campaignMaximum = 16
   /// Its copies share each indirect part until they change it, which matters in a store of many groups.
-  nonisolated(unsafe) static let blank = ReplayedServer()
+  static let blank = ReplayedServer()
 
   var key: HistoryKey?
   var process = ReplayedProcess()

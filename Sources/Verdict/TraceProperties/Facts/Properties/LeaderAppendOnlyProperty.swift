@@ -63,7 +63,7 @@ struct LeaderAppendOnlyProperty: FactProperty {
   private func wasLeader(before event: TraceEvent, _ context: EventContext) -> Bool {
     let mayRollBack = context.dialect.divergences.contains(.rollsBackAtElection)
     let mayStepDown = event.observation.moment == .before || event.shownRole ?? .leader != .leader
-    return context.state.reading.isWhole && context.state.before.office?.isHeld == true && !mayRollBack
+    return context.state.isWhole && context.state.before.office?.isHeld == true && !mayRollBack
       && !mayStepDown
   }
 

@@ -1,12 +1,12 @@
 /// An array indexed by small dense numbers, which grows on first write.
-struct SlotArray<Value> {
+package struct SlotArray<Value> {
   /// The last element is never changed, and stands for all later slots.
   private var values: [Value]
 
-  init(_ initial: Value) { values = [initial] }
+  package init(_ initial: Value) { values = [initial] }
 
   // A getter or `_read` would copy the whole value to read one field. The address is valid while `self` is borrowed.
-  subscript(slot: Int) -> Value {
+  package subscript(slot: Int) -> Value {
     @inline(__always) unsafeAddress {
       precondition(slot >= 0, "slots are counted from 0")
       return values.withUnsafeBufferPointer { $0.baseAddress.unsafelyUnwrapped + min(slot, $0.count &- 1) }
