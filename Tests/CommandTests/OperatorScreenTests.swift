@@ -16,6 +16,8 @@ struct OperatorScreenTests {
     ("connected-without-leader", ["UNKNOWN", "n2 taking part"], "NO FAULT"),
     ("election-before-outage", ["no leader"], "Signs of recovery"),
     ("sealed-tails", ["no leader", "the server of n2.log"], "2 others"),
+    ("timeout-after-recovery", ["n3.global leads term 3"], "DEGRADED"),
+    ("tail-after-leave", ["unless it has left for good"], "has not joined"),
   ])
   func screen(folder: String, said: [String], unsaid: String) throws {
     let output = try Sandbox().run("cd Tests/Fixtures/Operators/\(folder) && raft-trace check *.log.gz")

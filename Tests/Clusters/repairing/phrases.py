@@ -176,7 +176,7 @@ ACTIONS: dict[str, Callable[[Session, Match], None]] = {
     r"omit that and `(?P<option>\S+)`": edit(r" --bump-revision=[0-9]+| \g<option>", ""),
     rf"then run {COMMAND} on every node": run,
     rf"on that node, run {COMMAND}": run,
-    rf"start {WHO}(?:{SAME_DATA})?": start,
+    rf"start {WHO}(?:{SAME_DATA})?(?:, unless it has left for good)?": start,
     rf"stop {WHO}": stop,
     rf"restart and unseal {WHO}": restart_and_unseal,
     rf"restart {WHO}(?:, even if it still runs(?:, so that it opens its streams again)?)?": restart,

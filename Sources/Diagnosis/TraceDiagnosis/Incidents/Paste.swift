@@ -103,9 +103,8 @@ extension Incident {
   fileprivate init?(explaining problems: [Problem]) {
     guard let sum = ProblemBuilder.merged(problems) else { return nil }
     let hasEnded = problems.allSatisfy(\.hasEnded)
-    guard !hasEnded || sum.effect.isAboutLink || sum.level > .routine && sum.effect != .empty else {
-      return nil
-    }
+    let isUsualAtStart = sum.effect == .empty || sum.cause?.name == "NeverBootstrapped"
+    guard !hasEnded || sum.effect.isAboutLink || sum.level > .routine && !isUsualAtStart else { return nil }
     self.init(cause: sum.cause, interval: sum.interval)
     (culprits, reporters) = (problems.compactMap(\.culprit).uniqued, problems.map(\.reporter).uniqued)
     (evidence, start, isEndShown) = ([sum], sum.lines[0], hasEnded)

@@ -356,15 +356,21 @@ struct ProblemBuilder {
     return result
   }
 
-  /// The reporter's latest connection to a peer that then seems to refuse it, unless a line shows that connection lost.
-  private func reconnection(before refusal: Problem) -> Mark? {
-    guard refusal.effect == .refused, let peer = refusal.culprit,
-      coverage.logs[refusal.reporter]?.habits.logsReconnections == true,
-      let last = contacts(with: peer).last(where: {
-        $0.line.file == refusal.lines[0].file && $0.line < refusal.lines[0]
-      })
+  /// The reporter's latest connection to a peer that then seems to fail, if that was a recovery and no line shows it lost.
+  private func reconnection(before failure: Problem) -> Mark? {
+    let line = failure.lines[0]
+    guard let peer = failure.culprit,
+      let last = contacts(with: peer).last(where: { $0.line.file == line.file && $0.line < line }),
+      !closings[peer, default: []].contains(where: { $0.time >= last.time })
     else { return nil }
-    return closings[peer, default: []].contains { $0.time >= last.time } ? nil : last
+    if failure.effect == .refused, coverage.logs[failure.reporter]?.habits.logsReconnections == true {
+      return last
+    }
+    // A request that was sent during an earlier failure, of whatever kind, may time out after it.
+    let followsFailure = failedLinks[failure.reporter, default: []].contains {
+      $0.peer == peer && (.zero...Thresholds.staleReport).contains(last.time - $0.during.end)
+    }
+    return failure.effect == .silent && followsFailure ? last : nil
   }
 
   /// Whether the lines may report requests or probes that failed before the peer recovered.

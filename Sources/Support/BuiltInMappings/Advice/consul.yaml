@@ -256,7 +256,7 @@ advice:
     source: https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
     confirm: Check whether {subject} is alive, failed or left in `consul members` on another server.
     repair:
-      - step: Start {subject} with the same `data_dir` and address.
+      - step: Start {subject} with the same `data_dir` and address, unless it has left for good.
         requires: subjectNotRunning
       - step: If it had left and has no `retry_join`, run `consul join HOST` on it.
         requires: subjectNotRunning

@@ -243,7 +243,7 @@ advice:
     source: https://developer.hashicorp.com/nomad/docs/manage/outage-recovery
     confirm: Check whether {subject} is alive, failed or left in `nomad server members` on another server.
     repair:
-      - step: Start {subject} with the same `data_dir` and address.
+      - step: Start {subject} with the same `data_dir` and address, unless it has left for good.
         requires: subjectNotRunning
       - step: If it had left and has no `retry_join`, run `nomad server join HOST` on it.
         requires: subjectNotRunning
