@@ -216,7 +216,8 @@ struct LayerChecker {
     found.lineOrder = LineOrder(symbols)
     found.reservation = doubtedOperation.map { .unorderedOperations($0) }
     found.writtenReading = reading
-    found.doubts = findings.compactMap(\.doubt) + replayed.doubtedSteps.map(Doubt.init)
+    let doubtedSteps = (reading.omission == nil ? replayed : replayed.cautious).doubtedSteps
+    found.doubts = findings.compactMap(\.doubt) + doubtedSteps.map(Doubt.init)
     found.partlyCheckedGroups = Set(findings.flatMap(\.partlyCheckedGroups))
     for unused in replayed.conformance.unusedEvidence + serverHistories.unusedEvidence + unusedEvidence {
       found.unusedEvidence.note(unused.reason, server: unused.server, at: unused.position)

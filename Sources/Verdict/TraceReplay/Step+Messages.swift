@@ -1,4 +1,4 @@
-import TraceCore
+package import TraceCore
 
 /// Passes each message to the rules about its kind.
 extension Step {
@@ -82,7 +82,7 @@ extension Cited<Message> {
 
 extension MessageBody {
   /// Whether the message belongs to RequestVote, AppendEntries or InstallSnapshot.
-  var isChecked: Bool {
+  package var isChecked: Bool {
     switch self {
     case .preVoteRequest, .preVoteResponse, .timeoutNow, .readIndexRequest, .readIndexResponse: false
     default: true

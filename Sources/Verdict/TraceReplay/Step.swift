@@ -145,6 +145,8 @@ struct Step {
     compareLogsAtVote()
     checkCandidate()
     checkTermOfCommit()
+    checkWrittenReplicas()
+    followChanges()
     noteStored()
     if isComplete, !isOutdated { end() }
   }

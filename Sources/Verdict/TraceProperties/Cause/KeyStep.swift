@@ -71,10 +71,12 @@ package struct KeyStep: Hashable, Sendable {
   @inline(never) package var commitIndex: LogIndex? {
     if case .committed(let index) = kind { index } else { nil }
   }
-  @inline(never) var createdIndices: ClosedRange<LogIndex>? {
+  @inline(never) package var createdIndices: ClosedRange<LogIndex>? {
     if case .created(let range) = kind { range } else { nil }
   }
-  @inline(never) var truncatedIndex: LogIndex? { if case .truncated(let index) = kind { index } else { nil } }
+  @inline(never) package var truncatedIndex: LogIndex? {
+    if case .truncated(let index) = kind { index } else { nil }
+  }
   @inline(never) var shownEnd: LogIndex? { if case .showedLog(let index) = kind { index } else { nil } }
   @inline(never) var configuration: ConfigurationID? {
     if case .configured(let id, _) = kind { id } else { nil }
@@ -89,18 +91,18 @@ package struct KeyStep: Hashable, Sendable {
   func removes(_ index: LogIndex) -> Bool { truncatedIndex.map { $0 <= index } ?? false }
 
   /// The index that a follower acknowledges to the leader of a term.
-  func acknowledgedIndex(to leadership: KeyStep) -> LogIndex? {
+  package func acknowledgedIndex(to leadership: KeyStep) -> LogIndex? {
     guard case .acknowledged(let index, leadership.server, leadership.term, _) = kind else { return nil }
     return index
   }
 
   /// Whether both are lines of one server in one file, and this one is the earlier.
-  func precedes(_ other: KeyStep) -> Bool {
+  package func precedes(_ other: KeyStep) -> Bool {
     server == other.server && position.file == other.position.file && ordinal < other.ordinal
   }
 
   /// Whether nothing suggests that this step comes after another server's.
-  func mayPrecede(_ other: KeyStep) -> Bool {
+  package func mayPrecede(_ other: KeyStep) -> Bool {
     guard position.file != other.position.file else { return ordinal < other.ordinal }
     guard let time = position.time, let otherTime = other.position.time else { return true }
     return time <= otherTime

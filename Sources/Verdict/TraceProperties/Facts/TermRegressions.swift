@@ -2,7 +2,8 @@ import TraceCore
 
 /// Collects the restarts at which a server's term is lower than before.
 struct TermRegressions {
-  private var shown = SlotArray<(term: Term, scope: GroupID?)?>(nil)
+  /// That of the latest line with a term.
+  private var scopes = SlotArray<GroupID?>(nil)
   /// A start that no term has followed yet, the term before it and its scope, and whether it shows any recovered state.
   private var starts = SlotArray<
     (position: SourcePosition, from: Term, scope: GroupID?, isTermLogged: Bool)?
@@ -20,13 +21,14 @@ struct TermRegressions {
       // A member that is re-created under its old name was stopped first, and starts with an empty log.
       let isOld =
         event.observation.lastLogIndex.value.map { $0 > .zero || !context.state.before.hasEnded } ?? false
-      if !event.isUnseen, isOld || !context.dialect.mayBeNewServer(event), let from = shown[slot] {
-        starts[slot] = (event.position, from.term, from.scope, !event.observation.isEmpty)
+      if !event.isUnseen, isOld || !context.dialect.mayBeNewServer(event),
+        let from = context.state.before.term
+      {
+        starts[slot] = (event.position, from, scopes[slot], !event.observation.isEmpty)
       }
-      shown[slot] = nil
     }
     guard let term = event.observation.currentTerm.value else { return }
-    shown[slot] = (term, event.scope)
+    scopes[slot] = event.scope
     guard let start = starts[slot] else { return }
     starts[slot] = nil
     guard term < start.from, found.count < Self.maximum else { return }

@@ -94,13 +94,9 @@ struct KilledInstances {
   /// Records a message; true if it answers a request to the old process or continues that one's leadership.
   private mutating func isMessageOfOldProcess(_ event: TraceEvent, _ slot: Int) -> Bool {
     switch event.kind {
-    case .messageReceived(let message):
-      switch message.body {
-      case .requestVoteRequest, .appendEntriesRequest, .installSnapshotRequest:
-        if servers[slot].unanswered.count == Self.unansweredMaximum { servers[slot].unanswered.removeFirst() }
-        servers[slot].unanswered.append(Request(peer: message.source, rpc: event.rpc))
-      default: break
-      }
+    case .messageReceived(let message) where message.body.isChecked && !message.body.isResponse:
+      if servers[slot].unanswered.count == Self.unansweredMaximum { servers[slot].unanswered.removeFirst() }
+      servers[slot].unanswered.append(Request(peer: message.source, rpc: event.rpc))
     case .messageSent(let message):
       switch message.body {
       case .requestVoteResponse, .appendEntriesResponse, .installSnapshotResponse:

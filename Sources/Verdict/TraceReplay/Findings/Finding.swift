@@ -138,6 +138,7 @@ package struct DoubtedStep: Sendable {
     case undeliveredResponse = "whether its earlier reply had left the server before a restart"
     case unrecordedConfiguration = "the server's configuration at that line, or declare showsMessages"
     case configurationInGap = "the server's configuration after the gap"
+    case unrecordedChange = "every change of a log or a commit index, and declare isComplete"
     case unrecordedApply = "every apply, append and snapshot, and declare isComplete"
   }
 

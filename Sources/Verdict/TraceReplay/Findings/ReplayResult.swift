@@ -26,6 +26,7 @@ package struct ReplayResult {
   package var cautious: ReplayResult {
     var result = self
     result.writtenTestCounts = nil
+    result.doubtedSteps.removeAll { $0.reason == .unrecordedChange }
     result.contradictions.removeAll(where: \.restsOnWriting)
     return result
   }

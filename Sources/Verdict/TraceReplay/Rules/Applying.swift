@@ -13,6 +13,12 @@ extension Step {
       noteSkip(before: line)
       compare(entry, line.witness)
     }
+    if let commit = writtenCommit, entry.index > commit, process.applied.followsCommit {
+      let clash = Clash.appliedBeyondCommit(event.server, lastApplied: entry.index, commitIndex: commit)
+      let found = finding(line.witness.statement, missOfEarly(entry.index, commit), because: [commitLine])
+      recordAsWritten(found.violating(clash))
+    }
+    process.applied.followsCommit = entry.index <= writtenCommit ?? .zero
     checkOrder(of: line)
     if isComplete { process.applied.current = entry.index }
   }
@@ -121,8 +127,11 @@ extension Step {
       .appliedBeyondCommit(event.server, lastApplied: applied.index, commitIndex: commit), applied.witness,
       event.witness(ofCommit: commit), blaming: wasCommitted ? nil : applied.witness.position)
     guard isComplete, shown > commit else { return }
-    let miss = NearMiss(of: .appliedWithinCommit, expected: .index(commit), found: .index(shown))
-    refute(.appliedThrough(shown), miss, because: commitLine)
+    refute(.appliedThrough(shown), missOfEarly(shown, commit), because: commitLine)
+  }
+
+  private func missOfEarly(_ applied: LogIndex, _ commit: LogIndex) -> NearMiss {
+    NearMiss(of: .appliedWithinCommit, expected: .index(commit), found: .index(applied))
   }
 
   /// An entry that a peer has applied is no no-op, so a server must not skip it.

@@ -29,8 +29,9 @@ extension Step {
     case .messageReceived(let message) where message.body.type == .requestVoteRequest:
       let isMisleading = withoutMisleadingFields(event.kind) != nil
       process.comparedLogs = isMisleading ? nil : logsOnLine
-    case .messageReceived(let message) where message.body.isReplication: forgetComparedLogs()
-    case .entriesAppended, .logTruncated, .snapshotInstalled: forgetComparedLogs()
+    case .messageReceived where event.message?.body.isReplication == true, .entriesAppended, .logTruncated,
+      .snapshotInstalled:
+      if process.comparedLogs != nil { process.comparedLogs = nil }
     case .messageSent(let reply) where reply.body.type == .requestVoteResponse:
       guard reply.body.isPositive == true, let logs = process.comparedLogs else { return }
       let isAnswer =
@@ -39,6 +40,7 @@ extension Step {
       if isAnswer, state.currentTerm.agrees(with: reply.term) { check(logs) }
     case .voteDecided(let vote) where vote.isGranted && vote.candidate != event.server:
       guard var logs = logsOnLine else { return }
+      if !logs.candidate.end.term.isKnown { compareWrittenLogs(with: logs.candidate) }
       let isCarried = !logs.voter.index.isKnown && comparesEnds && carried.knowsLog
       guard isCarried, let last = carried.log.last, last.isExact else { return check(logs) }
       logs.voter = LogEnd(index: .known(last.entry.index), term: last.entry.term)
@@ -47,8 +49,18 @@ extension Step {
     }
   }
 
-  private func forgetComparedLogs() {
-    if process.comparedLogs != nil { process.comparedLogs = nil }
+  /// A candidate's log stays the same during its campaign, so this needs no order between the two servers.
+  private func compareWrittenLogs(with request: CandidateLog) {
+    guard let other = group.slots[request.candidate]?.sole,
+      let candidacy = places.servers[other].process.candidacy,
+      candidacy.term == request.term, let own = writtenEnd, own.last.term < request.term,
+      let miss = missOfLog(candidacy.last, own.last)
+    else { return }
+    let ends = [candidacy.last, own.last].map { LogEnd(index: .known($0.index), term: .known($0.term)) }
+    let clash = Clash.voteForStaleLog(
+      voter: event.server, candidate: request.candidate, candidateLog: ends[0], voterLog: ends[1])
+    let vote = Statement.voted(candidate: request.candidate, request.term)
+    recordAsWritten(finding(vote, miss, because: [own.line, candidacy.line]).violating(clash))
   }
 
   /// If voters compare their last committable entries, the commit index serves as a lower bound.

@@ -2,10 +2,7 @@ import TraceCore
 
 /// The votes of a group that two lines show for different candidates.
 struct SecondVotes {
-  fileprivate struct Ballot: Hashable {
-    var voter: ServerID
-    var term: Term
-  }
+  fileprivate typealias Ballot = ReplayedGroup.ServerTerm
 
   /// One for each ballot, preferably from the voter's own lines.
   fileprivate var proven: [Ballot: PropertyFinding] = [:]
@@ -21,8 +18,8 @@ struct SecondVotes {
     var all = self
     var doubted: [PropertyFinding] = []
     for (ballot, first, var finding) in suspected {
-      if let delivery = group[ballot.voter, ballot.term].deliveredVote, delivery.server == first {
-        finding.witnesses.insert(delivery.countingVote(of: ballot.voter, in: ballot.term), at: 1)
+      if let delivery = group[ballot.server, ballot.term].deliveredVote, delivery.server == first {
+        finding.witnesses.insert(delivery.countingVote(of: ballot.server, in: ballot.term), at: 1)
         all.prove(finding, ballot)
       } else {
         finding.doubt = .undeliveredResponse
@@ -31,7 +28,7 @@ struct SecondVotes {
     }
     func order(_ ballot: Ballot, _ finding: PropertyFinding) -> (Term, String, SourcePosition, ServerID) {
       let second = finding.witnesses[finding.witnesses.count - 1].position
-      return (ballot.term, symbols[second.file], second, ballot.voter)
+      return (ballot.term, symbols[second.file], second, ballot.server)
     }
     return all.proven.sorted { order($0.key, $0.value) < order($1.key, $1.value) }.map(\.value) + doubted
   }
@@ -76,7 +73,7 @@ extension Step {
     guard let earlier, earlier.candidate != shown.candidate else { return }
 
     if earlier.isStored, !isOfThisProcess { reportForgotten(earlier, now: shown.candidate) }
-    let ballot = SecondVotes.Ballot(voter: event.server, term: shown.term)
+    let ballot = SecondVotes.Ballot(server: event.server, term: shown.term)
     let found = PropertyFinding(
       group: event.group,
       clash: .twoVotes(voter: event.server, earlier.candidate, shown.candidate, shown.term),
@@ -135,7 +132,7 @@ extension Step {
     }
     let found = PropertyFinding(
       group: event.group, clash: .twoVotes(voter: voter, first.server, event.server, term), witnesses: lines)
-    group.secondVotes.prove(found, SecondVotes.Ballot(voter: voter, term: term))
+    group.secondVotes.prove(found, SecondVotes.Ballot(server: voter, term: term))
   }
 }
 

@@ -51,6 +51,21 @@ extension Step {
     record(found)
   }
 
+  /// A quorum must at least have appended what a leader commits.
+  func checkWrittenReplicas() {
+    guard showsOnlyChanges, case .committed(let commit) = event.kind, let term = carried.ledTerm(at: event),
+      let used = implied.lastConfiguration?.value, keepsConfiguration,
+      carried.log.term(at: commit.index) == term,
+      commit.index > carried.after.highestCommit?.value ?? .zero
+    else { return }
+    let proposed = server.knownCampaign(term).flatMap { server.campaigns[$0].lastChange?.configuration }
+    let known = [used, prior.lastConfiguration?.value, proposed].compactMap(\.self).uniqued
+    let backing = backing(.commit(commit.index), in: term, by: [], under: known)
+    let found = lackOfQuorum(backing, commit.index, .commitIs(commit.index), [carried.after.office?.witness])
+    { !hasNeverHeld(commit.index, $0) }
+    if let found { dialect.isOrdered ? recordAsWritten(found) : note(.unorderedReplicas) }
+  }
+
   /// Without messages a peer's log decides, unless a later leader may have replaced the entry.
   private func mayStore(_ server: ServerID, _ index: LogIndex, in term: Term) -> Bool {
     guard server != event.server, let peer = peer(server), let reached = peer.state.term else { return true }

@@ -33,7 +33,8 @@ struct OpenChanges {
 extension Step {
   /// Passes a line to the record of configurations, and counts the quorums again if the configuration has changed.
   func followMembership() {
-    guard isComplete || server.hasEveryMessage else { return checkAgainstOwnChange() }
+    if !server.hasEveryMessage { checkAgainstOwnChange() }
+    guard isComplete || server.hasEveryMessage else { return }
     let shown = QuorumRecord.Report(event)
     let isNew =
       shown.map { $0.kind == .proposal || !possibleConfigurations.contains($0.configuration) } ?? false
@@ -66,7 +67,7 @@ extension Step {
   private func missOfEarlyChange(after index: LogIndex) -> NearMiss {
     NearMiss(
       of: .changeWaitsForCommit, expected: .index(index),
-      found: (currentCommit ?? state.commitIndex.value).map { .index($0) })
+      found: (currentCommit ?? state.commitIndex.value ?? writtenCommit).map { .index($0) })
   }
 
   /// Nil if the change goes through a joint configuration, which needs no commit in the leader's term.
@@ -104,21 +105,23 @@ extension Step {
       because: [process.lines.role, commitLine])
   }
 
-  /// Compares the state on a proposal's line with the leader's previous proposal, in a trace that is read as written.
+  /// Compares a proposal with the leader's previous one, in a trace whose lines need not show the whole state.
   private func checkAgainstOwnChange() {
-    guard event.kind.name == .configurationProposed, dialect.isReadAsWritten,
+    guard event.kind.name == .configurationProposed,
+      dialect.isReadAsWritten || showsOnlyChanges && showsChangesInLog,
       let report = QuorumRecord.Report(event)
     else { return }
-    let term = state.role == .known(.leader) ? state.currentTerm.value : nil
-    guard let k = term.flatMap({ server.campaign($0) }) else { return }
+    guard let k = carried.ledTerm(at: event).flatMap({ server.campaign($0) }) else { return }
     let old = server.campaigns[k].lastChange?.configuration ?? implied.lastConfiguration?.value
     server.campaigns[k].lastChange = change(report)
     guard let old, !symbols[old].hasVoters(of: symbols[report.configuration]) else { return }
     let previous = server.campaigns[k].lastChangeOfVoters
     server.campaigns[k].lastChangeOfVoters = change(report)
-    guard isAfter, let index = previous?.index, state.commitIndex.value ?? index < index else { return }
-    refute(
-      .configurationIs(report.configuration), missOfEarlyChange(after: index), because: previous?.witness)
+    guard isAfter, let index = previous?.index, state.commitIndex.value ?? writtenCommit ?? index < index
+    else { return }
+    let found = finding(
+      .configurationIs(report.configuration), missOfEarlyChange(after: index), because: [previous?.witness])
+    state.commitIndex.isKnown ? record(found) : recordAsWritten(found)
   }
 
   private func change(_ report: QuorumRecord.Report) -> OpenChanges.Change {

@@ -37,6 +37,10 @@ extension Step {
   }
 
   func take(_ snapshot: Snapshot) {
+    if currentCommit == nil, let commit = writtenCommit, snapshot.lastIncludedIndex > commit {
+      let miss = missOfUncommitted(snapshot.lastIncludedIndex, commit)
+      recordAsWritten(finding(.tookSnapshot(snapshot), miss, because: [commitLine]))
+    }
     guard isComplete else { return }
     process.snapshotFloor = max(process.snapshotFloor, snapshot.lastIncludedIndex)
     tested()

@@ -171,7 +171,6 @@ extension Step {
     return request.term == term
       ? nil : NearMiss(of: .voteIsAsked, expected: .term(term), found: .term(request.term))
   }
-
 }
 
 /// The votes in a server's responses, against its other messages and the states between them.

@@ -26,6 +26,8 @@ struct AppliedEntries {
   var overtaken: LogIndex?
   /// The committed entries that the killed process had not applied yet, and may still apply after the next start.
   var strays: ClosedRange<LogIndex>?
+  /// Whether the latest entry was applied after the line of its commit; some traces write the two the other way round.
+  var followsCommit = false
   /// Whether a step back was already reported.
   var hasGoneBack = false
   var accepted: [(request: Cited<Message>, response: Witness)] = []

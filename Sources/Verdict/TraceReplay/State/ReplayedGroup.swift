@@ -25,7 +25,7 @@ struct ReplayedGroup {
     var deliveredEntry: (index: LogIndex, witness: Witness)?
   }
 
-  private struct ServerTerm: MixedKey {
+  struct ServerTerm: MixedKey {
     var server: ServerID
     var term: Term
 

@@ -28,6 +28,8 @@ struct ReplayedProcess {
   @Indirect var comparedLogs: ComparedLogs?
   /// The term of the election that it has started.
   var election: Known<Term>?
+  /// Its latest campaign, with the end of its carried log.
+  @Indirect var candidacy: (term: Term, last: LogPosition, line: Witness)?
   /// The highest term in a message that it has sent.
   var entered: EnteredTerm?
   /// The first term that a running process showed; it may have led any earlier one.
@@ -45,6 +47,8 @@ struct ReplayedProcess {
   /// The commit index that a step showed last, and the term in which one did.
   var commitFloor = LogIndex.zero
   var commitTerm: Term?
+  /// Whether a commit has had a line in its present term and role.
+  var writesCommits = false
   /// The term in which it has committed an older entry, if it has only committed and applied since.
   var olderCommitTerm: Term?
   /// The highest commit index in a heartbeat for which its sender was blamed.
