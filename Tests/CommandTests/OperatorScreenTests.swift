@@ -17,6 +17,7 @@ struct OperatorScreenTests {
     ("election-before-outage", ["no leader"], "Signs of recovery"),
     ("sealed-tails", ["no leader", "the server of n2.log"], "2 others"),
     ("timeout-after-recovery", ["n3.global leads term 3"], "DEGRADED"),
+    ("hang-after-recovery", ["DEGRADED"], "NO FAULT"),
     ("tail-after-leave", ["unless it has left for good"], "has not joined"),
   ])
   func screen(folder: String, said: [String], unsaid: String) throws {

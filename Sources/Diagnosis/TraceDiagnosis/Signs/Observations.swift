@@ -84,11 +84,12 @@ final class Observations {
 
   /// The processes that get claims, each with the next one of its server.
   ///
-  /// A disk does not record how a process ended.
+  /// A disk does not record how a process ended, but a trace that declares durable lines may.
   var detailedProcesses: [(server: ServerID, process: ServerProcess, next: ServerProcess?)] {
-    group.servers.filter { !$0.isFromDisk }.flatMap { record in
+    group.servers.flatMap { record in
       let all = processes(of: .server(record.server))
-      return all.indices.suffix(Thresholds.detail).map {
+      return all.indices.suffix(Thresholds.detail).filter { !record.isFromDisk || all[$0].isCrashLogged }.map
+      {
         (server: record.server, process: all[$0], next: all.dropFirst($0 + 1).first)
       }
     }

@@ -370,7 +370,7 @@ struct ProblemBuilder {
     let followsFailure = failedLinks[failure.reporter, default: []].contains {
       $0.peer == peer && (.zero...Thresholds.staleReport).contains(last.time - $0.during.end)
     }
-    return failure.effect == .silent && followsFailure ? last : nil
+    return failure.effect == .silent && followsFailure && failure.count < Thresholds.repetitions ? last : nil
   }
 
   /// Whether the lines may report requests or probes that failed before the peer recovered.

@@ -145,7 +145,9 @@ package struct MembershipAnalysis {
     let configuration = group.symbols[id]
     var statuses: [ServerID: Status] = [:]
     for learner in configuration.learners { statuses[group.symbols.canonical(learner)] = .learner }
-    for voter in configuration.voters { statuses[group.symbols.canonical(voter)] = .voter }
+    for voter in configuration.voters + configuration.outgoingVoters {
+      statuses[group.symbols.canonical(voter)] = .voter
+    }
     return statuses
   }
 
