@@ -34,6 +34,9 @@ struct WrittenChangeTests {
 
   @Test(arguments: [
     ("joint", ""), ("config-rollback", ""), ("snapshot-bare-restart", ""),
+    // Other lines than appends show an entry or a configuration.
+    ("shrink-snapshot", ""), ("config-vote", ""), ("rollback", ""), ("config-follower-line", ""),
+    ("persist-only", ""), ("shrink-inherited", ""),
     // Only the leader records its appends.
     ("minority-commit", "11d"),
     // The server writes each commit after its apply.

@@ -145,8 +145,8 @@ struct Step {
     compareLogsAtVote()
     checkCandidate()
     checkTermOfCommit()
-    checkWrittenReplicas()
     followChanges()
+    checkWrittenReplicas()
     noteStored()
     if isComplete, !isOutdated { end() }
   }

@@ -63,9 +63,8 @@ struct ShownElectionState: Sendable, BitwiseCopyable {
   @inline(__always)
   mutating func beginLine(showsMessages: Bool) {
     isTermOnLine = false
-    if state.logged.isEmpty {
-      state.logged = showsMessages ? [.becomeFollower, .termChange] : [.becomeFollower]
-    }
+    guard state.logged.isEmpty else { return }
+    state.logged = showsMessages ? [.becomeFollower, .termChange] : [.becomeFollower]
   }
 
   /// Notes that the next event is on another line.

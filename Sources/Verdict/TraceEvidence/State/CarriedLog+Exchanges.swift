@@ -112,15 +112,12 @@ extension Message {
 
   /// The entry up to which a follower's log equals the leader's once it has accepted this request.
   fileprivate var lastEntry: Observed<LogPosition> {
-    let last: LogEntry?
     switch body {
     case .appendEntriesRequest(let request) where request.entries.isWhole:
-      guard let entry = request.entries.entries.last else { return request.prevLog }
-      last = entry
+      request.entries.entries.last?.position ?? request.prevLog
     case .installSnapshotRequest(let request):
-      last = LogEntry(index: request.snapshot.lastIncludedIndex, term: request.snapshot.lastIncludedTerm)
-    default: last = nil
+      LogEntry(index: request.snapshot.lastIncludedIndex, term: request.snapshot.lastIncludedTerm).position
+    default: .unknown
     }
-    return last?.position ?? .unknown
   }
 }

@@ -56,9 +56,7 @@ package struct TrackedState: Sendable, BitwiseCopyable {
   package mutating func enter(_ term: Term) { lastTerm = known(term) }
   package mutating func assume(_ role: Role?) { lastRole = role.map(known) }
   package mutating func cast(_ ballot: Ballot?) { lastVote = ballot.map(known) }
-  package mutating func use(_ configuration: ConfigurationID?) {
-    lastConfiguration = configuration.map(known)
-  }
+  package mutating func use(_ id: ConfigurationID?) { lastConfiguration = id.map(known) }
   package mutating func confirmVote() { lastVote?.isCurrent = keepsValues }
   package mutating func restoreRole(of earlier: TrackedState) { lastRole = earlier.lastRole }
   package mutating func restoreVote(of earlier: TrackedState) { lastVote = earlier.lastVote }

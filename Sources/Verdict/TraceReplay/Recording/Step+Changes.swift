@@ -21,15 +21,22 @@ extension Step {
 
   func followChanges() {
     guard showsOnlyChanges, !event.isReceipt else { return server.highestHeld = LogIndex(.max) }
-    var held = event.committedEntry?.index ?? .zero
-    if case .entriesAppended(let batch) = event.kind {
-      held = (batch.isWhole ? batch.entries.last?.index : nil) ?? LogIndex(.max)
+    event.forEachConfiguration { new in
+      group.configurations = group.configurations.suffix(8).filter { $0 != new } + [new]
     }
-    server.highestHeld = max(server.highestHeld, held, state.lastHeldIndex ?? .zero)
+    let held: LogIndex? =
+      switch event.kind {
+      case .entriesAppended(let batch): batch.isWhole ? batch.entries.last?.index : nil
+      case .configurationProposed(let change), .configurationInUse(let change): change.index.value
+      case .persisted(let write): write.lastLogIndex.value ?? .zero
+      default: event.committedEntry?.index ?? .zero
+      }
+    server.highestHeld = max(server.highestHeld, held ?? LogIndex(.max), state.lastHeldIndex ?? .zero)
     let keepsRole = !event.isRoleChange && state.currentTerm.agrees(with: Observed(carried.after.term))
     process.writesCommits = event.kind.name == .committed || process.writesCommits && keepsRole
     guard event.shownRole == .candidate, !event.isStart, let term = event.termAfter else { return }
-    process.candidacy = writtenEnd.map { (term, $0.last, event.witness(.becameCandidate(term))) }
+    let end = writtenEnd.flatMap { $0.last.index < server.highestHeld ? nil : $0 }
+    process.candidacy = end.map { (term, $0.last, event.witness(.becameCandidate(term))) }
   }
 
   /// Whether no line since a peer's first start has given it an index, although followers' appends have lines.

@@ -51,16 +51,13 @@ extension Step {
     record(found)
   }
 
-  /// A quorum must at least have appended what a leader commits.
+  /// A quorum must at least have appended what a leader commits; a snapshot or a message may hide a change of membership.
   func checkWrittenReplicas() {
     guard showsOnlyChanges, case .committed(let commit) = event.kind, let term = carried.ledTerm(at: event),
-      let used = implied.lastConfiguration?.value, keepsConfiguration,
-      carried.log.term(at: commit.index) == term,
-      commit.index > carried.after.highestCommit?.value ?? .zero
+      keepsConfiguration, process.restoredIndex == .zero, server.highestHeld < LogIndex(.max),
+      carried.log.term(at: commit.index) == term, commit.index > carried.after.highestCommit?.value ?? .zero
     else { return }
-    let proposed = server.knownCampaign(term).flatMap { server.campaigns[$0].lastChange?.configuration }
-    let known = [used, prior.lastConfiguration?.value, proposed].compactMap(\.self).uniqued
-    let backing = backing(.commit(commit.index), in: term, by: [], under: known)
+    let backing = backing(.commit(commit.index), in: term, by: [], under: group.configurations)
     let found = lackOfQuorum(backing, commit.index, .commitIs(commit.index), [carried.after.office?.witness])
     { !hasNeverHeld(commit.index, $0) }
     if let found { dialect.isOrdered ? recordAsWritten(found) : note(.unorderedReplicas) }

@@ -198,11 +198,7 @@ extension Step {
   /// Whether the last step may have changed the log so that it ends at an index.
   private func mayHaveStored(through index: LogIndex) -> Bool {
     if implied.role == .leader { return process.log.last.map { index > $0 } ?? storesAtOnce }
-    if !storesAtOnce, endsInRecoveredTerm,
-      process.pendingSnapshot == nil
-    {
-      return false
-    }
+    if !storesAtOnce, endsInRecoveredTerm, process.pendingSnapshot == nil { return false }
     // The write that replaces entries for a later leader may precede its lines.
     if !storesAtOnce, !dialect.showsMessages || process.hasUnknownEffect {
       return index >= process.commitFloor

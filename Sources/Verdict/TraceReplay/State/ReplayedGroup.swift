@@ -51,6 +51,8 @@ struct ReplayedGroup {
   var understated: [ServerID: (term: Term, refutation: Refutation)] = [:]
   /// By term, the first commit of an older entry that is wrong as it is written.
   var olderCommits: [Term: PropertyFinding] = [:]
+  /// In a trace without messages, the latest that lines have shown, any of which a leader may be using.
+  var configurations: [ConfigurationID] = []
   var secondVotes = SecondVotes()
   var applied = AppliedCommands()
   var unwritten = UnwrittenCommits()
