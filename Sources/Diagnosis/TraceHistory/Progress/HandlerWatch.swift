@@ -1,25 +1,23 @@
 import TraceCore
+import TraceEvidence
 
-/// Pairs a server's responses with its requests, and finds a server that has stopped answering.
+/// Finds a server that has stopped answering.
 ///
 /// When the trace ends, a server has answered nothing for 1 s since a request that it may not ignore. Without `rpc` numbers
 /// or timestamps, 10 requests are needed. A deadlock is suggested only if the server has stopped sending, and a line from
 /// within its code shows it running 1 s after that request.
 struct HandlerWatch {
-  struct Request {
-    var message: Message
-    var rpc: UInt64?
-    var stamp: Stamp
-  }
+  /// Its value is the line of its arrival.
+  typealias Request = PendingRequests<Stamp>.Request
 
-  private static let openMaximum = 256
   /// Without `rpc` numbers or timestamps, a server may have ignored a request on purpose, so this many must be unanswered.
   private static let unpairedMinimum = 10
 
   /// A message may wait so many times as long as the slowest request did, because few requests reach a leader.
   private static let backlogFactor = 10
 
-  private var requests: [Request] = []
+  /// A server that is merely slow may have a long backlog.
+  private var requests = PendingRequests<Stamp>(maximum: 256)
   /// The first request since the server's last response that it had to answer, and the number of requests from there on.
   private var unanswered: (first: Request, count: Int)?
   /// The server's own requests since then.
@@ -32,19 +30,22 @@ struct HandlerWatch {
   private var wasUnlocked = false
 
   /// Whether a request that may change the log is being handled.
-  var isReplicating: Bool { requests.contains { $0.rpc != nil && $0.message.body.isReplication } }
+  var isReplicating: Bool {
+    requests.open.contains { !$0.isProbablyAnswered && $0.rpc != nil && $0.message.body.isReplication }
+  }
 
   /// - Parameter isDue: false for a request that a correct server may ignore.
   mutating func open(_ message: Message, rpc: UInt64?, isDue: Bool, _ stamp: Stamp) {
-    let request = Request(message: message, rpc: rpc, stamp: stamp)
+    // Without numbers, a request that was ignored long ago would pass for a slow one.
     if rpc == nil {
-      requests.removeAll { $0.message.source == message.source && $0.message.body.type == message.body.type }
+      requests.open.removeAll {
+        $0.message.source == message.source && $0.message.body.type == message.body.type
+      }
     }
-    if requests.count == Self.openMaximum { requests.removeFirst() }
-    requests.append(request)
+    requests.add(message, rpc: rpc, stamp)
     if unanswered != nil {
       unanswered?.count += 1
-    } else if isDue {
+    } else if isDue, let request = requests.open.last {
       unanswered = (request, 1)
     }
   }
@@ -62,17 +63,12 @@ struct HandlerWatch {
     if showsState, first.stamp.duration(to: stamp).isAtLeast(Thresholds.step) { wasUnlocked = true }
   }
 
-  /// Closes and returns the request that a response answers; without `rpc` numbers, the peer's latest of that kind.
-  mutating func answer(_ response: Message, to peer: ServerID, rpc: UInt64?, _ stamp: Stamp) -> Request? {
+  /// Closes and returns the request that a response most likely answers.
+  mutating func answer(_ response: Message, rpc: UInt64?, _ stamp: Stamp) -> Request? {
     (unanswered, sent, lastRunning, wasUnlocked) = (nil, nil, nil, false)
-    let isAboutVote = response.body.type == .requestVoteResponse
-    func isAnswered(_ request: Request) -> Bool {
-      request.rpc == rpc && request.message.source == peer
-        && (request.message.body.type == .requestVoteRequest) == isAboutVote
-    }
-    // Of a duplicated request, the first copy may have been dropped.
-    longestAnswer = max(longestAnswer, requests.last(where: isAnswered)?.stamp.duration(to: stamp) ?? .zero)
-    return requests.firstIndex(where: isAnswered).map { requests.remove(at: $0) }
+    let request = requests.answer(with: response, rpc: rpc)
+    longestAnswer = max(longestAnswer, request?.stamp.duration(to: stamp) ?? .zero)
+    return request
   }
 
   /// Whether the server's handlers were so slow that a message may have waited this long for the lock.
@@ -99,4 +95,8 @@ struct HandlerWatch {
     }
     return failure
   }
+}
+
+extension HandlerWatch.Request {
+  var stamp: Stamp { value }
 }

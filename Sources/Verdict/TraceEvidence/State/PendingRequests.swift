@@ -8,14 +8,14 @@ package struct PendingRequests<Value> {
   package struct Request {
     package let message: Message
     package var value: Value
-    fileprivate let rpc: UInt64?
+    package let rpc: UInt64?
     /// Its place in `links`.
     fileprivate let link: Int
     /// Whether it is never given as a candidate.
     fileprivate let isUntracked: Bool
     /// Whether the server has answered another request since.
     fileprivate var isPassed = false
-    fileprivate var isProbablyAnswered = false
+    package fileprivate(set) var isProbablyAnswered = false
     /// For an answered request, whether the reply can belong to no other.
     package fileprivate(set) var isCertain = false
   }
@@ -31,13 +31,13 @@ package struct PendingRequests<Value> {
   }
 
   /// Older requests are forgotten, because a server need not answer.
-  private static var maximum: Int { 64 }
+  private let maximum: Int
 
   /// Those that may be unanswered, in the order of arrival.
   package var open: [Request] = []
   private var links: [Link] = []
 
-  package init() {}
+  package init(maximum: Int = 64) { self.maximum = maximum }
 
   /// Those that are probably unanswered, in the order of arrival.
   package var all: [Request] { open.filter { !$0.isProbablyAnswered } }
@@ -45,7 +45,7 @@ package struct PendingRequests<Value> {
   /// Adds a request, and returns those that `candidates` will not give although they may be unanswered.
   @discardableResult
   package mutating func add(_ request: Message, rpc: UInt64?, _ value: Value) -> [Message] {
-    var untracked = open.count == Self.maximum ? forgetOldest() : []
+    var untracked = open.count == maximum ? forgetOldest() : []
     let type = (request.body.replyType ?? request.body.type).pairingType
     let link = link(to: request.source, type) ?? links.count
     if link == links.count { links.append(Link(peer: request.source, replyType: type)) }

@@ -1,4 +1,5 @@
 package import TraceCore
+import TraceEvidence
 
 /// A line after a restart that continues the state of the process before it.
 package struct KilledInstance: Sendable {
@@ -32,17 +33,12 @@ struct KilledInstances {
     /// The highest commit index that the new process may know; nil if it may know any.
     var commitLimit: LogIndex?
     /// The latest requests that this process has not answered, and those that the old one left unanswered.
-    var unanswered: [Request] = []
-    var inherited: [Request] = []
+    var unanswered = PendingRequests<Void>()
+    var inherited = PendingRequests<Void>()
     /// The highest term in which this process has sent a request, and the same for the old one.
     var requestTerm: Term?
     var oldRequestTerm: Term?
     var progress = ContinuedProgress()
-  }
-
-  private struct Request: Equatable {
-    var peer: ServerID
-    var rpc: UInt64?
   }
 
   private var servers = SlotArray<Server>(Server())
@@ -50,7 +46,6 @@ struct KilledInstances {
   private(set) var found: [KilledInstance] = []
 
   private static let foundMaximum = 100
-  private static let unansweredMaximum = 64
 
   mutating func consider(_ event: TraceEvent, slot: Int, dialect: SourceDialect) {
     if event.isStart {
@@ -64,7 +59,7 @@ struct KilledInstances {
     }
     if !dialect.isComplete, isMessageOfOldProcess(event, slot) {
       note(event, slot)
-      (servers[slot].inherited, servers[slot].oldRequestTerm) = ([], nil)
+      (servers[slot].inherited, servers[slot].oldRequestTerm) = (PendingRequests(), nil)
     }
     if servers[slot].old != nil, servers[slot].commitLimit != nil { raiseCommitLimit(event, slot) }
     // A vote shows the server's term too.
@@ -95,17 +90,12 @@ struct KilledInstances {
   private mutating func isMessageOfOldProcess(_ event: TraceEvent, _ slot: Int) -> Bool {
     switch event.kind {
     case .messageReceived(let message) where message.body.isChecked && !message.body.isResponse:
-      if servers[slot].unanswered.count == Self.unansweredMaximum { servers[slot].unanswered.removeFirst() }
-      servers[slot].unanswered.append(Request(peer: message.source, rpc: event.rpc))
+      servers[slot].unanswered.add(message, rpc: event.rpc, ())
     case .messageSent(let message):
       switch message.body {
       case .requestVoteResponse, .appendEntriesResponse, .installSnapshotResponse:
-        guard let peer = message.destination.value else { break }
-        let request = Request(peer: peer, rpc: event.rpc)
-        guard let i = servers[slot].unanswered.firstIndex(of: request) else {
-          return servers[slot].inherited.contains(request)
-        }
-        servers[slot].unanswered.remove(at: i)
+        let answersOwn = servers[slot].unanswered.take(message, rpc: event.rpc)
+        return !answersOwn && servers[slot].inherited.take(message, rpc: event.rpc)
       case .requestVoteRequest:
         if let term = message.term.value {
           servers[slot].requestTerm = max(servers[slot].requestTerm ?? term, term)
@@ -157,6 +147,14 @@ struct KilledInstances {
     // The log is the old process's. The new one cannot fall back to it, or commit what no leader announced.
     let fallsBack = commit < current.commit ?? commit && shown.last ?? .zero < current.last ?? .zero
     return fallsBack || commit > server.commitLimit ?? commit && current.role != .leader
+  }
+}
+
+extension PendingRequests<Void> {
+  /// Takes in a reply, and returns whether it may answer any of the requests.
+  fileprivate mutating func take(_ reply: Message, rpc: UInt64?) -> Bool {
+    let hasCandidates = !candidates(for: reply, rpc: rpc).isEmpty
+    return answer(with: reply, rpc: rpc) != nil || hasCandidates
   }
 }
 
