@@ -54,10 +54,8 @@ package struct Campaign {
 
   /// Whether the next campaign ends this one but skips terms, so that the lines with the real outcome are missing.
   private func isApart(from next: Campaign) -> Bool {
-    guard case .again = outcome, !isPreVote, let term, let later = next.term, later > term else {
-      return false
-    }
-    return later.rawValue - term.rawValue > 1
+    guard case .again = outcome, !isPreVote, let term, let later = next.term else { return false }
+    return later > term.next
   }
 
   /// The campaigns that only voters' lines show, for servers that log none themselves.

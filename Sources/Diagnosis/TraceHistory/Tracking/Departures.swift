@@ -43,7 +43,7 @@ package struct Departures {
     guard let period else { return false }
     return index.numbers(overlapping: period, slack: .zero).contains {
       let (during, isAbrupt) = periods[$0]
-      return during.union(period) == during && (!isAbrupt || effect ?? .closed == .closed)
+      return during.contains(period) && (!isAbrupt || effect ?? .closed == .closed)
     }
   }
 }

@@ -80,7 +80,7 @@ package struct GroupRecord {
     let members = Set(configurations.flatMap { symbols[$0].members }.map(symbols.canonical))
     self.members = Self.sorted(members, symbols)
     participants = Self.sorted(
-      members.union(servers.map(\.server)).union(servers.flatMap { $0.named.keys.sorted() }), symbols)
+      members.union(servers.map(\.server)).union(servers.flatMap(\.named.keys)), symbols)
     let serverPlaces = Dictionary(uniqueKeysWithValues: zip(servers.map(\.server), 0...))
     self.serverPlaces = serverPlaces
     withoutLog = participants.filter { serverPlaces[$0] == nil }
@@ -173,18 +173,14 @@ package struct GroupRecord {
       let namesakes = rivals(of: leaderTerm).filter {
         (isGuess || history(of: $0) == nil) && !symbols.isNamedByFile($0)
       }
-      guard namesakes.count == 1 else { continue }
-      symbols.unite(leaderTerm.leader, namesakes[0])
+      guard let namesake = namesakes.sole else { continue }
+      symbols.unite(leaderTerm.leader, namesake)
       isIdentified = true
     }
     for history in servers where symbols.isNamedByFile(history.server) {
       // A collector's name for the server is often the host in a name such as `rabbit@host`.
       let hosted = withoutLog.filter { symbols[$0].hasSuffix("@" + symbols.displayName(history.server)) }
-      guard let leader = history.ownName ?? (hosted.count == 1 ? hosted[0] : nil),
-        self.history(of: leader) == nil
-      else {
-        continue
-      }
+      guard let leader = history.ownName ?? hosted.sole, self.history(of: leader) == nil else { continue }
       symbols.unite(history.server, leader)
       isIdentified = true
     }
@@ -274,5 +270,5 @@ extension ServerRecord {
 
 extension Configuration {
   /// All voters and learners, without duplicates.
-  package var members: [ServerID] { Array(Set(voters + outgoingVoters + learners)).sorted() }
+  package var members: [ServerID] { Set(voters + outgoingVoters + learners).sorted() }
 }

@@ -16,12 +16,10 @@ package struct LogSighting {
     for history in servers {
       for milestone in history.milestones {
         func add(_ server: ServerID, _ log: LogEnd) {
-          guard let index = log.index.value, let last = log.term.value, let term = milestone.electionTerm
+          guard let end = LogPosition.observed(term: log.term, index: log.index).value,
+            let term = milestone.electionTerm
           else { return }
-          all.append(
-            LogSighting(
-              server: server, end: LogPosition(term: last, index: index), term: term,
-              line: milestone.stamp.position))
+          all.append(LogSighting(server: server, end: end, term: term, line: milestone.stamp.position))
         }
         if case .asked(_, _, _, let log) = milestone.kind { add(history.server, log) }
         guard let comparison = milestone.comparison else { continue }

@@ -146,11 +146,15 @@ extension ServerRecord {
   /// The index of the first segment that begins at a line.
   func firstSegment(at line: SourcePosition) -> Int? { segmentPlaces[LineKey(line)].map(Int.init) }
 
+  /// The milestones from the first line of a segment on.
+  func milestones(from segment: Segment) -> ArraySlice<Milestone> {
+    milestones.dropFirst(segment.firstMilestone)
+  }
+
   /// Whether a segment begins with a process start.
   package func startsIncarnation(_ place: Int) -> Bool {
     let segment = segments[place]
-    return milestones[min(segment.firstMilestone, milestones.count)...].prefix { $0.stamp == segment.begin }
-      .contains { $0.isStart }
+    return milestones(from: segment).prefix { $0.stamp == segment.begin }.contains { $0.isStart }
   }
 
   /// Whether the server may have been in later terms during a segment without logging them.

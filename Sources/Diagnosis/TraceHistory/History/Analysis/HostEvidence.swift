@@ -25,7 +25,7 @@ package struct HostEvidence {
       writers[track.file, default: []].insert(symbols.canonical(track.server))
     }
     for exit in exits {
-      let only = writers[exit.position.file].flatMap { $0.count == 1 ? $0.first : nil }
+      let only = writers[exit.position.file]?.sole
       guard let server = exit.server.map(symbols.canonical) ?? only else { continue }
       self.exits[server, default: []].append(exit.relocated(LineNumbers(symbols: symbols).turned))
     }
@@ -56,7 +56,7 @@ package struct HostEvidence {
         if let colon = name.lastIndex(of: ":") { claims[String(name[..<colon]), default: []].insert(server) }
       }
     }
-    return claims.compactMapValues { $0.count == 1 ? $0.first : nil }
+    return claims.compactMapValues(\.sole)
   }
 }
 

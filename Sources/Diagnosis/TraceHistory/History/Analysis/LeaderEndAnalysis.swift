@@ -167,7 +167,9 @@ struct LeaderEndAnalysis {
     }
   }
 
-  private var ownEnd: Sighting? { led.end.map { clock.sighting($0, of: led.leader) } }
+  private func own(_ stamp: Stamp?) -> Sighting? { stamp.map { clock.sighting($0, of: led.leader) } }
+
+  private var ownEnd: Sighting? { own(led.end) }
 
   /// Whether the leader's own line about its end came well after its successor's election.
   private var learnedLate: Bool {
@@ -212,11 +214,7 @@ struct LeaderEndAnalysis {
   /// The server whose message brought the higher term, or else the only one that campaigned for it.
   private var disruptor: ServerID? {
     guard case .higherTerm(let by, _, let term) = led.ending else { return nil }
-    if let by { return by }
-    guard let term, let others = candidates[term]?.subtracting([led.leader]), others.count == 1 else {
-      return nil
-    }
-    return others.first
+    return by ?? term.flatMap { candidates[$0]?.subtracting([led.leader]).sole }
   }
 
   // MARK: - The evidence
@@ -333,9 +331,7 @@ struct LeaderEndAnalysis {
   }
 
   private func findStopped() -> [Sighting] {
-    var stopped = [
-      process?.ended, majorityLoss, led.standstill.map { clock.sighting($0.begin, of: led.leader) },
-    ].compactMap { $0 }
+    var stopped = [process?.ended, majorityLoss, own(led.standstill?.begin)].compactMap { $0 }
     if !led.endsWithRestart { stopped += ownEnd.asList }
     // A leader that is removed serves until the change is committed, and need not log that it steps down.
     if led.end == nil, process == nil, let removal { stopped.append(removal) }
@@ -343,7 +339,6 @@ struct LeaderEndAnalysis {
   }
 
   private func findServing(_ reason: EndReason) -> [Sighting] {
-    func own(_ stamp: Stamp?) -> Sighting? { stamp.map { clock.sighting($0, of: led.leader) } }
     var serving = [lastHeardByQuorum(reason)]
     switch reason {
     case .transfer:

@@ -27,7 +27,7 @@ package struct LeaderTerm {
   @CompactOptional package var firstCommit: Stamp?
   /// The leader's last line in this term, not counting diagnostics.
   @CompactOptional package var last: Stamp?
-  @CompactOptional var lastTrouble: Stamp?
+  @CompactOptional var lastAlive: Stamp?
   var ending = Ending.notShown
   /// Whether it reported the loss of its quorum before the end.
   var lostQuorum = false
@@ -82,11 +82,9 @@ extension LeaderTerm {
     case .stopped: return end
     case .overtaken: return lastLed
     case .notShown, .died, .panicked:
-      guard let last, let trouble = lastTrouble, trouble.position > last.position else {
-        return last
-      }
+      guard let lastAlive else { return last }
       // The next process may log diagnostics before it logs its start.
-      return (end.flatMap { trouble.duration(to: $0) }).isUnder(Thresholds.step) ? last : trouble
+      return end.flatMap(lastAlive.duration).isUnder(Thresholds.step) ? last : lastAlive
     }
   }
 
@@ -121,7 +119,7 @@ extension LeaderTerm {
   /// Whether the leader began a leadership transfer to a server, or to a target that it does not name.
   func mayHaveSentTransfer(to server: ServerID) -> Bool {
     guard let transfer else { return false }
-    return transfer.to == nil || transfer.to == server
+    return transfer.to.mayEqual(server)
   }
 
   /// Whether it ended by leadership transfer: soon after TimeoutNow, the leader stepped down or saw the target's higher term.
@@ -146,15 +144,15 @@ extension LeaderTerm {
     showsElection = segment.showsElection
     firstCommit = segment.firstCommit
     last = segment.last
-    lastTrouble = segment.lastTrouble
+    lastAlive = segment.lastAlive
     end = segment.end
     endIsLate = segment.endIsLate
     lastLed = segment.lastWork ?? segment.begin
     for milestone in history.milestones(of: segment, next: next) {
       if case .transferSent(let to) = milestone.kind { transfer = (to, milestone.stamp) }
     }
-    if transfer == nil, let next { transfer = history.transfer(loggedFrom: next) }
     if let next {
+      transfer = transfer ?? history.transfer(loggedFrom: next)
       ending = history.ending(of: segment, at: next)
       standstill = history.standstill(until: next.begin)
       let trouble = history.stepDown(in: segment, until: next.begin)
@@ -183,7 +181,7 @@ extension GroupRecord {
 extension ServerRecord {
   /// The milestones of a segment, including those of the line that ended it.
   func milestones(of segment: Segment, next: Segment?) -> ArraySlice<Milestone> {
-    guard let next else { return milestones[min(segment.firstMilestone, milestones.count)...] }
+    guard let next else { return milestones(from: segment) }
     var end = max(next.firstMilestone, segment.firstMilestone)
     while end < milestones.count, milestones[end].stamp == next.begin { end += 1 }
     return milestones[segment.firstMilestone..<end]
@@ -197,7 +195,7 @@ extension ServerRecord {
   /// A leadership transfer that the server logs after stepping down and before it campaigns or restarts.
   fileprivate func transfer(loggedFrom next: Segment) -> (to: ServerID?, at: Stamp)? {
     var transfer: (to: ServerID?, at: Stamp)?
-    for milestone in milestones[min(next.firstMilestone, milestones.count)...] {
+    for milestone in milestones(from: next) {
       switch milestone.kind {
       case .transferSent(let to): if transfer?.to == nil { transfer = (to, milestone.stamp) }
       case .role(.follower), .termRaised, .follows, .heard, .answered, .decided, .configuration: break
@@ -220,7 +218,7 @@ extension ServerRecord {
     {
       ending = .higherTerm(candidate, isFromCandidate: true, term: asked)
     }
-    for milestone in milestones[min(next.firstMilestone, milestones.count)...] {
+    for milestone in milestones(from: next) {
       guard milestone.stamp == next.begin else { break }
       switch milestone.kind {
       case .start(let recovered):

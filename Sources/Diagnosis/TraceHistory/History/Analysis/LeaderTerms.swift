@@ -5,10 +5,6 @@ import TraceCore
 /// The order is by term unless some server's term regressed, as after disks were wiped or restored. Then each server's lines give
 /// the order, and terms only order the remaining leaderships.
 struct LeaderTerms {
-  private struct Key: Hashable {
-    var leader: ServerID
-    var term: Term
-  }
 
   /// Two leaderships that one server shows, one after the other.
   private struct Step {
@@ -20,7 +16,7 @@ struct LeaderTerms {
 
   private var all: [LeaderTerm] = []
   /// The indices in `all` for each leader and term; there are several if the leader's term regressed.
-  private var places: [Key: [Int]] = [:]
+  private var places: [Candidacy: [Int]] = [:]
 
   /// All leaderships, sorted by `rank` and then by the leader's name.
   ///
@@ -89,7 +85,7 @@ struct LeaderTerms {
         all[known.place].extend(by: leaderTerm)
       } else {
         turns[term] = (falls[i], all.count)
-        places[Key(leader: history.server, term: term), default: []].append(all.count)
+        places[Candidacy(group: 0, server: history.server, term: term), default: []].append(all.count)
         all.append(leaderTerm)
       }
     }
@@ -108,7 +104,7 @@ struct LeaderTerms {
       for seen in sightings where seen.kind == kind {
         if kind == assumed, contested.contains(seen.term) { continue }
         guard let leader = seen.leader, let term = seen.term, term > .zero,
-          case let key = Key(leader: leader, term: term), places[key] == nil
+          case let key = Candidacy(group: 0, server: leader, term: term), places[key] == nil
         else { continue }
         places[key] = [all.count]
         all.append(LeaderTerm(leader: leader, term: term, begin: seen.stamp, witness: seen.witness))
@@ -171,26 +167,19 @@ struct LeaderTerms {
 
   /// The leadership of the server whose message raised the term for a segment, if that server won the term.
   private func placeOfSender(of segment: Segment, _ history: ServerRecord) -> Int? {
-    guard let term = segment.term, segment.firstMilestone < history.milestones.count,
-      case let rise = history.milestones[segment.firstMilestone], rise.stamp == segment.begin,
-      case .termRaised(let sender?, _) = rise.kind, let known = places[Key(leader: sender, term: term)],
-      known.count == 1
+    guard let term = segment.term, let rise = history.milestones(from: segment).first,
+      rise.stamp == segment.begin, case .termRaised(let sender?, _) = rise.kind
     else { return nil }
-    return known[0]
+    return places[Candidacy(group: 0, server: sender, term: term)]?.sole
   }
 
   /// The leadership that a segment shows, if it is unambiguous.
   private func place(of segment: Segment, _ server: ServerID) -> Int? {
-    if segment.leads {
-      guard let term = segment.ledTerm, let own = places[Key(leader: server, term: term)] else {
-        return nil
-      }
-      return own.last { all[$0].begin.isAtOrAbove(segment.begin) } ?? own.first
-    }
-    guard segment.leaderTermIsShown, let leader = segment.leader, let term = segment.term,
-      let known = places[Key(leader: leader, term: term)], known.count == 1
+    guard let leader = segment.leads ? server : segment.leader, let term = segment.term,
+      let known = places[Candidacy(group: 0, server: leader, term: term)]
     else { return nil }
-    return known[0]
+    if segment.leads { return known.last { all[$0].begin.isAtOrAbove(segment.begin) } ?? known.first }
+    return segment.leaderTermIsShown ? known.sole : nil
   }
 }
 
@@ -215,12 +204,10 @@ extension ServerRecord {
     var (count, isNewIncarnation) = (0, false)
     var term: Term?
     return segments.indices.map { i in
-      if i > 0,
-        startsIncarnation(i) || segments[i].begin.position.file != segments[i - 1].begin.position.file
-      {
+      let (previous, file) = (segments[max(i - 1, 0)].begin.position.file, segments[i].begin.position.file)
+      if i > 0, startsIncarnation(i) || previous != file {
         isNewIncarnation = true
         // The parts of one file have no known order, so a lower term in another part shows nothing.
-        let (previous, file) = (segments[i - 1].begin.position.file, segments[i].begin.position.file)
         if previous != file, symbols[previous] == symbols[file] { term = nil }
       }
       if let now = segments[i].term {

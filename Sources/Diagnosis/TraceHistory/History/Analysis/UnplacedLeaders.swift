@@ -18,8 +18,7 @@ struct UnplacedLeaders {
       }
     }
     // For display only: the timestamps of different servers prove no order.
-    guard all.count > 1, all.allSatisfy({ $0.lines[0].time != nil }) else { return }
-    all = all.sorted(byTime: \.lines[0].time)
+    if all.allSatisfy({ $0.lines[0].time != nil }) { all = all.sorted(byTime: \.lines[0].time) }
   }
 
   /// The leader that each server's last refusal shows without a name, at most one per term.
@@ -210,8 +209,7 @@ struct UnplacedLeaders {
 extension UnplacedLeader {
   /// Whether the two terms are equal, or one of them is unknown.
   fileprivate func mayHaveTerm(of other: UnplacedLeader) -> Bool {
-    guard let term, let otherTerm = other.term else { return true }
-    return term == otherTerm
+    Observed(term).agrees(with: Observed(other.term))
   }
 }
 
