@@ -63,7 +63,7 @@ extension StatisticsTimeline {
         server: record.server, spans: analysis.spans(of: record.server),
         restarts: analysis.history.server(record.server)?.processes.dropFirst().compactMap(\.start).map(
           Stamp.init(at:)) ?? [],
-        panics: record.troubles.filter { $0.trouble == .panic }.map(\.first))
+        panics: record.panics.map(\.first))
     }
     gaps = analysis.outages.gaps
     shifts = lanes.map { clock.shift(of: $0.server).nanoseconds }

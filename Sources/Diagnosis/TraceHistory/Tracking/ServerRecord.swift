@@ -32,7 +32,7 @@ package struct ServerRecord {
   package var times: [TimeQuality] = []
   /// In the order of its lines.
   package var troubles: [Sign] = []
-  var panics: [SourcePosition] = []
+  var panics: [Sign] = []
   /// The panics that have no timestamp of their own.
   var undatedPanics: Set<SourcePosition> = []
   /// The reports that the server or a peer has no vote.
@@ -108,7 +108,7 @@ package struct ServerRecord {
     var signs = track.troubles.all
     for i in signs.indices where symbols.hasUnions { signs[i].peer = signs[i].peer.map(canonical) }
     troubles += signs
-    panics += signs.filter { $0.trouble == .panic }.map(\.first.position)
+    panics += signs.filter { $0.trouble == .panic }
     undatedPanics.formUnion(track.undatedPanics)
     votelessReports += signs.filter { $0.trouble == .notVoter || $0.trouble == .memberRemoved }
     if !track.troubles.isLent { linkFailures += signs.filter(\.isLinkFailure) }
@@ -185,7 +185,7 @@ extension ServerRecord {
   /// Whether the process panicked between the beginning of a segment and the restart that ended it.
   func hasPanicked(in segment: Segment) -> Bool {
     guard let end = segment.end?.position, end.file == segment.begin.position.file else { return false }
-    return panics.contains { $0 >= segment.begin.position && $0 < end }
+    return panics.contains { $0.first.position >= segment.begin.position && $0.first.position < end }
   }
 }
 

@@ -36,27 +36,25 @@ package struct HistoryAnalysis {
     history.servers = group.participants.map { server in
       ClusterHistory.Server(id: server, files: group.history(of: server)?.files ?? [])
     }
-    if let (led, analysis) = last.last, last.count == 1, analysis.reason == nil, !group.mayHaveSuccessor(led)
-    {
+    if let only = last.sole, only.reason == nil, !group.mayHaveSuccessor(only.led) {
       incumbent = history.leaderships.last
     }
   }
 
   /// Adds all leaderships to the history, and returns those of the last term.
-  private mutating func readLeaderships() -> [(led: LeaderTerm, end: LeaderEndAnalysis)] {
+  private mutating func readLeaderships() -> [LeaderEndAnalysis] {
     let candidates = group.candidatesByTerm().mapValues { Set($0) }
     let all = group.leaderTerms.isEmpty ? group.termlessLeaders : group.leaderTerms
-    var earlier: [(led: LeaderTerm, end: LeaderEndAnalysis)] = []
+    var earlier: [LeaderEndAnalysis] = []
     var rest = all[...]
     history.leaderships.reserveCapacity(all.count)
     while let rank = rest.first?.rank {
       let rivals = Self.inOrderOfTime(Array(rest.prefix { $0.rank == rank }))
       rest = rest.dropFirst(rivals.count)
       let predecessor = history.leaderships.indices.last
-      let analyses = rivals.map {
-        (led: $0, end: LeaderEndAnalysis($0, next: rest.first, evidence, candidates: candidates))
-      }
-      for (i, (led, analysis)) in analyses.enumerated() {
+      let analyses = rivals.map { LeaderEndAnalysis($0, next: rest.first, evidence, candidates: candidates) }
+      for (i, analysis) in analyses.enumerated() {
+        let led = analysis.led
         var leadership = ClusterHistory.Leadership(
           reference: led.reference, start: led.begin.position, end: analysis.end,
           outageBefore: outages.outage(before: led, after: earlier.last),

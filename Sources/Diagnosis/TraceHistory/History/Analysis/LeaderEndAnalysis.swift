@@ -6,7 +6,7 @@ import TraceCore
 /// election is only how it learned of the change.
 struct LeaderEndAnalysis {
   private let evidence: GroupEvidence
-  private let led: LeaderTerm
+  let led: LeaderTerm
   private let next: LeaderTerm?
   /// The servers that campaigned in each term.
   private let candidates: [Term: Set<ServerID>]

@@ -88,12 +88,12 @@ extension ServerRecord {
     return start.isEmptyStart ? first : nil
   }
 
-  /// The time from a line to the server's last line, if it shows no leader in between.
-  func leaderless(after stamp: Stamp) -> (least: Duration?, most: Duration?)? {
+  /// The least time from a line to the server's last line, if it shows no leader in between.
+  func leaderless(after stamp: Stamp) -> Duration? {
     guard let i = firstSegment(at: stamp.position), let last = segments.last,
       segments[i...].allSatisfy({ $0.leader == nil })
     else { return nil }
-    return stamp.bounds(to: last.last)
+    return stamp.bounds(to: last.last).least
   }
 }
 

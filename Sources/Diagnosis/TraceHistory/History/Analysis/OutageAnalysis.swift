@@ -33,9 +33,7 @@ package struct OutageAnalysis {
     ledTerms = !hasUnplacedLeaders && group.withoutLog.isEmpty ? Set(group.leaderTerms.map(\.term)) : nil
   }
 
-  mutating func outage(before led: LeaderTerm, after earlier: (led: LeaderTerm, end: LeaderEndAnalysis)?)
-    -> ClusterHistory.Outage
-  {
+  mutating func outage(before led: LeaderTerm, after earlier: LeaderEndAnalysis?) -> ClusterHistory.Outage {
     let end = clock.sighting(led.firstCommit ?? led.begin, of: led.witness)
     let loss = loss(before: led, isFirst: earlier == nil)
     var outage = ClusterHistory.Outage(previous: earlier?.led.reference, next: led.reference)
@@ -52,9 +50,9 @@ package struct OutageAnalysis {
         serving.append(clock.sighting(sign, of: led.witness))
       }
       serving.removeAll { sign in
-        earlier.end.stopped.contains { clock.isLater(sign, than: $0, by: Thresholds.drift) }
+        earlier.stopped.contains { clock.isLater(sign, than: $0, by: Thresholds.drift) }
       }
-      serving += earlier.end.serving
+      serving += earlier.serving
     }
     let last = limitAbove(&outage, serving, end)
 
@@ -111,15 +109,13 @@ package struct OutageAnalysis {
   ///
   /// - Parameter lost: since when the new leader certainly had no leader.
   private func limitBelow(
-    _ outage: inout ClusterHistory.Outage, _ led: LeaderTerm,
-    _ earlier: (led: LeaderTerm, end: LeaderEndAnalysis)?,
+    _ outage: inout ClusterHistory.Outage, _ led: LeaderTerm, _ earlier: LeaderEndAnalysis?,
     lost: Sighting?, _ end: Sighting
   ) -> Sighting? {
     // A leader is in office before its followers hear of it.
     guard led.isShownByLeader, !isContested(led, earlier?.led) else { return nil }
-    var stopped = earlier?.end.stopped ?? []
-    if earlier.map({ $0.led.leader == led.leader || [.killed, .fatalError].contains($0.end.reason) }) ?? true
-    {
+    var stopped = earlier?.stopped ?? []
+    if earlier.map({ $0.led.leader == led.leader || [.killed, .fatalError].contains($0.reason) }) ?? true {
       stopped += lost.asList
     }
     // Another server may have led in between, until the new leader certainly had none.
@@ -166,21 +162,18 @@ package struct OutageAnalysis {
   }
 
   /// The outage after the last leadership; of several leaders of the last term, all must have ended.
-  func finalOutage(after last: [(led: LeaderTerm, end: LeaderEndAnalysis)]) -> ClusterHistory.Outage? {
-    guard let (led, analysis) = last.last, last.allSatisfy({ $0.end.reason != nil }),
-      !group.mayHaveSuccessor(led)
+  func finalOutage(after last: [LeaderEndAnalysis]) -> ClusterHistory.Outage? {
+    guard let analysis = last.last, last.allSatisfy({ $0.reason != nil }),
+      !group.mayHaveSuccessor(analysis.led)
     else { return nil }
-    var outage = ClusterHistory.Outage(previous: led.reference, next: nil)
-    outage.rivals = group.rivals(of: led)
-    if last.allSatisfy({ $0.end.reason == analysis.reason }) { outage.reason = analysis.reason }
+    var outage = ClusterHistory.Outage(previous: analysis.led.reference, next: nil)
+    outage.rivals = group.rivals(of: analysis.led)
+    if last.allSatisfy({ $0.reason == analysis.reason }) { outage.reason = analysis.reason }
     outage.start = ClusterHistory.Moment(earliest: analysis.serving.latest, latest: analysis.stopped.earliest)
-    outage.lines = last.compactMap { ($0.led.end ?? $0.end.stopped.earliest?.stamp)?.position }
+    outage.lines = last.compactMap { ($0.led.end ?? $0.stopped.earliest?.stamp)?.position }
     let rests = group.servers.compactMap { record -> DurationBounds? in
-      guard let shortest = last.map({ rest(after: $0.led, in: record) ?? .zero }).min(), shortest > .zero
-      else {
-        return nil
-      }
-      return DurationBounds(least: shortest, clock: record.server)
+      let shortest = last.map { rest(after: $0.led, in: record) ?? .zero }.min()
+      return shortest.isOver(.zero) ? DurationBounds(least: shortest, clock: record.server) : nil
     }
     outage.proven = rests.max { $0.least ?? .zero < $1.least ?? .zero }
     return outage
@@ -189,9 +182,9 @@ package struct OutageAnalysis {
   /// How long a server's lines continue without a leader after the end of a leadership, by its own clock.
   private func rest(after led: LeaderTerm, in record: ServerRecord) -> Duration? {
     guard let end = led.end, let last = record.segments.last, last.isUp else { return nil }
-    if led.leader == record.server { return record.leaderless(after: end)?.least }
+    if led.leader == record.server { return record.leaderless(after: end) }
     guard let lost = record.segments.last(where: { $0.leader == led.leader })?.end,
-      let own = record.leaderless(after: lost)?.least
+      let own = record.leaderless(after: lost)
     else { return nil }
     if led.endsWithRestart { return own }
     return group.offsets.duration(from: end, of: led.leader, to: last.last, of: record.server).least.map {

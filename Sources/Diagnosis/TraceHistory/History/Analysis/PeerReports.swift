@@ -5,6 +5,8 @@ import TraceCore
 /// An operating system closes the connections of a process when it ends, and refuses new ones until it is started again. A timeout
 /// does not distinguish a dead host from a partition or a pause.
 struct PeerReports {
+  typealias End = (earliest: Sighting?, latest: Sighting)
+
   /// A series of failures of one server to reach another.
   struct Report {
     var failure: Sign
@@ -65,9 +67,7 @@ struct PeerReports {
   /// When peers saw a server's process end, between a line that shows it alive and a later time.
   ///
   /// - Returns: nil if they did not; `earliest` is nil if they only found it gone.
-  func end(of server: ServerID, after alive: Sighting?, until limit: WallTime?) -> (
-    earliest: Sighting?, latest: Sighting
-  )? {
+  func end(of server: ServerID, after alive: Sighting?, until limit: WallTime?) -> End? {
     let since = lastSign(of: server, besides: alive?.time, until: limit)
     let all = about(server, from: since, until: limit)
     let refusal = all.filter { isRefusal($0, among: all) }.map {

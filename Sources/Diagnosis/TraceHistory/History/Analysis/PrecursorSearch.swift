@@ -49,13 +49,9 @@ struct PrecursorSearch {
   private func ofLeader(_ leaderTerm: LeaderTerm, _ end: Stamp) -> Precursor? {
     guard let history = group.history(of: leaderTerm.leader) else { return nil }
     // Positions in the file are compared, because a panic message may have no timestamp.
-    let line = history.panics.last {
-      $0.file == end.position.file && $0 < end.position && $0 > leaderTerm.begin.position
-    }
-    if let line,
-      let panic = history.troubles.last(where: { $0.trouble == .panic && $0.first.position == line })
-    {
-      return Precursor(problem: ReportedProblem([panic], of: history.server), lines: [line])
+    let panic = history.panics.last { $0.first.isAbove(end) && $0.first.position > leaderTerm.begin.position }
+    if let panic {
+      return Precursor(problem: ReportedProblem([panic], of: history.server), lines: [panic.first.position])
     }
     let deathOrEnd = leaderTerm.endsWithRestart ? leaderTerm.last ?? end : end
     for trouble in Self.leaderProblems {

@@ -22,7 +22,7 @@ struct ProcessAnalysis {
     // A line that is both a panic and a stop ends only Raft.
     let stops = Set(
       record.milestones.lazy.filter { if case .stop = $0.kind { true } else { false } }.map(\.stamp.position))
-    let failures = record.troubles.filter { $0.trouble == .panic }.map(\.first)
+    let failures = record.panics.map(\.first)
     panics = failures.filter { !stops.contains($0.position) }
     var current = ServerProcess()
     // `twin` is the first of several milestones that report the same start.
@@ -129,9 +129,7 @@ struct ProcessAnalysis {
   }
 
   /// When peers saw a process end; nil if it may only not have been listening.
-  private func endSeenByPeers(of process: ServerProcess, before next: Stamp?) -> (
-    earliest: Sighting?, latest: Sighting
-  )? {
+  private func endSeenByPeers(of process: ServerProcess, before next: Stamp?) -> PeerReports.End? {
     guard process.serving?.time != nil,
       let seen = peers.end(
         of: record.server, after: process.serving, until: next.flatMap { sighting($0).time })
