@@ -41,8 +41,6 @@ struct CampaignBuilder {
       announced = stamp
       announcedTerm = next
       if let term {
-        // An election follows a pre-vote round only if that round succeeded.
-        if open?.isPreVote == true { close(.won, stamp) }
         begin(isPreVote: false, term, stamp)
         isOnlyAnnounced = true
         return
@@ -116,7 +114,7 @@ struct CampaignBuilder {
     case .preCandidate:
       // The term that rose with the announcement was that of the pre-votes.
       if isOnlyAnnounced { open?.isPreVote = true }
-      if open == nil || open?.isPreVote == false || announced != nil { begin(isPreVote: true, term, stamp) }
+      if open?.isPreVote != true || announced != nil { begin(isPreVote: true, term, stamp) }
     case .candidate:
       // No timer fires this soon, so the second line gives the term of the same campaign.
       if let own = open, !own.isPreVote, own.term == nil,
@@ -128,7 +126,6 @@ struct CampaignBuilder {
         if term == nil, own.begin != stamp { repeated = stamp }
         return
       }
-      if open?.isPreVote == true { close(.won, stamp) }
       begin(isPreVote: false, term, stamp)
     case .leader:
       if open == nil, announced == nil { return }
@@ -141,7 +138,6 @@ struct CampaignBuilder {
   }
 
   private mutating func ask(_ voter: ServerID?, _ isPreVote: Bool, _ term: Term?, _ stamp: Stamp) {
-    if let own = open, own.isPreVote, !isPreVote { close(.won, stamp) }
     if beginsRound(asking: voter, isPreVote, term) { begin(isPreVote: isPreVote, term, stamp) }
     if open?.term == nil { open?.term = term }
     if let voter, voter != server, open?.asked.contains(voter) == false { open?.asked.append(voter) }
@@ -163,7 +159,6 @@ struct CampaignBuilder {
     if isPreVote, announced != nil, transferredBy == nil { begin(isPreVote: true, term, stamp) }
     let isLate = open == nil && announced == nil
     if !isPreVote, isGranted == .known(true), voter != server, open?.isPreVote != false, !isLate {
-      if open != nil { close(.won, stamp) }
       begin(isPreVote: false, term, stamp)
     }
     guard open?.isPreVote == isPreVote, voter != server else { return }
@@ -176,7 +171,8 @@ struct CampaignBuilder {
   }
 
   private mutating func begin(isPreVote: Bool, _ term: Term?, _ stamp: Stamp) {
-    close(.again, stamp)
+    // An election follows a pre-vote round only if that round succeeded.
+    close(!isPreVote && open?.isPreVote == true ? .won : .again, stamp)
     if !isPreVote, announced == nil, let term, let last = done.last, last.isUnfinished(in: term) {
       open = done.removeLast()
       open?.outcome = .open

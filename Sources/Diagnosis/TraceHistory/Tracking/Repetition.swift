@@ -26,7 +26,7 @@ package struct Repetition: Hashable, Sendable {
     return Self.isLasting(count: count, length: isTimed ? first.bounds(to: last).least ?? .zero : nil)
   }
 
-  /// - Parameter length:; nil without timestamps.
+  /// - Parameter length: nil without timestamps.
   static func isLasting(count: Int, length: Duration?) -> Bool {
     length.map { count >= countMinimum && $0 >= Thresholds.stall } ?? (count >= untimedCountMinimum)
   }
@@ -36,7 +36,7 @@ package struct Repetition: Hashable, Sendable {
     count >= Self.countMinimum && first.bounds(to: last).least.isAtLeast(Thresholds.settling)
   }
 
-  /// In nanoseconds; nil without timestamps.
+  /// Nil without timestamps.
   package var length: Duration? { first.duration(to: last) }
 
   package var lines: [SourcePosition] { [first.position, last.position].uniqued }

@@ -4,7 +4,6 @@ import TraceCore
 struct Standstill {
   /// The line that reports it, with the time at which it began.
   var begin: Stamp
-  /// In nanoseconds.
   var length: Duration
   /// Whether the report is of a late heartbeat, which counts only the time beyond the usual interval.
   var isLateHeartbeat: Bool
