@@ -132,10 +132,8 @@ package struct Incident: Sendable {
   /// A copy that is also about the servers to which other incidents ascribe the same cause.
   package func widened(by others: [Incident]) -> Incident {
     var incident = self
-    incident.culprits =
-      ([self] + others).filter { $0.cause == cause }.sorted { $0.interval.begin < $1.interval.begin }.flatMap(
-        \.culprits
-      ).uniqued
+    let alike = ([self] + others).filter { $0.cause == cause }
+    incident.culprits = alike.sorted(byTime: \.interval.begin).flatMap(\.culprits).uniqued
     for i in plan.steps.indices where plan.steps[i].kind == .confirm {
       incident.plan.steps[i].subjects = incident.culprits
     }

@@ -179,9 +179,7 @@ struct IncidentEvidence {
   }
 
   private func failover(_ claim: Claim) -> (any Fact)? {
-    guard let end = claim.fact as? ClusterHistory.LeadershipEnd, let place = claim.says.count else {
-      return claim.fact
-    }
+    guard let end = claim.leadershipEnd, let place = claim.says.count else { return claim.fact }
     guard !end.reason.isPlanned, !end.isReelectionOfOnlyVoter else { return nil }
     let next = history.leaderships[(place + 1)...].first { $0.reference == end.successor }
     return Failover(end: end, outage: next?.outageBefore)

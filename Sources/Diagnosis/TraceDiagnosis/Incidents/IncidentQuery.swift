@@ -46,10 +46,8 @@ struct IncidentQuery {
   /// The past effects for which a claim about a recurring fault stands; one with a reason of its own stays an incident.
   private func occurrences(of claim: Claim) -> [Claim] {
     guard claim.kind == .keepsLosingLeader || claim.kind == .keepsFailing else { return [] }
-    let causes = [nil, Cause.noAnswer, ledger.cause(of: claim)?.says.cause]
-    return ledger.premises(of: claim).filter {
-      !$0.isCurrent && causes.contains(ledger.cause(of: $0)?.says.cause)
-    }
+    let causes = [nil, Cause.noAnswer, ledger.reason(for: claim)]
+    return ledger.premises(of: claim).filter { !$0.isCurrent && causes.contains(ledger.reason(for: $0)) }
   }
 
   private func isSeenByNoPeer(_ claim: Claim) -> Bool {
@@ -66,13 +64,12 @@ struct IncidentQuery {
     case .absent: return !claim.isCurrent || !ledger.holds(.unreachable, about: party)
     case .down where hasLeft(party, before: claim): return false
     case .down:
-      return ledger.cause(of: claim)?.says.cause != Cause.memberRemoved
+      return ledger.reason(for: claim) != Cause.memberRemoved
         || !ledger.has(.removed, about: party, during: claim.during)
     case .leadershipEnded where ledger.explanation(of: claim) == nil:
       let period = Interval(
         claim.during.begin - Thresholds.staleReport, claim.during.end + Thresholds.staleReport)
-      guard let end = claim.fact as? ClusterHistory.LeadershipEnd, end.reason == .silent, end.successor != nil
-      else { return false }
+      guard let end = claim.leadershipEnd, end.reason == .silent, end.successor != nil else { return false }
       return !ledger.has(.down, .absent, .unreachable, .cutOff, about: party, during: period)
     default: return true
     }
@@ -80,7 +77,7 @@ struct IncidentQuery {
 
   /// Whether a server was no longer a member when it was stopped, so that the cluster did not miss it.
   private func hasLeft(_ party: Party, before down: Claim) -> Bool {
-    let cause = ledger.cause(of: down)?.says.cause
+    let cause = ledger.reason(for: down)
     guard cause == nil || cause == Cause.killed || cause?.isRequestedStop == true else { return false }
     return ledger.current(.removed, about: party).contains { $0.during.begin <= down.during.begin }
   }
@@ -229,9 +226,8 @@ struct IncidentQuery {
     guard draft.incident.impact == .noLeader, draft.incident.cause?.effect == .cuts,
       draft.incident.missingVoters.isEmpty
     else { return draft }
-    let alike = ledger.all(.suffers).filter {
-      $0.says.cause == draft.incident.cause && $0.says.others == draft.incident.reporters
-        && $0.extent != .ended
+    let alike = ledger.sufferings(from: draft.incident.cause).filter {
+      $0.says.others == draft.incident.reporters && $0.extent != .ended
     }
     var draft = draft
     draft.incident.culprits = (draft.incident.culprits + alike.flatMap(\.says.subjects)).uniqued
@@ -320,11 +316,9 @@ struct IncidentQuery {
       incident.evidence.all(Problem.self).contains(where: { $0.isFatal(becauseOf: incident.cause) })
     else { return 0 }
     func latest(_ kind: Proposition.Kind) -> [Claim] {
-      ledger.all(kind).filter { $0.subject == incident.culprits[0] }.sorted {
-        $0.during.begin > $1.during.begin
-      }
+      ledger.all(kind, about: incident.culprits[0]).sorted { $0.during.begin > $1.during.begin }
     }
-    let ends = latest(.down).prefix { ledger.cause(of: $0)?.says.cause == incident.cause }
+    let ends = latest(.down).prefix { ledger.reason(for: $0) == incident.cause }
     let brief = Array(zip(latest(.started), ends)).prefix { start, end in
       (.zero...Thresholds.staleReport).contains(end.during.begin - start.during.begin)
     }

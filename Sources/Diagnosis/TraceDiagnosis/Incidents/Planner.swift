@@ -125,9 +125,7 @@ struct Planner {
 
   /// Whether the other voters can form a quorum; nil if the logs do not show the voters.
   private func hasQuorum(without absent: [Party]) -> Bool? {
-    guard let voters = (ledger.current(.voters).first ?? ledger.all(.voters).last)?.says.subjects else {
-      return nil
-    }
+    guard let voters = ledger.latestVoters?.says.subjects else { return nil }
     return voters.count { !absent.contains($0) } >= Quorum.majority(of: voters.count)
   }
 
@@ -142,7 +140,7 @@ struct Planner {
         || incident.culprits.allSatisfy({ !ledger.holds(.leads, about: $0) })
     else { return false }
     // The damaged server may be a copy, whose ID is that of a sound member.
-    guard !ledger.all(.suffers).contains(where: { $0.says.cause == Cause.duplicateIdentity }),
+    guard ledger.sufferings(from: .duplicateIdentity).isEmpty,
       !incident.culprits.contains(where: seen.hasSurplusLog)
     else { return false }
     switch incident.impact {

@@ -39,6 +39,7 @@ package struct Claim: Sendable {
   package var subject: Party? { says.subjects.first }
   package var isCurrent: Bool { extent == .current }
   package var isGuess: Bool { assumption != nil }
+  var leadershipEnd: ClusterHistory.LeadershipEnd? { fact as? ClusterHistory.LeadershipEnd }
 
   package var assumption: Assumption? {
     if case .guessed(_, _, let assumption) = basis { assumption } else { nil }

@@ -50,10 +50,14 @@ package struct Ledger: Sendable {
     _ says: Proposition, during: Interval, _ extent: Claim.Extent = .ended, lines: [SourcePosition],
     fact: (any Fact)? = nil
   ) -> Claim {
-    guard says.kind == .started, rule != nil, isAboutDuplicateServer(says) else {
-      return append(says, .observed, during, extent, lines, fact)
-    }
-    return conclude(says, during: during, extent, from: [], lines: lines, fact: fact)
+    append(says, .observed, during, extent, lines, fact)
+  }
+
+  /// Adds the start of a process, which is a guess if the log may be that of a second server with the party's ID.
+  mutating func observeStart(of party: Party, at time: WallTime, line: SourcePosition) -> Claim {
+    let says = Proposition(.started, [party])
+    guard doubled.contains(party) else { return observe(says, during: Interval(at: time), lines: [line]) }
+    return conclude(says, during: Interval(at: time), from: [], lines: [line])
   }
 
   private func isAboutDuplicateServer(_ says: Proposition) -> Bool {
@@ -172,7 +176,7 @@ package struct Ledger: Sendable {
 
   /// The claims about a party that overlap a period.
   package func all(
-    _ kind: Proposition.Kind, about party: Party, during period: Interval,
+    _ kind: Proposition.Kind, about party: Party, during period: Interval = .always,
     slack: Duration = Thresholds.reaction
   ) -> [Claim] {
     (bySubject[party]?[kind] ?? []).filter { claims[$0].during.overlaps(period, slack: slack) }.map {
@@ -183,13 +187,22 @@ package struct Ledger: Sendable {
   package func premises(of claim: Claim) -> [Claim] { claim.premises.map { claims[$0] } }
 
   /// The premises of a claim that rests on what a party's log covers.
-  func log(of party: Party) -> [Claim] { all(.logShows).filter { $0.subject == party } }
+  func log(of party: Party) -> [Claim] { all(.logShows, about: party) }
+
+  /// The `suffers` claims with one cause.
+  func sufferings(from cause: Cause?) -> [Claim] { all(.suffers).filter { $0.says.cause == cause } }
+
+  /// The claim about the voters when the logs end, or else the last one.
+  var latestVoters: Claim? { current(.voters).first ?? all(.voters).last }
 
   /// The `explains` claim about an effect.
   package func explanation(of effect: Claim) -> Claim? { explanations[effect.id].map { claims[$0] } }
 
   /// The `suffers` claim that explains an effect.
   package func cause(of effect: Claim) -> Claim? { explanation(of: effect).map { claims[$0.premises[0]] } }
+
+  /// The row of the table of causes that explains an effect.
+  func reason(for effect: Claim) -> Cause? { cause(of: effect)?.says.cause }
 
   /// Some claims with all that they rest on, each once.
   package func derivation(of roots: [Claim]) -> [Claim] {

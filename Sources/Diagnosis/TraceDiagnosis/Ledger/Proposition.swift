@@ -76,4 +76,7 @@ package struct Proposition: Hashable, Sendable {
     (self.kind, self.subjects, self.others, self.cause) = (kind, subjects, others, cause)
     (self.term, self.count, self.duration) = (term, count, duration)
   }
+
+  /// That a cause holds for a party, by its own log.
+  init(_ party: Party, suffers cause: Cause?) { self.init(.suffers, [party], others: [party], cause: cause) }
 }

@@ -22,8 +22,8 @@ extension Rule {
       {
         // A later process failed before it could log, which is why the server is still down.
         let failure = ledger.observe(
-          Proposition(.suffers, [party], others: [party], cause: .fatalError),
-          during: seen.moment(exit.position), lines: [exit.position])
+          Proposition(party, suffers: .fatalError), during: seen.moment(exit.position), lines: [exit.position]
+        )
         ledger.explain(down, by: failure)
       } else if let manner, (manner.fact as? LoggedExit)?.exit.isKill == true {
         ledger.explain(down, by: manner)
@@ -92,10 +92,7 @@ extension Problem {
 extension Ledger {
   /// The `suffers` claim for a removal, which is added if there is none yet.
   mutating func causeOfRemoval(_ removal: Claim) -> Claim {
-    let known = all(.suffers).first {
-      $0.says.cause == Cause.memberRemoved && $0.says.subjects == removal.says.subjects
-    }
-    return known
+    sufferings(from: .memberRemoved).first { $0.says.subjects == removal.says.subjects }
       ?? conclude(
         Proposition(.suffers, removal.says.subjects, cause: .memberRemoved), during: removal.during, .open,
         from: [removal])

@@ -16,7 +16,7 @@ extension Rule {
     for change in changes {
       guard let party = change.subject else { continue }
       let own = delays.filter { $0.problem.reporter == party && $0.problem.hasDelay(before: change.during) }
-      if let end = change.fact as? ClusterHistory.LeadershipEnd, end.reason == .stalled {
+      if let end = change.leadershipEnd, end.reason == .stalled {
         // The leader's own stall is a pause, unless its disk accounts for it.
         let disk = own.aboutDisk
         let (shown, cause) = disk.isEmpty ? (own, Cause.paused) : (disk, disk[0].problem.cause)
@@ -37,15 +37,13 @@ extension Rule {
 extension Claim {
   /// Whether a leadership ended neither by plan nor with its process.
   fileprivate var mayFollowStall: Bool {
-    if let end = fact as? ClusterHistory.LeadershipEnd, end.isReelectionOfOnlyVoter { return false }
+    if let end = leadershipEnd, end.isReelectionOfOnlyVoter { return false }
     guard let endReason else { return true }
     return !endReason.isPlanned && ![.killed, .fatalError].contains(endReason)
   }
 
   /// Why a leadership ended.
-  fileprivate var endReason: EndReason? {
-    (fact as? ClusterHistory.LeadershipEnd)?.reason ?? (fact as? UnplacedLeader)?.reason
-  }
+  fileprivate var endReason: EndReason? { leadershipEnd?.reason ?? (fact as? UnplacedLeader)?.reason }
 }
 
 extension [Report] {
@@ -57,7 +55,7 @@ extension Ledger {
   fileprivate mutating func concludeStall(
     of leader: Party, _ cause: Cause?, _ reports: [Report], before change: Claim, lasting stated: Duration?
   ) -> Claim {
-    let says = Proposition(.suffers, [leader], others: [leader], cause: cause)
+    let says = Proposition(leader, suffers: cause)
     let length = stated ?? reports.compactMap(\.problem.longest).max() ?? .zero
     guard !reports.isEmpty else {
       return conclude(
@@ -84,10 +82,10 @@ extension Ledger {
     guard followers.count > 1, near.period.length < Thresholds.failure,
       near.period.overlaps(change.during, slack: Thresholds.reaction),
       near.allSatisfy({ $0.problem.reporter == leader && $0.problem.cause == Cause.noAnswer }),
-      followers.allSatisfy({ all(.down, about: $0, during: change.during).isEmpty })
+      followers.allSatisfy({ !has(.down, about: $0, during: change.during) })
     else { return }
     let cause = conclude(
-      Proposition(.suffers, [leader], others: [leader], cause: .followersSilent), during: near.period,
+      Proposition(leader, suffers: .followersSilent), during: near.period,
       from: near.map(\.observed), assuming: .oneFault)
     explain(change, by: cause)
   }

@@ -2,9 +2,7 @@ extension Rule {
   /// A candidate whose voters have a leader is the one that is left out.
   static let leftOut = Rule(name: "LeftOut") { _, ledger in
     for effect in ledger.current(.lacksLeader) where ledger.explanation(of: effect) == nil {
-      if let move = ledger.all(.suffers).last(where: {
-        $0.says.cause == Cause.addressChanged && $0.subject == effect.subject
-      }) {
+      if let move = ledger.sufferings(from: .addressChanged).last(where: { $0.subject == effect.subject }) {
         ledger.explain(effect, by: move)
         continue
       }

@@ -18,11 +18,9 @@ extension Rule {
         continue
       }
       let refusals = reports.refusals(of: party).filter { $0.current != nil && $0.during.end > start.time }
-      let moment = Interval(at: start.time)
-      let started = ledger.observe(Proposition(.started, [party]), during: moment, lines: [start.line])
+      let started = ledger.observeStart(of: party, at: start.time, line: start.line)
       ledger.conclude(
-        Proposition(.suffers, [party], others: [party], cause: .sealed),
-        during: Interval(start.time, seen.end),
+        Proposition(party, suffers: .sealed), during: Interval(start.time, seen.end),
         .open, from: [started] + refusals.support, assuming: refusals.isEmpty ? .notUnsealed : nil,
         fact: ServerNote(party: party, kind: .startedSealed, lines: [start.line]))
     }
@@ -43,7 +41,7 @@ extension Ledger {
       else { continue }
       let lines = [start.line, unsealing.stamp.position]
       conclude(
-        Proposition(.suffers, [party], others: [party], cause: .sealed), during: Interval(start.time, end),
+        Proposition(party, suffers: .sealed), during: Interval(start.time, end),
         from: [], lines: lines,
         fact: ServerNote(party: party, kind: .unsealedLater, lines: lines))
     }

@@ -63,9 +63,9 @@ private struct MissingVoters {
 
   /// Whether the server was already down at an earlier time for the same fault, as in a crash loop.
   private func repeatsFailure(_ down: Claim, at time: WallTime) -> Bool {
-    guard let cause = ledger.cause(of: down)?.says.cause, !cause.isEndOfProcess else { return false }
+    guard let cause = ledger.reason(for: down), !cause.isEndOfProcess else { return false }
     return ledger.all(.down).filter { $0.subject == down.subject }.contains {
-      $0.during.contains(time, slack: Thresholds.staleReport) && ledger.cause(of: $0)?.says.cause == cause
+      $0.during.contains(time, slack: Thresholds.staleReport) && ledger.reason(for: $0) == cause
     }
   }
 
@@ -75,7 +75,7 @@ private struct MissingVoters {
     let isLeftOut = effect.kind == .lacksLeader && ledger.holds(.leads)
     if isLeftOut, !faults.contains(where: { $0.claim.kind == .cutOff }) { return nil }
     let voters = ledger.current(.voters).first
-    var faults = faults.sorted { $0.claim.during.begin < $1.claim.during.begin }
+    var faults = faults.sorted(byTime: \.claim.during.begin)
     let named = (seen.group.participants.map(Party.server) + leaderless + faults.flatMap(\.lost)).uniqued
     let members = voters?.says.subjects ?? named
     // An address stands for a voter that no fault names.
@@ -88,7 +88,7 @@ private struct MissingVoters {
     faults.removeAll { !$0.lost.contains(where: mayVote) }
     let causes = faults.compactMap { ledger.cause(of: $0.claim) }
     let sufficient = causes.filter { cause in
-      isEnough(faults.filter { ledger.cause(of: $0.claim)?.says.cause == cause.says.cause })
+      isEnough(faults.filter { ledger.reason(for: $0.claim) == cause.says.cause })
     }
     if sufficient.isEmpty, case let lasting = faults.filter(\.claim.isCurrent), isEnough(lasting) {
       faults = lasting
@@ -97,7 +97,7 @@ private struct MissingVoters {
     guard let last = faults.indices.first(where: { isEnough(Array(faults[...$0])) }),
       let cause = sufficient.mostSpecific ?? faults[...last].compactMap({ ledger.cause(of: $0.claim) }).last
     else { return nil }
-    let own = faults.filter { ledger.cause(of: $0.claim)?.says.cause == cause.says.cause }
+    let own = faults.filter { ledger.reason(for: $0.claim) == cause.says.cause }
     let used = sufficient.isEmpty ? faults : own
     return Candidate(
       cause: cause,

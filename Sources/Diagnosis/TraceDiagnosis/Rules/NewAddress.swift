@@ -6,8 +6,7 @@ extension Rule {
     for move in seen.group.addressChanges where seen.isStranded(.server(move.server)) {
       let party = Party.server(move.server)
       ledger.conclude(
-        Proposition(.suffers, [party], others: [party], cause: .addressChanged),
-        during: Interval(seen.time(move.start), seen.end),
+        Proposition(party, suffers: .addressChanged), during: Interval(seen.time(move.start), seen.end),
         .open, from: ledger.log(of: party), assuming: .sameFault, lines: [move.start],
         fact: PlannedChange(move, at: seen.time(move.start)))
     }

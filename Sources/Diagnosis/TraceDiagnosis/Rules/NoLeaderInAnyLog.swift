@@ -59,7 +59,7 @@ private struct Census {
   /// The end of the last leader's process, if all other logs go on for longer than an election and show no winner.
   var withoutSuccessor: Count? {
     guard let left = ledger.all(.leadershipEnded).last, seen.history.unplacedLeaders.isEmpty,
-      let end = left.fact as? ClusterHistory.LeadershipEnd, end.successor == nil,
+      let end = left.leadershipEnd, end.successor == nil,
       end.leadership == seen.history.leaderships.last?.reference,
       [.killed, .shutdown, .fatalError].contains(end.reason)
     else { return nil }

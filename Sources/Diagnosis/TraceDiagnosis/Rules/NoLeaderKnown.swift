@@ -86,9 +86,7 @@ extension Observations {
 
   /// Whether a leader stepped down, and no log of any server shows a successor.
   fileprivate func isLastLeadership(_ claim: Claim) -> Bool {
-    guard let end = claim.fact as? ClusterHistory.LeadershipEnd, end.isReportedByLeader,
-      end.reason != .removed,
-      end.successor == nil
+    guard let end = claim.leadershipEnd, end.isReportedByLeader, end.reason != .removed, end.successor == nil
     else { return false }
     let showsEveryLeader = evidence.hasAllLogs && history.unplacedLeaders.isEmpty
     let isLongVacant = history.finalOutage != nil && !coverage.isNearEnd(claim.during.begin)

@@ -18,8 +18,7 @@ extension Rule {
       let mayBeginInShutdown = process.start == nil && log.beginsJust(before: down.during.begin)
       if mayBeginInShutdown, next != nil, !log.isComplete, seen.hasTimestamps { continue }
       ledger.conclude(
-        Proposition(.suffers, [party], others: [party], cause: .killed),
-        during: Interval(at: down.during.begin),
+        Proposition(party, suffers: .killed), during: Interval(at: down.during.begin),
         from: [down] + ledger.log(of: party),
         assuming: seen.doubtAboutKill(of: process, server), lines: down.lines)
     }

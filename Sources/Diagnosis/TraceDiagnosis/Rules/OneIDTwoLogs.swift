@@ -8,8 +8,7 @@ extension Rule {
       let (party, time) = (Party.server(server), seen.time(start))
       let lines = [start.stamp.position] + process.lastSightingAlive.map(\.stamp.position).asList
       ledger.conclude(
-        Proposition(.suffers, [party], others: [party], cause: .duplicateIdentity),
-        during: Interval(time, seen.end),
+        Proposition(party, suffers: .duplicateIdentity), during: Interval(time, seen.end),
         .open, from: ledger.log(of: party), assuming: .firstStillRuns,
         lines: lines,
         fact: ServerNote(party: party, kind: .startedInSecondLog, lines: lines))

@@ -103,7 +103,7 @@ private struct OwnErrors {
   }
 
   private func isDuplicate(_ party: Party?) -> Bool {
-    ledger.all(.suffers).contains { $0.says.cause == Cause.duplicateIdentity && $0.subject == party }
+    ledger.sufferings(from: .duplicateIdentity).contains { $0.subject == party }
   }
 
   /// Whether an error keeps its server out of the cluster.

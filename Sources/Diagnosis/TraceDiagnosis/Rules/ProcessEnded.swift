@@ -68,7 +68,7 @@ private struct ProcessEnded {
       let period = Interval(spanning: own.map(seen.time)) ?? Interval(at: seen.time(ended))
       premises.append(
         ledger.observe(
-          Proposition(.suffers, [party], others: [party], cause: stop.loggedCause), during: period,
+          Proposition(party, suffers: stop.loggedCause), during: period,
           lines: own.map(\.stamp.position)))
     }
     guard let restart else {
@@ -94,9 +94,7 @@ private struct ProcessEnded {
       )
       return
     }
-    let start = ledger.observe(
-      Proposition(.started, [party]), during: Interval(at: seen.time(restart)),
-      lines: [restart.stamp.position])
+    let start = ledger.observeStart(of: party, at: seen.time(restart), line: restart.stamp.position)
     let launch = isSeenLate ? newProcess : seen.errors.start(of: party, after: seen.time(shown))?.time
     let begun = min(seen.time(restart), launch ?? .distantFuture)
     let isEndTimed = isDated || process.endsAtItsLastLine
@@ -144,8 +142,8 @@ private struct ProcessEnded {
   /// Adds the end of a process that only systemd or the kernel shows, as in a log without Raft's lines.
   func add(last exit: ProcessExit, to ledger: inout Ledger) {
     let time = seen.time(exit.position)
-    let known = ledger.all(.down, about: party, during: Interval(time - Thresholds.reaction, seen.end))
-    guard known.isEmpty, !ledger.holds(.removed, about: party) else { return }
+    let isKnown = ledger.has(.down, about: party, during: Interval(time - Thresholds.reaction, seen.end))
+    guard !isKnown, !ledger.holds(.removed, about: party) else { return }
     addLast(from: time, exit.position, [observe(exit, since: time, in: &ledger)], nil, to: &ledger)
   }
 
@@ -159,7 +157,7 @@ private struct ProcessEnded {
       case .timedOut: Cause.startTimedOut
       }
     return ledger.observe(
-      Proposition(.suffers, [party], others: [party], cause: cause), during: Interval(at: time),
+      Proposition(party, suffers: cause), during: Interval(at: time),
       lines: [exit.position], fact: LoggedExit(exit, of: party))
   }
 
@@ -205,9 +203,7 @@ private struct ProcessEnded {
 
   /// Whether the refusals that peers report since a time leave no room for another process.
   private func isRefusedWithoutBreak(since time: WallTime) -> Bool {
-    let periods = reports.refusals(of: party).map(\.during).filter { $0.end >= time }.sorted {
-      $0.begin < $1.begin
-    }
+    let periods = reports.refusals(of: party).map(\.during).filter { $0.end >= time }.sorted(byTime: \.begin)
     var limit = time + seen.coverage.retry(of: party)
     for (i, period) in periods.enumerated() {
       guard period.begin <= limit else { return false }
@@ -308,7 +304,7 @@ extension Observations {
       }
     }
     guard let last = logged.last, let line = last.ended?.stamp.position, !isReplaced else { return all }
-    let down = ledger.all(.down).last { $0.subject == .server(server) && $0.lines.contains(line) }
+    let down = ledger.all(.down, about: .server(server)).last { $0.lines.contains(line) }
     if down == nil, last.isShownByPeers { all[all.count - 1].end = nil }
     all[all.count - 1].end?.isSeal = (down?.fact as? ProcessStop)?.isSeal == true
     let sign = down.flatMap { ledger.premises(of: $0).first { $0.kind == .runs } }

@@ -8,7 +8,7 @@ extension Rule {
     ledger.conclude(.keepsLosingLeader, from: losses, seen)
     let counted = Set(losses.flatMap(\.claims).map(\.id))
     let faults = ledger.all(.down, .unreachable).filter { !counted.contains($0.id) }
-      .map { Occurrence(claims: [$0], during: $0.during, cause: ledger.cause(of: $0)?.says.cause) }
+      .map { Occurrence(claims: [$0], during: $0.during, cause: ledger.reason(for: $0)) }
       .filter(\.isKnownFault)
     let searches = ledger.searchesForLeader
     for party in (faults + searches).map(\.party).uniqued where !ledger.holds(.removed, about: party) {
@@ -61,12 +61,12 @@ extension Ledger {
     let ends = all(.leadershipEnded)
     let areInTurn = Set(ends.suffix(Thresholds.repetitions).map(\.subject)).count > 1
     return ends.compactMap { claim in
-      guard let reason = (claim.fact as? ClusterHistory.LeadershipEnd)?.reason, let party = claim.subject,
+      guard let reason = claim.leadershipEnd?.reason, let party = claim.subject,
         [.silent, .stalled, .quorumLost, .higherTerm].contains(reason),
-        all(.down, about: party, during: claim.during).isEmpty
+        !has(.down, about: party, during: claim.during)
       else { return nil }
       let claims = [claim] + all(.unreachable, about: party, during: claim.during)
-      let row = claims.lazy.compactMap { cause(of: $0)?.says.cause }.first
+      let row = claims.lazy.compactMap(self.reason).first
       var occurrence = Occurrence(claims: claims, during: claim.during, cause: row)
       let fellSilent = reason == .silent && row == Cause.noAnswer
       if fellSilent, areInTurn, seen.record(of: party) != nil { occurrence.cause = Cause.paused }
@@ -80,7 +80,7 @@ extension Ledger {
     return (timesAlone + ongoing).compactMap { claim in
       guard let party = claim.subject else { return nil }
       let seenByPeers = all(.unreachable, about: party, during: claim.during)
-      let logged = seenByPeers.compactMap { cause(of: $0)?.says.cause }.first { $0.effect != .silent }
+      let logged = seenByPeers.compactMap { reason(for: $0) }.first { $0.effect != .silent }
       return Occurrence(claims: [claim] + seenByPeers, during: claim.during, cause: logged ?? .partition)
     }
   }

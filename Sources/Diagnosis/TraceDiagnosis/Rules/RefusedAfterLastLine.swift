@@ -63,15 +63,14 @@ extension Ledger {
         && (unseen.begin...unseen.end).contains($0.during.begin)
     }
     let (begin, line) = (loss?.during.begin ?? start.time, loss?.problem.lines.first ?? last.position)
-    let started = observe(
-      Proposition(.started, [party]), during: Interval(at: start.time), lines: [start.line])
+    let started = observeStart(of: party, at: start.time, line: start.line)
     let down = conclude(
       Proposition(.down, [party]), during: Interval(begin, start.time),
       from: [started] + loss.map(\.observed).asList, assuming: loss == nil ? nil : .lostWithProcess,
       lines: [line, start.line],
       fact: ProcessStop(server: record.server, manner: .killed, isLastLine: loss == nil, lines: [line]))
     conclude(
-      Proposition(.suffers, [party], others: [party], cause: .killed), during: Interval(at: begin),
+      Proposition(party, suffers: .killed), during: Interval(at: begin),
       from: [down], assuming: .logIsWhole, lines: down.lines)
   }
 }

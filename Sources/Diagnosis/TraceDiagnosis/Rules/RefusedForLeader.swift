@@ -20,7 +20,7 @@ extension Rule {
       let observed = ledger.observe(says, during: period, .open, lines: election.lines, fact: election)
       // Requests that were queued during a partition arrive all at once.
       guard run.count >= Thresholds.repetitions, period.length >= Thresholds.failure || !seen.hasTimestamps,
-        ledger.current(.down, about: .server(voter)).isEmpty
+        !ledger.holds(.down, about: .server(voter))
       else { continue }
       ledger.conclude(
         says, during: Interval(period.begin, seen.end), .current, from: [observed],

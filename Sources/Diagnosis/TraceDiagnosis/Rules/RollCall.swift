@@ -13,7 +13,7 @@ extension Rule {
         !ledger.isPaused(party, during: silence.during)
       else { continue }
       let cause = ledger.conclude(
-        Proposition(.suffers, [party], others: [party], cause: .silentFormerLeader), during: silence.during,
+        Proposition(party, suffers: .silentFormerLeader), during: silence.during,
         silence.isOver ? .ended : .open, from: [end] + ledger.log(of: party), assuming: .collectedTogether,
         lines: [silence.line], fact: ServerNote(party: party, kind: .lastLineAsLeader, lines: [silence.line]))
       ledger.addAbsence(for: cause)
@@ -66,7 +66,7 @@ extension Observations {
   /// The time from a successor's election in which the old leader's log shows no reaction, with its last line as leader.
   fileprivate func timeUnaware(after claim: Claim) -> (during: Interval, isOver: Bool, line: SourcePosition)?
   {
-    guard let ending = claim.fact as? ClusterHistory.LeadershipEnd, ending.reason == .silent,
+    guard let ending = claim.leadershipEnd, ending.reason == .silent,
       let successor = history.leaderships[detailedLeaderships].first(where: {
         $0.reference == ending.successor && time($0.start) >= claim.during.begin - Thresholds.reaction
       }),

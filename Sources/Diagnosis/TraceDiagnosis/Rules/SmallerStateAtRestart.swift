@@ -42,8 +42,8 @@ extension Rule {
       let rejoined = record.segments.lazy.filter { $0.leader != nil }.map { seen.time($0.begin, of: server) }
         .first { $0 > time }
       ledger.conclude(
-        Proposition(.suffers, [party], others: [party], cause: .emptyDataDirectory),
-        during: Interval(time, rejoined ?? seen.end), rejoined == nil ? .open : .ended, from: [lost])
+        Proposition(party, suffers: .emptyDataDirectory), during: Interval(time, rejoined ?? seen.end),
+        rejoined == nil ? .open : .ended, from: [lost])
     }
   }
 }

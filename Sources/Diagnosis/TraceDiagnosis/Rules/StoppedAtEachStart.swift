@@ -23,7 +23,7 @@ extension Rule {
       guard !shutdowns.isEmpty else { continue }
       let lines = stops.map(\.stamp.position)
       ledger.conclude(
-        Proposition(.suffers, [party], others: [party], cause: .stoppedAfterStart), during: period, .open,
+        Proposition(party, suffers: .stoppedAfterStart), during: period, .open,
         from: shutdowns, assuming: all.last?.manner == nil ? .stoppedAgain : nil, lines: lines,
         fact: ServerNote(party: party, kind: .stoppedAtEachStart, lines: lines))
     }

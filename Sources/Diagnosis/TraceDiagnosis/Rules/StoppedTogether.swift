@@ -4,9 +4,8 @@ extension Rule {
   /// If every server ends without a shutdown, and none notices the loss of another, they probably stopped together.
   static let stoppedTogether = Rule(name: "StoppedTogether") { seen, ledger in
     guard seen.seesDatedLogs else { return }
-    let gaps = ledger.all(.down, .absent).compactMap { seen.silence(before: $0, ledger) }.sorted {
-      $0.during.end < $1.during.end
-    }
+    let gaps = ledger.all(.down, .absent).compactMap { seen.silence(before: $0, ledger) }.sorted(
+      byTime: \.during.end)
     var covered = WallTime.distantPast
     for first in gaps where first.isShownByStart && first.during.begin > covered {
       let restart = first.during.end
@@ -36,7 +35,7 @@ extension Observations {
   )? {
     guard let party = claim.subject, let record = record(of: party) else { return nil }
     let stop = claim.fact as? ProcessStop
-    let isSealed = claim.kind == .absent && ledger.cause(of: claim)?.says.cause == Cause.sealed
+    let isSealed = claim.kind == .absent && ledger.reason(for: claim) == Cause.sealed
     let isUnannounced =
       isSealed
       ? !ledger.has(.down, about: party, during: Interval(at: claim.during.begin))

@@ -3,7 +3,7 @@ import TraceCore
 extension Rule {
   /// A statement about the cluster needs the voters and evidence about a majority.
   static let votersLeft = Rule(name: "VotersLeft") { seen, ledger in
-    guard let voters = ledger.current(.voters).first ?? ledger.all(.voters).last else { return }
+    guard let voters = ledger.latestVoters else { return }
     VotersLeft(seen: seen, voters: voters).addShortages(to: &ledger)
     if voters.isCurrent { VotersLeft(seen: seen, voters: voters).addFinalState(to: &ledger) }
   }

@@ -88,7 +88,7 @@ struct ProblemBuilder {
       sum?.cause = nil
       if isHarmless { harmlessWarnings += sum.asList }
     }
-    problems = keys.flatMap { fold(bursts[$0, default: []]) }.sorted { $0.interval.begin < $1.interval.begin }
+    problems = keys.flatMap { fold(bursts[$0, default: []]) }.sorted(byTime: \.interval.begin)
   }
 
   /// Marks the noise, and sums the errors without a cause by their reporters and wordings.

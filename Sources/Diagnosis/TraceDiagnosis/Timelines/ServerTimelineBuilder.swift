@@ -54,7 +54,7 @@ struct ServerTimelineBuilder {
   private var endOfPeriods: WallTime { periods.last?.during.end ?? .distantPast }
 
   private func claims(_ kind: Proposition.Kind) -> [Claim] {
-    ledger.all(kind, about: party, during: .always).filter { $0.says.subjects == [party] }
+    ledger.all(kind, about: party).filter { $0.says.subjects == [party] }
   }
 
   private func period(
@@ -190,8 +190,7 @@ struct ServerTimelineBuilder {
   /// A leader that its followers stopped hearing is silent until it logs another role, which is always a guess.
   private var silences: [Period] {
     claims(.leadershipEnded).compactMap { claim in
-      guard let end = claim.fact as? ClusterHistory.LeadershipEnd, end.reason == .silent,
-        let from = bounds(end.moment).latest
+      guard let end = claim.leadershipEnd, end.reason == .silent, let from = bounds(end.moment).latest
       else { return nil }
       let next = periods.overlapping(Interval(from, .distantFuture)).first { role in
         if role.condition == .leader {
@@ -225,9 +224,7 @@ struct ServerTimelineBuilder {
   }
 
   private var absences: [Period] {
-    claims(.absent).map {
-      Period(ledger.cause(of: $0)?.says.cause == Cause.sealed ? .unreachable : .silent, by: $0)
-    }
+    claims(.absent).map { Period(ledger.reason(for: $0) == Cause.sealed ? .unreachable : .silent, by: $0) }
   }
 
   private var pauses: [Period] {
