@@ -166,32 +166,6 @@ package struct Incident: Sendable {
     return interval.contains(time, slack: Thresholds.retry + clockShift)
   }
 
-  /// The incident of two lifetimes of a cluster that run at the same time.
-  ///
-  /// - Parameter evidence: the beginning of the later lifetime, the sign of the earlier one, and further facts.
-  package init(_ split: ClusterLifetime.Split, founders: [ServerID], evidence: [any Fact]) {
-    let times = evidence.prefix(2).flatMap { $0.lines }.compactMap { $0.time }
-    self.init(
-      cause: CauseTable.builtIn["SplitCluster"], impact: .split,
-      interval: Interval(spanning: times) ?? .withoutClock)
-    isDated = !times.isEmpty
-    (isOngoing, isEffectGuess, assumption) = (
-      split.isOngoing, !split.isCertain, split.isCertain ? nil : .clocksAgree
-    )
-    (culprits, reporters) = (founders.map(Party.server), split.servers.map(Party.server))
-    (self.evidence, start) = (evidence, evidence.first?.lines.first)
-    guard let advice = cause?.advice else { return }
-    let repair = isOngoing && !isGuess ? advice.repair : []
-    plan.steps =
-      advice.confirmation.map { Plan.Step(kind: .confirm, advice: Advice.Step(text: $0), subjects: culprits) }
-      .asList
-      + repair.map { Plan.Step(kind: .repair, advice: $0, subjects: culprits) }
-  }
-
-  init(cause: Cause?, impact: Impact = .none, interval: Interval) {
-    (self.cause, self.impact, self.interval) = (cause, impact, interval)
-  }
-
   /// The sort key: ongoing incidents, ended ones, those without effect, then routine ones, each by impact.
   ///
   /// The shutdown with which the logs end comes after every fault, and before mere slowness and symptoms.
@@ -211,6 +185,24 @@ package struct Incident: Sendable {
     if impact == .none { return isSign ? .signWithoutEffect : .faultWithoutEffect }
     if isLastAct { return .lastAct }
     return isOngoing && impact != .removed ? .ongoing : .past
+  }
+}
+
+extension Incident {
+  /// The incident of two lifetimes of a cluster that run at the same time.
+  ///
+  /// - Parameter evidence: the beginning of the later lifetime, the sign of the earlier one, and further facts.
+  package init(_ split: ClusterLifetime.Split, founders: [ServerID], evidence: [any Fact]) {
+    let times = evidence.prefix(2).flatMap { $0.lines }.compactMap { $0.time }
+    self.init(
+      cause: CauseTable.builtIn["SplitCluster"], impact: .split, isOngoing: split.isOngoing,
+      culprits: founders.map(Party.server), reporters: split.servers.map(Party.server), evidence: evidence,
+      isEffectGuess: !split.isCertain, assumption: split.isCertain ? nil : .clocksAgree,
+      start: evidence.first?.lines.first, interval: Interval(spanning: times) ?? .withoutClock,
+      isDated: !times.isEmpty)
+    guard let advice = cause?.advice else { return }
+    if let text = advice.confirmation { plan.add(.confirm, Advice.Step(text: text), about: culprits) }
+    for step in advice.repair where isOngoing && !isGuess { plan.add(.repair, step, about: culprits) }
   }
 }
 

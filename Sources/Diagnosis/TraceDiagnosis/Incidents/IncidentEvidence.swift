@@ -25,7 +25,7 @@ struct IncidentEvidence {
     // Without a cause, the report shows the symptom that the servers logged.
     if incident.isOutageWithoutCause,
       let symptom = [Cause.Effect.noLeader, .symptom].lazy.compactMap({ effect in
-        problems.filter { $0.effect == effect }.compactMap(\.cause).min(by: Self.isMoreSpecific)
+        problems.filter { $0.effect == effect }.compactMap(\.cause).min(by: Cause.isMoreSpecific)
       }).first
     {
       incident.cause = symptom
@@ -87,10 +87,6 @@ struct IncidentEvidence {
     incident.evidence.insert(exit, at: 0)
   }
 
-  private static func isMoreSpecific(_ a: Cause, _ b: Cause) -> Bool {
-    CauseTable.rank(of: a) < CauseTable.rank(of: b)
-  }
-
   /// The errors that show the same period from another side, although no claim of the incident rests on them.
   private func supporting(_ incident: Incident) -> [Problem] {
     let isSilentCause = incident.hasCauseWithoutError || incident.cause?.effect == .slows
@@ -115,7 +111,7 @@ struct IncidentEvidence {
 
   /// One quotation for each cause, starting with the incident's own.
   private func quotations(of problems: [Problem], for main: Cause?, about culprits: [Party]) -> [Problem] {
-    let causes = problems.compactMap(\.cause).uniqued.sorted(by: Self.isMoreSpecific)
+    let causes = problems.compactMap(\.cause).uniqued.sorted(by: Cause.isMoreSpecific)
     return (causes.filter { $0 == main } + causes.filter { $0 != main }).compactMap { cause in
       let all = problems.filter { $0.cause == cause }
       let own = all.filter { problem in
@@ -173,7 +169,7 @@ struct IncidentEvidence {
   private func loggedExit(during down: Claim) -> LoggedExit? {
     guard let party = down.subject else { return nil }
     let period = Interval(down.during.begin - Thresholds.reaction, down.during.end)
-    return seen.exits[party]?.last { period.overlaps(seen.moment($0.position), slack: .zero) }.map {
+    return seen.exits[party]?.last { period.contains(seen.time($0.position)) }.map {
       LoggedExit($0, of: party)
     }
   }

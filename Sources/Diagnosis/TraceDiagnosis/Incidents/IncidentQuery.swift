@@ -114,17 +114,13 @@ struct IncidentQuery {
   private func draft(_ effect: Claim) -> Draft {
     let (cause, explanation) = (ledger.cause(of: effect), ledger.explanation(of: effect))
     var incident = Incident(
-      cause: cause?.says.cause, impact: Self.impacts[effect.kind] ?? .none, interval: effect.during)
+      cause: cause?.says.cause, impact: Self.impacts[effect.kind] ?? .none, isOngoing: effect.isCurrent,
+      culprits: (cause ?? effect).says.subjects, reporters: cause?.says.others ?? [],
+      victims: effect.kind == .noQuorum ? [] : effect.says.subjects,
+      atLeast: effect.isCurrent ? nil : effect.says.duration, effects: [effect],
+      explanations: explanation.asList, isEffectGuess: effect.isGuess,
+      assumption: explanation.flatMap(ledger.doubt(aboutCauseIn:)), interval: effect.during)
     if effect.kind == .lacksLeader, effect.extent == .ended { incident.impact = .cutOff }
-    incident.effects = [effect]
-    incident.explanations = explanation.asList
-    incident.isOngoing = effect.isCurrent
-    incident.victims = effect.kind == .noQuorum ? [] : effect.says.subjects
-    incident.culprits = (cause ?? effect).says.subjects
-    if let cause { incident.reporters = cause.says.others }
-    if !effect.isCurrent { incident.atLeast = effect.says.duration }
-    incident.isEffectGuess = effect.isGuess
-    incident.assumption = explanation.flatMap { ledger.doubt(aboutCauseIn: $0) }
     incident.isPlanned = incident.isCausedByRequestedStop || incident.cause == Cause.memberRemoved
     if let removal = removal(ending: effect) {
       (incident.isOngoing, incident.interval.end) = (false, removal.during.begin)
@@ -259,15 +255,13 @@ struct IncidentQuery {
         deserveIncident($0, hasLeader: hasLeader)
       }.map { $0.map(\.observed) }
     return claims.sorted { $0[0].id < $1[0].id }.map { own in
-      var incident = Incident(
-        cause: own[0].says.cause, interval: own.dropFirst().reduce(own[0].during) { $0.union($1.during) })
-      (incident.culprits, incident.reporters) = (
-        own.flatMap(\.says.subjects).uniqued, own.flatMap(\.says.others).uniqued
-      )
       let isStillLogged = ledger.derivation(of: own).contains { ($0.fact as? Problem)?.status == .ongoing }
       let isStranded = own.contains { $0.rule?.name == Rule.newAddress.name }
-      incident.isOngoing = (isStillLogged || isStranded) && !seen.isReplaced
-      (incident.explanations, incident.assumption) = (own, own.lazy.compactMap(\.assumption).first)
+      let incident = Incident(
+        cause: own[0].says.cause, isOngoing: (isStillLogged || isStranded) && !seen.isReplaced,
+        culprits: own.flatMap(\.says.subjects).uniqued, reporters: own.flatMap(\.says.others).uniqued,
+        explanations: own, assumption: own.lazy.compactMap(\.assumption).first,
+        interval: own.dropFirst().reduce(own[0].during) { $0.union($1.during) })
       return Draft(incident: incident, effects: [], causes: own)
     }
   }

@@ -17,7 +17,7 @@ package struct PartyHosts: Sendable {
       let own = files.filter { $0.first.map { logs.contains($0.position.file) } == true }.compactMap(\.host)
         .uniqued
       let found = own.isEmpty ? PeerDirectory.hosts(of: server, in: errors, group.symbols) : own
-      if found.count == 1 { hosts[party] = found[0] }
+      hosts[party] = found.sole
     }
     // Servers on one host differ only in their ports.
     let all = Array(hosts.values)

@@ -63,23 +63,15 @@ extension Paste {
     // The advice for a peer does not fit a client or another service.
     func isForeign(_ problem: Problem) -> Bool { !problem.isWithinCluster && problem.effect.isNetworkFailure }
     for i in errors.indices {
-      if isForeign(errors[i]) {
-        errors[i].cause = nil
-      } else if let reason = reason(for: errors[i]) {
-        errors[i].cause = reason
-      }
+      errors[i].cause = isForeign(errors[i]) ? nil : reason(for: errors[i]) ?? errors[i].cause
     }
     let explained = problems.filter { reason(for: $0) == nil && !isForeign($0) }
     let ranked = explained.compactMap(\.cause).uniqued.compactMap { cause in
       Incident(explaining: explained.filter { $0.cause == cause })
     }.sorted { $0.rank < $1.rank }
     explanations = ranked.filter { !$0.isVague } + ranked.filter(\.isVague)
-    let hosts = PartyHosts(explanations.flatMap { $0.culprits + $0.reporters }, seen.group, planner.files)
-    for i in explanations.indices {
-      explanations[i].plan = planner.plan(for: explanations[i])
-      explanations[i].plan.hosts = hosts
-      explanations[i].isDated = seen.hasTimestamps
-    }
+    planner.addPlans(to: &explanations)
+    for i in explanations.indices { explanations[i].isDated = seen.hasTimestamps }
     lineCount = seen.lineCount
     collection = planner.files.lazy.compactMap(\.program?.collection).first
   }

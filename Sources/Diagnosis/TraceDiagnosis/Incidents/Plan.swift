@@ -32,4 +32,8 @@ package struct Plan: Sendable {
   /// The same, if that cluster has added the reporter's machine as a new member.
   var stepsForAddedStray: [Step]?
   package internal(set) var hosts = PartyHosts()
+
+  mutating func add(_ kind: Step.Kind, _ advice: Advice.Step, about subjects: [Party]) {
+    steps.append(Step(kind: kind, advice: advice, subjects: subjects))
+  }
 }

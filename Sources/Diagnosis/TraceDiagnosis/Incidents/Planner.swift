@@ -11,16 +11,23 @@ struct Planner {
   /// The errors of a paste are not over because its last line is newer.
   let isPaste: Bool
 
-  func plan(for incident: Incident) -> Plan {
+  func addPlans(to incidents: inout [Incident]) {
+    let hosts = PartyHosts(incidents.flatMap { $0.culprits + $0.reporters }, seen.group, files)
+    for i in incidents.indices {
+      incidents[i].plan = plan(for: incidents[i])
+      incidents[i].plan.hosts = hosts
+    }
+  }
+
+  private func plan(for incident: Incident) -> Plan {
     guard let cause = incident.cause else { return Plan() }
     let (program, systems) = adviceOfSystem(for: incident)
     let own = cause.hasOwnAdvice ? nil : systems.lazy.compactMap { $0.entries[cause.name] }.first
     let advice = own ?? cause.advice
     var plan = Plan(program: own == nil ? nil : program?.name, source: advice.source)
-    func add(_ kind: Plan.Step.Kind, _ step: Advice.Step, about subjects: [Party]) {
-      plan.steps.append(Plan.Step(kind: kind, advice: step, subjects: subjects))
+    if let text = advice.confirmation {
+      plan.add(.confirm, Advice.Step(text: text), about: incident.culprits)
     }
-    if let text = advice.confirmation { add(.confirm, Advice.Step(text: text), about: incident.culprits) }
     guard incident.isOngoing || isPaste && !incident.isEndShown else { return plan }
     plan.isConditional = incident.isGuess || !incident.isOngoing
     if isPaste {
@@ -57,11 +64,11 @@ struct Planner {
         !step.conditions.contains(.subjectWasAdded)
       else { continue }
       if step.isDestructive, !plan.steps.contains(where: { $0.kind == .backup }) {
-        add(.backup, backup, about: subjects)
+        plan.add(.backup, backup, about: subjects)
       }
-      add(.repair, step, about: subjects)
+      plan.add(.repair, step, about: subjects)
       for text in step.details {
-        add(.repair, Advice.Step(text: text, isDestructive: step.isDestructive), about: subjects)
+        plan.add(.repair, Advice.Step(text: text, isDestructive: step.isDestructive), about: subjects)
       }
     }
     return plan

@@ -9,23 +9,18 @@ extension Situation {
     self.init()
     // The faults of a test are deliberate.
     guard seen.group.progress == nil else { return }
-    let (period, evidence) = (
-      seen.group.period, IncidentEvidence(ledger, seen, history, campaigns: campaigns)
-    )
+    let period = seen.group.period
+    let evidence = IncidentEvidence(ledger, seen, history, campaigns: campaigns)
     let window = Interval(period.since ?? .distantPast, period.until ?? .distantFuture)
     incidents = IncidentQuery(ledger: ledger, seen: seen, history: history, evidence: evidence).incidents
       .filter {
         window.overlaps(
           Interval($0.interval.begin, $0.isOngoing ? .distantFuture : $0.interval.end), slack: $0.clockShift)
       }
-    let hosts = PartyHosts(incidents.flatMap { $0.culprits + $0.reporters }, seen.group, files)
     let planner = Planner(
       ledger: ledger, seen: seen, files: files,
       isPaste: seen.isPaste(voters: ledger.current(.voters).first?.says.subjects))
-    for i in incidents.indices {
-      incidents[i].plan = planner.plan(for: incidents[i])
-      incidents[i].plan.hosts = hosts
-    }
+    planner.addPlans(to: &incidents)
     programs = files.compactMap(\.program?.name).uniqued
     let times = files.flatMap { [$0.first, $0.last] }.compactMap { $0?.position.time }
     if period.isUnbounded, let first = times.min(), let last = times.max() { self.period = first...last }
@@ -55,11 +50,8 @@ extension Situation {
       }
     }
     func name(_ party: Party) -> String {
-      if case .file(let file) = party {
-        group.symbols[file]
-      } else {
-        party.server.map(group.symbols.displayName) ?? ""
-      }
+      if case .file(let file) = party { return group.symbols[file] }
+      return party.server.map(group.symbols.displayName) ?? ""
     }
     rates = sums.map { ($0.key, $0.value) }.sorted {
       let (first, second) = (name($0.party), name($1.party))
@@ -103,15 +95,12 @@ extension Situation {
     func mayHaveLog(_ server: ServerID) -> Bool {
       server == possibleWriter || evidence.writers.contains(server) || group.symbols.isDoubtful(server)
     }
-    let members = group.withoutLog.filter { isMember($0) && !mayHaveLog($0) }
+    let members = group.withoutLog.filter { isMember($0) && !mayHaveLog($0) }.map(Party.server)
+    if group.servers.count > 1 { return group.hasNamelessLog ? [] : members }
     // An address may be that of a member, or of the server of a file that never names itself.
     let addresses = (worst.culprits + worst.effects.flatMap(\.says.others)).uniqued.filter {
       if case .address = $0 { true } else { $0.server.map(group.participants.contains) == false }
     }
-    if group.servers.count > 1 {
-      return group.hasNamelessLog ? [] : members.map(Party.server)
-    }
-    return members.isEmpty || worst.victims.contains(where: addresses.contains)
-      ? addresses : members.map(Party.server)
+    return members.isEmpty || worst.victims.contains(where: addresses.contains) ? addresses : members
   }
 }

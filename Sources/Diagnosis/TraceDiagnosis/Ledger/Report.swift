@@ -56,7 +56,7 @@ extension [Report] {
   }
 
   var mostSpecific: [Report] {
-    let best = compactMap(\.problem.cause).min { CauseTable.rank(of: $0) < CauseTable.rank(of: $1) }
+    let best = compactMap(\.problem.cause).min(by: Cause.isMoreSpecific)
     return filter { $0.problem.cause == best }
   }
 

@@ -43,6 +43,10 @@ extension Cause {
       || effect == .stops
   }
 
+  static func isMoreSpecific(_ a: Cause, _ b: Cause) -> Bool {
+    CauseTable.rank(of: a) < CauseTable.rank(of: b)
+  }
+
   /// Whether it is that row, in any of its variants.
   var isFailedJoin: Bool { name == Cause.joinFailed?.name }
 
