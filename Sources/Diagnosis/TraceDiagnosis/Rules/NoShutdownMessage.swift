@@ -43,10 +43,8 @@ extension Observations {
 
   /// Whether a server's log may have a shutdown that no rule reads, and nothing else shows how its processes ended.
   func mayHideShutdown(of server: ServerID) -> Bool {
-    guard let log = coverage.logs[.server(server)], log.habits.hasUnreadShutdowns || mayOmitLines,
-      !log.isComplete
-    else { return false }
-    return exits[.server(server)] == nil
+    guard let log = coverage.logs[.server(server)], !log.isComplete else { return false }
+    return (log.habits.hasUnreadShutdowns || mayOmitLines) && exits[.server(server)] == nil
   }
 
   /// What must be assumed to call a process killed; nil if its log proves it.

@@ -54,6 +54,7 @@ private struct ProcessEnded {
     let isSeenLate = process.endedSilently && restart != nil && newProcess.isBefore(seen.time(ended))
     let isDated = ended.stamp != restart?.stamp && seen.areClocksRelated(clocks) && !isSeenLate
     let shown = isDated ? ended : process.serving ?? ended
+    let shownAt = seen.time(shown)
     var stop = ProcessStop(
       server: server, manner: manner, isLastLine: !isDated, isCrash: process.isCrashLogged,
       lines: [shown.stamp.position])
@@ -66,10 +67,8 @@ private struct ProcessEnded {
         $0.server == server && $0.stamp != restart?.stamp
       }
       let period = Interval(spanning: own.map(seen.time)) ?? Interval(at: seen.time(ended))
-      premises.append(
-        ledger.observe(
-          Proposition(party, suffers: stop.loggedCause), during: period,
-          lines: own.map(\.stamp.position)))
+      let says = Proposition(party, suffers: stop.loggedCause)
+      premises.append(ledger.observe(says, during: period, lines: own.map(\.stamp.position)))
     }
     guard let restart else {
       // Peers may notice the end long after the fatal line.
@@ -77,29 +76,23 @@ private struct ProcessEnded {
         $0.problem.isFatal && $0.problem.lines.last == process.serving?.stamp.position
       }
       if let line = fatal?.problem.lines.last { stop.lines = [line] }
-      return addLast(
-        from: min(fatal?.during.end ?? .distantFuture, seen.time(shown), seen.end), ended.stamp.position,
-        premises,
-        stop,
-        to: &ledger)
+      let since = min(fatal?.during.end ?? .distantFuture, shownAt, seen.end)
+      return addLast(from: since, ended.stamp.position, premises, stop, to: &ledger)
     }
-    let gap = Interval(seen.time(shown), seen.time(restart))
+    var says = Proposition(.down, [party])
+    let gap = Interval(shownAt, seen.time(restart))
     // An election in its own log shows a process between the two.
     let wasElected = ledger.all(.elected, about: party, during: gap, slack: .nanoseconds(-1))
       .contains { $0.lines.first?.file == restart.stamp.position.file }
     guard wouldShowProcess(between: process, and: next, at: restart), !(isDated && wasElected) else {
-      let moment = Interval(at: seen.time(shown))
-      ledger.conclude(
-        Proposition(.down, [party]), during: moment, from: premises, lines: [shown.stamp.position], fact: stop
-      )
+      ledger.conclude(says, during: Interval(at: shownAt), from: premises, lines: stop.lines, fact: stop)
       return
     }
     let start = ledger.observeStart(of: party, at: seen.time(restart), line: restart.stamp.position)
-    let launch = isSeenLate ? newProcess : seen.errors.start(of: party, after: seen.time(shown))?.time
+    let launch = isSeenLate ? newProcess : seen.errors.start(of: party, after: shownAt)?.time
     let begun = min(seen.time(restart), launch ?? .distantFuture)
     let isEndTimed = isDated || process.endsAtItsLastLine
-    let period = Interval(isEndTimed ? seen.time(shown) : begun, begun)
-    var says = Proposition(.down, [party])
+    let period = Interval(isEndTimed ? shownAt : begun, begun)
     premises.append(start)
     if isDated {
       premises += ledger.clocks(of: clocks, seen)
@@ -192,9 +185,8 @@ private struct ProcessEnded {
 
   /// Whether a start found its port or its data in use, and nothing shows that the process before it had ended.
   private func mayBeSecondInstance(failingAt time: WallTime) -> Bool {
-    let isInUse = reports.contains {
-      $0.problem.isFatal(for: party) && $0.during.contains(time, slack: Thresholds.reaction)
-        && ["AddressInUse", "DataDirectoryLocked"].contains($0.problem.cause?.name)
+    let isInUse = reports.fatalErrors(of: party, at: time).contains {
+      ["AddressInUse", "DataDirectoryLocked"].contains($0.problem.cause?.name)
     }
     guard isInUse, seen.exits[party] == nil, seen.errors.hadLeader(party, in: ..<time) else { return false }
     let isMissed = reports.contains { $0.problem.stillMisses(party) }
@@ -269,6 +261,10 @@ extension ServerProcess {
 }
 
 extension [Report] {
+  func fatalErrors(of party: Party, at time: WallTime) -> [Report] {
+    filter { $0.problem.isFatal(for: party) && $0.during.contains(time, slack: Thresholds.reaction) }
+  }
+
   func refusals(of party: Party) -> [Report] {
     filter { $0.problem.effect == .refused && $0.problem.culprit == party }
   }

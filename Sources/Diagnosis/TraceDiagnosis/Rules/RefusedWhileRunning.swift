@@ -14,11 +14,7 @@ extension Rule {
       guard !isOpen || seen.startBeforeRaft(of: party) == nil else { continue }
       guard let alive = isOpen ? log.last.time : process.serving?.time else { continue }
       // A fatal line may be that of a later process, which failed before it could log its start.
-      let endsFatally = reports.contains {
-        $0.problem.isFatal(for: party)
-          && $0.during.contains(alive, slack: Thresholds.reaction)
-      }
-      guard process.manner != .fatalError, !endsFatally else { continue }
+      guard process.manner != .fatalError, reports.fatalErrors(of: party, at: alive).isEmpty else { continue }
       let ready = (process.start?.time ?? log.first.time) + Thresholds.startup
       let lasting = refusals.filter {
         $0.problem.isContinuous && $0.during.length >= Thresholds.failure && $0.during.end > ready

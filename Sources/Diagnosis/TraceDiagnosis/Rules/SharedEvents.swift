@@ -5,10 +5,8 @@ extension Rule {
   static let sharedEvents = Rule(name: "SharedEvents") { seen, ledger in
     let writers = seen.coverage.writers
     guard writers.count > 1 else { return }
-    let logs = Dictionary(uniqueKeysWithValues: zip(writers, ledger.all(.logShows)))
-    for writer in writers {
-      guard let server = writer.server, let clock = seen.group.clocks[server], clock.reference != server,
-        let log = logs[writer]
+    for (writer, log) in zip(writers, ledger.all(.logShows)) {
+      guard let server = writer.server, let clock = seen.group.clocks[server], clock.reference != server
       else { continue }
       let says =
         clock.shift == .zero

@@ -21,12 +21,11 @@ extension Rule {
         $0.problem.reporter == party && $0.during.begin >= since && $0.during.begin < until
       }
       guard let record = seen.group.history(of: server) else { continue }
-      let followed =
-        record.segments.first { $0.leader != nil }.map { seen.time($0.begin, of: server) < time } == true
+      let timesLed = record.segments.lazy.filter { $0.leader != nil }.map { seen.time($0.begin, of: server) }
       var election: [Claim] = []
       if loss == nil {
         guard !signs.isEmpty else { continue }
-        if !followed {
+        if !timesLed.first.isBefore(time) {
           // Some followers never name their leader, so an earlier election has to stand in.
           guard seen.evidence.hasAllLogs,
             let elected = ledger.all(.elected).first(where: { $0.during.begin < time })
@@ -39,8 +38,7 @@ extension Rule {
         from: signs.map(\.observed) + election
           + ledger.clocks(of: [party] + election.compactMap(\.subject), seen),
         lines: loss?.lines ?? [start.stamp.position], fact: loss)
-      let rejoined = record.segments.lazy.filter { $0.leader != nil }.map { seen.time($0.begin, of: server) }
-        .first { $0 > time }
+      let rejoined = timesLed.first { $0 > time }
       ledger.conclude(
         Proposition(party, suffers: .emptyDataDirectory), during: Interval(time, rejoined ?? seen.end),
         rejoined == nil ? .open : .ended, from: [lost])

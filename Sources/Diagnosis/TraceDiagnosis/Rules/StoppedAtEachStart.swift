@@ -13,10 +13,8 @@ extension Rule {
         else { return nil }
         return process.serving
       }
-      guard stops.count == Thresholds.repetitions, let first = stops.first, let last = stops.last else {
-        continue
-      }
-      let period = Interval(seen.time(first), seen.time(last))
+      guard stops.count == Thresholds.repetitions else { continue }
+      let period = Interval(seen.time(stops[0]), seen.time(stops[stops.count - 1]))
       let shutdowns = ledger.all(.suffers, about: party, during: period).filter {
         $0.says.cause?.isRequestedStop == true
       }

@@ -97,12 +97,12 @@ private struct VotersLeft {
     if leads == nil, !leaderless.isEmpty || each(down).count == members.count {
       _ = conclude(.noLeader, from: each(leaderless + down + lost), needing: blocking)
     }
-    if conclude(.noQuorum, from: each(down + lost), needing: blocking) { return }
-    _ = conclude(.bareMajority, from: each(down + lost), needing: blocking - 1)
+    let missing = each(down + lost)
+    if conclude(.noQuorum, from: missing, needing: blocking) { return }
+    _ = conclude(.bareMajority, from: missing, needing: blocking - 1)
     for member in members where leads == nil {
-      let (cuts, gone) = (
-        ledger.current(.cutOff, about: member), each(down + lost).filter { $0.subject != member }
-      )
+      let cuts = ledger.current(.cutOff, about: member)
+      let gone = missing.filter { $0.subject != member }
       let absent = members.filter((cuts.flatMap(\.says.others) + gone.compactMap(\.subject)).contains)
       guard !cuts.isEmpty, absent.count >= blocking else { continue }
       // A server needs a majority of the voters that it knows itself.

@@ -60,7 +60,7 @@ package struct ClockAlignment {
         guard effect == .connected, let peer = directory.peer(of: error)?.server, let time = line.time else {
           continue
         }
-        connections[peer, default: []].append((reporter, Stamp(position: line, time: .known(time))))
+        connections[peer, default: []].append((reporter, Stamp(at: line)))
         guard error.match?.cause != Cause.peerSeen else {
           add(.arrival(peer), line, of: reporter)
           continue

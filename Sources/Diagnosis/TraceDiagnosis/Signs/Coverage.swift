@@ -103,11 +103,8 @@ struct Coverage {
   }
 
   private mutating func cover(_ mark: Mark, of writer: Party) {
-    guard var log = logs[writer] else {
-      writers.append(writer)
-      logs[writer] = Log(first: mark, last: mark)
-      return
-    }
+    if logs[writer] == nil { writers.append(writer) }
+    var log = logs[writer] ?? Log(first: mark, last: mark)
     if (mark.time, mark.line) < (log.first.time, log.first.line) { log.first = mark }
     if (mark.time, mark.line) > (log.last.time, log.last.line) { log.last = mark }
     logs[writer] = log

@@ -5,9 +5,9 @@ struct Noise {
   let seen: Observations
 
   func contains(_ problem: Problem) -> Bool {
-    if isFromUnknownProcess(problem) || isCausedByEarlierSession(problem) { return true }
-    guard !problem.isFatal, problem.cause != Cause.memberRemoved else { return false }
-    if isJoinOfMember(problem) { return true }
+    if problem.isFatal { return isFromUnknownProcess(problem) }
+    guard problem.cause != Cause.memberRemoved else { return false }
+    if isCausedByEarlierSession(problem) || isJoinOfMember(problem) { return true }
     if problem.cause?.measure == .request, isDuringDefragmentation(problem) { return true }
     if problem.isUnrepaired { return involvesFormerMember(problem) }
     if problem.cause == nil {
@@ -59,9 +59,7 @@ struct Noise {
     let ends = seen.errors.defragmentations.filter { $0.party == problem.reporter }.map(\.end.time)
     return !problem.delays.isEmpty
       && problem.delays.allSatisfy { delay in
-        ends.contains {
-          Interval(at: $0).contains(delay.end, slack: Thresholds.reaction)
-        }
+        ends.contains { (delay.end - $0).magnitude <= Thresholds.reaction }
       }
   }
 
@@ -129,17 +127,13 @@ struct Noise {
 
   /// Whether a process that never named itself failed long before the end; it may have been any of the named servers.
   private func isFromUnknownProcess(_ problem: Problem) -> Bool {
-    guard case .file = problem.reporter, problem.isFatal, !seen.group.servers.isEmpty else {
-      return false
-    }
+    guard case .file = problem.reporter, !seen.group.servers.isEmpty else { return false }
     return !seen.coverage.isNearEnd(problem.interval.end, within: Thresholds.silence)
   }
 
   /// Whether a restarted server was taken for a duplicate only until the session of its earlier process expired.
   private func isCausedByEarlierSession(_ problem: Problem) -> Bool {
-    guard problem.cause == Cause.duplicateIdentity, problem.hasEnded, !problem.isFatal else {
-      return false
-    }
+    guard problem.cause == Cause.duplicateIdentity, problem.hasEnded else { return false }
     return seen.startTimes(of: problem.reporter).contains {
       Interval($0 - Thresholds.startup, $0 + Thresholds.pause).contains(problem.interval)
     }

@@ -68,9 +68,7 @@ struct PeerDirectory {
       else { continue }
       hosts[Self.host(of: address), default: []].insert(peer)
     }
-    for (host, owners) in hosts where servers[host] == nil {
-      servers[host] = owners.count == 1 ? owners.first : .some(nil)
-    }
+    for (host, owners) in hosts where servers[host] == nil { servers[host] = .some(owners.sole) }
     joinStrangers(errors.filter { $0.showsLinkError && !isAboutOtherService($0) })
   }
 

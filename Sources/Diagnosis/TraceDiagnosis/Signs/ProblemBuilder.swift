@@ -139,34 +139,26 @@ struct ProblemBuilder {
     return sum
   }
 
-  private func time(of line: ErrorGroup.Line, _ reporter: Party) -> WallTime {
-    if let time = exitTimes[line.position] { return time }
+  private func mark(_ line: ErrorGroup.Line, of reporter: Party) -> Mark {
+    let time = exitTimes[line.position] ?? evidence.clock.commonTime(of: line, loggedBy: reporter)
     // A line has no time only if it precedes the first timestamp of its log.
-    return evidence.clock.commonTime(of: line, loggedBy: reporter) ?? coverage.logs[reporter]?.first.time
-      ?? end
+    return Mark(time: time ?? coverage.logs[reporter]?.first.time ?? end, line: line.position)
   }
 
   private mutating func readMarks(_ errors: [ErrorGroup]) {
     for error in errors {
       let reporter = directory.reporter(of: error)
       if error.match?.cause.effect == .closed, let peer = directory.peer(of: error) {
-        closings[peer, default: []] += error.bursts.map {
-          Mark(time: time(of: $0.first, reporter), line: $0.first.position)
-        }
+        closings[peer, default: []] += error.bursts.map { mark($0.first, of: reporter) }
       }
       guard error.isMark, let match = error.match else { continue }
-      let marks = error.bursts.flatMap { [$0.first, $0.last] }.map {
-        Mark(time: time(of: $0, reporter), line: $0.position)
-      }
-      if match.side == .ending {
-        endings[match.cause, default: []] += marks
-      } else if match.cause.effect == .started {
-        starts[reporter, default: []] += marks
-      } else if match.cause.effect == .defragmented {
-        defragmentations += marks.map { (reporter, $0) }
-      } else if match.cause.effect == .evicts {
-        evictions += marks.map(\.time)
-      } else if match.cause.effect == .led {
+      let marks = error.bursts.flatMap { [$0.first, $0.last] }.map { mark($0, of: reporter) }
+      switch match.cause.effect {
+      case _ where match.side == .ending: endings[match.cause, default: []] += marks
+      case .started: starts[reporter, default: []] += marks
+      case .defragmented: defragmentations += marks.map { (reporter, $0) }
+      case .evicts: evictions += marks.map(\.time)
+      case .led:
         leaderMarks[reporter, default: []] += marks
         if let name = match.cause.values["leader"], let last = marks.last,
           !(announcedLeader?.time).isAfter(last.time)
@@ -174,8 +166,9 @@ struct ProblemBuilder {
           announcedLeader = AnnouncedLeader(
             name: name, server: directory.server(named: name), time: last.time, line: last.line)
         }
-      } else if match.cause.effect == .connected, let peer = directory.peer(of: error) {
-        connections[Self.withoutPort(peer), default: []] += marks
+      case .connected:
+        if let peer = directory.peer(of: error) { connections[Self.withoutPort(peer), default: []] += marks }
+      default: break
       }
     }
     for record in evidence.group.servers {
@@ -230,14 +223,13 @@ struct ProblemBuilder {
       cause: SignKinds.cause(of: error, mappedTo: trouble), reporter: reporter,
       level: error.level,
       text: error.text, count: burst.count, longest: burst.longest,
-      lines: [burst.first.position, burst.last.position].uniqued,
-      interval: Interval(time(of: burst.first, reporter), time(of: burst.last, reporter)))
-    (problem.longestPause, problem.isMapped) = (burst.longestPause, trouble != nil)
+      lines: [burst.first.position, burst.last.position].uniqued, isMapped: trouble != nil,
+      hasEarlierText: burst.first.position != error.first.position && error.text.contains(where: \.isNumber),
+      longestPause: burst.longestPause,
+      interval: Interval(mark(burst.first, of: reporter).time, mark(burst.last, of: reporter).time))
     if let longest = burst.longest {
       problem.delays = [Interval(problem.interval.begin - longest, problem.interval.end)]
     }
-    problem.hasEarlierText =
-      burst.first.position != error.first.position && error.text.contains(where: \.isNumber)
     // A link error is about the peer and any other about the reporter; a mirrored line reverses that.
     let isAboutPeer = problem.effect.isAboutLink != (error.match?.side == .mirrored)
     problem.culprit =

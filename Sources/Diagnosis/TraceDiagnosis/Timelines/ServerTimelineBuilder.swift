@@ -193,11 +193,8 @@ struct ServerTimelineBuilder {
       guard let end = claim.leadershipEnd, end.reason == .silent, let from = bounds(end.moment).latest
       else { return nil }
       let next = periods.overlapping(Interval(from, .distantFuture)).first { role in
-        if role.condition == .leader {
-          role.term != end.leadership.term
-        } else {
-          ![.unknown, .up].contains(role.condition)
-        }
+        if role.condition == .leader { return role.term != end.leadership.term }
+        return ![.unknown, .up].contains(role.condition)
       }
       return period(.silent, from, next?.during.begin ?? seen.end, isGuess: true, line: end.lines.first)
     }
