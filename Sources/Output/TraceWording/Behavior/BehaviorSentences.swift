@@ -56,7 +56,7 @@ package struct BehaviorSentences {
   /// Where an action is defined: `module Raft, line 387`.
   package static func definition(of action: BehaviorState.Action) -> String? {
     let parts = [action.module.map { "module \(VisibleText.escaped($0))" }, action.line.map { "line \($0)" }]
-    return parts == [nil, nil] ? nil : parts.compactMap { $0 }.joined(separator: ", ")
+    return String(joining: parts, with: ", ")
   }
 
   /// The state before a step; the numbers also have gaps where FizzBee's statements were joined.

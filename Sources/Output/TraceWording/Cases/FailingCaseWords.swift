@@ -19,10 +19,8 @@ package struct FailingCaseWords {
 
   package var given: String? {
     guard let (state, log) = failing.given?.known else { return nil }
-    let facts = [vote(in: state), words(for: log, state), commit(in: state), members(in: state)].compactMap(
-      \.self)
-    let all = standing(in: state).asList + facts + tally(in: state)
-    return all.isEmpty ? nil : all.map { $0 + "." }.joined(separator: " ")
+    let facts = [vote(in: state), words(for: log, state), commit(in: state), members(in: state)]
+    return String(joining: [standing(in: state)] + facts + [tally(in: state)], with: ". ").map { $0 + "." }
   }
 
   package var inputs: [(says: String, line: SourcePosition?)] {
@@ -66,8 +64,7 @@ package struct FailingCaseWords {
   private func standing(in state: ShownState) -> String? {
     let role = state.role.value.map { $0 == .leader ? "the leader" : "a \($0.word)" }
     let term = state.term.lowerBound.map { "in term \($0)" + (state.term.isExact ? "" : " or later") }
-    let parts = role.asList + term.asList
-    return parts.isEmpty ? nil : "\(server) is \(parts.joined(separator: " "))"
+    return String(joining: [role, term]).map { "\(server) is \($0)" }
   }
 
   private func vote(in state: ShownState) -> String? {
@@ -84,18 +81,17 @@ package struct FailingCaseWords {
     state.configuration.value.map { "The members are \(sentences.phrase($0))" }
   }
 
-  private func tally(in state: ShownState) -> [String] {
+  private func tally(in state: ShownState) -> String? {
     let tally = failing.tally
     if state.isCampaigning, !tally.voters.isEmpty {
-      return [
-        "It has received \(tally.voters.count == 1 ? "a vote" : "votes") from \(sentences.names(tally.voters))"
-      ]
+      let votes = tally.voters.count == 1 ? "a vote" : "votes"
+      return "It has received \(votes) from \(sentences.names(tally.voters))"
     }
     guard state.role == .known(.leader) else {
-      return tally.acknowledged.asList.map { "It has acknowledged entry \($0)" }
+      return tally.acknowledged.map { "It has acknowledged entry \($0)" }
     }
     let matches = tally.matches.map { "\(name($0.key)) has acknowledged entry \($0.value)" }.sorted()
-    return matches.isEmpty ? [] : ["In this term, \(Numerals.list(matches, "and"))"]
+    return matches.isEmpty ? nil : "In this term, \(Numerals.list(matches, "and"))"
   }
 
   /// The terms of a short log that is known in full.
@@ -143,35 +139,32 @@ package struct FailingCaseWords {
 
   /// A message with each field that a test has to set.
   private func call(_ message: Message) -> String {
-    func field<Value>(_ name: String, _ value: Observed<Value>) -> String? {
-      value.value.map { "\(name) \($0)" }
-    }
     let fields: [String?] =
       switch message.body {
       case .requestVoteRequest(let request):
-        [field("lastLogIndex", request.lastLogIndex), field("lastLogTerm", request.lastLogTerm)]
+        [request.lastLogIndex.named("lastLogIndex"), request.lastLogTerm.named("lastLogTerm")]
       case .preVoteRequest(let request):
-        [field("lastLogIndex", request.lastLogIndex), field("lastLogTerm", request.lastLogTerm)]
-      case .requestVoteResponse, .preVoteResponse: [field("voteGranted", Observed(message.body.isPositive))]
+        [request.lastLogIndex.named("lastLogIndex"), request.lastLogTerm.named("lastLogTerm")]
+      case .requestVoteResponse, .preVoteResponse: [Observed(message.body.isPositive).named("voteGranted")]
       case .appendEntriesRequest(let request):
         [
-          field("prevLogIndex", request.prevLogIndex), field("prevLogTerm", request.prevLogTerm),
-          entries(of: request.entries), field("leaderCommit", request.leaderCommit),
+          request.prevLogIndex.named("prevLogIndex"), request.prevLogTerm.named("prevLogTerm"),
+          entries(of: request.entries), request.leaderCommit.named("leaderCommit"),
         ]
       case .appendEntriesResponse, .installSnapshotResponse:
         [
-          field("success", Observed(message.body.isPositive)),
-          field("matchIndex", Observed(message.body.reachedIndex)),
+          Observed(message.body.isPositive).named("success"),
+          Observed(message.body.reachedIndex).named("matchIndex"),
         ]
       case .installSnapshotRequest(let request):
         [
           "lastIncludedIndex \(request.snapshot.lastIncludedIndex)",
-          field("lastIncludedTerm", request.snapshot.lastIncludedTerm),
+          request.snapshot.lastIncludedTerm.named("lastIncludedTerm"),
         ]
-      case .readIndexResponse(let response): [field("readIndex", response.readIndex)]
+      case .readIndexResponse(let response): [response.readIndex.named("readIndex")]
       case .timeoutNow, .readIndexRequest: []
       }
     let name = message.body.isResponse ? message.body.type.rawValue : message.body.type.title
-    return "\(name)(\(([field("term", message.term)] + fields).compactMap(\.self).joined(separator: ", ")))"
+    return "\(name)(\(([message.term.named("term")] + fields).compactMap(\.self).joined(separator: ", ")))"
   }
 }

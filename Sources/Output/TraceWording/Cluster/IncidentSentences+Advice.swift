@@ -122,6 +122,6 @@ extension Incident {
   package func action(_ words: StatisticsSentences) -> String? {
     var texts = plan.steps.map { sentence(of: $0, words) }
     if plan.isConditional, texts.count > 1 { texts.insert("If so:", at: 1) }
-    return texts.isEmpty ? nil : texts.joined(separator: " ")
+    return String(joining: texts)
   }
 }

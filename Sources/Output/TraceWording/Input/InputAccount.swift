@@ -128,10 +128,7 @@ package struct InputAccount {
         ? "No mapping describes this log, so only its errors were read."
         : "A safety check needs a start or an election."
     }
-    if report.isGuess {
-      let parts = guessedScope.asList + testResults.asList
-      return parts.isEmpty ? nil : parts.joined(separator: " ")
-    }
+    if report.isGuess { return String(joining: [guessedScope, testResults]) }
     if report.isRestricted, !report.properties.isEmpty { return "The other properties were not checked." }
     let replay = report.conformance
     if let divergence = replay?.unsupportedDivergence {

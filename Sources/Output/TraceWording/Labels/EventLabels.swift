@@ -63,8 +63,7 @@ package struct EventLabels {
       persistence.coversTermAndVote ? "its term and vote" : nil,
       persistence.lastLogIndex.value.map { "its log up to entry \($0)" },
     ]
-    let known = parts.compactMap { $0 }
-    return known.isEmpty ? "its state" : known.joined(separator: ", and ")
+    return String(joining: parts, with: ", and ") ?? "its state"
   }
 
   private func words(_ change: ConfigurationChange) -> String {

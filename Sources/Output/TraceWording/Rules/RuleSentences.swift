@@ -23,12 +23,10 @@ extension Sentences {
         headline: "\(name(refutation.server)) took a step that no rule of Raft explains", cause: nil,
         rule: RuleSentences.rule(ConformanceDescription.sentence, ConformanceDescription.reference))
     }
-    let cause = [step.cause, step.alternatives, absence(in: refutation)].compactMap { $0 }.filter {
-      !$0.isEmpty
-    }
-    return RuleSentences(
-      headline: step.headline, cause: cause.isEmpty ? nil : cause.joined(separator: " "),
-      rule: rule(step.miss))
+    let cause = [
+      step.cause, step.alternatives, refutation.missingStep == nil ? nil : absence(in: refutation),
+    ]
+    return RuleSentences(headline: step.headline, cause: String(joining: cause), rule: rule(step.miss))
   }
 
   package func explanation(of violation: Violation) -> RuleSentences {

@@ -47,6 +47,11 @@ extension VoteDecision {
   }
 }
 
+extension Observed {
+  /// A field of a message, as in "leaderCommit 4"; nil if the value is unknown.
+  func named(_ name: String) -> String? { value.map { "\(name) \($0)" } }
+}
+
 extension Observed<Bool> {
   /// One of two words; nil if the value is unknown.
   package func word(_ yes: String, _ no: String) -> String? { value.map { $0 ? yes : no } }

@@ -11,27 +11,21 @@ extension Sentences {
 
   /// `n1 sends n2 AppendEntries for term 3: 2 entries after entry 5 (term 3), leaderCommit 4`.
   func sends(_ message: Message, _ server: ServerID) -> String {
-    if case .requestVoteResponse(let reply) = message.body, let isGranted = reply.voteGranted.value,
-      let peer = message.destination.value
-    {
-      let (candidate, term) = (name(peer, from: server), phrase(message.term, after: "in"))
-      return "\(name(server)) \(isGranted ? "grants" : "denies") \(candidate) its vote\(term)"
-    }
-    if case .appendEntriesResponse(let reply) = message.body, let success = reply.success.value,
-      let peer = message.destination.value
-    {
-      let term = phrase(message.term, after: "in")
+    let term = phrase(message.term, after: "in")
+    switch (message.body, message.body.isPositive, message.destination.value) {
+    case (.requestVoteResponse, let isGranted?, let peer?):
+      return "\(name(server)) \(isGranted ? "grants" : "denies") \(name(peer, from: server)) its vote\(term)"
+    case (.appendEntriesResponse(let reply), true?, let peer?):
       let match = reply.matchIndex.value.map { ", with matchIndex \($0)" } ?? ""
-      return success
-        ? "\(name(server)) accepts \(name(peer))'s AppendEntries\(term)\(match)"
-        : "\(name(server)) rejects \(name(peer))'s AppendEntries\(term)"
+      return "\(name(server)) accepts \(name(peer))'s AppendEntries\(term)\(match)"
+    case (.appendEntriesResponse, false?, let peer?):
+      return "\(name(server)) rejects \(name(peer))'s AppendEntries\(term)"
+    default:
+      let receiver = message.destination.value.map { " " + name($0, from: server) } ?? ""
+      let article = message.body.isResponse ? "a " : ""
+      return "\(name(server)) sends\(receiver) \(article)\(title(message))" + details(message)
     }
-    let receiver = message.destination.value.map { " " + name($0, from: server) } ?? ""
-    return "\(name(server)) sends\(receiver) \(article(message.body.type))\(title(message))"
-      + details(message)
   }
-
-  private func article(_ type: MessageType) -> String { type.title.hasPrefix("reply") ? "a " : "" }
 
   private func title(_ message: Message) -> String {
     message.body.type.title + phrase(message.term, after: "for")
@@ -39,61 +33,41 @@ extension Sentences {
 
   /// The main fields after a colon; empty if the trace shows none.
   private func details(_ message: Message) -> String {
-    let fields = fields(of: message)
-    return fields.isEmpty ? "" : ": " + fields.joined(separator: ", ")
+    String(joining: fields(of: message), with: ", ").map { ": \($0)" } ?? ""
   }
 
-  private func fields(of message: Message) -> [String] {
-    switch message.body {
+  private func fields(of message: Message) -> [String?] {
+    let isPositive = Observed(message.body.isPositive)
+    return switch message.body {
     case .requestVoteRequest(let request):
-      lastLog(request.lastLogIndex, request.lastLogTerm, of: message.source)
-    case .preVoteRequest(let request): lastLog(request.lastLogIndex, request.lastLogTerm, of: message.source)
-    case .requestVoteResponse(let response): field(response.voteGranted, "vote granted", "vote denied")
-    case .preVoteResponse(let response): field(response.voteGranted, "granted", "denied")
-    case .appendEntriesRequest(let request): fields(of: request)
-    case .appendEntriesResponse(let response):
-      field(response.success, "success", "rejected") + field(response.matchIndex, "matchIndex")
+      [lastLog(request.lastLogIndex, request.lastLogTerm, of: message)]
+    case .preVoteRequest(let request): [lastLog(request.lastLogIndex, request.lastLogTerm, of: message)]
+    case .requestVoteResponse: [isPositive.word("vote granted", "vote denied")]
+    case .preVoteResponse: [isPositive.word("granted", "denied")]
+    case .appendEntriesRequest(let request):
+      [phrase(request.entries) + predecessor(in: request), request.leaderCommit.named("leaderCommit")]
+    case .appendEntriesResponse, .installSnapshotResponse:
+      [isPositive.word("success", "rejected"), message.body.reachedIndex.map { "matchIndex \($0)" }]
     case .installSnapshotRequest(let request): ["up to \(phrase(request.snapshot.lastIncluded))"]
-    case .installSnapshotResponse(let response):
-      field(response.success, "success", "rejected") + field(response.matchIndex, "matchIndex")
     case .timeoutNow, .readIndexRequest: []
-    case .readIndexResponse(let response): field(response.readIndex, "readIndex")
+    case .readIndexResponse(let response): [response.readIndex.named("readIndex")]
     }
-  }
-
-  private func fields(of request: AppendEntriesRequest) -> [String] {
-    let entries = phrase(request.entries) + predecessor(request.prevLogIndex, request.prevLogTerm)
-    return [entries] + field(request.leaderCommit, "leaderCommit")
   }
 
   /// The number of a message's entries, or a single entry's index and term.
   private func phrase(_ batch: EntryBatch) -> String {
-    if batch.isWhole, batch.entries.count == 1, let entry = batch.entries.first {
-      return phrase(LogEntry(index: entry.index, term: entry.term))
-    }
-    let example = batch.entries.first.map { " including \(phrase(LogEntry(index: $0.index, term: $0.term)))" }
-    return batch.countWords ?? "entries\(example ?? "")"
+    let first = batch.entries.first.map { phrase(LogEntry(index: $0.index, term: $0.term)) }
+    if batch.isWhole, batch.entries.count == 1, let first { return first }
+    return batch.countWords ?? first.map { "entries including \($0)" } ?? "entries"
   }
 
-  private func predecessor(_ index: Observed<LogIndex>, _ term: Observed<Term>) -> String {
-    switch index {
-    case .known(.zero), .unknown: ""
-    case .known(let index): " after \(phrase(LogEntry(index: index, term: term)))"
-    }
+  private func predecessor(in request: AppendEntriesRequest) -> String {
+    guard let index = request.prevLogIndex.value, index != .zero else { return "" }
+    return " after \(phrase(LogEntry(index: index, term: request.prevLogTerm)))"
   }
 
-  private func lastLog(_ index: Observed<LogIndex>, _ term: Observed<Term>, of candidate: ServerID)
-    -> [String]
-  {
-    phrase(LogEnd(index: index, term: term)).map { ["\(name(candidate))'s log \($0)"] } ?? []
-  }
-
-  private func field(_ value: Observed<Bool>, _ yes: String, _ no: String) -> [String] {
-    value.word(yes, no).map { [$0] } ?? []
-  }
-
-  private func field(_ index: Observed<LogIndex>, _ name: String) -> [String] {
-    index.value.map { ["\(name) \($0)"] } ?? []
+  private func lastLog(_ index: Observed<LogIndex>, _ term: Observed<Term>, of request: Message) -> String? {
+    phrase(LogEnd(index: index, term: term)).map { "\(name(request.source))'s log \($0)" }
   }
 }
 

@@ -11,8 +11,7 @@ extension Sentences {
   /// What distinguishes an entry from others at the same index; nil if nothing is known.
   func details(_ entry: LogEntry) -> String? {
     let parts = [entry.term.map { "term \($0)" }.value, entry.payload.map { "payload \(phrase($0))" }.value]
-    let known = parts.compactMap { $0 }
-    return known.isEmpty ? nil : known.joined(separator: ", ")
+    return String(joining: parts, with: ", ")
   }
 
   /// A command or a state as the trace gave it, or its digest if the text is not known.

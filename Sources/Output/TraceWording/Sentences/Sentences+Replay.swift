@@ -7,8 +7,7 @@ extension Sentences {
   /// What a step of Raft requires as a formula, and what the trace shows instead.
   public func sentence(_ nearMiss: NearMiss) -> String {
     let values = [expectation(nearMiss).map { "expected \($0)" }, finding(nearMiss).map { "found \($0)" }]
-    let contrast = values.compactMap { $0 }.joined(separator: ", ")
-    return "requires \(nearMiss.rule.formula)" + (contrast.isEmpty ? "" : "; \(contrast)")
+    return "requires \(nearMiss.rule.formula)" + (String(joining: values, with: ", ").map { "; \($0)" } ?? "")
   }
 
   /// The requirement as a whole sentence, with its reference.

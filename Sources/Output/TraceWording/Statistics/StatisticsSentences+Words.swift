@@ -69,8 +69,7 @@ extension StatisticsSentences {
 
   package func logEnd(_ index: LogIndex?, _ term: Term?) -> String {
     let parts = [index.map { "last index \($0)" }, term.map { "\(index == nil ? "last " : "")term \($0)" }]
-    return index == nil && term == nil
-      ? "last entry unknown" : parts.compactMap { $0 }.joined(separator: ", ")
+    return String(joining: parts, with: ", ") ?? "last entry unknown"
   }
 
   /// The end of a sentence: the program's own words after a colon, or a full stop.

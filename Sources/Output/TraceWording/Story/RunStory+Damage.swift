@@ -5,20 +5,14 @@ extension RunStory {
   /// Nil if the headline states the only damage, or if damage was not looked for.
   static func damage(in report: CheckReport, _ story: ViolationStory) -> String? {
     let shown = report.damage
-    let name: String?
-    switch story.subject {
-    case .violation(let violation):
-      if shown.count == 1, Damage(violation.kind) != nil { return nil }
-      name = violation.kind.name
-    case .refutation(let refutation):
-      name =
-        refutation.nearMisses.isEmpty ? nil : refutation.nearMisses.map(\.rule.name).joined(separator: ",")
-    }
+    if shown.count == 1, let violation = story.subject.violation, Damage(violation.kind) != nil { return nil }
     guard shown.isEmpty else { return shown.map(\.sentence).joined(separator: " ") }
     guard !report.isRestricted, !report.properties.isEmpty else { return nil }
     guard !report.partlyCheckedGroups.contains(story.group) else {
       return "Unknown, because the trace shows too little of the logs and commits."
     }
+    let rules = story.subject.refutation?.nearMisses.map(\.rule.name) ?? []
+    let name = story.subject.violation?.kind.name ?? String(joining: rules, with: ",")
     return "None is shown." + (name.map { " If intended, use --allow \($0)." } ?? "")
   }
 }

@@ -32,10 +32,8 @@ extension RunStory {
     case .unknown: remarks = ["The trace proves the violation but does not show its cause."]
     case .wrongStep where story.traced != nil: cause = words.cause(of: story)
     case .wrongStep:
-      let parts =
-        words.fault(in: story).asList + story.refutation.flatMap { sentences.trigger(of: $0) }.asList
-      let text = parts.joined(separator: " ")
-      if !text.isEmpty, !steps.contains(where: { $0.sentence == text }) {
+      let parts = [words.fault(in: story), story.refutation.flatMap { sentences.trigger(of: $0) }]
+      if let text = String(joining: parts), !steps.contains(where: { $0.sentence == text }) {
         cause = .init(text: text, isCertain: true)
       }
     }

@@ -1,3 +1,5 @@
+import TraceFormat
+
 /// A piece of a sentence, for the outputs that can show code and links.
 package struct SentenceSpan: Hashable, Sendable {
   package enum Kind: String, Sendable {
@@ -49,7 +51,7 @@ package struct SentenceSpan: Hashable, Sendable {
       var core = word.drop { $0 == "(" }
       while let last = core.last, ").,;:".contains(last) { core = core.dropLast() }
       let (before, after) = (word[..<core.startIndex], word[core.endIndex...])
-      let isSafe = !isQuoted && core.utf8.allSatisfy { isWordByte($0, or: "-=/.") }
+      let isSafe = !isQuoted && core.utf8.allSatisfy { $0.isWordByte || $0.isOne(of: "-=/.") }
       let continues = isSafe && before.isEmpty && open.map { takes($0, core) } == true
       let beginsCommand =
         core == "raft-trace" && after.isEmpty && i + 1 < words.count && isCommand(words[i + 1])
@@ -92,13 +94,7 @@ package struct SentenceSpan: Hashable, Sendable {
   }
 
   private static func isWebAddress(_ text: String) -> Bool {
-    text.hasPrefix("https://") && text.utf8.allSatisfy { isWordByte($0, or: "-./:#?=&%~+") }
-  }
-
-  private static func isWordByte(_ byte: UInt8, or signs: String) -> Bool {
-    let character = Character(Unicode.Scalar(byte))
-    return character.isASCII && (character.isLetter || character.isNumber || character == "_")
-      || signs.utf8.contains(byte)
+    text.hasPrefix("https://") && text.utf8.allSatisfy { $0.isWordByte || $0.isOne(of: "-./:#?=&%~+") }
   }
 
   /// Drops the empty spans, and joins neighbors of one kind.
