@@ -28,10 +28,8 @@ extension ClusterAccount {
 
     /// Whether it only says what failed, or what another fault brings about.
     package var isConsequence: Bool {
-      guard let incident = says?.incident else { return !isAdvised }
-      return !isAdvised
-        || incident.impact == .none
-          && (incident.cause?.role == .operation || incident.cause?.effect == .empty)
+      guard let incident = says?.incident, incident.impact == .none else { return !isAdvised }
+      return !isAdvised || incident.cause?.role == .operation || incident.cause?.effect == .empty
     }
 
     package var says: IncidentSentences? { if case .incident(let says) = source { says } else { nil } }
@@ -44,10 +42,10 @@ extension ClusterAccount {
     let own = current.filter { incident in
       !hasFatalCause || incident.cause?.role != .operation
         || paste?.errors.contains { $0.cause == incident.cause } == true
-    }.map { IncidentSentences($0, words) }.grouped(inOrderBy: \.cause).map { $0[0] }
+    }.map { IncidentSentences($0, words) }.uniqued(by: \.cause)
     let linkErrors = otherCauses.filter { own.first?.incident.accounts(forFailedLinksOf: $0) == true }
     let all = own + otherCauses.filter { !linkErrors.contains($0) }.map { IncidentSentences($0, words) }
-    let warned = warnings.withoutIncidents.grouped(inOrderBy: \.kind).map { $0[0] }
+    let warned = warnings.withoutIncidents.uniqued(by: \.kind)
     let deciding = all.compactMap { $0.decidingLine?.position } + warned.compactMap(\.facts[0].mainLine)
     var (advice, quoted): (Set<String>, Set<Cause?>) = ([], [nil])
     var findings = all.enumerated().map { i, says in
@@ -56,8 +54,7 @@ extension ClusterAccount {
       let isSaid =
         stated.incidents.contains(incident) || i >= own.count && stated.causes.contains(incident.cause)
       let label = i >= own.count ? "Error:" : i == 0 ? "\(says.label):" : "Also:"
-      let remarks =
-        paste != nil && all.count == 1 && isSaid ? says.remarksOnState.flatMap { $0.isEmpty ? nil : $0 } : nil
+      let remarks = paste != nil && all.count == 1 && isSaid ? says.remarksOnState : nil
       var finding = Finding(
         source: .incident(says),
         heading: (remarks ?? says.cause).map { (remarks == nil ? label : "Details:", $0) },

@@ -109,12 +109,8 @@ package struct ClusterAccount {
         past.hasIncident ? past.lastIncident : [course.bounds.since, begin].compactMap(\.self).max()
       text.describeEnd(past, quietSince: quietSince, end: end)
       rows = ServerRows(course: course, words: words, times: times).rows
-      rowsTitle =
-        isPaste
-        ? nil
-        : end.map {
-          "At the end of the \(context.inputs.count > 1 || Set(logs.map(\.lines.first?.file)).count > 1 ? "logs" : "log"), \($0):"
-        }
+      let hasSeveralLogs = context.inputs.count > 1 || Set(logs.map(\.lines.first?.file)).count > 1
+      if let end, !isPaste { rowsTitle = "At the end of the \(hasSeveralLogs ? "logs" : "log"), \(end):" }
     }
     (claims, stated) = (text.claims, text.stated)
     (sentence, remarks) = (text.sentences.first ?? "", Array(text.sentences.dropFirst()))
@@ -130,10 +126,9 @@ package struct ClusterAccount {
   /// The incident's status, unless that contradicts its place in the report: one that has no duration may still matter, and one
   /// without an end may have been overtaken.
   package func status(of incident: Incident) -> String {
-    if incident.isOngoing {
-      return course.open.pastIncidents.contains(incident) ? "earlier" : incident.status
-    }
-    return course.open.incidents.contains(incident) ? "current" : incident.status
+    if incident.isOngoing, course.open.pastIncidents.contains(incident) { return "earlier" }
+    if !incident.isOngoing, course.open.incidents.contains(incident) { return "current" }
+    return incident.status
   }
 }
 

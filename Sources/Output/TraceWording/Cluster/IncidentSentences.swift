@@ -39,12 +39,12 @@ package struct IncidentSentences {
     return sentences.joined(separator: " ")
   }
 
-  /// What `cause` adds to `state`; nil unless its first sentence is the state.
+  /// What `cause` adds to `state`; nil unless its first sentence is the state, and more follow.
   var remarksOnState: String? {
     guard let statement = statement(isGuess: false), effect == nil || isToldByCause, !incident.isStray else {
       return nil
     }
-    return (statement.remarks + repetition.asList).joined(separator: " ")
+    return String(joining: statement.remarks + repetition.asList)
   }
 
   /// The cause in a few words, for the row of a server.
@@ -92,10 +92,7 @@ package struct IncidentSentences {
     else { return false }
     let missing = incident.missingVoters.map(\.party).uniqued
     let namesOnlyVoters = missing.count > 1 && !missing.allSatisfy(incident.culprits.contains)
-    let isParaphrased =
-      incident.isOngoing && incident.impact == .down && statement.cause == Cause.killed
-      && incident.isEffectGuess
-      || incident.restatesEffect && incident.impact == .cannotJoin
+    let isParaphrased = isProbablyKilled || incident.restatesEffect && incident.impact == .cannotJoin
     return !namesOnlyVoters && !isParaphrased
   }
 
@@ -112,22 +109,19 @@ package struct IncidentSentences {
     let end = incident.evidence.all(Failover.self).first?.end
     let successor = end.flatMap { $0.successor?.leader == $0.server ? nil : $0.successor?.leader }
     let takeover = successor.map { "\(words.name($0)) took over" }
+    let sequel = takeover.map { "\($0)." }.asList
     let isOnlyRestart =
       incident.impact == .down && incident.cause == nil && incident.isEndShown && !incident.isEffectGuess
       && length == nil
-    if isOnlyRestart {
-      return ["\(words.names(incident.victims)) restarted."] + takeover.map { "\($0)." }.asList
-    }
+    if isOnlyRestart { return ["\(words.names(incident.victims)) restarted."] + sequel }
     guard let statement = statement(isGuess: incident.isGuess || incident.isEffectGuess),
       statement.beginsWithSubject, Set(incident.victims) == Set(incident.culprits)
-    else { return [summary] + takeover.map { "\($0)." }.asList }
+    else { return [summary] + sequel }
     let isOne = incident.victims.count == 1
     switch (incident.impact, takeover) {
-    case (.down, nil) where statement.cause.isEndOfProcess:
-      return [statement.opening + (length.map { ", and \(isOne ? "was" : "were") down for \($0)." } ?? ".")]
-    case (.down, let takeover?) where statement.cause.isEndOfProcess:
-      guard let length else { return ["\(statement.opening), and \(takeover)."] }
-      return ["\(statement.opening), and \(isOne ? "was" : "were") down for \(length).", "\(takeover)."]
+    case (.down, _) where statement.cause.isEndOfProcess:
+      guard let length else { return [statement.opening + (takeover.map { ", and \($0)." } ?? ".")] }
+      return ["\(statement.opening), and \(isOne ? "was" : "were") down for \(length)."] + sequel
     case (.leaderChange, let takeover?) where incident.effects.count == 1:
       let stall = end?.stall.flatMap {
         statement.cause == Cause.paused ? " for \(DurationWords.rough($0))" : nil
@@ -135,7 +129,7 @@ package struct IncidentSentences {
       return ["\(statement.opening)\(stall ?? ""), and \(takeover)."]
     case (.cutOff, let takeover?) where isToldByCause:
       return ["\(clause(startsSentence: true)), and \(takeover)."]
-    default: return [summary] + takeover.map { "\($0)." }.asList
+    default: return [summary] + sequel
     }
   }
 
@@ -172,9 +166,7 @@ package struct IncidentSentences {
     let isGuess =
       incident.isGuess && (!incident.isEffectGuess || incident.effects.first?.kind == .leadershipEnded)
     guard var statement = statement(isGuess: false), !incident.restatesEffect else { return effect }
-    if incident.impact == .down, statement.cause == Cause.killed, incident.isEffectGuess, incident.isOngoing {
-      return "\(effect) after a crash or a kill"
-    }
+    if isProbablyKilled { return "\(effect) after a crash or a kill" }
     let isAboutCluster = [.noLeader, .noQuorum, .refusesWrites].contains(incident.effects.first?.kind)
     let named = isAboutCluster ? [] : incident.victims
     let because = isGuess ? "probably because" : "because"
@@ -205,6 +197,10 @@ package struct IncidentSentences {
       return "\(effect): \(statement.clause(after: named))"
     }
     return "\(effect), \(because) \(statement.clause(after: named))"
+  }
+
+  private var isProbablyKilled: Bool {
+    incident.isOngoing && incident.impact == .down && incident.cause == Cause.killed && incident.isEffectGuess
   }
 
   /// Whether the cause says all that the effect would.

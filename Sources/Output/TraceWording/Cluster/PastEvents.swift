@@ -91,10 +91,8 @@ struct PastEvents {
     guard count > 1 else { return latest }
     let isPartial = course.clusters.contains { $0.ledger?.omittedCount ?? 0 > 0 }
     let often = (isPartial ? "at least " : "") + Numerals.times(count)
-    let span =
-      TimeWords(clock: times.clock, end: latest.time, isSample: times.isSample).span(since: first).map {
-        " in \($0)"
-      } ?? ""
+    let untilLatest = TimeWords(clock: times.clock, end: latest.time, isSample: times.isSample)
+    let span = untilLatest.span(since: first).map { " in \($0)" } ?? ""
     var event = latest
     event.sentences.append(
       "That happened \(often)\(span)\(others.isEmpty ? "" : ", also to \(words.names(others))").")
@@ -229,11 +227,8 @@ struct PastEvents {
 
   private var warnings: [Event] {
     course.open.pastWarnings.grouped(inOrderBy: \.kind).compactMap { alike in
-      guard
-        let warning = alike.max(by: {
-          $0.evidence.latest ?? .distantPast < $1.evidence.latest ?? .distantPast
-        })
-      else { return nil }
+      let latest = alike.max { $0.evidence.latest ?? .distantPast < $1.evidence.latest ?? .distantPast }
+      guard let warning = latest else { return nil }
       let (time, category) = (warning.evidence.latest, warning.kind.category)
       // The incidents at that time say which servers were lost or removed, and why.
       if [.leaderChurn, .leaderCrashes, .notAMember, .noQuorum].contains(warning.kind),

@@ -110,9 +110,6 @@ extension Phase.Blindness {
 extension ClusterFault {
   /// What is wrong, in the present tense.
   package func sentence(_ words: StatisticsSentences) -> String {
-    func clause(of claims: [Claim]) -> String {
-      (claims.first(where: \.isGuess) ?? claims[0]).clause(words, about: claims.compactMap(\.subject).uniqued)
-    }
     let text: String
     switch evidence {
     case .incident(let incident): return IncidentSentences(incident, words).state
@@ -122,7 +119,9 @@ extension ClusterFault {
         IncidentSentences.reason($0, isGuess: cause?.isGuess == true && !claim.isGuess, words)
       }
       text = claim.inPresentTense.clause(words) + (reason.map { " (\($0))" } ?? "")
-    case .withoutLeader(let claims), .downInOtherGroups(let claims): text = clause(of: claims)
+    case .withoutLeader(let claims), .downInOtherGroups(let claims):
+      let weakest = claims.first(where: \.isGuess) ?? claims[0]
+      text = weakest.clause(words, about: claims.compactMap(\.subject).uniqued)
     case .otherCluster(let claim): text = "In another cluster, \(claim.clause(words))"
     case .groupsWithoutLeader(let groups, let total):
       text = Self.clause(ofGroups: groups, among: total, words)

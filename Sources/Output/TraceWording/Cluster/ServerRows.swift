@@ -21,14 +21,13 @@ struct ServerRows {
 
   /// Empty if a single row would only repeat the sentence about the state.
   var rows: [ClusterAccount.Row] {
-    var seen: Set<String> = []
     // A stray server and the others know each other only by IDs that are no longer valid.
     let hasStray = course.open.incidents.contains(where: \.isStray)
     let ledgers = course.clusters.filter { !$0.history.finalState.hasShutDown && !hasStray }.compactMap(
       \.ledger)
     let entries =
       (ledgers.flatMap(faults) + course.open.incidents.flatMap(culprits) + ledgers.flatMap(withoutLeader))
-      .filter { seen.insert(words.name($0.party)).inserted }
+      .uniqued { words.name($0.party) }
     guard entries.count > 1 || entries.contains(where: { times.span(since: $0.since) != nil }) else {
       return []
     }
@@ -146,4 +145,7 @@ extension Array {
     let groups = Dictionary(grouping: self, by: key)
     return map(key).uniqued.compactMap { groups[$0] }
   }
+
+  /// The first element with each key.
+  func uniqued(by key: (Element) -> some Hashable) -> [Element] { grouped(inOrderBy: key).map { $0[0] } }
 }

@@ -35,8 +35,7 @@ extension StatisticsSentences {
 
   /// A log's writer and a peer of the same name may be one server, so they count once.
   func missingVoters(of incident: Incident) -> [Party] {
-    let parties = incident.missingVoters.map(\.party)
-    return parties.grouped { $0.server.map(sentences.symbols.displayName) ?? name($0) }.map { $0[0] }
+    incident.missingVoters.map(\.party).uniqued { $0.server.map(sentences.symbols.displayName) ?? name($0) }
   }
 
   package func label(of survivor: BestSurvivor) -> String {

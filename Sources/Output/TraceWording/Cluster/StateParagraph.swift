@@ -96,9 +96,9 @@ struct StateParagraph {
     if open.isPaste, hasIDsAndAddresses {
       say("The lines do not show whether an ID and an address stand for the same server.")
     }
-    for warning in open.interventions.grouped(inOrderBy: \.kind) {
-      say(warning[0].sentence(words))
-      stated.warnings.append(warning[0].kind)
+    for warning in open.interventions.uniqued(by: \.kind) {
+      say(warning.sentence(words))
+      stated.warnings.append(warning.kind)
     }
     if phase.faults.isEmpty { addAbsenceOfFaults(past, quietSince: quietSince, end: end) }
     for claim in ledger.current(.lacksLeader) where !ledger.current(.removed, about: claim.subject).isEmpty {
@@ -222,11 +222,9 @@ struct StateParagraph {
     }
     let hasIncident = open.incidents.contains { !$0.isVague && $0.impact != .none }
     // Beside an incident, only a warning of another nature is a fault of its own.
-    let warnings = open.warnings.grouped(inOrderBy: \.kind).map { $0[0] }.filter {
+    let warnings = open.warnings.uniqued(by: \.kind).filter {
       ![.leaderless, .noQuorum].contains($0.kind) || !open.incidents.contains { $0.impact == .noLeader }
-    }.filter { !hasIncident || $0.kind.category != .unstableLeader }.grouped(inOrderBy: \.kind.category).map {
-      $0[0]
-    }
+    }.filter { !hasIncident || $0.kind.category != .unstableLeader }.uniqued(by: \.kind.category)
     let leading = warnings.prefix { $0.kind < .panic || open.incidents.allSatisfy { $0.impact == .none } }
     for warning in leading { say(warning) }
     for incident in incidents.prefix(Self.faultMaximum) { say(incident) }
@@ -302,17 +300,14 @@ struct StateParagraph {
   private var takeover: String {
     let failovers = open.incidents.filter {
       $0.isOngoing && ![.leaderChange, .intermittent].contains($0.impact)
-    }.flatMap {
-      $0.evidence.all(Failover.self)
-    }
+    }.flatMap(\.evidence).all(Failover.self)
     guard let failover = failovers.first(where: { $0.end.successor == group.history.finalState.leader }),
       failover.end.successor?.leader != failover.server
     else { return "" }
     let outage = failover.outage.flatMap { $0.endsWithCommit ? nil : $0 }
-    let after = outage?.briefLength(words, marksGuess: false).map {
-      outage?.isGuess == true ? "probably after \($0)" : "after \($0)"
-    }
-    return " in place of \(words.name(failover.server))" + (after.map { ", \($0) without a leader" } ?? "")
+    let after = outage?.isGuess == true ? "probably after" : "after"
+    let delay = outage?.briefLength(words, marksGuess: false).map { ", \(after) \($0) without a leader" }
+    return " in place of \(words.name(failover.server))\(delay ?? "")"
   }
 
   /// Describes the parts of a cluster that is split, or whose servers have different cluster IDs.
@@ -439,21 +434,17 @@ struct StateParagraph {
     let their = isOneLog ? "its" : "their"
     stated.hasEnd = end != nil
     let unknown = group.situation?.otherErrors.first { $0.level >= .error && !begin.isAfter($0.interval.end) }
-    defer {
-      if let line = unknown?.lines.last {
-        say("An error was not understood (\(words.sentences.location(line))).")
-      }
+    if let end, unknown == nil, let span = times.span(since: begin, isSpelledOut: true), span != "1 second" {
+      let period = isWhole ? "the \(span)" : "\(their) last \(span),"
+      say("\(subject) no \(other)incident in \(period) up to \(end).")
+    } else if isWhole, unknown == nil {
+      say("\(subject) no \(other)incident\(end.map { " up to \($0)" } ?? "").")
+    } else {
+      say("\(subject) no fault when \(isOneLog ? "it ends" : "they end")\(end.map { " at \($0)" } ?? "").")
     }
-    guard let end, unknown == nil, let span = times.span(since: begin, isSpelledOut: true), span != "1 second"
-    else {
-      guard !isWhole || unknown != nil else {
-        return say("\(subject) no \(other)incident\(end.map { " up to \($0)" } ?? "").")
-      }
-      return say(
-        "\(subject) no fault when \(isOneLog ? "it ends" : "they end")\(end.map { " at \($0)" } ?? "").")
+    if let line = unknown?.lines.last {
+      say("An error was not understood (\(words.sentences.location(line))).")
     }
-    let period = isWhole ? "the \(span)" : "\(their) last \(span),"
-    say("\(subject) no \(other)incident in \(period) up to \(end).")
   }
 
   /// A dead server logs nothing, so the absence of incidents says little about these servers.
@@ -467,9 +458,8 @@ struct StateParagraph {
     // A log that never names its server may be that of any of them.
     let isAnonymous = logs.contains { $0.subject?.server.map(symbols.isNamedByFile) != false }
     if !missing.isEmpty, !isAnonymous {
-      say(
-        missing.count == 1
-          ? "The log of \(words.few(missing)) is missing." : "The logs of \(words.few(missing)) are missing.")
+      let who = words.few(missing)
+      say(missing.count == 1 ? "The log of \(who) is missing." : "The logs of \(who) are missing.")
     } else if isOneLog, group.history.finalState.voters?.count != 1 {
       // The other logs may belong to an earlier lifetime.
       let isAlone = Set(course.groups.flatMap(\.logs).map(\.subject)).count <= 1
