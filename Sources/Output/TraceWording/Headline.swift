@@ -98,8 +98,8 @@ package struct Headline {
     let chosen = count == 1 ? "the chosen property" : "the \(count) chosen properties"
     let violation = report.isRestricted && count > 0 ? "violation of \(chosen)" : "safety violation"
     let claim = isSuspected ? "no proven \(violation)" : "no \(violation)"
-    if !report.allowed.isEmpty, context.unfinishedCount == 0 { return "\(claim) apart from what is allowed" }
     if context.unfinishedCount > 0 { return "\(claim) in the part that was read" }
+    if !report.allowed.isEmpty { return "\(claim) apart from what is allowed" }
     if !report.serversInParts.isEmpty { return "\(claim) where the order is known" }
     if report.isRestricted, count > 0 { return claim }
     if context.tally.gaps > 0 || report.unusedEvidence.contains(where: { $0.reason == .stepsAfterGap }) {

@@ -137,7 +137,7 @@ package struct BehaviorAccount {
       return choice ? "These steps wrote values related to the last one." : nil
     }
     if [.temporalProperty, .deadlock].contains(failure.kind) { return "This check covers safety only." }
-    if let property = failure.name.flatMap({ PropertyKind(specificationName: $0) }) {
+    if let property = failure.name.flatMap(PropertyKind.named(inSpecification:)) {
       switch report.properties.first(where: { $0.kind == property })?.status {
       case .violated?: break
       case .held?:
@@ -160,24 +160,9 @@ package struct BehaviorAccount {
   package var findings: [(label: String, text: String)] { findings(isBrief: false) }
 
   package func findings(isBrief: Bool) -> [(label: String, text: String)] {
-    words.reason + (wrongStep.map { findings(of: $0, isBrief: isBrief) } ?? [])
-  }
-
-  private func label(ofCause step: BehaviorStory.WrongStep) -> String {
-    if step.onlyShowsFault { return "Cause unknown:" }
-    if hedge != nil { return "Wrong step:" }
-    return step.traced?.isCertain == false ? "Probable cause:" : "Cause:"
-  }
-
-  private func findings(of wrongStep: BehaviorStory.WrongStep, isBrief: Bool) -> [(
-    label: String, text: String
-  )] {
-    var findings = [
-      (
-        label: label(ofCause: wrongStep),
-        text: Self.paragraph([words.cause(wrongStep), assumedMembers])
-      ), (label: "Rule:", text: words.rule(wrongStep)),
-    ]
+    guard let wrongStep else { return words.reason }
+    let cause = Self.paragraph([words.cause(wrongStep), assumedMembers])
+    var findings = [(label: label(ofCause: wrongStep), text: cause), ("Rule:", words.rule(wrongStep))]
     if let outcome = story.outcome,
       outcome.state > wrongStep.state
         || PropertyKind.guarantees.contains(outcome.violation.kind) && wrongStep.fault.rule != nil
@@ -192,13 +177,16 @@ package struct BehaviorAccount {
     ]
     let others = report.violations.filter { $0.group == group }.map(\.kind.name).uniqued
     if case let rest = others.filter({ !told.contains($0) }), !rest.isEmpty {
-      findings.append(
-        (
-          findings.count > 2 || violation?.name != "Raft" ? "Also violated:" : "Violated:",
-          rest.joined(separator: ", ")
-        ))
+      let label = findings.count > 2 || violation?.name != "Raft" ? "Also violated:" : "Violated:"
+      findings.append((label, rest.joined(separator: ", ")))
     }
-    return findings
+    return words.reason + findings
+  }
+
+  private func label(ofCause step: BehaviorStory.WrongStep) -> String {
+    if step.onlyShowsFault { return "Cause unknown:" }
+    if hedge != nil { return "Wrong step:" }
+    return step.traced?.isCertain == false ? "Probable cause:" : "Cause:"
   }
 
   /// What the last step did and what it leaves, unless a wrong step explains the failure; and a loop or stuttering.
@@ -214,13 +202,9 @@ package struct BehaviorAccount {
       return report.verdict == .violates ? ("Also wrong:", sentence) : ("Odd step:", sentence)
     }
     let told = story.unrelated.map(\.fault.kind)
-    let harmless = report.deviations.filter { !told.contains($0.rule.name) }.compactMap { deviation in
-      deviation.lines.first.map {
-        let fault = words.sentences.fault($0)
-        return (
-          "Deviation:", "In \(place(of: $0.position)), \(fault). That alone is safe."
-        )
-      }
+    let untold = report.deviations.filter { !told.contains($0.rule.name) }
+    let harmless = untold.compactMap(\.lines.first).map {
+      ("Deviation:", "In \(place(of: $0.position)), \(words.sentences.fault($0)). That alone is safe.")
     }
     return wrong + harmless
   }
@@ -305,15 +289,10 @@ extension ReportContext {
 
 extension PropertyKind {
   /// The property that an invariant of a TLA+ or FizzBee specification is named after; nil if there is none.
-  fileprivate init?(specificationName name: String) {
+  fileprivate static func named(inSpecification name: String) -> PropertyKind? {
     let letters = name.lowercased().filter(\.isLetter)
     let stem = letters.hasSuffix("inv") ? String(letters.dropLast(3)) : letters
-    guard
-      let property = Self.all.first(where: { $0.name.lowercased() == stem }) ?? Self.synonyms[stem]
-    else {
-      return nil
-    }
-    self = property
+    return all.first { $0.name.lowercased() == stem } ?? synonyms[stem]
   }
 
   private static let synonyms: [String: PropertyKind] = [

@@ -19,7 +19,6 @@ extension BehaviorSentences {
 
   /// The rule that the step breaks, as a sentence with its reference.
   package func rule(_ step: BehaviorStory.WrongStep) -> String {
-    var rule = (ConformanceDescription.sentence, ConformanceDescription.reference)
     switch step.fault {
     case .refuted where step.fault.rule?.entry == .restartKeepsLog:
       return "A server keeps its stored entries across restarts (Raft Figure 2, persistent state)."
@@ -36,12 +35,11 @@ extension BehaviorSentences {
         "A server in a later term rejects the entries of an old leader, which cannot count it (Raft §5.1, §5.3)."
     case .voteForgotten(_, _, true):
       return "A server keeps its vote across restarts (Raft Figure 2, persistent state)."
-    case .violated(let violation):
-      let property = PropertyDescription(violation.kind)
-      rule = (property.sentence, property.reference)
-    default: if let broken = step.fault.rule { rule = (broken.sentence, broken.reference) }
+    case .violated(let violation): return sentences.explanation(of: violation).rule
+    default:
+      return step.fault.rule.map { RuleSentences.rule($0.sentence, $0.reference) }
+        ?? RuleSentences.rule(ConformanceDescription.sentence, ConformanceDescription.reference)
     }
-    return RuleSentences.rule(rule.0, rule.1)
   }
 
   /// The action that led to a state, with its place: `Restart (module Raft, line 12)`.

@@ -86,12 +86,8 @@ struct StepEffect {
 
   private func deeds(of id: ServerID) -> [Deed] {
     let kinds = after.events.filter { $0.server == id }.map(\.kind)
-    let received = kinds.compactMap { kind -> Message? in
-      if case .messageReceived(let message) = kind { message } else { nil }
-    }
-    let sent = kinds.compactMap { kind -> Message? in
-      if case .messageSent(let message) = kind { message } else { nil }
-    }
+    let received = kinds.filter { $0.name == .messageReceived }.compactMap(\.message)
+    let sent = kinds.filter { $0.name == .messageSent }.compactMap(\.message)
     var deeds: [Deed]
     if let old = before?[id], let new = after[id] {
       deeds =

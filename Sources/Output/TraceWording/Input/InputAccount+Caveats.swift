@@ -79,14 +79,14 @@ extension InputAccount {
     guard let input = context.inputs.first(where: { $0.tally.unreadSteps.count > 0 }),
       let line = input.tally.unreadSteps.example
     else { return nil }
+    let steps =
+      "\(Numerals.count(count, "line")) about applying, committing or voting, such as \(name(input.file)):\(line)"
     if report.isGuess || input.format == LogMapping.statedLinesName || LogMappings.isBuiltIn(input.format) {
       let isQuoted = input.tally.stepSamples.values.contains { !$0.isChecked && $0.line == line }
       guard report.events > 0, !report.findsViolation, !isQuoted else { return nil }
-      return
-        "Not understood: \(Numerals.count(count, "line")) about applying, committing or voting, such as \(name(input.file)):\(line)."
+      return "Not understood: \(steps)."
     }
-    return "Not checked: \(Numerals.count(count, "line")) about applying, committing or voting, such as "
-      + "\(name(input.file)):\(line). Add rules to the mapping (formats --test lists the lines)."
+    return "Not checked: \(steps). Add rules to the mapping (formats --test lists the lines)."
   }
 
   private var unreadFiles: [String] {
@@ -99,16 +99,12 @@ extension InputAccount {
     }
     return context.inputs.compactMap { input in
       let count = input.tally.badLines - input.tally.gaps
-      let lines = Numerals.count(count, "line")
-      switch (count > 0, input.wasReadToEnd) {
-      case (true, true): return "\(name(input.file)): \(lines) could not be parsed."
-      case (true, false):
-        return "\(name(input.file)): \(lines) could not be parsed, and reading stopped early."
-      case (false, false): return "\(name(input.file)): reading stopped early."
-      case (false, true):
-        return input.tally.gaps > 0
-          ? "\(name(input.file)): lines are missing in \(Numerals.count(input.tally.gaps, "place"))." : nil
-      }
+      let gaps =
+        input.tally.gaps > 0 ? "lines are missing in \(Numerals.count(input.tally.gaps, "place"))" : nil
+      let unparsed = count > 0 ? "\(Numerals.count(count, "line")) could not be parsed" : nil
+      let fault = String(
+        joining: [unparsed, input.wasReadToEnd ? nil : "reading stopped early"], with: ", and ")
+      return (fault ?? gaps).map { "\(name(input.file)): \($0)." }
     }
   }
 

@@ -9,11 +9,8 @@ extension InputAccount {
 
   /// For leaders, votes and applied commands: a line that was read as one, or the likeliest with the option that reads it.
   var stepSamples: [String] {
-    guard
-      context.inputs.contains(where: {
-        [LogGuess.format.name, LogMapping.statedLinesName].contains($0.format)
-      })
-    else { return [] }
+    let printFormats = [LogGuess.format.name, LogMapping.statedLinesName]
+    guard context.inputs.contains(where: { printFormats.contains($0.format) }) else { return [] }
     let files = context.inputs.map { (name: $0.file, tally: $0.tally) }
     var missing: [String] = []
     let sentences = StepSample.Kind.allCases.compactMap { kind -> String? in

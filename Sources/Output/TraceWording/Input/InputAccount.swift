@@ -48,18 +48,18 @@ package struct InputAccount {
 
   /// Names what makes the command fail under `--fail-on` or `--strict`.
   package var failure: String? {
+    guard report.verdict != .violates else { return nil }
+    let state = course?.phase.state
     let warnings =
       diagnosis.warnings.filter { context.fails(on: $0) }.map(\.kind.name)
       + report.deviations.map(\.rule.name).filter { context.fails(on: $0) }
     let causes = diagnosis.incidents.filter { context.fails(on: $0) }.compactMap(\.cause?.name)
-    let states = context.fails(on: course?.phase.state) ? ["the state \((course?.phase.state).word)"] : []
+    let states = context.fails(on: state) ? ["the state \(state.word)"] : []
     let names = (states + warnings + causes).uniqued
-    if names.isEmpty, report.verdict != .violates, let asked = context.failingState,
-      course?.phase.state?.mayHide(asked) == true
-    {
+    if names.isEmpty, let asked = context.failingState, state?.mayHide(asked) == true {
       return "--fail-on outage exits with 2, because the logs do not show whether there is a quorum."
     }
-    guard !names.isEmpty, report.verdict != .violates else { return strictFailure }
+    guard !names.isEmpty else { return strictFailure }
     return "The check fails because --fail-on matches \(Numerals.list(names, "and"))."
   }
 

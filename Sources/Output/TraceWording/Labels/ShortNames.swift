@@ -31,26 +31,22 @@ package enum ShortNames {
   /// Removes a shared domain or port, then shared first words, and then shared last words.
   private static func shortened(_ names: [String]) -> [String] {
     var rests = names.map { $0[...] }
-    func remove(while isNeeded: () -> Bool, _ part: (Substring) -> Substring?, fromEnd: Bool) {
-      while isNeeded(), let shared = part(rests[0]),
+    func remove(fromEnd: Bool, downTo length: Int, _ part: (Substring) -> Substring?) {
+      while rests.contains(where: { $0.count > length }), let shared = part(rests[0]),
         rests.allSatisfy({ part($0) == shared && $0.count > shared.count })
       {
         rests = rests.map { fromEnd ? $0.dropLast(shared.count) : $0.dropFirst(shared.count) }
       }
     }
-    func isLong() -> Bool { rests.contains { $0.count > goal } }
-    func domain(_ name: Substring) -> Substring? {
+    remove(fromEnd: true, downTo: 0) { name in
       let part = name.lastIndex { ".:/".contains($0) }.map { name[$0...] }
       // The last number of an IP address is not a domain.
       return part?.first == "." && part?.dropFirst().allSatisfy(\.isNumber) == true ? nil : part
     }
-    remove(while: { true }, domain, fromEnd: true)
-    remove(
-      while: isLong, { name in name.firstIndex(where: separators.contains).map { name[...$0] } },
-      fromEnd: false)
-    remove(
-      while: isLong, { name in name.lastIndex(where: separators.contains).map { name[$0...] } }, fromEnd: true
-    )
+    remove(fromEnd: false, downTo: goal) {
+      $0.firstIndex(where: separators.contains).map($0.prefix(through:))
+    }
+    remove(fromEnd: true, downTo: goal) { $0.lastIndex(where: separators.contains).map($0.suffix(from:)) }
     return rests.map(String.init)
   }
 }

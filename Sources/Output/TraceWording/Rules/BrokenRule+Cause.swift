@@ -211,7 +211,7 @@ extension BrokenRule {
       "\(n)'s acknowledgement of entry \(index) reached the leader while its log on disk \(end(stored))."
     case (.acknowledgedEntryIsKept, .position(let had)?, .position(let last)?, _),
       (.restartKeepsLog, .position(let had)?, .position(let last)?, _):
-      "\(n) had to keep entry \(had.index) of term \(had.term), but after the restart its log ended with entry \(last.index) of term \(last.term)."
+      "\(n) had to keep \(entry(had)), but after the restart its log ended with \(entry(last))."
     case (.acknowledgedEntryIsKept, .index(let index)?, nil, _):
       "\(n) had acknowledged entry \(index), but then rejected a request as if it lacked that entry."
     case (.acknowledgedEntryIsKept, .index(let index)?, .index(let last)?, _):

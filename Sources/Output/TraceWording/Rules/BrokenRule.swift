@@ -153,7 +153,7 @@ struct BrokenRule {
     if case .installedSnapshot? = onlyCause { true } else { false }
   }
 
-  private var onlyCause: Statement? { refutation.causes.count == 1 ? refutation.causes[0].statement : nil }
+  private var onlyCause: Statement? { refutation.causes.sole?.statement }
 
   private var precedesApply: Bool {
     refutation.causes.contains { if case .applied = $0.statement { true } else { false } }

@@ -32,7 +32,13 @@ public enum ActionWords {
   }
 
   package static func words(_ packet: Packet) -> String {
-    let answer = packet.kind.isAnswer ? (packet.flag ? " (yes)" : " (no)") : ""
+    let answer =
+      switch packet.kind {
+      case .requestVoteResponse, .preVoteResponse, .appendEntriesResponse: packet.flag ? " (yes)" : " (no)"
+      case .requestVoteRequest, .preVoteRequest, .appendEntriesRequest, .installSnapshotRequest,
+        .installSnapshotResponse, .timeoutNow:
+        ""
+      }
     return "\(name(of: packet.kind))\(answer) for term \(packet.term)"
   }
 
@@ -41,20 +47,7 @@ public enum ActionWords {
     let learners = membership.learners.map(name).joined(separator: ", ")
     return "voters \(voters)" + (learners.isEmpty ? "" : " and learners \(learners)")
   }
-}
 
-extension Packet.Kind {
-  fileprivate var isAnswer: Bool {
-    switch self {
-    case .requestVoteResponse, .preVoteResponse, .appendEntriesResponse: true
-    case .requestVoteRequest, .preVoteRequest, .appendEntriesRequest, .installSnapshotRequest,
-      .installSnapshotResponse, .timeoutNow:
-      false
-    }
-  }
-}
-
-extension ActionWords {
   private static func name(of kind: Packet.Kind) -> String { String(describing: kind).withCapital }
 
   /// What an action is, without its servers and values.

@@ -3,7 +3,7 @@ package import TraceFormat
 
 /// Why a verdict is INCONCLUSIVE, in the words that every output format uses.
 ///
-/// A new case of `CheckReport.Reservation` needs only its words in `init(_:)`.
+/// A new case of `CheckReport.Reservation` needs only its words in `init(_:_:)`.
 package struct InconclusiveReason {
   /// A file, or a line of it, that is the subject of the explanation.
   package struct Place {
@@ -297,10 +297,9 @@ extension InconclusiveReason {
   package func write(to json: inout JSONWriter) {
     json.member("kind", kind)
     json.member("says", clause)
-    if let explanation = explanation() { json.member("explanation", explanation) }
-    guard let place else { return }
-    json.member("file", place.file)
-    if let line = place.line { json.member("line", line) }
+    json.member("explanation", explanation())
+    json.member("file", place?.file)
+    json.member("line", place?.line)
   }
 }
 

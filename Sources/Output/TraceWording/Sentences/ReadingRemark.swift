@@ -89,11 +89,8 @@ package struct ReadingRemark {
   }
 
   private static func ofOrder(_ report: CheckReport, _ sentences: Sentences) -> [ReadingRemark] {
-    func remark(
-      _ cause: OrderDoubts.Cause, _ servers: [ServerID] = [], _ text: (String) -> String, advice: String
-    )
-      -> ReadingRemark?
-    {
+    func remark(_ cause: OrderDoubts.Cause, _ text: (String) -> String, advice: String) -> ReadingRemark? {
+      let servers = cause == .progressGoesBack ? report.serversInParts : []
       let places = report.orderDoubts.filter { $0.cause == cause }
       let distinct = (servers + places.map(\.server)).map(sentences.symbols.canonical).uniqued
       guard !distinct.isEmpty else { return nil }
@@ -106,18 +103,17 @@ package struct ReadingRemark {
     let incomplete = "A step without a line is therefore a warning, although the logs were declared complete."
     return [
       remark(
-        .progressGoesBack, report.serversInParts,
-        { "lines may be out of order\($0); the two sides are not compared." },
+        .progressGoesBack, { "lines may be out of order\($0); the two sides are not compared." },
         advice:
           "A term or an index goes back where the timestamps do not confirm the order. Pass the log's files separately, as the server wrote them."
       ),
       remark(
-        .timeGoesBack, [], { "timestamps go back\($0); the lines were read in the file's order." },
+        .timeGoesBack, { "timestamps go back\($0); the lines were read in the file's order." },
         advice:
           "Either the clock was set back, or pieces of the log are out of order. No violation rests on the order across that line."
       ),
-      remark(.filesNotAdjacent, [], { "lines may be missing between two files\($0)." }, advice: incomplete),
-      remark(.stepsUnordered, [], { "the order of election lines is not certain\($0)." }, advice: incomplete),
+      remark(.filesNotAdjacent, { "lines may be missing between two files\($0)." }, advice: incomplete),
+      remark(.stepsUnordered, { "the order of election lines is not certain\($0)." }, advice: incomplete),
     ].compactMap { $0 }
   }
 

@@ -30,7 +30,11 @@ extension Sentences {
       "\(name(a)) and \(name(b)) were both elected leader in term \(term)"
     case .twoVotes(let voter, let a, let b, let term):
       "\(name(voter)) voted for both \(name(a, from: voter)) and \(name(b, from: voter)) in term \(term)"
-    case .voteForgotten(let voter, let given, let now, let term): voteForgotten(voter, given, now, term)
+    case .voteForgotten(let voter, let given, nil, let term):
+      "\(name(voter)) forgot its vote for \(name(given, from: voter)) in term \(term)"
+    case .voteForgotten(let voter, let given, let now?, let term):
+      "\(name(voter))'s vote in term \(term) changed from \(name(given, from: voter)) "
+        + "to \(name(now, from: voter))"
     case .termFell(let server, let from, let to): "\(name(server))'s term fell from \(from) to \(to)"
     case .voteForStaleLog(let voter, let candidate, let candidateLog, let voterLog):
       voteForStaleLog(voter, candidate, candidateLog, voterLog)
@@ -59,7 +63,8 @@ extension Sentences {
       "\(name(leader)), leader in term \(term), committed up to "
         + "\(phrase(LogEntry(index: index, term: entryTerm))), which is not from its own term"
     case .commitBeyondLog(let server, let commitIndex, let last):
-      "\(name(server)) tried to commit up to index \(commitIndex), but its log \(end(last))"
+      "\(name(server)) tried to commit up to index \(commitIndex), but its log "
+        + (last == .zero ? "is empty" : "ends at entry \(last)")
     case .committedEntryLost(let server, let commitIndex, let index):
       "\(name(server)) tried to truncate its log from index \(index), "
         + "but it had already committed up to index \(commitIndex)"
@@ -101,16 +106,6 @@ extension Sentences {
       "no order of \(Numerals.count(operations, "operation"))"
         + (key.map { " on \(phrase($0))" } ?? "") + " explains the results that the clients received"
     }
-  }
-
-  private func voteForgotten(
-    _ voter: ServerID, _ given: ServerID, _ now: ServerID?, _ term: Term
-  ) -> String {
-    guard let now else {
-      return "\(name(voter)) forgot its vote for \(name(given, from: voter)) in term \(term)"
-    }
-    return "\(name(voter))'s vote in term \(term) changed from \(name(given, from: voter)) "
-      + "to \(name(now, from: voter))"
   }
 
   private func voteForStaleLog(

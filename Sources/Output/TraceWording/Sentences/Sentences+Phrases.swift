@@ -36,11 +36,6 @@ extension Sentences {
     }
   }
 
-  /// The end of a log of which only the last index is known, to follow "log".
-  func end(_ index: LogIndex) -> String {
-    index == .zero ? "is empty" : "ends at entry \(index)"
-  }
-
   /// The known parts of the recovered state, to follow "starts": ` in term 4 with no vote and an empty log`.
   package func phrase(_ recovered: Recovered, of server: ServerID) -> String {
     var parts: [String] = []

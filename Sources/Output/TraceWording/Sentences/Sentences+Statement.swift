@@ -16,7 +16,11 @@ extension Sentences {
     case .votedForNobody(let term): "\(n) has not voted in term \(term)"
     case .countedVote(let voter, let term):
       "\(n) counts \(voter == server ? "its own vote" : "the vote of \(name(voter))") in term \(term)"
-    case .candidateLog(let candidate, let term, let log): asksForVotes(candidate, term, log, seenBy: server)
+    case .candidateLog(server, let term, let log):
+      "\(n) requests votes in term \(term)" + (phrase(log).map { "; its log \($0)" } ?? "")
+    case .candidateLog(let candidate, let term, let log):
+      "\(n) receives \(name(candidate))'s vote request for term \(term)"
+        + (phrase(log).map { "; \(name(candidate))'s log \($0)" } ?? "")
     case .logEnd(let log): phrase(log).map { "\(n)'s log \($0)" } ?? "\(n) has a log"
     case .appended(let entry): "\(n) appends \(phrase(entry))"
     case .entryFollows(let entry, .zero) where entry.index == LogIndex(1):
@@ -56,14 +60,4 @@ extension Sentences {
     }
   }
 
-  private func asksForVotes(
-    _ candidate: ServerID, _ term: Term, _ log: LogEnd, seenBy server: ServerID
-  ) -> String {
-    let request =
-      candidate == server
-      ? "\(name(server)) requests votes in term \(term)"
-      : "\(name(server)) receives \(name(candidate))'s vote request for term \(term)"
-    let owner = candidate == server ? "its" : "\(name(candidate))'s"
-    return request + (phrase(log).map { "; \(owner) log \($0)" } ?? "")
-  }
 }

@@ -15,14 +15,13 @@ extension Sentences {
     guard case .received(let message) = trigger.statement else { return nil }
     let (who, sender) = (name(refutation.server), name(message.source))
     let isEarlier = message.term.value.flatMap { term in refutation.shownTerm.map { term < $0 } } == true
+    let source = "\(sender)'s \(message.body.type.title) on \(place)"
+    let missedStepDown =
+      "should have made \(who) a follower. \(who) probably took the new term and went on as leader."
     switch message.body {
-    case _ where rule == .higherTermIsAdopted:
-      return "\(who) should have taken the term from \(sender)'s \(message.body.type.title) on \(place)."
-    case _ where rule == .termDoesNotFall:
-      return "It probably fell while \(who) handled \(sender)'s \(message.body.type.title) on \(place)."
-    case _ where rule == .leaderHasVotes && !message.body.isResponse:
-      return
-        "\(sender)'s \(message.body.type.title) on \(place) should have made \(who) a follower. \(who) probably took the new term and went on as leader."
+    case _ where rule == .higherTermIsAdopted: return "\(who) should have taken the term from \(source)."
+    case _ where rule == .termDoesNotFall: return "It probably fell while \(who) handled \(source)."
+    case _ where rule == .leaderHasVotes && !message.body.isResponse: return "\(source) \(missedStepDown)"
     case .requestVoteResponse(let reply) where rule == .leaderHasVotes:
       if reply.voteGranted == .known(false) {
         return "\(who) probably counted \(sender)'s refusal, on \(place)."
@@ -31,8 +30,7 @@ extension Sentences {
     case .appendEntriesResponse where rule == .leaderHasVotes,
       .installSnapshotResponse where rule == .leaderHasVotes:
       guard message.term.value == refutation.shownTerm else { return nil }
-      return
-        "\(sender)'s reply on \(place) should have made \(who) a follower. \(who) probably took the new term and went on as leader."
+      return "\(sender)'s reply on \(place) \(missedStepDown)"
     case .appendEntriesResponse(let reply) where rule == .commitNeedsQuorum:
       if isEarlier { return "\(who) probably counted \(sender)'s reply of an earlier term, on \(place)." }
       if reply.success == .known(false) {
@@ -68,11 +66,6 @@ extension Sentences {
 extension Refutation {
   /// The index that the line shows its server to have committed.
   fileprivate var shownCommit: LogIndex? {
-    switch shown {
-    case .commitIs(let index), .committed(let index, _): index
-    case .applied(let entry): entry.index
-    case .sent(let message): message.body.commit
-    default: nil
-    }
+    if case .sent(let message) = shown { message.body.commit } else { shown.commitIndex }
   }
 }

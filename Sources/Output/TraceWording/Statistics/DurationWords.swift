@@ -11,8 +11,8 @@ package enum DurationWords {
     switch size {
     case ..<1_000: return "\(sign)\(size) ns"
     case ..<1_000_000: return "\(sign)\(size / 1_000) µs"
-    case ..<1_000_000_000: return sign + decimal(size / 100_000, places: 1) + " ms"
-    case ..<120_000_000_000: return sign + decimal(size / 10_000_000, places: 2) + " s"
+    case ..<1_000_000_000: return sign + decimal(size / 100_000, over: 10) + " ms"
+    case ..<120_000_000_000: return sign + decimal(size / 10_000_000, over: 100) + " s"
     default:
       let seconds = size / 1_000_000_000
       let (hours, minutes) = (seconds / 3600, seconds / 60 % 60)
@@ -67,12 +67,10 @@ package enum DurationWords {
     }
   }
 
-  /// The number with a decimal point before its last `places` digits, without trailing zeros.
-  private static func decimal(_ number: UInt64, places: Int) -> String {
-    var scale: UInt64 = 1
-    for _ in 0..<places { scale *= 10 }
-    var fraction = String(number % scale)
-    fraction = String(repeating: "0", count: places - fraction.count) + fraction
+  /// The number divided by a power of ten, without trailing zeros.
+  private static func decimal(_ number: UInt64, over scale: UInt64) -> String {
+    // Adding the scale and dropping the first digit keeps the leading zeros.
+    var fraction = String(scale + number % scale).dropFirst()
     while fraction.last == "0" { fraction.removeLast() }
     return "\(number / scale)" + (fraction.isEmpty ? "" : ".\(fraction)")
   }
