@@ -44,6 +44,15 @@ public struct StatisticsReport: Sendable {
     /// The most serious first.
     package var incidents: [Incident] { situation?.incidents ?? [] }
 
+    /// The index of the leadership after the longest known time without a leader, and that time in nanoseconds.
+    package var longestOutage: (index: Int, length: Int64, beatsOthers: Bool)? {
+      let all = history.leaderships
+      let gaps = shownLeaderships.filter { all[$0].predecessor != nil && all[$0].rivals.isEmpty }
+      let lengths = gaps.map { all[$0].outageBefore.atMost ?? all[$0].outageBefore.atLeast ?? 0 }
+      let areComparable = gaps.count > 1 && gaps.allSatisfy { all[$0].outageBefore.atMost != nil }
+      return zip(gaps, lengths).max { $0.1 < $1.1 }.map { ($0, $1, areComparable) }
+    }
+
     /// Whether the group has any Raft activity; the pseudo-group of lines outside of any group has none.
     var hasRaftActivity: Bool {
       answers.contains { !$0.question.isAboutHosts && $0.confidence != .notObservable }

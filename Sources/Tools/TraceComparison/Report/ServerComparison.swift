@@ -12,7 +12,12 @@ public struct ServerComparison: Sendable {
   /// The last of these lines on each side.
   public internal(set) var lastEqual: Sides<SourcePosition>?
   /// Where the sides first differ; nil where they never do.
-  public internal(set) var divergence: ServerDivergence?
+  public internal(set) var divergence: ServerDivergence? {
+    get { divergences.first }
+    set { divergences = newValue.map { [$0] } ?? [] }
+  }
+  /// It has at most one element, which is large; most servers of a fleet have none.
+  private var divergences: [ServerDivergence] = []
   /// The first few differing ranges, in order.
   public internal(set) var stretches: [DifferingStretch] = []
   public internal(set) var stretchCount = 0
@@ -20,6 +25,12 @@ public struct ServerComparison: Sendable {
   public internal(set) var ownCount = Sides(a: 0, b: 0)
   /// Whether a side exceeded the memory limit, so that its end is unknown.
   public internal(set) var isCut = Sides(a: false, b: false)
+
+  init(server: Sides<ServerID?>, group: Sides<GroupID?>, eventCount: Sides<Int>) {
+    self.server = server
+    self.group = group
+    self.eventCount = eventCount
+  }
 
   /// Whether the sides differ only in that one ends where the other continues.
   var isEndOfOneSide: Bool { divergence.map { $0.event.a == nil || $0.event.b == nil } ?? false }

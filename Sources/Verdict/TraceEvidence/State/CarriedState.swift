@@ -2,7 +2,8 @@ package import TraceCore
 
 /// Each server's state, carried from event to event; the members are those of the selected server.
 ///
-/// Raft Figure 2 (State). Only `implied` assumes that the server follows Raft.
+/// Raft Figure 2 (State). Only `implied` assumes that the server follows Raft. The queries are inlined, because
+/// a call through a pointer would copy the whole state.
 package struct CarriedState {
 
   /// The part that outlasts an event; a store of many groups keeps only this for each server.
@@ -94,7 +95,7 @@ package struct CarriedState {
   package var knowsLog: Bool { isWhole && recordsAppends }
 
   /// The AppendEntries request that the event certainly accepts, with the line of its arrival.
-  package func acceptedRequest(by event: TraceEvent) -> Cited<AppendEntriesRequest>? {
+  @inline(__always) package func acceptedRequest(by event: TraceEvent) -> Cited<AppendEntriesRequest>? {
     guard let answered, answered.isCertain, case .appendEntriesRequest(let request) = answered.message.body,
       event.message?.body.isPositive == true
     else { return nil }
@@ -102,20 +103,20 @@ package struct CarriedState {
   }
 
   /// The entry at an index after the event, as its line or earlier ones show it.
-  package func entry(at index: LogIndex, after event: TraceEvent) -> HeldEntry? {
+  @inline(__always) package func entry(at index: LogIndex, after event: TraceEvent) -> HeldEntry? {
     if knowsLog, let carried = log.entry(at: index) { return carried }
     return event.observation.moment == .after ? event.statedEntry(at: index) : nil
   }
 
   /// The entry after which the event appends a batch.
-  package func predecessor(of batch: EntryBatch, _ event: TraceEvent) -> HeldEntry? {
+  @inline(__always) package func predecessor(of batch: EntryBatch, _ event: TraceEvent) -> HeldEntry? {
     guard let index = batch.entries.first?.index.previous else { return nil }
     if event.observation.moment == .before, let stated = event.statedEntry(at: index) { return stated }
     return batch.isWhole ? log.change.predecessor : nil
   }
 
   /// The term in which the server takes its next event as leader.
-  package func ledTerm(at event: TraceEvent) -> Term? {
+  @inline(__always) package func ledTerm(at event: TraceEvent) -> Term? {
     guard event.shownRole ?? after.role == .leader else { return nil }
     if let shown = event.observation.currentTerm.value {
       return event.shownRole == .leader || after.office?.term == shown ? shown : nil

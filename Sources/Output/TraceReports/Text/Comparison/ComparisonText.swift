@@ -34,7 +34,7 @@ public struct ComparisonText {
   }
 
   private func writeSame(to page: inout TextPage) {
-    let count = report.servers.filter { $0.equalCount > 0 }.count
+    let count = report.servers.count { $0.equalCount > 0 }
     let events = report.servers.reduce(0) { $0 + $1.equalCount }
     let extent =
       isWhole ? "are equal" : "are equal in everything that was compared"

@@ -25,16 +25,12 @@ struct HistoryNotes {
   }
 
   private var outage: [TextSpan]? {
-    // Leaderships are large and this runs for each attempt at a layout, so it works with their indices.
     let all = history.leaderships
-    let gaps = group.shownLeaderships.filter { all[$0].predecessor != nil && all[$0].rivals.isEmpty }
-    let lengths = gaps.map { all[$0].outageBefore.atMost ?? all[$0].outageBefore.atLeast ?? 0 }
-    guard let (longest, length) = zip(gaps, lengths).max(by: { $0.1 < $1.1 }), length >= Self.outageMinimum,
+    guard let (longest, length, isLongest) = group.longestOutage, length >= Self.outageMinimum,
       history.change(before: longest)?.isReelectionOfOnlyVoter != true,
       let text = all[longest].outageBefore.briefLength(words)
     else { return nil }
     let next = all[longest].term.map { "term \($0)" } ?? "\(words.name(all[longest].leader))'s election"
-    let isLongest = gaps.count > 1 && gaps.allSatisfy { all[$0].outageBefore.atMost != nil }
     return [
       TextSpan(
         isLongest
