@@ -38,6 +38,20 @@ struct LineOrderAndOwnerTests {
         == ["2 n1.log:5", "3 n1.log:6", "4 n1.log:3", "5 n1.log:4", "6 n1.log:1", "7 n1.log:2"])
   }
 
+  @Test(.long) func `The effects of an incident cite their own lines in logs that are newest first`() throws {
+    func reversed(_ name: String) throws -> [String] {
+      try PackageFile.text("samples/etcd-leader-killed/\(name)").split(separator: "\n").reversed().map(
+        String.init)
+    }
+    let result = try check([
+      "n1.log": reversed("n1.log"), "n2.log": reversed("n2.log"), "n3.log": reversed("n3.log"),
+    ])
+    let group = try #require(result.diagnosis.statistics?.clusters.first)
+    let effects = group.incidents.flatMap(\.effects)
+    try #require(effects.contains { !$0.lines.isEmpty })
+    for effect in effects { #expect(effect.lines == group.ledger?.claims[effect.id].lines) }
+  }
+
   @Test func `An overlap within a file counts once`() throws {
     let result = try check(["n1.log": log(2...5) + log(4...7)])
     #expect(result.report.events == 6 && result.files[0].tally.repeatedLines == 2)

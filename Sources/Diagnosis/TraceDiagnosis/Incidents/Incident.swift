@@ -219,6 +219,7 @@ extension Incident: Fact {
 
   package mutating func relocate(_ move: (SourcePosition) -> SourcePosition) {
     start = start.map(move)
+    for i in effects.indices { effects[i].relocate(move) }
     for i in evidence.indices { evidence[i].relocate(move) }
   }
 

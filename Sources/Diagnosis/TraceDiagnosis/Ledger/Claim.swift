@@ -73,6 +73,11 @@ package struct Claim: Sendable {
     Claim(id: id, says: says, basis: basis, during: during, extent: .current, lines: lines, fact: fact)
   }
 
+  mutating func relocate(_ move: (SourcePosition) -> SourcePosition) {
+    lines = lines.map(move)
+    fact?.relocate(move)
+  }
+
   /// "observed", "inferred" or "guessed".
   package var basisName: String {
     switch basis {

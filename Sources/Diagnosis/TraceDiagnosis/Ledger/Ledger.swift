@@ -215,9 +215,6 @@ package struct Ledger: Sendable {
 
   package mutating func relocate(_ move: (SourcePosition) -> SourcePosition) {
     timelines.relocate(move)
-    for i in claims.indices {
-      claims[i].lines = claims[i].lines.map(move)
-      claims[i].fact?.relocate(move)
-    }
+    for i in claims.indices { claims[i].relocate(move) }
   }
 }

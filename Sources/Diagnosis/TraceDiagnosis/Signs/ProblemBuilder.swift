@@ -275,7 +275,9 @@ struct ProblemBuilder {
     var marks: [Mark] = []
     switch cause.effect {
     case .cuts, .refused, .silent, .closed:
-      guard let culprit = problem.culprit else { return leaderMarks[problem.reporter, default: []] }
+      guard let culprit = problem.culprit else {
+        return leaderMarks[problem.reporter, default: []].sorted(byTime: \.time)
+      }
       marks = connections[Self.withoutPort(culprit), default: []].filter {
         !isOnOtherSide($0, from: problem.reporter)
       }

@@ -34,7 +34,7 @@ package struct ProgressFailure: ServerFact {
   package var peer: ServerID?
   package var term: Term
   package var count: Int
-  /// In nanoseconds, on the server's clock.
+  /// On the server's clock.
   package var duration: Duration?
   /// The first request that was not answered, or whose later term was ignored.
   package var request: MessageType?

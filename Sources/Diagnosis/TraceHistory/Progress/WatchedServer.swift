@@ -73,7 +73,7 @@ struct WatchedServer {
     }
   }
 
-  /// - Parameter patience: for how many nanoseconds a correct server may be idle.
+  /// - Parameter patience: how long a correct server may be idle.
   func failures(patience: Duration, voters: [ServerID]) -> [ProgressFailure] {
     ended + failuresOfProcess(voters) + idleness(patience: patience, voters: voters).asList
       + election.failures

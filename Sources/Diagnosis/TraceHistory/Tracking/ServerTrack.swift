@@ -219,11 +219,6 @@ package struct ServerTrack {
       return
     }
     segments[i].end = stamp
-    guard segments.count < Self.segmentMaximum else {
-      leftOut += 1
-      segments[i] = Segment(isUp: isUp, role: role, term: term, leader: leader, at: stamp)
-      return
-    }
     push(Segment(isUp: isUp, role: role, term: term, leader: leader, at: stamp))
   }
 
@@ -256,6 +251,10 @@ package struct ServerTrack {
     var first = milestones.count
     while first > 0, milestones[first - 1].stamp == segment.begin { first -= 1 }
     segment.firstMilestone = first
+    guard segments.count < Self.segmentMaximum else {
+      leftOut += 1
+      return segments[i] = segment
+    }
     // Growing in larger steps copies less, and memory that is reserved but not used costs nothing.
     if segments.count == segments.capacity, segments.count >= 64 {
       segments.reserveCapacity(4 * segments.count)

@@ -104,8 +104,8 @@ package struct StatisticsSentences {
   /// Counts the groups that a screen does not show, and names the first few.
   package func summary(of groups: [StatisticsReport.Group], besides shown: [StatisticsReport.Group]) -> String
   {
-    let headings = Set(shown.map(heading))
-    let rest = groups.indices.filter { !headings.contains(heading(of: groups[$0])) }.lazy.map { groups[$0] }
+    let shown = Set(shown.map(\.group))
+    let rest = groups.indices.filter { !shown.contains(groups[$0].group) }.lazy.map { groups[$0] }
     let changed = rest.count { group in
       group.shownLeaderships.count > 1 || !group.facts(.depositions, UnplacedLeader.self).isEmpty
     }

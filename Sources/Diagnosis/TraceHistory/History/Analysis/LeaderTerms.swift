@@ -5,7 +5,6 @@ import TraceCore
 /// The order is by term unless some server's term regressed, as after disks were wiped or restored. Then each server's lines give
 /// the order, and terms only order the remaining leaderships.
 struct LeaderTerms {
-
   /// Two leaderships that one server shows, one after the other.
   private struct Step {
     var from: Int

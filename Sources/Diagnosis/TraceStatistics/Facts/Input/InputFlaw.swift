@@ -8,7 +8,7 @@ package struct InputFlaw: Fact {
     /// Lines about Raft name no server, in a file that several servers share.
     case unattributed(FileID, count: Int)
     case split(files: Int)
-    /// Lines are dated before the preceding line; the step is.
+    /// Lines are dated before the preceding line.
     case backwardTimes(count: Int, largestStep: Duration)
     case wholeSeconds
     case withoutTimes

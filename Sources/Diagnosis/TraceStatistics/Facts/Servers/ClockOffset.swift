@@ -4,7 +4,7 @@ package import TraceCore
 package struct ClockOffset: ServerFact {
   package var server: ServerID
   package var reference: ServerID
-  /// In nanoseconds, and negative if the clock is behind.
+  /// Negative if the clock is behind.
   package var bounds: ClosedRange<Duration>
   package var lines: [SourcePosition] = []
   /// Whether the logs are of separate periods, so that their messages may only look alike.

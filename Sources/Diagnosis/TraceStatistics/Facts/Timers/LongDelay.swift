@@ -4,7 +4,6 @@ package import TraceCore
 package struct LongDelay: ServerFact {
   package var server: ServerID
   package var trouble: TroubleReport.Trouble
-  /// In nanoseconds.
   package var length: Duration
   package var timeout: Duration
   package var lines: [SourcePosition] = []

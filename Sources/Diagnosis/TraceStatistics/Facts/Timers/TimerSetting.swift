@@ -3,7 +3,6 @@ package import TraceCore
 /// The election timeout that a server is configured with.
 package struct TimerSetting: ServerFact {
   package var server: ServerID
-  /// In nanoseconds.
   package var timeout: Duration
   package var lines: [SourcePosition] = []
 
