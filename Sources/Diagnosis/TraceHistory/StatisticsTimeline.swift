@@ -40,9 +40,6 @@ public struct StatisticsTimeline: Sendable {
     public var to: Stamp
     public var server: ServerID
 
-    package init(from: Stamp, to: Stamp, server: ServerID) {
-      (self.from, self.to, self.server) = (from, to, server)
-    }
   }
 
   public var lanes: [Lane]

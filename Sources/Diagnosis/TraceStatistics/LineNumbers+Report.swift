@@ -13,8 +13,8 @@ extension LineNumbers {
     group.ledger?.relocate(turned)
     group.timelines.relocate(turned)
     for i in group.timeline.lanes.indices { turn(&group.timeline.lanes[i]) }
-    group.timeline.gaps = group.timeline.gaps.map { gap in
-      StatisticsTimeline.Gap(from: turned(gap.from), to: turned(gap.to), server: gap.server)
+    for (i, gap) in group.timeline.gaps.enumerated() {
+      (group.timeline.gaps[i].from, group.timeline.gaps[i].to) = (turned(gap.from), turned(gap.to))
     }
     return group
   }

@@ -142,7 +142,7 @@ public struct ReportContext {
 
   /// The names under which a warning can count as a failure.
   package static func failureNames(of warning: ClusterWarning) -> [String] {
-    let isStandstill = warning.facts.contains { $0 is CommitStall || $0 is StuckFollower || $0 is ApplyStall }
+    let isStandstill = warning.facts.contains { $0 is ReplicationStall }
     let isStep = warning.missingStep != nil || isStandstill || warning.kind.category == .suspectedViolation
     return [warning.kind.name] + (isStep ? [failureName(ofStep: warning.kind.name)] : [])
   }

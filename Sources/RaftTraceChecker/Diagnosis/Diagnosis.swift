@@ -204,7 +204,7 @@ public struct Diagnosis: Sendable {
       return warning(.suspectedTwoLeaders, fact, in: $0.group)
     }
     let votes = report.troubles.secondVotes.sorted().map {
-      warning(.suspectedSecondVote, PossibleSecondVote(at: $0))
+      warning(.suspectedSecondVote, DoubtfulLine(.secondVote, at: $0))
     }
     let losses = report.possibleLosses.map {
       warning(.suspectedLostWrites, ElectionWithoutEntries($0), in: $0.group)
@@ -212,7 +212,7 @@ public struct Diagnosis: Sendable {
     let regressions = report.setbacks.map {
       warning(.stateLost, TermLoss(server: $0.server, before: $0.from, after: $0.to, lines: [$0.position]))
     }
-    let restarts = assumedStarts.map { warning(.unloggedRestart, AssumedRestart(at: $0)) }
+    let restarts = assumedStarts.map { warning(.unloggedRestart, DoubtfulLine(.restart, at: $0)) }
     return rivals + votes + losses + regressions + restarts
   }
 }

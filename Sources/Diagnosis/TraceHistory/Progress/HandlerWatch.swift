@@ -1,5 +1,4 @@
 import TraceCore
-import TraceEvidence
 
 /// Finds a server that has stopped answering.
 ///

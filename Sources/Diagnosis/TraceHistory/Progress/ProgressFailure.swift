@@ -68,7 +68,10 @@ package struct ProgressFailure: ServerFact {
 
   package var needsAllLines: Bool { true }
 
-  package var bounds: DurationBounds { DurationBounds(exactly: duration, clock: server) }
+  /// A state machine may have stood still before the first line that shows it.
+  package var bounds: DurationBounds {
+    DurationBounds(least: duration, most: kind == .applyStalled ? nil : duration, clock: server)
+  }
 
   init(
     _ kind: Kind, of server: ServerID, peer: ServerID? = nil, in term: Term, count: Int = 1,

@@ -10,13 +10,10 @@ extension ServerTrack {
     }
     segments[segments.count - 1].noteSending(stamp)
     switch message.body {
-    case .requestVoteRequest(let request):
-      let log = LogEnd(index: request.lastLogIndex, term: request.lastLogTerm)
-      add(.asked(awaitedVoter(of: message), isPreVote: false, term: message.term, log: log), stamp)
-      endLog(at: log, stamp)
-    case .preVoteRequest(let request):
-      let log = LogEnd(index: request.lastLogIndex, term: request.lastLogTerm)
-      add(.asked(awaitedVoter(of: message), isPreVote: true, term: message.term, log: log), stamp)
+    case .requestVoteRequest, .preVoteRequest:
+      guard let log = message.body.candidateLogEnd else { return }
+      let isPreVote = message.body.type == .preVoteRequest
+      add(.asked(awaitedVoter(of: message), isPreVote: isPreVote, term: message.term, log: log), stamp)
       endLog(at: log, stamp)
     case .appendEntriesRequest(let request):
       noteLeading(stamp)
@@ -74,15 +71,11 @@ extension ServerTrack {
         (source, $0, message.body.type == .requestVoteRequest || message.body.isResponse)
       }
     }
-    switch message.body {
-    case .requestVoteRequest(let request):
-      hear(message, isPreVote: false, LogEnd(index: request.lastLogIndex, term: request.lastLogTerm), stamp)
-    case .preVoteRequest(let request):
-      hear(message, isPreVote: true, LogEnd(index: request.lastLogIndex, term: request.lastLogTerm), stamp)
-    // A vote is granted in the candidate's own term, so the voter does not raise it.
-    case .requestVoteResponse(let response): if response.voteGranted == .known(true) { heard = nil }
-    default: break
+    if let log = message.body.candidateLogEnd {
+      hear(message, isPreVote: message.body.type == .preVoteRequest, log, stamp)
     }
+    // A vote is granted in the candidate's own term, so the voter does not raise it.
+    if message.body.type == .requestVoteResponse, message.body.isPositive == true { heard = nil }
   }
 
   /// - Parameter ownTerm: the server's term after the line, if the line shows it.

@@ -15,15 +15,8 @@ struct ApplyLag {
     let slow = group.troubles([.catchUpFailed, .slowApply] + (wasShown ? [] : [.applyBehind]))
     guard wasShown || !slow.isEmpty else { return .notObservable(.applyLag, [.applies]) }
     return StatisticsAnswer(
-      .applyLag, stuck, lags.filter { $0.lag.largest > 0 }, slow, missing: group.missingLogs)
+      .applyLag, group.stalls(.applyStalled), lags.filter { $0.lag.largest > 0 }, slow,
+      missing: group.missingLogs)
   }
 
-  private var stuck: [ApplyStall] {
-    group.standstills.filter { $0.kind == .applyStalled }.map { stall in
-      let server = group.symbols.canonical(stall.server)
-      return ApplyStall(
-        server: server, applied: stall.indices[0], commit: stall.indices[1], count: stall.count,
-        duration: DurationBounds(least: stall.duration, clock: server), lines: stall.lines)
-    }
-  }
 }

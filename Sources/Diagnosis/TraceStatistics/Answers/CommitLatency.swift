@@ -16,6 +16,7 @@ struct CommitLatency {
         maximum: all.maximum, slowestIndex: slowest.index,
         lines: [slowest.appended.position, slowest.committed.position])
     }
+    let stalls = group.stalls(.commitStalled)
     guard !findings.isEmpty || !stalls.isEmpty else {
       let showsAppends = group.servers.contains { $0.works.contains(where: \.showsAppends) }
       var lacks: [Lack] = group.showsCommits ? [.appends] : showsAppends ? [.commits] : [.appends, .commits]
@@ -23,17 +24,6 @@ struct CommitLatency {
       return .notObservable(.commitLatency, lacks)
     }
     return StatisticsAnswer(.commitLatency, stalls, findings, group.servers.flatMap(quorumMakers))
-  }
-
-  private var stalls: [CommitStall] {
-    group.standstills.filter { $0.warningKind == .commitStalled }.map { stall in
-      CommitStall(
-        server: group.symbols.canonical(stall.server), term: stall.term, commit: stall.indices[0],
-        acknowledged: stall.indices[1], count: stall.count,
-        followers: stall.voters.map(group.symbols.canonical).sorted(by: group.isBefore),
-        duration: stall.bounds,
-        lines: stall.lines)
-    }
   }
 
   /// The servers whose acknowledgement or local write completed the quorum for a commit, most frequent first.

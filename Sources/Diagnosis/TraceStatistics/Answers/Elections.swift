@@ -56,7 +56,7 @@ struct Elections {
       $0.last.term.rawValue - $0.joined.term.rawValue < $1.last.term.rawValue - $1.joined.term.rawValue
     }
     var terms = LeaderlessTerms(
-      server: widest?.server, count: total - led, total: total, first: lowest, last: highest,
+      subject: widest?.server, count: total - led, total: total, first: lowest, last: highest,
       isNotable: total >= 10 && elections >= 3,
       lines: [widest?.joined.stamp, widest?.last.stamp].compactMap { $0?.position }.uniqued)
     if let widest, let duration = widest.joined.stamp.duration(to: widest.end),

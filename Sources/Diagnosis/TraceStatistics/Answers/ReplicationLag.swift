@@ -16,21 +16,9 @@ struct ReplicationLag {
           server: record.server, follower: group.symbols.canonical(follower), lag: lag, lines: lag.lines)
       }
     }
-    let all = [any Fact](joining: stuckFollowers, snapshots, findings)
+    let all = [any Fact](joining: group.stalls(.followerStuck), snapshots, findings)
     guard !all.isEmpty else { return .notObservable(.replicationLag, [.answers]) }
     return StatisticsAnswer(.replicationLag, all, missing: findings.isEmpty ? [.answers] : [])
-  }
-
-  private var stuckFollowers: [StuckFollower] {
-    group.standstills.compactMap { run in
-      guard run.kind == .nextIndexStuck, let follower = run.peer else { return nil }
-      // The watch counts the rejections after the first.
-      return StuckFollower(
-        server: group.symbols.canonical(follower), leader: group.symbols.canonical(run.server),
-        term: run.term,
-        previous: run.indices.first, lastIndex: run.peerLastIndex, count: run.count + 1, duration: run.bounds,
-        lines: run.lines)
-    }
   }
 
   /// One series per receiver, from either its own lines or the senders', because both report the same snapshots.

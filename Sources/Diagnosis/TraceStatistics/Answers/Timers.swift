@@ -22,13 +22,10 @@ struct Timers {
     // A recorder logs a vote request when it leaves, which may be long after the timer fired.
     let timers = group.progress == nil ? group.servers.compactMap(electionTimer) : []
     let timeout = settings.map(\.timeout).min() ?? timers.compactMap(\.duration.least).min()
-    let measures = group.servers.flatMap {
-      [any Fact](joining: heartbeats(of: $0, timeout).asList, roundTrips(of: $0, timeout).asList)
-    }
+    let measures = group.servers.flatMap { [heartbeats(of: $0, timeout), roundTrips(of: $0, timeout)] }
     let findings = [any Fact](
       joining: identicalTimeouts.asList, group.servers.compactMap(timerNotReset), timeout.map(troubles) ?? [],
-      settings, timers,
-      measures)
+      settings, timers, measures.compactMap(\.self))
     guard !findings.isEmpty else { return .notObservable(.timers, group.hasTimes ? [.timers] : [.times]) }
     return StatisticsAnswer(.timers, findings, missing: (timeout == nil ? [.timers] : []) + group.missingLogs)
   }
@@ -88,13 +85,13 @@ struct Timers {
       lines: (shortest.lines + longest.lines).uniqued)
   }
 
-  private func heartbeats(of history: ServerRecord, _ timeout: Duration?) -> HeartbeatInterval? {
+  private func heartbeats(of history: ServerRecord, _ timeout: Duration?) -> MessageTiming? {
     let intervals = history.works.reduce(into: Durations()) { $0.add($1.heartbeatIntervals) }
     guard intervals.count >= Self.sampleMinimum, let line = history.works.compactMap(\.lastHeartbeat).last
     else { return nil }
     let median = intervals.quantile(0.5)
-    return HeartbeatInterval(
-      server: history.server, count: intervals.count, median: median,
+    return MessageTiming(
+      kind: .heartbeatInterval, server: history.server, count: intervals.count, median: median,
       tooShortTimeout: timeout.flatMap { median > $0 / Self.heartbeatsPerTimeout ? $0 : nil },
       lines: [line.position])
   }
@@ -102,7 +99,7 @@ struct Timers {
   /// The median time from RequestVote to its reply, which includes the voter's disk write.
   ///
   /// Pre-votes are left out, because their replies do not identify the round.
-  private func roundTrips(of history: ServerRecord, _ timeout: Duration?) -> VoteRoundTrip? {
+  private func roundTrips(of history: ServerRecord, _ timeout: Duration?) -> MessageTiming? {
     var asked: [ServerID: Milestone] = [:]
     var trips: [Interval] = []
     for milestone in history.milestones {
@@ -117,8 +114,8 @@ struct Timers {
     let median = trips.sorted { $0.length < $1.length }[(trips.count - 1) / 2]
     let limit = timeout.map { $0 / Self.roundTripsPerTimeout }
     let isSlow = trips.count >= Self.sampleMinimum && limit.isUnder(median.length)
-    return VoteRoundTrip(
-      server: history.server, count: trips.count, median: median.length,
+    return MessageTiming(
+      kind: .voteRoundTrip, server: history.server, count: trips.count, median: median.length,
       tooShortTimeout: isSlow ? timeout : nil,
       lines: median.lines)
   }

@@ -159,11 +159,6 @@ extension FlatForm {
         duration: DurationBounds(least: $0.median, most: $0.maximum, clock: $0.server),
         quantile99: $0.quantile99.nanoseconds)
     },
-    FlatForm(CommitStall.self) {
-      Finding(
-        kind: .commitStalled, others: $0.followers, term: $0.term, index: $0.acknowledged,
-        earlierIndex: $0.commit, count: $0.count, duration: $0.duration)
-    },
     FlatForm(QuorumCompletion.self) {
       Finding(kind: .quorumMaker, others: [$0.completer], count: $0.count, total: $0.total)
     },
@@ -172,11 +167,17 @@ extension FlatForm {
         kind: $0.follower == nil ? .applyLag : .replicationLag, others: $0.follower.asList,
         index: $0.follower == nil ? $0.lag.target : nil, count: $0.lag.largest, total: $0.lag.last)
     },
-    FlatForm(StuckFollower.self) {
-      Finding(
-        kind: .followerStuck, others: [$0.leader], term: $0.term, index: $0.previous,
-        earlierIndex: $0.lastIndex,
-        count: $0.count, duration: $0.duration)
+    FlatForm(ReplicationStall.self) { stall in
+      let step = stall.step
+      guard step.kind != .nextIndexStuck else {
+        return Finding(
+          kind: .followerStuck, others: [step.server], term: step.term, index: step.indices.first,
+          earlierIndex: step.peerLastIndex, count: stall.rejections, duration: step.bounds)
+      }
+      let isApply = step.kind == .applyStalled
+      return Finding(
+        kind: isApply ? .applyStuck : .commitStalled, others: step.voters, term: isApply ? nil : step.term,
+        index: step.indices[1], earlierIndex: step.indices[0], count: step.count, duration: step.bounds)
     },
     FlatForm(SnapshotSeries.self) {
       Finding(
@@ -197,11 +198,6 @@ extension FlatForm {
         earlierIndex: $0.leaderEnd.index.next, entryTerm: $0.leaderEnd.term, count: $0.count,
         total: $0.acknowledgements, reason: $0.wereCommitted ? .wasCommitted : nil)
     },
-    FlatForm(ApplyStall.self) {
-      Finding(
-        kind: .applyStuck, index: $0.commit, earlierIndex: $0.applied, count: $0.count,
-        duration: $0.duration)
-    },
   ]
 
   private static let timers: [FlatForm] = [
@@ -213,15 +209,9 @@ extension FlatForm {
     FlatForm(EarlyElections.self) {
       Finding(kind: .timerNotReset, count: $0.count, total: $0.total, duration: $0.silence)
     },
-    FlatForm(HeartbeatInterval.self) {
+    FlatForm(MessageTiming.self) {
       Finding(
-        kind: .heartbeatTimer, count: $0.count,
-        duration: DurationBounds(exactly: $0.median, clock: $0.server),
-        timeout: $0.tooShortTimeout?.nanoseconds)
-    },
-    FlatForm(VoteRoundTrip.self) {
-      Finding(
-        kind: .roundTrip, count: $0.count,
+        kind: $0.kind == .heartbeatInterval ? .heartbeatTimer : .roundTrip, count: $0.count,
         duration: DurationBounds(exactly: $0.median, clock: $0.server),
         timeout: $0.tooShortTimeout?.nanoseconds)
     },
@@ -234,7 +224,6 @@ extension FlatForm {
 
   private static let suspicions: [FlatForm] = [
     FlatForm(RivalClaims.self) { Finding(kind: .possibleRivals, others: $0.leaders, term: $0.term) },
-    FlatForm(PossibleSecondVote.self) { _ in Finding(kind: .troubled, trouble: .secondVote) },
     FlatForm(Contradiction.self) {
       Finding(
         kind: $0.leaders.isEmpty ? .troubled : .possibleRivals,
@@ -244,7 +233,9 @@ extension FlatForm {
     FlatForm(UnloggedStep.self) {
       Finding(kind: .troubled, trouble: .linesDropped, missingStep: $0.step, statement: $0.shown)
     },
-    FlatForm(AssumedRestart.self) { _ in Finding(kind: .restartAssumed) },
+    FlatForm(DoubtfulLine.self) {
+      $0.kind == .restart ? Finding(kind: .restartAssumed) : Finding(kind: .troubled, trouble: .secondVote)
+    },
     FlatForm(TestFailure.self) { Finding(kind: .troubled, failedTest: $0.test) },
   ]
 

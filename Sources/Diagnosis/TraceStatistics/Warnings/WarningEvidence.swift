@@ -61,6 +61,10 @@ struct WarningEvidence {
     facts(ClusterHistory.LeadershipEnd.self).lazy.filter { reasons.contains($0.reason) }
   }
 
+  func stalls(_ kinds: ProgressFailure.Kind...) -> [ReplicationStall] {
+    all(ReplicationStall.self).filter { kinds.contains($0.step.kind) }
+  }
+
   func unplacedLeaders(_ reason: EndReason) -> [UnplacedLeader] {
     all(UnplacedLeader.self).filter { $0.reason == reason }
   }

@@ -434,7 +434,7 @@ struct StateParagraph {
     let their = isOneLog ? "its" : "their"
     stated.hasEnd = end != nil
     let unknown = group.situation?.otherErrors.first { $0.level >= .error && !begin.isAfter($0.interval.end) }
-    if let end, unknown == nil, let span = times.span(since: begin, isSpelledOut: true), span != "1 second" {
+    if let end, unknown == nil, let span = times.span(since: begin, isSpelledOut: true) {
       let period = isWhole ? "the \(span)" : "\(their) last \(span),"
       say("\(subject) no \(other)incident in \(period) up to \(end).")
     } else if isWhole, unknown == nil {

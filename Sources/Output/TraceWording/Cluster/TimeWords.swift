@@ -24,9 +24,9 @@ struct TimeWords {
     return String((isLastDay ? clock.time(time) : clock.moment(time)).prefix { $0 != "." })
   }
 
-  /// The time from a moment to the last line in one unit, rounded down; nil if it is unknown or under a second.
+  /// The time from a moment to the last line in one unit, rounded down; nil if it is unknown or too short to state.
   func span(since time: WallTime?, isSpelledOut: Bool = false) -> String? {
-    guard !isSample, let age = exactAge(of: time), age >= .seconds(1) else { return nil }
+    guard !isSample, let age = exactAge(of: time), age >= .seconds(isSpelledOut ? 2 : 1) else { return nil }
     let seconds = Int(age.components.seconds)
     let units = [(86_400, "days", "day"), (3600, "h", "hour"), (60, "min", "minute")]
     let (size, symbol, noun) = units.first { seconds >= 2 * $0.0 } ?? (1, "s", "second")

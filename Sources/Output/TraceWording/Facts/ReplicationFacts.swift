@@ -10,19 +10,6 @@ extension Truncation: WordedFact {
   }
 }
 
-extension ApplyStall: WordedFact {
-  func worded(_ words: StatisticsSentences) -> String {
-    "\(words.name(server)) applied nothing after index \(applied)\(words.duration(duration, after: "for")), while the commit index reached \(commit). "
-      + "Its state machine is stale."
-  }
-}
-
-extension CommitStall: WordedFact {
-  func worded(_ words: StatisticsSentences) -> String {
-    "The commit index of \(words.name(server)), leader in \(words.term(term)), stayed at \(commit)\(words.duration(duration, after: "for")), although \(words.names(followers)) acknowledged entry \(acknowledged)."
-  }
-}
-
 extension CommitTimes: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
     "From append to commit at \(words.name(server)): median \(words.duration(median)), p99 \(words.duration(quantile99)), maximum \(words.duration(maximum)) (\(words.count(count, "append")))."
@@ -69,11 +56,19 @@ extension SnapshotSeries: WordedFact {
   }
 }
 
-extension StuckFollower: WordedFact {
+extension ReplicationStall: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
-    "\(words.name(server)) rejected \(words.grouped(count)) consecutive AppendEntries from \(words.name(leader))\(words.duration(duration, after: "in"))."
-      + (previous.map { " Their prevLogIndex never went below \($0)." } ?? "")
-      + (lastIndex.map { " The follower's log stayed at index \($0)." } ?? "")
+    let (name, during) = (words.name(server), words.duration(step.bounds, after: "for"))
+    return switch step.kind {
+    case .nextIndexStuck:
+      "\(name) rejected \(words.grouped(rejections)) consecutive AppendEntries from \(words.name(step.server))\(words.duration(step.bounds, after: "in"))."
+        + (step.indices.first.map { " Their prevLogIndex never went below \($0)." } ?? "")
+        + (step.peerLastIndex.map { " The follower's log stayed at index \($0)." } ?? "")
+    case .applyStalled:
+      "\(name) applied nothing after index \(step.indices[0])\(during), while the commit index reached \(step.indices[1]). Its state machine is stale."
+    default:
+      "The commit index of \(name), leader in term \(step.term), stayed at \(step.indices[0])\(during), although \(words.names(step.voters)) acknowledged entry \(step.indices[1])."
+    }
   }
 }
 

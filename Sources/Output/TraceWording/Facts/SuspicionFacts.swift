@@ -7,15 +7,11 @@ extension Contradiction: WordedFact {
   }
 }
 
-extension AssumedRestart: WordedFact {
+extension DoubtfulLine: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
-    "The term or commit index was reset here, so a restart was assumed."
-  }
-}
-
-extension PossibleSecondVote: WordedFact {
-  func worded(_ words: StatisticsSentences) -> String {
-    "A server voted for a peer in a term in which it had already voted, unless lines are missing."
+    kind == .restart
+      ? "The term or commit index was reset here, so a restart was assumed."
+      : "A server voted for a peer in a term in which it had already voted, unless lines are missing."
   }
 }
 

@@ -14,14 +14,18 @@ extension ElectionTimeouts: WordedFact {
   }
 }
 
-extension HeartbeatInterval: WordedFact {
+extension MessageTiming: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
-    let interval = words.measured(DurationBounds(exactly: median, clock: server))
-    let risk = tooShortTimeout.map {
-      " With the election timeout of \(words.duration($0)), one lost heartbeat can trigger an election."
+    let time = words.measured(DurationBounds(exactly: median, clock: server))
+    let timeout = tooShortTimeout.map { "the election timeout of \(words.duration($0))" }
+    return switch kind {
+    case .heartbeatInterval:
+      "\(words.name(server)) sent a heartbeat every \(time) (median of \(words.grouped(count)))."
+        + (timeout.map { " With \($0), one lost heartbeat can trigger an election." } ?? "")
+    case .voteRoundTrip:
+      "\(words.name(server))'s vote requests were answered after \(time) (median of \(words.grouped(count)))."
+        + (timeout.map { " That is more than a tenth of \($0) (Raft §5.6)." } ?? "")
     }
-    return
-      "\(words.name(server)) sent a heartbeat every \(interval) (median of \(words.grouped(count))).\(risk ?? "")"
   }
 }
 
@@ -46,16 +50,5 @@ extension LongDelay: WordedFact {
 extension TimerSetting: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
     "\(words.name(server))'s election timeout is set to \(words.duration(timeout))."
-  }
-}
-
-extension VoteRoundTrip: WordedFact {
-  func worded(_ words: StatisticsSentences) -> String {
-    let time = words.measured(DurationBounds(exactly: median, clock: server))
-    let risk = tooShortTimeout.map {
-      " That is more than a tenth of the election timeout of \(words.duration($0)) (Raft §5.6)."
-    }
-    return
-      "\(words.name(server))'s vote requests were answered after \(time) (median of \(words.grouped(count))).\(risk ?? "")"
   }
 }

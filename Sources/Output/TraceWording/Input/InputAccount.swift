@@ -115,7 +115,7 @@ package struct InputAccount {
     let periods = (diagnosis.statistics?.clusters ?? []).flatMap(\.datedLogs).map(\.during)
     guard period == nil, let longest = periods.max(by: { $0.length < $1.length }) else { return nil }
     let times = TimeWords(clock: ClockWords(context.symbols), end: longest.end)
-    return longest.length < .seconds(2) ? nil : times.span(since: longest.begin, isSpelledOut: true)
+    return times.span(since: longest.begin, isSpelledOut: true)
   }
 
   private var scope: String? {

@@ -89,14 +89,7 @@ extension TraceEvent {
   /// The end of the log in the state, or in a vote request; one before the known end says nothing, because the request may be old.
   fileprivate func statedEnd(notBefore known: LogIndex?) -> LogEnd {
     guard case .messageSent(let message) = kind, message.source == server else { return observation.logEnd }
-    let claim: LogEnd
-    switch message.body {
-    case .requestVoteRequest(let request):
-      claim = LogEnd(index: request.lastLogIndex, term: request.lastLogTerm)
-    case .preVoteRequest(let request): claim = LogEnd(index: request.lastLogIndex, term: request.lastLogTerm)
-    default: return observation.logEnd
-    }
-    guard let last = claim.index.value, last >= known ?? .zero,
+    guard let claim = message.body.candidateLogEnd, let last = claim.index.value, last >= known ?? .zero,
       observation.lastLogIndex.agrees(with: claim.index)
     else {
       return observation.logEnd

@@ -177,6 +177,15 @@ extension MessageBody {
     }
   }
 
+  /// The end of the sender's log in a request for votes or pre-votes.
+  package var candidateLogEnd: LogEnd? {
+    switch self {
+    case .requestVoteRequest(let request): LogEnd(index: request.lastLogIndex, term: request.lastLogTerm)
+    case .preVoteRequest(let request): LogEnd(index: request.lastLogIndex, term: request.lastLogTerm)
+    default: nil
+    }
+  }
+
   /// The last index that a leader's request covers, or that a reply acknowledges.
   package var reachedIndex: LogIndex? {
     switch self {

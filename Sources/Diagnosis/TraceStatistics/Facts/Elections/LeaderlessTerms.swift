@@ -4,7 +4,7 @@ package import TraceEvidence
 /// How many terms have no known leader, and how fast the term rose.
 package struct LeaderlessTerms: Fact {
   /// The server that saw the most terms.
-  package var server: ServerID?
+  package var subject: ServerID?
   package var count: Int
   package var total: Int
   package var first: Term
@@ -15,5 +15,4 @@ package struct LeaderlessTerms: Fact {
   package var isNotable: Bool
   package var lines: [SourcePosition] = []
 
-  package var subject: ServerID? { server }
 }

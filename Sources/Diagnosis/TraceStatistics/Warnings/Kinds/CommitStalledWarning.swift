@@ -6,5 +6,5 @@ extension WarningKind {
   public static let commitStalled = WarningKind(
     name: "CommitStalled", category: .noProgress,
     summary: "the commit index stopped advancing",
-    rule: { $0.all(CommitStall.self) })
+    rule: { $0.stalls(.commitStalled, .commitNotShown) })
 }

@@ -16,6 +16,6 @@ extension WarningKind {
           && own?.segments.last?.leader == nil
       }
       return [any Fact](
-        joining: evidence.all(StuckFollower.self), candidates, evidence.reports(.catchUpFailed))
+        joining: evidence.stalls(.nextIndexStuck), candidates, evidence.reports(.catchUpFailed))
     })
 }

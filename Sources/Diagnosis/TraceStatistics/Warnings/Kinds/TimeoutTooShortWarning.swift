@@ -6,9 +6,7 @@ extension WarningKind {
     rule: { evidence in
       // A timer that is not reset explains the elections, and is reported as TimerNotReset.
       guard evidence.all(EarlyElections.self).isEmpty else { return [] }
-      return [any Fact](
-        joining: evidence.all(HeartbeatInterval.self).filter(\.isNotable),
-        evidence.all(VoteRoundTrip.self).filter(\.isNotable),
-        evidence.all(ChallengedLeaders.self))
+      let timings = evidence.all(MessageTiming.self).filter(\.isNotable).sorted { $0.kind < $1.kind }
+      return [any Fact](joining: timings, evidence.all(ChallengedLeaders.self))
     })
 }

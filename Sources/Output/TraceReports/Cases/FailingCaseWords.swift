@@ -1,29 +1,29 @@
-package import RaftTraceChecker
-package import TraceFormat
+import RaftTraceChecker
+import TraceFormat
 
 /// Words a failing case with the names of Figure 2; what is unknown is left out.
-package struct FailingCaseWords {
+struct FailingCaseWords {
   /// A longer log is given by its runs of equal terms, of which the last few are shown.
   private static let listedEntryMaximum = LogIndex(12)
   private static let runMaximum = 6
 
-  @Indirect package private(set) var failing: FailingCase
-  package let sentences: Sentences
+  @Indirect private(set) var failing: FailingCase
+  let sentences: Sentences
 
-  package init(_ failing: FailingCase, symbols: TraceSymbols) {
+  init(_ failing: FailingCase, symbols: TraceSymbols) {
     self.failing = failing
     sentences = Sentences(symbols: symbols)
   }
 
-  package var server: String { sentences.name(failing.step.server) }
+  var server: String { sentences.name(failing.step.server) }
 
-  package var given: String? {
+  var given: String? {
     guard let (state, log) = failing.given?.known else { return nil }
     let facts = [vote(in: state), words(for: log, state), commit(in: state), members(in: state)]
     return String(joining: [standing(in: state)] + facts + [tally(in: state)], with: ". ").map { $0 + "." }
   }
 
-  package var inputs: [(says: String, line: SourcePosition?)] {
+  var inputs: [(says: String, line: SourcePosition?)] {
     failing.inputs.map { input in
       switch input {
       case .restart(let line): return ("it restarts", line)
@@ -37,7 +37,7 @@ package struct FailingCaseWords {
     }
   }
 
-  package var actual: String {
+  var actual: String {
     if case .followerLeads? = failing.story.traced?.fault, let message = failing.sent {
       return sends(message)
     }

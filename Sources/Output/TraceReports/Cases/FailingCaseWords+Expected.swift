@@ -3,7 +3,7 @@ import TraceFormat
 
 /// What Raft requires in place of the wrong step; a rule without a sentence here is stated in general.
 extension FailingCaseWords {
-  package var expected: (says: String, reference: String) {
+  var expected: (says: String, reference: String) {
     if let rule = failing.story.traced.map({ ReplayRule(of: $0.fault.brokenRule) }) {
       return (rule.sentence, rule.reference)
     }
