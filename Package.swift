@@ -39,7 +39,7 @@ let optimized = tuned(
 /// For targets whose code does not run once for each line, event or state.
 let compact = tuned("-Osize")
 
-/// For targets whose code runs once for each report; TraceDiagrams is none of them, because it sees every event.
+/// For targets whose code runs once for each report or diagram; what sees every event of a diagram is in TraceScenes.
 let unoptimized = tuned("-Onone", "-no-emit-module-separately-wmo")
 
 // `inlinable` lets other targets inline and specialize the functions that run once for each line or event.
@@ -71,7 +71,7 @@ let analyses =
   ]
 let checker = analyses + ["RaftTraceChecker"]
 let readers: [Target.Dependency] = ["LoggedErrors", "ServerLogs", "SpecTraces", "SystemTraces"]
-let rendering = checker + ["TraceWording", "TraceReports", "TraceDiagrams"]
+let rendering = checker + ["TraceWording", "TraceReports", "TraceScenes", "TraceDiagrams"]
 
 let graphviz = TargetDependencyCondition.when(traits: ["Graphviz"])
 
@@ -106,7 +106,8 @@ let package = Package(
         "TraceFormat", "RaftModel", "TraceProperties", "TraceStory", "TraceMinimization", "RaftTraceChecker",
       ]),
     .library(
-      name: "TraceRendering", targets: ["TraceWording", "TraceReports", "TraceDiagrams", "TraceRendering"]),
+      name: "TraceRendering",
+      targets: ["TraceWording", "TraceReports", "TraceScenes", "TraceDiagrams", "TraceRendering"]),
   ],
   // With a second trait, SwiftPM orders the compiler's flags differently from run to run, and then rebuilds everything.
   traits: [
@@ -182,7 +183,8 @@ let package = Package(
 
     library("Output/TraceWording", checker, settings: unoptimized),
     library("Output/TraceReports", checker + ["TraceWording"], settings: unoptimized),
-    library("Output/TraceDiagrams", checker + ["TraceWording"], settings: compact),
+    library("Output/TraceScenes", checker + ["TraceWording"], settings: compact),
+    library("Output/TraceDiagrams", checker + ["TraceWording", "TraceScenes"], settings: unoptimized),
     library("Output/TraceRendering", rendering + ["ViewerAssets"], settings: compact),
     library(
       "Tools/ExplorerServer",

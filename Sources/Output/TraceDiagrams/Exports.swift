@@ -1,2 +1,3 @@
 // Re-exports the modules whose types appear in this module's API.
+@_exported public import TraceScenes
 @_exported public import TraceWording

@@ -3,6 +3,7 @@ import Testing
 import TraceFormat
 
 @testable import TraceDiagrams
+@testable import TraceScenes
 @testable import TraceRendering
 
 @Suite("State graphs in the DOT language")

@@ -4,6 +4,7 @@ import Testing
 import TraceFormat
 
 @testable import TraceDiagrams
+@testable import TraceScenes
 @testable import TraceRendering
 
 @Suite("Sequence diagrams in Mermaid's language")

@@ -3,6 +3,7 @@ import RaftTraceChecker
 import TraceFormat
 
 @testable import TraceDiagrams
+@testable import TraceScenes
 
 extension CheckedRun {
   /// A file of the project, or the logs or the trace in one of its folders.

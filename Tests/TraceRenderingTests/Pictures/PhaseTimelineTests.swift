@@ -4,6 +4,7 @@ import Testing
 import TraceFormat
 
 @testable import TraceDiagrams
+@testable import TraceScenes
 
 @Suite("The timelines of a cluster and of a stuck test")
 struct PhaseTimelineTests {

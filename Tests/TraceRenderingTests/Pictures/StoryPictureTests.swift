@@ -4,6 +4,7 @@ import Testing
 import TraceFormat
 
 @testable import TraceDiagrams
+@testable import TraceScenes
 
 @Suite("The pictures of a story")
 struct StoryPictureTests {

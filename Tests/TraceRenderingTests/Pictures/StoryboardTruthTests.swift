@@ -4,6 +4,7 @@ import Testing
 import TraceFormat
 
 @testable import TraceDiagrams
+@testable import TraceScenes
 @testable import TraceWording
 
 /// Compares the drawn cells with the input, by means that share no code with the storyboard.

@@ -4,6 +4,7 @@ import Testing
 import TraceFormat
 
 @testable import TraceDiagrams
+@testable import TraceScenes
 @testable import TraceWording
 
 @Suite("The cause from two backings")

@@ -5,6 +5,7 @@ import Testing
 import TraceFormat
 
 @testable import TraceDiagrams
+@testable import TraceScenes
 
 @Suite("The pictures of a run of any length")
 struct WholeRunTests {

@@ -5,6 +5,7 @@ import Testing
 import TraceFormat
 
 @testable import TraceDiagrams
+@testable import TraceScenes
 @testable import TraceRendering
 
 @Suite struct BehaviorPictureTests {

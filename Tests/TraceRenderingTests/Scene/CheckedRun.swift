@@ -3,6 +3,7 @@ import RaftTraceChecker
 import TraceFormat
 
 @testable import TraceDiagrams
+@testable import TraceScenes
 @testable import TraceRendering
 
 /// The events of a trace together with the result of checking them.

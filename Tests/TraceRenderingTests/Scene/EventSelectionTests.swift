@@ -4,6 +4,7 @@ import Testing
 import TraceFormat
 
 @testable import TraceDiagrams
+@testable import TraceScenes
 @testable import TraceRendering
 
 @Suite("Which events a diagram shows")

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import TraceDiagrams
+@testable import TraceScenes
 @testable import TraceRendering
 @testable import TraceWording
 

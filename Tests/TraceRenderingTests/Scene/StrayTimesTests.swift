@@ -4,6 +4,7 @@ import TraceCore
 import TraceIO
 
 @testable import TraceDiagrams
+@testable import TraceScenes
 @testable import TraceRendering
 
 @Suite("Timestamps that contradict their neighbours")

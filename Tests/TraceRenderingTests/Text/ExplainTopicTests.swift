@@ -7,6 +7,7 @@ import TraceFormat
 
 @testable import TraceCore
 @testable import TraceDiagrams
+@testable import TraceScenes
 @testable import TraceRendering
 @testable import TraceReplay
 @testable import TraceReports

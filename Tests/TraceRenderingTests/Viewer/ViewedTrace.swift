@@ -3,6 +3,7 @@ import RaftTraceTestSupport
 import TraceFormat
 
 @testable import TraceDiagrams
+@testable import TraceScenes
 @testable import TraceRendering
 
 /// A checked trace with its events, from which tests make the viewer's data.

@@ -187,3 +187,21 @@ struct FoldedGraphDOT {
     return attributes
   }
 }
+
+extension StateSpaceGraph {
+  /// Draws the graph that `fitted` returns for the same arguments.
+  package func drawing(fold: StateFold?, nodeMaximum: Int?, budget: LayoutBudget) -> GraphDrawing {
+    let graph = fitted(fold: fold, nodeMaximum: nodeMaximum, budget: budget)
+    return FoldedGraphDOT(graph, budget: budget).drawing
+  }
+}
+
+extension TraceSetGraph {
+  /// Draws the graph that `fitted` returns for the same arguments.
+  package func drawing(fold: StateFold?, nodeMaximum: Int?, title: String? = nil, budget: LayoutBudget)
+    -> GraphDrawing
+  {
+    let graph = fitted(fold: fold, nodeMaximum: nodeMaximum, title: title, budget: budget)
+    return FoldedGraphDOT(graph, budget: budget).drawing
+  }
+}

@@ -16,23 +16,19 @@ public struct StateGraph: Sendable {
     public var witnesses: [Int]
     var mark: StoryMark.Part?
     var shortLocation: String
-    var importance: Importance
+    var importance: PathEvent.Importance
     var position: SourcePosition?
-  }
 
-  /// How informative the state after an event is; the last case is the most informative.
-  enum Importance: Int, Comparable, Sendable {
-    case minor
-    /// A vote, an append or a commit.
-    case progress
-    case campaign
-    /// A server loses entries or its leadership.
-    case loss
-    case cited
-    case fault
-    case election
-
-    static func < (a: Self, b: Self) -> Bool { a.rawValue < b.rawValue }
+    init(_ event: PathEvent) {
+      number = event.number
+      label = event.label
+      location = event.location
+      witnesses = event.witnesses
+      mark = event.mark
+      shortLocation = event.shortLocation
+      importance = event.importance
+      position = event.position
+    }
   }
 
   public struct Node: Hashable, Sendable {
@@ -111,7 +107,8 @@ public struct StateGraph: Sendable {
     let isKnown = selection.behavior == nil && !StateColumn.informative(about: path.initial).isEmpty
     let isInitialKnown = !path.opening.isEmpty || (isKnown && path.steps.first?.onlyReveals != true)
     let first = Node(
-      rows: path.initial.map { StateRow($0) }, steps: path.opening, isInitial: true, violated: [])
+      rows: path.initial.map { StateRow($0) }, steps: path.opening.map(Step.init), isInitial: true,
+      violated: [])
     // The initial state gets a node only if the trace shows something about it. In a graph of changes, it
     // also needs events of its own, unless it is the only state.
     let isFocused = selection.begin != .max
@@ -127,7 +124,7 @@ public struct StateGraph: Sendable {
       let before = start == 0 ? path.initial : path.steps[start - 1].servers
       var node = Node(
         rows: zip(path.steps[cut].servers, before).map { StateRow($0, before: nodes.isEmpty ? nil : $1) },
-        steps: merged.map(\.step), isInitial: nodes.isEmpty, violated: merged.flatMap(\.violated))
+        steps: merged.map { Step($0.step) }, isInitial: nodes.isEmpty, violated: merged.flatMap(\.violated))
       node.title = path.steps[cut].title ?? "State \(nodes.count + 1)"
       if isBehavior { node.violated = path.steps[cut].violated }
       let times = merged.compactMap(\.time?.nanoseconds)

@@ -40,7 +40,7 @@ struct SpaceTimeSceneBuilder {
   private var pauses: [Moment: String] = [:]
   private var conditions: [Int: ServerCondition] = [:]
   /// The cue of the latest drawn event, and the ordinals at which interrupted handlers end.
-  private var latestCue = SequenceScript.Cue()
+  private var latestCue = SequenceScript.Cue.usual
   private var handlerEnds: Set<Int> = []
   /// The log entries that each lane showed last.
   private var strips: [[LogStrip.Cell]]

@@ -16,7 +16,7 @@ struct ArgumentBox {
   private let indent: Double
 
   /// Nil if the argument has nothing to say.
-  init?(_ argument: Argument, isBare: Bool) {
+  init?(_ argument: StoryArgument, isBare: Bool) {
     let room = Page.textWidth - 2 * Self.padding
     let labelStyle = argument.namesVariables ? Self.code : Self.label
     let valueStyle = argument.namesVariables ? TextStyle.paragraph : .strong

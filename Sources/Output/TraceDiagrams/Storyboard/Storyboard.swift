@@ -1,3 +1,8 @@
+// TraceDiagrams takes what TraceScenes has chosen, and hands on SVG, DOT and Mermaid. Start with
+// `Storyboard`, which draws the `Beats` of an `EventSelection`. Like `SpaceTimeDiagram` and `PhaseTimeline`,
+// it places its own shapes; the graphs of the folder DOT are laid out by Graphviz. The target is built
+// without optimization, so its work must be bounded by the size of the diagram.
+
 import RaftTraceChecker
 package import TraceFormat
 

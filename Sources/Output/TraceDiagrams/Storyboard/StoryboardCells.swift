@@ -42,7 +42,7 @@ struct StoryboardCells {
   private(set) var rows: [(server: ServerID, cells: [Cell])] = []
   private let beats: Beats
   private let sentences: Sentences
-  private var subject: Argument.Subject
+  private var subject: StoryArgument.Subject
 
   /// - Parameter room: the width that is left for the entries of one log.
   init(_ beats: Beats, room: Double, _ sentences: Sentences) {
@@ -161,7 +161,7 @@ struct StoryboardCells {
   }
 
   /// Frames a compared value where it is drawn: at the proof's last step, or else at the first beat that has it since.
-  private mutating func frame(_ side: Argument.Side) {
+  private mutating func frame(_ side: StoryArgument.Side) {
     guard let value = side.value else { return }
     let wrong = beats.all.firstIndex { $0.part == .wrongStep } ?? 0
     let own = beats.all.indices.filter { beats.all[$0].server == side.server }

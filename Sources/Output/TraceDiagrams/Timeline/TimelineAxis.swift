@@ -85,19 +85,10 @@ struct TimelineAxis {
   }
 }
 
-extension WallTime {
-  /// A position of a `TimelineClock` on an axis; a line number, a state or a term is laid out like a time.
-  init(position: Int64) { self.init(nanoseconds: position) }
-
-  var position: Int64 { nanoseconds }
-}
-
 extension Interval {
   func sharedLength(with other: Interval) -> Duration {
     overlaps(other) ? Interval(max(begin, other.begin), min(end, other.end)).length : .zero
   }
-
-  init(positions begin: Int64, _ end: Int64) { self.init(WallTime(position: begin), WallTime(position: end)) }
 
   /// The interval with margins, as far as another one reaches.
   func widened(before: Duration, after: Duration, within limit: Interval) -> Interval {

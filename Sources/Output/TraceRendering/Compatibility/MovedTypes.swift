@@ -4,21 +4,23 @@
 public import TraceDiagrams
 package import TraceIO
 public import TraceReports
+public import TraceScenes
 public import TraceWording
 
-@_documentation(visibility: internal) public typealias EventCategory = TraceDiagrams.EventCategory
-@_documentation(visibility: internal) public typealias EventFilter = TraceDiagrams.EventFilter
-@_documentation(visibility: internal) public typealias EventSelection = TraceDiagrams.EventSelection
-@_documentation(visibility: internal) public typealias EventSelector = TraceDiagrams.EventSelector
-@_documentation(visibility: internal) public typealias Omission = TraceDiagrams.Omission
-@_documentation(visibility: internal) public typealias PictureKind = TraceDiagrams.PictureKind
+@_documentation(visibility: internal) public typealias EventCategory = TraceScenes.EventCategory
+@_documentation(visibility: internal) public typealias EventFilter = TraceScenes.EventFilter
+@_documentation(visibility: internal) public typealias EventSelection = TraceScenes.EventSelection
+@_documentation(visibility: internal) public typealias EventSelector = TraceScenes.EventSelector
+@_documentation(visibility: internal) public typealias Omission = TraceScenes.Omission
+@_documentation(visibility: internal) public typealias PictureKind = TraceScenes.PictureKind
+@_documentation(visibility: internal) public typealias StateColumn = TraceScenes.StateColumn
+@_documentation(visibility: internal) public typealias StateRow = TraceScenes.StateRow
+@_documentation(visibility: internal) public typealias ViolationSummary = TraceScenes.ViolationSummary
+
 @_documentation(visibility: internal) public typealias SequenceDiagram = TraceDiagrams.SequenceDiagram
-@_documentation(visibility: internal) public typealias StateColumn = TraceDiagrams.StateColumn
 @_documentation(visibility: internal) public typealias StateGraph = TraceDiagrams.StateGraph
-@_documentation(visibility: internal) public typealias StateRow = TraceDiagrams.StateRow
 @_documentation(visibility: internal) public typealias StateSpaceDOT = TraceDiagrams.StateSpaceDOT
 @_documentation(visibility: internal) public typealias TimelineSVG = TraceDiagrams.TimelineSVG
-@_documentation(visibility: internal) public typealias ViolationSummary = TraceDiagrams.ViolationSummary
 
 @_documentation(visibility: internal) public typealias ComparisonContext = TraceReports.ComparisonContext
 @_documentation(visibility: internal) public typealias ComparisonJSON = TraceReports.ComparisonJSON
@@ -48,15 +50,16 @@ public import TraceWording
 @_documentation(visibility: internal) public typealias TextColour = TraceWording.TextColour
 @_documentation(visibility: internal) public typealias TextOptions = TraceWording.TextOptions
 
+package typealias LayoutBudget = TraceScenes.LayoutBudget
+package typealias StateFold = TraceScenes.StateFold
+package typealias StateSketch = TraceScenes.StateSketch
+package typealias StateSpaceGraph = TraceScenes.StateSpaceGraph
+package typealias StorySelector = TraceScenes.StorySelector
+package typealias TraceSetGraph = TraceScenes.TraceSetGraph
+
 package typealias GraphDrawing = TraceDiagrams.GraphDrawing
-package typealias LayoutBudget = TraceDiagrams.LayoutBudget
 package typealias SpaceTimeDiagram = TraceDiagrams.SpaceTimeDiagram
-package typealias StateFold = TraceDiagrams.StateFold
-package typealias StateSketch = TraceDiagrams.StateSketch
-package typealias StateSpaceGraph = TraceDiagrams.StateSpaceGraph
-package typealias StorySelector = TraceDiagrams.StorySelector
 package typealias TimelinePage = TraceDiagrams.TimelinePage
-package typealias TraceSetGraph = TraceDiagrams.TraceSetGraph
 
 package typealias ClusterRow = TraceReports.ClusterRow
 package typealias ClusterTable = TraceReports.ClusterTable

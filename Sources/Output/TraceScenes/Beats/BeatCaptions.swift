@@ -1,0 +1,186 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// Says in about eight words what a server does in a beat, with the values that the argument is about.
+struct BeatCaptions {
+  let argument: StoryArgument
+  let sentences: Sentences
+
+  private var isAboutLogs: Bool { argument.isAboutLogs }
+  private var isAboutCommits: Bool { argument.isAboutCommits }
+
+  /// - Parameter before: the server's values before the line.
+  func caption(_ statement: Statement, of server: ServerID, before: ServerValues) -> String {
+    guard let deed = deed(statement, of: server, before) else {
+      return sentences.sentence(statement, of: server)
+    }
+    return "\(sentences.name(server)) \(deed)"
+  }
+
+  /// The same for a line of a trace, whose event can be more specific than its statement.
+  func caption(_ statement: Statement, of event: TraceEvent, before: ServerValues) -> String {
+    let name = sentences.name(event.server)
+    switch (statement, event.kind) {
+    case (.stopped, .crash): return "\(name) crashes"
+    case (.configurationIs(let members), .configurationProposed):
+      return "\(name) proposes the configuration \(sentences.set(members))"
+    default: return caption(statement, of: event.server, before: before)
+    }
+  }
+
+  /// What a correct run does between two steps; nil if it does nothing that is counted.
+  ///
+  /// - Parameter next: the later step, whose own election or commit is not counted.
+  static func skipped(from old: KeyStep.Progress, to new: KeyStep.Progress, before next: Statement?)
+    -> String?
+  {
+    let elections = new.elections - old.elections - (next?.ledTerm == nil ? 0 : 1)
+    let hasCommits = new.commitIndex > old.commitIndex && next?.commitIndex == nil
+    let entries = hasCommits ? Int(clamping: new.commitIndex.rawValue - old.commitIndex.rawValue) : 0
+    let parts = [
+      elections > 0 ? Numerals.count(elections, "other election is", "other elections are") + " won" : nil,
+      entries > 0 ? Numerals.count(entries, "more entry is", "more entries are") + " committed" : nil,
+    ]
+    return parts == [nil, nil] ? nil : parts.compactMap(\.self).joined(separator: ", and ")
+  }
+
+  /// What a restart has kept of the state that the argument is about, to follow "restarts".
+  func recovery(_ state: Recovered) -> String {
+    if state.term == .known(.zero), state.lastLog.index.value ?? .zero == .zero { return " with empty state" }
+    if isAboutLogs, let last = state.lastLog.index.value {
+      return last == .zero ? " with an empty log" : " with entries up to \(last)"
+    }
+    let hasNoVote = argument.subject == .votes && state.votedFor == .known(nil)
+    return sentences.phrase(state.term, after: "in") + (hasNoVote ? " without a vote" : "")
+  }
+
+  /// What a user of the cluster would suffer from; nil for the breach of a lesser property.
+  func harm(_ clash: Clash) -> String? {
+    switch clash {
+    case .twoLeaders(_, _, let term): "term \(term) has two leaders"
+    case .twoVotes(let voter, _, _, let term): "\(sentences.name(voter)) has voted twice in term \(term)"
+    case .leaderLacksCommitted(_, let term, _, let index, _, _):
+      "the leader of term \(term) lacks committed entry \(index)"
+    case .committedEntryLost: "a committed entry is lost"
+    case .differentEntriesCommitted(let index, _, _): "index \(index) has two committed entries"
+    case .entriesDiffer(let index, _) where argument.comparesCommands:
+      "two entries share index \(index) and a term"
+    case .leaderShortensLog: "a leader has removed its own entries"
+    case .stateHashesDiffer: "the state machines differ"
+    case .acknowledgedWriteLost: "an acknowledged write is lost"
+    default: nil
+    }
+  }
+
+  private func deed(_ statement: Statement, of server: ServerID, _ before: ServerValues) -> String? {
+    func name(_ other: ServerID) -> String { sentences.name(other, from: server) }
+    return switch statement {
+    case .started(let state): (before == ServerValues() ? "starts" : "restarts") + recovery(state)
+    case .inTerm(let term): before.term ?? term > term ? "goes back to term \(term)" : nil
+    case .becameCandidate(let term): "campaigns in term \(term)"
+    case .becameLeader(let term): "is elected in term \(term)"
+    case .leads(let term):
+      before.role == .role(.follower) ? "acts as leader of term \(term)" : "leads term \(term)"
+    case .roleIs(.follower, let term):
+      (before.leads ? "steps down" : "is follower") + sentences.phrase(term, after: "in")
+    case .entryFollows(let entry, let previous):
+      "has entry \(entry.index)\(sentences.phrase(entry.term, after: "of")) after one of term \(previous)"
+    case .configurationIs(let members):
+      "uses the configuration \(sentences.set(members))"
+    case .followsLeader(let leader, let term): "follows \(name(leader)) in term \(term)"
+    case .votedForIs(let candidate?, let term):
+      "has voted for \(name(candidate))" + sentences.phrase(term, after: "in")
+    case .votedForIs(nil, let term): "has no vote" + sentences.phrase(term, after: "in")
+    case .votedForNobody(let term): "has no vote in term \(term)"
+    case .countedVote(let voter, let term):
+      "counts \(voter == server ? "its own" : name(voter) + "'s") vote of term \(term)"
+    case .candidateLog(let candidate, let term, _):
+      candidate == server ? "asks for votes in term \(term)" : "is asked to vote for \(name(candidate))"
+    case .appended(let entry): "appends entry \(entry.index)" + sentences.phrase(entry.term, after: "of")
+    case .acknowledged(let index): "acknowledges entry \(index)"
+    case .hearsAcknowledgement(let other, let index): "learns that \(name(other)) has entry \(index)"
+    case .verified(let index): "gets a request that reaches entry \(index)"
+    case .truncated(let index): "removes its entries from \(index) on"
+    case .committed(let index, .known(let term)) where index == before.commit:
+      "has entry \(index) of term \(term) as committed"
+    case .committed(let index, _), .commitIs(let index):
+      index < before.commit ?? .zero
+        ? "lowers its commit index to \(index)"
+        : index == .zero
+          ? "has commit index 0"
+          : "commits \(index.previous > before.commit ?? .zero ? "up to " : "")entry \(index)"
+    case .applied(let entry):
+      entry.payload.value.flatMap { argument.comparesCommands ? sentences.text(of: $0) : nil }.map {
+        "applies \(ClippedText.end($0, limit: 14)) as entry \(entry.index)"
+      }
+        ?? "applies entry \(entry.index)" + sentences.phrase(entry.term, after: "of")
+    case .sent(let message): sending(message, by: server)
+    case .received(let message):
+      "gets \(name(message.source))'s \(noun(message, isCurrent: message.term.value == before.term))"
+    case .tookSnapshot(let snapshot): "takes a snapshot up to entry \(snapshot.lastIncludedIndex)"
+    case .installedSnapshot(let snapshot): "installs a snapshot up to entry \(snapshot.lastIncludedIndex)"
+    default: nil
+    }
+  }
+
+  private func sending(_ message: Message, by server: ServerID) -> String? {
+    let (peer, term) = (
+      message.destination.value.map(sentences.name) ?? "another server",
+      sentences.phrase(message.term, after: "in")
+    )
+    switch message.body {
+    case .requestVoteRequest(let request):
+      guard isAboutLogs, let last = request.lastLogIndex.value else { return "asks for votes" + term }
+      let end =
+        last == .zero
+        ? "an empty log" : "last entry \(last)" + sentences.phrase(request.lastLogTerm, after: "of")
+      return "asks for votes\(argument.distrustsMessage ? " with " + end : term)"
+    case .requestVoteResponse(let response):
+      return response.voteGranted.value.map { ($0 ? "votes for " : "refuses to vote for ") + peer + term }
+    case .appendEntriesRequest(let request):
+      guard isAboutLogs else { return "acts as leader" + sentences.phrase(message.term, after: "of") }
+      if isAboutCommits, let commit = request.leaderCommit.value, commit > .zero {
+        return "announces commit index \(commit)"
+      }
+      return "sends \(peer) \(content(request))"
+    case .appendEntriesResponse(let response):
+      let match = response.matchIndex.value.flatMap { isAboutLogs && $0 > .zero ? " up to entry \($0)" : nil }
+      return response.success.value.map {
+        "\($0 ? "accepts" : "rejects") \(peer)'s request\(($0 ? match : nil) ?? term)"
+      }
+    case .installSnapshotRequest(let request):
+      return "sends \(peer) a snapshot"
+        + (isAboutLogs ? " up to entry \(request.snapshot.lastIncludedIndex)" : term)
+    case .installSnapshotResponse: return "answers \(peer)'s snapshot" + term
+    default: return nil
+    }
+  }
+
+  private func content(_ request: AppendEntriesRequest) -> String {
+    guard let first = request.entries.entries.first, let last = request.entries.entries.last else {
+      return request.entries.count == .known(0) ? "a heartbeat" : "AppendEntries"
+    }
+    return Numerals.entries(from: first.index, to: last.index)
+  }
+
+  private func noun(_ message: Message, isCurrent: Bool) -> String {
+    let term = sentences.phrase(message.term, after: "of")
+    switch message.body {
+    case .requestVoteRequest: return "vote request" + term
+    case .requestVoteResponse(let response):
+      return (response.voteGranted.word("vote", "refusal") ?? "reply") + term
+    case .appendEntriesRequest(let request) where isAboutLogs:
+      if isAboutCommits, let commit = request.leaderCommit.value {
+        return "request with leaderCommit \(commit)"
+      }
+      return request.entries.count == .known(0) ? "heartbeat" : content(request)
+    case .appendEntriesResponse(let response) where isAboutLogs && response.success == .known(true):
+      return "acknowledgment" + (isCurrent ? response.matchIndex.value.map { " of entry \($0)" } ?? "" : term)
+    case .appendEntriesResponse(let response) where response.success == .known(false):
+      return "rejection" + term
+    case .installSnapshotRequest(let request):
+      return "snapshot" + (isAboutLogs ? " up to entry \(request.snapshot.lastIncludedIndex)" : term)
+    default: return (message.body.isResponse ? "reply" : "request") + term
+    }
+  }
+}

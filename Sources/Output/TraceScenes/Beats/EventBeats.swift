@@ -1,0 +1,272 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// Finds the steps of a story among the events of a trace, and gives each its caption and the servers' values.
+struct EventBeats {
+  /// A beat with the lines that it stands for.
+  private struct Draft {
+    var beat: Beat
+    var lines: [CitedFinding.Line] = []
+
+    var isCause: Bool { lines.contains(where: \.isCause) }
+  }
+
+  let ordered: OrderedEvents
+  private(set) var beats = Beats()
+  private let captions: BeatCaptions
+  private let sentences: Sentences
+  private var drafts: [Draft] = []
+
+  /// Nil if the lines of the story are not among the events.
+  init?(_ finding: CitedFinding, in pool: [SelectedEvent], _ sentences: Sentences) {
+    let argument = finding.argument
+    self.init(
+      OrderedEvents(pool, appliedAt: argument.comparesCommands ? argument.indices : [], sentences), argument,
+      sentences)
+    addLines(of: finding)
+    guard let last = drafts.indices.last else { return nil }
+    if let progress = finding.story.finalProgress {
+      countSkippedSteps(until: progress)
+      finish()
+      return
+    }
+    let end = drafts.lastIndex { $0.lines.contains { $0.position == finding.story.end } } ?? last
+    let wrong = drafts.lastIndex(where: \.isCause) ?? end
+    markParts(wrong: wrong, finding.story.blame)
+    beats.argument.addRivalEntries(
+      in: ordered.values(at: drafts[end].beat.place), of: drafts[end].beat.server)
+    finish()
+    if argument.distrustsMessage { distrust(from: drafts[wrong].beat.place) }
+    beats.establish(at: drafts[end].beat.place)
+  }
+
+  /// The beats of a cluster's incident, or of a test that makes no progress.
+  ///
+  /// - Parameter ordinals: the events that may be beats, the most important first.
+  init(of ordinals: [Int], in pool: [SelectedEvent], _ sentences: Sentences) {
+    self.init(OrderedEvents(pool, appliedAt: [], sentences), StoryArgument(subject: .terms), sentences)
+    let places = Dictionary(zip(ordered.events.map(\.ordinal), 0...)) { first, _ in first }
+    let labels = EventLabels(sentences)
+    for place in ordinals.compactMap({ places[$0] }) where drafts.count < Beat.maximum {
+      let selected = ordered.events[place]
+      let isTold = drafts.contains { ordered.exchange(of: $0.beat.place).contains(place) }
+      guard !isTold || selected.mark != nil else { continue }
+      let term = selected.becomes(.leader) ? selected.after.term.value : nil
+      let election = term.map {
+        captions.caption(.becameLeader($0), of: selected.event, before: ServerValues())
+      }
+      var beat = beat(
+        at: place, election ?? "\(labels.name(selected.event.server)) \(labels.label(selected))")
+      beat.rank = drafts.count
+      drafts.append(Draft(beat: beat))
+    }
+    drafts.sort { $0.beat.place < $1.beat.place }
+    finish()
+  }
+
+  private init(_ ordered: OrderedEvents, _ argument: StoryArgument, _ sentences: Sentences) {
+    self.ordered = ordered
+    self.sentences = sentences
+    captions = BeatCaptions(argument: argument, sentences: sentences)
+    beats.argument = argument
+    beats.servers = ordered.servers
+  }
+
+  private func beat(at place: Int, _ caption: String) -> Beat {
+    let selected = ordered.events[place]
+    var beat = Beat(
+      place: place, position: selected.event.position, server: selected.event.server, caption: caption)
+    guard !selected.becomes(.leader) || selected.mark?.part == .cause else { return beat }
+    if case .voteDecided(let vote) = selected.event.kind {
+      beat.arrow = Beat.Arrow(
+        from: beat.server, to: vote.candidate, label: vote.isGranted ? "vote" : "refusal")
+    }
+    if let message = selected.event.kind.message {
+      beat.arrow = Beat.Arrow(message)
+      // Among logs, a follower's acceptance is drawn as the request whose entries it takes.
+      let request = ordered.exchange(of: place).compactMap { ordered.events[$0].event.arrivingMessage }.first
+      {
+        $0.body.comesFromLeader
+      }
+      if beats.argument.isAboutLogs, message.body.isResponse, message.source == beat.server, let request {
+        beat.arrow = Beat.Arrow(request)
+      }
+    }
+    return beat
+  }
+
+  private mutating func addLines(of finding: CitedFinding) {
+    let placed = finding.lines.compactMap { line in
+      ordered.place(of: line.position, line.server, line.statement).map { (place: $0, line: line) }
+    }
+    let hasOnlyStarts = placed.allSatisfy { ordered.events[$0.place].event.kind == .start }
+    for (place, line) in placed.sorted(by: { $0.place < $1.place }) {
+      // A first start shows nothing that a later beat would not.
+      if case .started? = line.statement, !line.isCause, ordered.events[place].isFirst, !hasOnlyStarts {
+        continue
+      }
+      var next = draft(of: line, at: place)
+      while let last = drafts.last, let joined = joining(last, with: next) {
+        next = joined
+        drafts.removeLast()
+      }
+      drafts.append(next)
+    }
+  }
+
+  private func draft(of line: CitedFinding.Line, at place: Int) -> Draft {
+    var event = ordered.events[place].event
+    event.server = line.server
+    var statement = line.statement
+    // The replay's term after an arrival is the one that the server should have.
+    if case .inTerm? = statement, let message = event.arrivingMessage { statement = .received(message) }
+    let caption = statement.map { captions.caption($0, of: event, before: ordered.changes[place].before) }
+    var beat = beat(at: place, caption ?? line.sentence)
+    beat.rank = line.step.rank
+    beat.statement = statement
+    if !line.isCause, statement?.isAboutMessage == false, event.departingMessage?.body.isResponse == false {
+      beat.arrow = nil
+    }
+    return Draft(beat: beat, lines: [line])
+  }
+
+  /// One beat for two that follow each other and are one step: a request and its effect, an election, or several restarts.
+  private func joining(_ first: Draft, with second: Draft) -> Draft? {
+    let a = ordered.events[first.beat.place]
+    let b = ordered.events[second.beat.place]
+    func joined(as main: Draft) -> Draft {
+      var joined = Draft(beat: main.beat, lines: first.lines + second.lines)
+      let proof = [first, second].filter { !$0.lines.allSatisfy(\.step.isContext) }
+      joined.beat.rank = min(first.beat.rank, second.beat.rank)
+      joined.beat.places = proof.flatMap { $0.beat.places + [$0.beat.place] }.filter { $0 != main.beat.place }
+      return joined
+    }
+    if first.isCause, second.isCause, a.event.server != b.event.server,
+      case .started(let state)? = second.beat.statement, case .started(let other)? = first.beat.statement,
+      captions.recovery(state) == captions.recovery(other)
+    {
+      var restarts = joined(as: second)
+      restarts.beat.companions =
+        first.beat.companions + [(first.beat.place, first.beat.position, first.beat.server)]
+      restarts.beat.caption =
+        "\(sentences.names(restarts.lines.map(\.server).uniqued)) restart\(captions.recovery(state))"
+      return restarts
+    }
+    if a.event.position == b.event.position {
+      let isDetail = b.event.kind.message != nil || first.beat.statement?.ledTerm != nil
+      return joined(as: first.isCause || !second.isCause && isDetail ? first : second)
+    }
+    let isOneExchange = ordered.exchange(of: first.beat.place).contains(second.beat.place)
+    if case .followsLeader? = second.beat.statement, isOneExchange, !second.isCause {
+      return joined(as: first)
+    }
+    guard !first.isCause else { return nil }
+    let isOnlyMessage = first.beat.statement?.isAboutMessage == true
+    let isRestart = b.event.kind == .start
+    if a.event.server == b.event.server, isOneExchange, isOnlyMessage || isRestart {
+      var step = joined(as: second)
+      step.beat.arrow = second.beat.arrow ?? first.beat.arrow
+      return step
+    }
+    if case .messageReceived(let reply) = b.event.kind, !second.isCause, reply.term == b.before.term.exact,
+      a.event.departingMessage?.source == reply.source, isOneExchange,
+      second.beat.statement?.isAboutMessage == true
+    {
+      return joined(as: first)
+    }
+    let isWon = b.becomes(.leader) && !second.isCause && first.lines.allSatisfy { $0.step.harm == nil }
+    return isWon && a.election != nil && a.election == b.election
+      && a.event.kind.message?.body.isPositive != false
+      ? joined(as: second) : nil
+  }
+
+  private mutating func markParts(wrong: Int, _ blame: Story.Blame) {
+    beats.blame = blame
+    drafts[wrong].beat.part = .wrongStep
+    drafts[wrong].beat.detail = blame.noun
+    for i in drafts.indices[wrong...].dropFirst() {
+      guard let damage = drafts[i].lines.last(where: { $0.step.part == .damage }) else { continue }
+      drafts[i].beat.part = .damage
+      drafts[i].beat.detail = damage.step.harm.flatMap(captions.harm)
+    }
+    let gravest = drafts.map(\.beat).filter { $0.part == .damage }.min { $0.rank < $1.rank }
+    // If a property is the finding, the title states the damage.
+    if beats.argument.property == nil { beats.damage = gravest?.detail.map { "Later, \($0)." } }
+  }
+
+  private mutating func countSkippedSteps(until end: KeyStep.Progress) {
+    var told = KeyStep.Progress()
+    for i in drafts.indices {
+      guard let progress = drafts[i].lines.last?.step.progress else { return }
+      let continuesRepair =
+        i > 0 && drafts[i - 1].beat.server == drafts[i].beat.server
+        && drafts[i].beat.statement?.isAboutMessage == true
+      if continuesRepair { continue }
+      drafts[i].beat.skipped = BeatCaptions.skipped(
+        from: told, to: progress, before: drafts[i].beat.statement)
+      told = progress
+    }
+    beats.ending = BeatCaptions.skipped(from: told, to: end, before: nil)
+  }
+
+  private mutating func finish() {
+    beats.all = drafts.map { draft in
+      var beat = draft.beat
+      beat.values = values(of: draft)
+      let effects = ordered.exchange(of: beat.place).filter {
+        ordered.events[$0].event.server == beat.server && ordered.message(at: $0) == nil
+      }
+      let first = (effects + beat.companions.map(\.place)).reduce(beat.place, min)
+      let previous = drafts.map(\.beat.place).filter { $0 < beat.place }.max() ?? 0
+      if first > 0 { beat.valuesBefore = ordered.values(at: max(first - 1, previous)) }
+      return beat
+    }
+    beats = beats.limited(to: Beat.rowMaximum)
+  }
+
+  private func values(of draft: Draft) -> [ServerID: ServerValues] {
+    let beat = draft.beat
+    var values = ordered.values(at: beat.place)
+    // Each of several restarts shows what its server recovered.
+    for companion in beat.companions { values[companion.server] = ordered.changes[companion.place].after }
+    for line in draft.lines {
+      if case .started? = line.statement {
+        values[line.server, default: ServerValues()].hasJustStarted = true
+      }
+    }
+    for line in draft.lines where line.server == beat.server && line.position == beat.position {
+      // The message of a vote or a leadership may carry a term other than the one that the check has established.
+      if case .voted(let candidate, let term)? = line.statement {
+        values[beat.server]?.take(.vote(candidate, in: term))
+      }
+      if case .leads(let term)? = line.statement, values[beat.server]?.role != .role(.follower) {
+        values[beat.server]?.take(.leads(term))
+      }
+      guard let entry = line.statement?.entry, entry.term.isKnown || beats.argument.subject == .commands
+      else { continue }
+      values[beat.server]?.take(.entry(entry))
+    }
+    return values
+  }
+
+  /// Keeps what a message claims about its sender's log out of that log.
+  private mutating func distrust(from place: Int) {
+    let change = ordered.changes[place]
+    for i in beats.all.indices where beats.all[i].place >= place {
+      let log = beats.all[i].place == place ? change.before.log : ShownLog()
+      beats.all[i].values[change.server]?.log = log
+    }
+  }
+}
+
+extension Statement {
+  /// Whether the arrows of its exchange say all that it says.
+  var isAboutMessage: Bool {
+    switch self {
+    case .sent, .received, .voted, .countedVote, .candidateLog, .askedToAppend, .acknowledged,
+      .hearsAcknowledgement, .verified, .followsLeader:
+      true
+    default: false
+    }
+  }
+}

@@ -1,0 +1,43 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// What a diagram says about a violation: the property, the contradiction, and the lines that prove it.
+public struct ViolationSummary: Hashable, Sendable {
+  public struct Proof: Hashable, Sendable {
+    /// The number with which the diagram marks the line's event.
+    public var number: Int
+    /// `file:line`.
+    public var location: String
+    public var sentence: String
+    /// False if a filter or the maximum removed the event from the diagram.
+    public var isDrawn: Bool
+  }
+
+  /// The property's name as `explain` accepts it, or "Raft" for a non-conforming line.
+  public var property: String
+  /// Which two facts cannot both hold, or why no step explains the line.
+  public var clash: String
+  /// The lines of the proof, up to `proofMaximum`.
+  public var proofs: [Proof]
+  /// How many more lines the proof needs than are listed.
+  public var unlisted: Int
+
+  /// A longer proof is too much for a diagram; the report lists it in full.
+  static let proofMaximum = 8
+
+  package init(_ violation: ReportedViolation, in selection: EventSelection, saying sentences: Sentences) {
+    let drawn = Set(selection.events.map(\.event.position))
+    property = violation.name
+    clash = violation.sentence(by: sentences)
+    proofs = violation.witnesses.prefix(Self.proofMaximum).map { witness in
+      Proof(
+        number: selection.context.number(of: witness.position) ?? 0,
+        location: sentences.location(witness.position), sentence: sentences.sentence(witness),
+        isDrawn: drawn.contains(witness.position))
+    }
+    unlisted = violation.witnesses.count - proofs.count
+  }
+
+  /// The mark of a witness, the same in all diagrams.
+  package static func mark(_ number: Int) -> String { "✗\(number)" }
+}
