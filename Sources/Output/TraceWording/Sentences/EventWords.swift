@@ -49,7 +49,7 @@ extension VoteDecision {
 
 extension Observed {
   /// A field of a message, as in "leaderCommit 4"; nil if the value is unknown.
-  func named(_ name: String) -> String? { value.map { "\(name) \($0)" } }
+  package func named(_ name: String) -> String? { value.map { "\(name) \($0)" } }
 }
 
 extension Observed<Bool> {
