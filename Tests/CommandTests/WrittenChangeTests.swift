@@ -10,14 +10,16 @@ struct WrittenChangeTests {
     return try Sandbox().run("\(input) | raft-trace check \(options) -").output.replacing(/\s+/, with: " ")
   }
 
-  @Test(arguments: [
-    ("minority-commit", "a committed an entry that no quorum had acknowledged"),
-    ("joint-new-only", "a committed an entry that no quorum had acknowledged"),
-    ("vote-longer-older", "c voted for a candidate with a less up-to-date log"),
-    ("apply-uncommitted", "a applied an entry beyond its commit index"),
-    ("snapshot-uncommitted", "a had a snapshot beyond its commit index"),
-    ("two-pending-changes", "a began a membership change before the previous one was committed"),
-  ])
+  @Test(
+    arguments: TestScale.sample(
+      [
+        ("minority-commit", "a committed an entry that no quorum had acknowledged"),
+        ("joint-new-only", "a committed an entry that no quorum had acknowledged"),
+        ("vote-longer-older", "c voted for a candidate with a less up-to-date log"),
+        ("apply-uncommitted", "a applied an entry beyond its commit index"),
+        ("snapshot-uncommitted", "a had a snapshot beyond its commit index"),
+        ("two-pending-changes", "a began a membership change before the previous one was committed"),
+      ], quick: 2))
   func aWrongStepIsCitedAsWrittenAndProvenIfComplete(name: String, fault: String) throws {
     let written = try report(name, "--dialect isOrdered=true")
     #expect(written.hasPrefix("CONFORMS") && written.contains("Possibly, \(fault)"), "\(written)")
@@ -32,16 +34,18 @@ struct WrittenChangeTests {
     #expect(try report("learner-counted", Self.declared).hasPrefix("VIOLATES"))
   }
 
-  @Test(arguments: [
-    ("joint", ""), ("config-rollback", ""), ("snapshot-bare-restart", ""),
-    // Other lines than appends show an entry or a configuration.
-    ("shrink-snapshot", ""), ("config-vote", ""), ("rollback", ""), ("config-follower-line", ""),
-    ("persist-only", ""), ("shrink-inherited", ""),
-    // Only the leader records its appends.
-    ("minority-commit", "11d"),
-    // The server writes each commit after its apply.
-    ("apply-uncommitted", "7{h;d;};10G"),
-  ])
+  @Test(
+    arguments: TestScale.sample(
+      [
+        ("joint", ""), ("config-rollback", ""), ("snapshot-bare-restart", ""),
+        // Other lines than appends show an entry or a configuration.
+        ("shrink-snapshot", ""), ("config-vote", ""), ("rollback", ""), ("config-follower-line", ""),
+        ("persist-only", ""), ("shrink-inherited", ""),
+        // Only the leader records its appends.
+        ("minority-commit", "11d"),
+        // The server writes each commit after its apply.
+        ("apply-uncommitted", "7{h;d;};10G"),
+      ], quick: 2))
   func aCorrectRunIsNotDoubted(name: String, edit: String) throws {
     for options in ["", Self.declared] {
       let text = try report(name, options, edit: edit)

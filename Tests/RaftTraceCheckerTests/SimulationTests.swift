@@ -25,7 +25,7 @@ struct SimulationTests {
   private static let variants: [(Hiding.Extent, Bool)] =
     Hiding.Extent.allCases.map { ($0, false) } + [(.fields, true), (.details, true), (.kinds, true)]
 
-  @Test("Less of a run conforms as well", arguments: variants)
+  @Test("Less of a run conforms as well", arguments: TestScale.sample(variants, quick: 2))
   func hidden(_ extent: Hiding.Extent, isComplete: Bool) {
     for seed in Self.seeds {
       var hiding = Hiding(extent, seed: seed, keepsCompleteness: isComplete)

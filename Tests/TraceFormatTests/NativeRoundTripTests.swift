@@ -5,7 +5,7 @@ import TraceFormat
 
 @Suite("Native format: writing and reading")
 struct NativeRoundTripTests {
-  @Test("Events written and read back are the same events", arguments: 1...UInt64(12))
+  @Test("Events written and read back are the same events", arguments: TestScale.seeds(full: 12))
   func eventsSurvive(seed: UInt64) {
     let symbols = TraceSymbols()
     let (text, events) = NativeReading.random(seed: seed, count: 600, symbols: symbols)
@@ -19,7 +19,8 @@ struct NativeRoundTripTests {
   }
 
   @Test(
-    "Text read and written again is the same text, in whatever order names are met", arguments: 1...UInt64(12)
+    "Text read and written again is the same text, in whatever order names are met",
+    arguments: TestScale.seeds(full: 12)
   )
   func textSurvives(seed: UInt64) {
     let (text, _) = NativeReading.random(seed: seed, count: 600, symbols: TraceSymbols())

@@ -11,7 +11,7 @@ struct NativeSchemaTests {
     schema = try JSONSchema(try PackageFile.text("Documentation/trace-format.schema.json"))
   }
 
-  @Test("Every written line is as the schema wants it", arguments: 20...UInt64(23))
+  @Test("Every written line is as the schema wants it", arguments: TestScale.sample(20...UInt64(23)))
   func writtenLinesHold(seed: UInt64) throws {
     let (text, _) = NativeReading.random(seed: seed, count: 200, symbols: TraceSymbols())
     for line in String(decoding: text, as: UTF8.self).split(separator: "\n") {
@@ -69,7 +69,9 @@ struct NativeSchemaTests {
     }
   }
 
-  @Test("The schema and the reader refuse the same lines", arguments: NativeWrongLines.againstTheSchema)
+  @Test(
+    "The schema and the reader refuse the same lines",
+    arguments: TestScale.sample(NativeWrongLines.againstTheSchema, quick: 8))
   func wrongLinesDoNotHold(line: String) throws {
     #expect(!schema.accepts(try JSONValue(line)))
     #expect(NativeReading.complaint(line) != nil)

@@ -46,7 +46,9 @@ struct TutorialCount: CustomTestStringConvertible, Sendable {
 
 @Suite("The tutorial has as many states as FizzBee finds")
 struct TutorialCountTests {
-  @Test("All four numbers are those of the real checker", arguments: TutorialCount.all)
+  @Test(
+    "All four numbers are those of the real checker", arguments: TestScale.sample(TutorialCount.all, quick: 2)
+  )
   func counts(_ row: TutorialCount) {
     let model = TutorialModel(row.specification, bounds: row.bounds, keepsHistory: false)
     #expect(TutorialExploration(model).counts == row.expected)

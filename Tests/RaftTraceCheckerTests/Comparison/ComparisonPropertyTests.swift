@@ -5,7 +5,7 @@ import TraceFormat
 
 @Suite("Equivalent traces do not differ, and a real difference is found at its position")
 struct ComparisonPropertyTests {
-  static let seeds: ClosedRange<UInt64> = 1...30
+  static let seeds: ClosedRange<UInt64> = TestScale.seeds(quick: 3, full: 30)
 
   @Test(
     "A real trace does not differ from itself, however its servers' lines are merged",

@@ -86,15 +86,16 @@ struct MixedFileTests {
 
   @Test(
     "Other units and processes add no claim",
-    arguments: [
-      "web[77]: panic: runtime error: index out of range",
-      #"dockerd[77]: time="2031-03-04T10:00:10Z" level=fatal msg="no space left on device""#,
-      "kernel: Out of memory: Killed process 77 (etcd) total-vm:9kB",
-      "systemd[1]: etcd-backup.service: Main process exited, code=killed, status=9/KILL",
-      "systemd[1]: etcd.service: Control process exited, code=exited, status=1/FAILURE",
-      "systemd[1]: etcd.service: A process of this unit has been killed by the OOM killer.",
-      "systemd[1]: Stopped etcd backup.", "systemd[1]: Stopped etcd.socket.",
-    ])
+    arguments: TestScale.sample(
+      [
+        "web[77]: panic: runtime error: index out of range",
+        #"dockerd[77]: time="2031-03-04T10:00:10Z" level=fatal msg="no space left on device""#,
+        "kernel: Out of memory: Killed process 77 (etcd) total-vm:9kB",
+        "systemd[1]: etcd-backup.service: Main process exited, code=killed, status=9/KILL",
+        "systemd[1]: etcd.service: Control process exited, code=exited, status=1/FAILURE",
+        "systemd[1]: etcd.service: A process of this unit has been killed by the OOM killer.",
+        "systemd[1]: Stopped etcd backup.", "systemd[1]: Stopped etcd.socket.",
+      ], quick: 2))
   func otherUnits(_ line: String) throws {
     #expect(try Self.healthy.then { $0.journal(3, at: 10, line) }.claims() == Self.healthy.claims())
   }

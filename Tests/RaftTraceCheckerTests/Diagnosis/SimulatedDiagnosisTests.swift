@@ -19,7 +19,7 @@ struct SimulatedDiagnosisTests {
     try check(run).diagnosis.warnings.map(\.name)
   }
 
-  @Test(arguments: [3, 5], UInt64(1)...3)
+  @Test(arguments: [3, 5], TestScale.seeds(full: 3))
   func aCleanRunRaisesNoWarning(servers: Int, seed: UInt64) throws {
     #expect(try warnings(TimedCluster(servers: servers, duration: 1500, seed: seed)) == [])
   }
@@ -29,7 +29,7 @@ struct SimulatedDiagnosisTests {
     #expect(try warnings(TimedCluster(duration: 2500, faults: [700: fault], seed: 4)) == [])
   }
 
-  @Test(arguments: UInt64(1)...4)
+  @Test(arguments: TestScale.seeds(full: 4))
   func aLossyNetworkIsNotMistakenForABug(seed: UInt64) throws {
     let names = try warnings(TimedCluster(duration: 5000, lossPercent: 45, seed: seed))
     #expect(
@@ -59,7 +59,7 @@ struct SimulatedDiagnosisTests {
     #expect(try !warnings(run).contains(.followerStuck))
   }
 
-  @Test(arguments: [0, 3000], UInt64(1)...3)
+  @Test(arguments: [0, 3000], TestScale.seeds(full: 3))
   func causesAndBoundsMatchTheFaults(skew: Int, seed: UInt64) throws {
     let faults: [Int: TimedCluster.Fault] = [600: .killLeader, 2200: .partitionLeader, 3800: .stopLeader]
     let run = TimedCluster(duration: 5200, faults: faults, skew: skew, seed: seed)

@@ -19,7 +19,7 @@ import TraceFormat
     (ElectsByUnion(), ["LeaderHasQuorum", "JointRules"]),
   ]
 
-  @Test(arguments: strangers.indices)
+  @Test(arguments: TestScale.sample(strangers.indices, quick: 2))
   func isFound(_ k: Int) throws {
     let (rules, invariants) = Self.strangers[k]
     var hunt = Hunt(RaftModel(rules: rules, serverCount: 4, memberCount: 3))

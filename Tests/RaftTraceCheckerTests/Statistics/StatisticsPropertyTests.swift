@@ -56,7 +56,7 @@ struct StatisticsPropertyTests {
   }
 
   @Test(
-    "the order in which servers' lines are read decides nothing", arguments: 1...20 as ClosedRange<UInt64>)
+    "the order in which servers' lines are read decides nothing", arguments: TestScale.seeds(full: 20))
   func merging(seed: UInt64) {
     let (events, symbols) = simulated(seed)
     var generator = SeededRandom(seed: seed)

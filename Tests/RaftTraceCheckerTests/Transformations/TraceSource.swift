@@ -14,7 +14,9 @@ struct TraceSource: Sendable, CustomTestStringConvertible {
   /// A source that cannot be read is included, so that its tests fail.
   static let conforming =
     correctRuns
-    + (samples + etcdLogs + libraryTraces).filter { (try? $0.read().check().verdict) != .violates }
+    + TestScale.sample(samples + etcdLogs + libraryTraces).filter {
+      (try? $0.read().check().verdict) != .violates
+    }
 
   func read() throws -> TestTrace { try TestTrace(paths: paths) }
 

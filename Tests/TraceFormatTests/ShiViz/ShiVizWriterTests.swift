@@ -17,7 +17,7 @@ struct ShiVizWriterTests {
     return reading.events.map { reading.clock($0) }
   }
 
-  @Test("The events of each server are read back as they were", arguments: 1...UInt64(10))
+  @Test("The events of each server are read back as they were", arguments: TestScale.seeds(full: 10))
   func roundTrip(seed: UInt64) {
     let symbols = TraceSymbols()
     let (log, events) = ShiVizFixtures.random(seed: seed, count: 300, symbols: symbols)
@@ -31,7 +31,8 @@ struct ShiVizWriterTests {
     }
   }
 
-  @Test("The dialect survives, and writing what was read changes no byte", arguments: 1...UInt64(4))
+  @Test(
+    "The dialect survives, and writing what was read changes no byte", arguments: TestScale.seeds(full: 4))
   func fixedPoint(seed: UInt64) {
     let symbols = TraceSymbols()
     var dialect = SourceDialect()
@@ -92,7 +93,8 @@ struct ShiVizWriterTests {
   }
 
   @Test(
-    "Clocks of any merge order servers alike: each server's own count rises by one", arguments: 1...UInt64(20)
+    "Clocks of any merge order servers alike: each server's own count rises by one",
+    arguments: TestScale.seeds(full: 20)
   )
   func counts(seed: UInt64) {
     var random = SeededRandom(seed: seed)

@@ -6,7 +6,7 @@ import TraceRendering
 
 @Suite("The comparison for programs")
 struct ComparisonJSONTests {
-  @Test("conforms to the published schema, whatever the traces", arguments: 1...10 as ClosedRange<UInt64>)
+  @Test("conforms to the published schema, whatever the traces", arguments: TestScale.seeds(full: 10))
   func schema(seed: UInt64) throws {
     let a = SimulatedCluster.run(seed: seed)
     for other in [seed, seed + 50] {
