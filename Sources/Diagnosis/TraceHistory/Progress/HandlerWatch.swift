@@ -30,7 +30,7 @@ struct HandlerWatch {
 
   /// Whether a request that may change the log is being handled.
   var isReplicating: Bool {
-    requests.open.contains { !$0.isProbablyAnswered && $0.rpc != nil && $0.message.body.isReplication }
+    requests.open.contains { $0.rpc != nil && $0.message.body.isReplication }
   }
 
   /// - Parameter isDue: false for a request that a correct server may ignore.
@@ -62,12 +62,13 @@ struct HandlerWatch {
     if showsState, first.stamp.duration(to: stamp).isAtLeast(Thresholds.step) { wasUnlocked = true }
   }
 
-  /// Closes and returns the request that a response most likely answers.
+  /// Closes and returns the request that a response answers; without `rpc` numbers, the peer's latest of that kind.
   mutating func answer(_ response: Message, rpc: UInt64?, _ stamp: Stamp) -> Request? {
     (unanswered, sent, lastRunning, wasUnlocked) = (nil, nil, nil, false)
-    let request = requests.answer(with: response, rpc: rpc)
-    longestAnswer = max(longestAnswer, request?.stamp.duration(to: stamp) ?? .zero)
-    return request
+    // Of a duplicated request, the first copy may have been dropped.
+    let arrival = requests.places(answeredBy: response, rpc: rpc).last.map { requests.open[$0].stamp }
+    longestAnswer = max(longestAnswer, arrival?.duration(to: stamp) ?? .zero)
+    return requests.answerOldest(with: response, rpc: rpc)
   }
 
   /// Whether the server's handlers were so slow that a message may have waited this long for the lock.

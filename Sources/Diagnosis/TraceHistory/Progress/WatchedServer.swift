@@ -197,12 +197,11 @@ struct WatchedServer {
       leading?.depose()
       following.campaign(in: sent, log: request.lastLog.value, stamp)
     case .requestVoteResponse(let response):
-      let asked = request?.message.term.value ?? term
+      guard let request, let asked = request.message.term.value else { break }
       if response.voteGranted != .known(false) {
         voting.bind(to: asked)
         election.resetTimer(stamp)
-      } else if let request, request.message.term.value == term,
-        sent == asked || sent < asked && !hasLeader(at: stamp),
+      } else if asked == term, sent == asked || sent < asked && !hasLeader(at: stamp),
         let log = following.logEnd
       {
         voting.refuse(request, ownLog: log, stamp)
@@ -219,18 +218,17 @@ struct WatchedServer {
       following.forgetLog()
       if sent == leading?.term { leading?.send(message, to: peer, rpc: rpc, voters, stamp) }
     case .appendEntriesResponse(let response):
-      let isRejection = response.success == .known(false)
-      lastRejection = isRejection ? (sent, shownLastIndex) : nil
-      if !isRejection {
-        // Accepted entries change the log.
-        shownLastIndex = nil
-        if request == nil { following.forgetLog() }
-        caughtUpTerm = max(caughtUpTerm, request?.message.term.value ?? term)
-      }
-      guard !isRejection || request?.message.term.value == message.term.value ?? term else { break }
+      // Accepted entries change the log.
+      if response.success != .known(false) { shownLastIndex = nil }
+      lastRejection = response.success == .known(false) ? (sent, shownLastIndex) : nil
+      guard let request,
+        response.success != .known(false) || request.message.term.value == message.term.value ?? term
+      else { break }
       election.follow(stamp)
-      guard let request else { break }
       following.answer(request, response, stamp)
+      if response.success != .known(false) {
+        caughtUpTerm = max(caughtUpTerm, request.message.term.value ?? term)
+      }
       if response.success == .known(true) { applying.commit(by: request.message, isOwn: false, stamp) }
     case .installSnapshotResponse(let response):
       caughtUpTerm = max(caughtUpTerm, request?.message.term.value ?? term)

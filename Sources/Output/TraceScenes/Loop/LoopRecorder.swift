@@ -36,8 +36,7 @@ package struct LoopRecorder {
   }
 
   private static let attemptMaximum = 5_000
-  /// A reply is sought among this many of the latest attempts.
-  private static let reach = 64
+  private static let campaignLineMaximum = 64
 
   package let story: RunStory
   package let group: GroupID
@@ -52,7 +51,9 @@ package struct LoopRecorder {
   /// The server of each line that the story's steps cite.
   package private(set) var writers: [SourcePosition: ServerID] = [:]
   private var all: [Attempt] = []
-  private var latestRequests: [ServerID: [ServerID: Line]] = [:]
+  private var received: [ServerID: PendingRequests<Line>] = [:]
+  /// The places in `all` of the requests without a reply, by their receivers.
+  private var awaited: [ServerID: PendingRequests<Int>] = [:]
   private var latestLedTerm: Term?
   private var isOver = false
   private let symbols: TraceSymbols
@@ -107,11 +108,10 @@ package struct LoopRecorder {
       Line(message: message, position: event.position, rpc: event.rpc), event.departingMessage != nil
     )
     if event.position == first { opening = line }
-    if !isSent, !message.body.isResponse { latestRequests[event.server, default: [:]][message.source] = line }
-    let request = message.destination.value.flatMap { latestRequests[event.server]?[$0] }.flatMap {
-      isSent && $0.message.body.replyType == message.body.type
-        && ($0.rpc == nil || line.rpc == nil || $0.rpc == line.rpc) ? $0 : nil
+    if !isSent, !message.body.isResponse {
+      received[event.server, default: PendingRequests()].add(message, rpc: line.rpc, line)
     }
+    let request = isSent ? latestRequest(answeredBy: line, at: event.server) : nil
     let isWithin = event.position >= first && event.position <= failure.lines.max() ?? last
     let isOwn = event.server == failure.server
     switch pattern {
@@ -149,8 +149,18 @@ package struct LoopRecorder {
     }
   }
 
+  private func latestRequest(answeredBy reply: Line, at server: ServerID) -> Line? {
+    guard let pending = received[server] else { return nil }
+    let requests = pending.places(answeredBy: reply.message, rpc: reply.rpc).map { pending.open[$0].value }
+    return requests.last { $0.message.body.replyType == reply.message.body.type }
+  }
+
   private mutating func keep(_ attempt: Attempt) {
-    if all.count < Self.attemptMaximum { all.append(attempt) } else { isPartial = true }
+    guard all.count < Self.attemptMaximum else { return isPartial = true }
+    if let line = attempt.lines.sole, let receiver = line.message.destination.value {
+      awaited[receiver, default: PendingRequests()].add(line.message, rpc: line.rpc, all.count)
+    }
+    all.append(attempt)
   }
 
   /// The loop of failed elections lies between the last election that was won before it, and the next one.
@@ -164,20 +174,16 @@ package struct LoopRecorder {
   }
 
   private mutating func attach(reply: Line) {
-    let answered = all.indices.suffix(Self.reach).first { i in
-      let request = all[i].lines[0]
-      return all[i].lines.count == 1 && request.message.body.replyType == reply.message.body.type
-        && request.message.destination == .known(reply.message.source)
-        && .known(request.message.source) == reply.message.destination
-        && (request.rpc == nil || reply.rpc == nil || request.rpc == reply.rpc)
-    }
-    if let answered { all[answered].lines.append(reply) }
+    guard reply.message.body.isResponse,
+      let request = awaited[reply.message.source]?.answerOldest(with: reply.message, rpc: reply.rpc)
+    else { return }
+    all[request.value].lines.append(reply)
   }
 
   private mutating func addToCampaign(_ line: Line, isSent: Bool, _ event: TraceEvent) {
     guard line.message.body.type == (isSent ? .requestVoteRequest : .requestVoteResponse) else { return }
     if all.last?.request.term == line.message.term {
-      if all[all.count - 1].lines.count < Self.reach { all[all.count - 1].lines.append(line) }
+      if all[all.count - 1].lines.count < Self.campaignLineMaximum { all[all.count - 1].lines.append(line) }
     } else if isSent {
       keep(Attempt(server: event.server, time: event.time.value, lines: [line]))
     }

@@ -15,7 +15,7 @@ package struct PendingRequests<Value> {
     fileprivate let isUntracked: Bool
     /// Whether the server has answered another request since.
     fileprivate var isPassed = false
-    package fileprivate(set) var isProbablyAnswered = false
+    fileprivate var isProbablyAnswered = false
     /// For an answered request, whether the reply can belong to no other.
     package fileprivate(set) var isCertain = false
   }
@@ -62,7 +62,7 @@ package struct PendingRequests<Value> {
   /// The requests that a reply may answer; none if the right one may be unknown.
   package func candidates(for reply: Message, rpc: UInt64?) -> [Request] {
     guard let link = link(of: reply), rpc != nil || links[link].isWhole else { return [] }
-    let found = open.indices.filter { isCandidate($0, on: link, rpc) }
+    let found = places(answeredBy: reply, rpc: rpc)
     // A peer that has restarted may use a number again.
     let isKnown = rpc == nil || found.count == 1 && !open[found[0]].isUntracked
     return isKnown ? found.map { open[$0] } : []
@@ -86,6 +86,16 @@ package struct PendingRequests<Value> {
     let likeliest = best.map { open[$0.offset] }
     if let link { close(on: link, rpc, likeliest: best?.offset) }
     return likeliest
+  }
+
+  /// The places in `open` of the requests that a reply may answer, even if the right one may be forgotten.
+  package func places(answeredBy reply: Message, rpc: UInt64?) -> [Int] {
+    link(of: reply).map { link in open.indices.filter { isCandidate($0, on: link, rpc) } } ?? []
+  }
+
+  /// Removes the oldest of those, whatever the reply says; a caller uses either this or `answer`.
+  package mutating func answerOldest(with reply: Message, rpc: UInt64?) -> Request? {
+    places(answeredBy: reply, rpc: rpc).first.map { open.remove(at: $0) }
   }
 
   /// Removes the requests that no later reply needs.

@@ -94,8 +94,8 @@ struct KilledInstances {
     case .messageSent(let message):
       switch message.body {
       case .requestVoteResponse, .appendEntriesResponse, .installSnapshotResponse:
-        let answersOwn = servers[slot].unanswered.take(message, rpc: event.rpc)
-        return !answersOwn && servers[slot].inherited.take(message, rpc: event.rpc)
+        let answersOwn = servers[slot].unanswered.answerOldest(with: message, rpc: event.rpc) != nil
+        return !answersOwn && !servers[slot].inherited.places(answeredBy: message, rpc: event.rpc).isEmpty
       case .requestVoteRequest:
         if let term = message.term.value {
           servers[slot].requestTerm = max(servers[slot].requestTerm ?? term, term)
@@ -147,14 +147,6 @@ struct KilledInstances {
     // The log is the old process's. The new one cannot fall back to it, or commit what no leader announced.
     let fallsBack = commit < current.commit ?? commit && shown.last ?? .zero < current.last ?? .zero
     return fallsBack || commit > server.commitLimit ?? commit && current.role != .leader
-  }
-}
-
-extension PendingRequests<Void> {
-  /// Takes in a reply, and returns whether it may answer any of the requests.
-  fileprivate mutating func take(_ reply: Message, rpc: UInt64?) -> Bool {
-    let hasCandidates = !candidates(for: reply, rpc: rpc).isEmpty
-    return answer(with: reply, rpc: rpc) != nil || hasCandidates
   }
 }
 
