@@ -41,10 +41,14 @@ struct MermaidCalls {
       /(?:(?i:note) (?:left of|right of|over)|([^\s:>]{1,80}?) ?(--?)(?:>>|>|\)|x)[+-]?) ?([^\s:,]{1,80}) ?: ?/
     return text.split(separator: ":").compactMap { piece in
       let words = piece.suffix(headMaximum).split(separator: " ").suffix(4)
-      let mayBeHead = words.contains { $0.contains("-") || $0.lowercased().hasSuffix("note") }
+      let mayBeHead = words.contains { hasArrow($0) || $0.lowercased().hasSuffix("note") }
       guard mayBeHead, let start = words.first?.startIndex else { return nil }
       return text[start..<text[piece.endIndex...].prefix(2).endIndex].firstMatch(of: head)
     }
+  }
+
+  private static func hasArrow(_ word: Substring) -> Bool {
+    zip(word.utf8, word.utf8.dropFirst()).contains { $0 == UInt8(ascii: "-") && ">)x".utf8.contains($1) }
   }
 
   private mutating func message(_ label: Substring, from source: String, to target: String, isReturn: Bool)
