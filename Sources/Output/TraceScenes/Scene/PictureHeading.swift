@@ -32,7 +32,7 @@ package struct PictureHeading: Sendable {
         let says = words.sentences.explanation(of: deviation)
         self.init(title: says.headline, sentence: says.cause?.firstSentence)
         if verdict == .conforms {
-          remarks = ["This departs from the paper, but the check found no safety violation."]
+          remarks = ["This deviates from the paper, but the check found no safety violation."]
         }
       }
     } else {

@@ -35,7 +35,7 @@ struct BehaviorScreen {
         return write(asides, to: &page)
       }
       page.paragraph(
-        "--details lists \(Numerals.count(asides.count, "other kind", "other kinds")) of departure from Raft."
+        "--details lists \(Numerals.count(asides.count, "other kind", "other kinds")) of wrong step."
       )
     }
     let end = section { page in
