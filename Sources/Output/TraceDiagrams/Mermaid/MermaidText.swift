@@ -5,6 +5,7 @@
 enum MermaidText {
   /// Words that act anywhere in a line: Mermaid drops the last `;` after the first two, and the others select another type of diagram.
   private static let activeWords = ["style", "classDef", "C4Co", "C4D"]
+  private static let initials = Set(activeWords.compactMap(\.unicodeScalars.first))
 
   /// The text in one line, without blanks at its ends; a blank text becomes a zero-width space.
   static func escaped(_ text: String) -> String {
@@ -23,7 +24,7 @@ enum MermaidText {
     // Two of these begin a directive or a formula.
     case "%", "$": line[..<i].last == line[i]
     case ":": ["wrap", "nowrap", ""].contains { i - line.startIndex == $0.count && begins(line, with: $0) }
-    default: activeWords.contains { line[i...].starts(with: $0.unicodeScalars) }
+    default: initials.contains(line[i]) && activeWords.contains { line[i...].starts(with: $0.unicodeScalars) }
     }
   }
 

@@ -55,7 +55,8 @@ package struct SpaceTimeDiagram {
       line.arrow.draw(
         from: (line.start.x, lanesTop + line.start.y), to: (line.end.x, lanesTop + line.end.y), into: &canvas)
     }
-    for text in layout.texts { draw(text, into: &canvas) }
+    let arrows = ArrowStrips(layout.lines)
+    for text in layout.texts { draw(text, over: arrows, into: &canvas) }
     for (symbol, lane, y) in layout.symbols {
       symbol.draw(x: layout.x(of: lane), y: lanesTop + y, into: &canvas)
     }
@@ -117,13 +118,13 @@ package struct SpaceTimeDiagram {
     }
   }
 
-  private func draw(_ text: SpaceTimeLayout.Text, into canvas: inout Canvas) {
+  private func draw(_ text: SpaceTimeLayout.Text, over arrows: ArrowStrips, into canvas: inout Canvas) {
     let top = lanesTop + text.top
     var y = text.top
     for (content, style) in text.block.lines {
       let width = style.width(of: content)
       let left = text.isLeftOfLane ? text.x - width : text.x
-      if layout.lines.contains(where: { $0.crosses(left...left + width, y + 2...y + style.lineHeight - 2) }) {
+      if arrows.cross(left...left + width, y + 2...y + style.lineHeight - 2) {
         canvas.rectangle(
           x: left, y: lanesTop + y, width: width, height: style.lineHeight, fill: Palette.background)
       }
@@ -177,16 +178,6 @@ package struct SpaceTimeDiagram {
     }
     shown.filter { !roles.contains($0.family) }.forEach(add)
     return legend
-  }
-}
-
-extension SpaceTimeLayout.Line {
-  /// Whether the arrow, which never leads upward, passes through a rectangle.
-  fileprivate func crosses(_ xs: ClosedRange<Double>, _ ys: ClosedRange<Double>) -> Bool {
-    guard start.y < ys.upperBound, end.y > ys.lowerBound, start.y < end.y else { return false }
-    func x(at y: Double) -> Double { start.x + (end.x - start.x) * (y - start.y) / (end.y - start.y) }
-    let (a, b) = (x(at: max(start.y, ys.lowerBound)), x(at: min(end.y, ys.upperBound)))
-    return xs.overlaps(min(a, b)...max(a, b))
   }
 }
 
