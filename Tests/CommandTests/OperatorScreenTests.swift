@@ -21,6 +21,8 @@ struct OperatorScreenTests {
         ("timeout-after-recovery", ["n3.global leads term 3"], "DEGRADED"),
         ("hang-after-recovery", ["DEGRADED"], "NO FAULT"),
         ("tail-after-leave", ["unless it has left for good"], "has not joined"),
+        ("client-agent", ["UNKNOWN", "RPC failed to server"], "between all servers"),
+        ("candidate-after-failed-join", ["no leader"], "cannot join"),
       ], quick: 2))
   func screen(folder: String, said: [String], unsaid: String) throws {
     let output = try Sandbox().run("cd Tests/Fixtures/Operators/\(folder) && raft-trace check *.log.gz")

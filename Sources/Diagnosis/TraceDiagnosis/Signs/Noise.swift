@@ -77,6 +77,13 @@ struct Noise {
     let isRepeated = problem.count >= Thresholds.repetitions
     if isAlone { return !isRepeated }
     guard !hasLostState else { return false }
+    // Only a voter campaigns.
+    if !isRepeated, let record = seen.record(of: problem.reporter),
+      let last = record.segments.last(where: \.isCampaigning),
+      seen.time(last.begin, of: record.server) > problem.interval.end
+    {
+      return true
+    }
     // A restarted member tries the addresses that it remembers once.
     let isSingleAttempt = !isRepeated && problem.level <= .warning
     if isSingleAttempt, seen.errors.hadLeader(problem.reporter, in: ..<start) { return true }

@@ -28,6 +28,8 @@ struct ProblemBuilder {
   private var failedLinks: [Party: [(peer: Party?, during: Interval)]] = [:]
   /// The lines at which a connection was lost, which show that the peer had accepted it.
   private var closings: [Party: [Mark]] = [:]
+  /// The agents that forward their requests to a server, and so are no peers.
+  private var clients: Set<Party> = []
   /// The lines that show a server with a leader.
   private var leaderMarks: [Party: [Mark]] = [:]
   /// The latest line that announces a leader.
@@ -148,6 +150,7 @@ struct ProblemBuilder {
   private mutating func readMarks(_ errors: [ErrorGroup]) {
     for error in errors {
       let reporter = directory.reporter(of: error)
+      if error.text.contains("RPC failed to server:") { clients.insert(reporter) }
       if error.match?.cause.effect == .closed, let peer = directory.peer(of: error) {
         closings[peer, default: []] += error.bursts.map { mark($0.first, of: reporter) }
       }
@@ -237,7 +240,8 @@ struct ProblemBuilder {
         directory.firstServer(in: error) ?? reporter
       } else { reporter }
     guard problem.effect.isAboutLink else { return problem }
-    guard !error.text.contains("client endpoint") else {
+    let isOfClient = clients.contains(reporter) && !error.text.lowercased().contains("raft")
+    guard !isOfClient, !error.text.contains("client endpoint") else {
       // The causes of a failed link, and their advice, are those of a peer.
       problem.cause = nil
       problem.isWithinCluster = false
