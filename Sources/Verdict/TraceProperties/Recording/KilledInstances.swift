@@ -33,8 +33,8 @@ struct KilledInstances {
     /// The highest commit index that the new process may know; nil if it may know any.
     var commitLimit: LogIndex?
     /// The latest requests that this process has not answered, and those that the old one left unanswered.
-    var unanswered = PendingRequests<Void>()
-    var inherited = PendingRequests<Void>()
+    @Indirect var unanswered = PendingRequests<Void>()
+    @Indirect var inherited = PendingRequests<Void>()
     /// The highest term in which this process has sent a request, and the same for the old one.
     var requestTerm: Term?
     var oldRequestTerm: Term?
