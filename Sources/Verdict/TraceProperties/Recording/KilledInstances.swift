@@ -29,7 +29,7 @@ struct KilledInstances {
     /// The last state of the process before the restart.
     @Indirect var old: State?
     @Indirect var start: SourcePosition?
-    var startTerm: Term?
+    @Indirect var startTerm: Term?
     /// The highest commit index that the new process may know; nil if it may know any.
     var commitLimit: LogIndex?
     /// The latest requests that this process has not answered, and those that the old one left unanswered.
@@ -37,8 +37,8 @@ struct KilledInstances {
     @Indirect var inherited = PendingRequests<Void>()
     /// The highest term in which this process has sent a request, and the same for the old one.
     var requestTerm: Term?
-    var oldRequestTerm: Term?
-    var progress = ContinuedProgress()
+    @Indirect var oldRequestTerm: Term?
+    @Indirect var progress = ContinuedProgress()
   }
 
   private var servers = SlotArray<Server>(Server())
@@ -48,13 +48,17 @@ struct KilledInstances {
   private static let foundMaximum = 100
 
   mutating func consider(_ event: TraceEvent, slot: Int, dialect: SourceDialect) {
+    let showsProgress =
+      servers[slot].start != nil || event.kind.name == .applied || event.kind.name == .committed
     if event.isStart {
       servers[slot] = Server(
         old: servers[slot].current, start: event.position, startTerm: event.observation.currentTerm.value,
         commitLimit: dialect.isComplete && dialect.showsMessages ? event.observation.commitIndex.value : nil,
         inherited: servers[slot].unanswered, oldRequestTerm: servers[slot].requestTerm,
         progress: servers[slot].progress.restarted)
-    } else if !dialect.isComplete, let line = servers[slot].progress.lineOfOldProcess(shownBy: event) {
+    } else if !dialect.isComplete, showsProgress,
+      let line = servers[slot].progress.lineOfOldProcess(shownBy: event)
+    {
       note(event, slot, at: line)
     }
     if !dialect.isComplete, isMessageOfOldProcess(event, slot) {
@@ -97,9 +101,8 @@ struct KilledInstances {
         let answersOwn = servers[slot].unanswered.answerOldest(with: message, rpc: event.rpc) != nil
         return !answersOwn && !servers[slot].inherited.places(answeredBy: message, rpc: event.rpc).isEmpty
       case .requestVoteRequest:
-        if let term = message.term.value {
-          servers[slot].requestTerm = max(servers[slot].requestTerm ?? term, term)
-        }
+        guard let term = message.term.value else { break }
+        servers[slot].requestTerm = max(servers[slot].requestTerm ?? term, term)
       case .appendEntriesRequest, .installSnapshotRequest:
         guard let term = message.term.value, term > servers[slot].requestTerm ?? .zero else { break }
         if term == servers[slot].oldRequestTerm { return true }
