@@ -68,7 +68,7 @@ package struct ProgressFailure: ServerFact {
 
   package var needsAllLines: Bool { true }
 
-  /// A state machine may have stood still before the first line that shows it.
+  /// A state machine may have stalled before the first line that shows it.
   package var bounds: DurationBounds {
     DurationBounds(least: duration, most: kind == .applyStalled ? nil : duration, clock: server)
   }

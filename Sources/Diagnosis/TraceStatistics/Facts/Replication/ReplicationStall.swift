@@ -1,6 +1,6 @@
 package import TraceCore
 
-/// A follower that kept rejecting entries, or a commit index or state machine that stood still, in any kind of source.
+/// A follower that kept rejecting entries, or a commit index or state machine that stalled, in any kind of source.
 package struct ReplicationStall: ServerFact {
   /// With the servers' canonical IDs.
   package var step: ProgressFailure
