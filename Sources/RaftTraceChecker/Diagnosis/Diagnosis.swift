@@ -122,6 +122,12 @@ public struct Diagnosis: Sendable {
   public init(
     _ report: CheckReport, statistics: StatisticsReport? = nil, assumedStarts: [SourcePosition] = []
   ) {
+    var statistics = statistics
+    let losses = report.violations.filter(\.kind.isAboutCommittedEntries).map(\.group)
+    let suspectedLosses = report.possibleLosses.map(\.group)
+    if let risk = statistics?.dataRisk(losses: Set(losses + suspectedLosses)) {
+      statistics?.withholdRepairs(during: risk)
+    }
     storedStatistics = statistics
     storedStory = ViolationStory(report, statistics)
     var warnings = statistics.map { $0.groups + $0.groupWithoutEvents.asList }?.flatMap(\.warnings) ?? []

@@ -129,6 +129,11 @@ package struct Incident: Sendable {
     return incident
   }
 
+  /// Leaves out the repair, unless that is written for the risk itself.
+  package mutating func withholdRepair(during risk: DataRisk) {
+    if !risk.isAddressed(by: self) { plan.withholdRepair() }
+  }
+
   /// A copy that is also about the servers to which other incidents ascribe the same cause.
   package func widened(by others: [Incident]) -> Incident {
     var incident = self
@@ -202,7 +207,9 @@ extension Incident {
       isDated: !times.isEmpty)
     guard let advice = cause?.advice else { return }
     if let text = advice.confirmation { plan.add(.confirm, Advice.Step(text: text), about: culprits) }
-    for step in advice.repair where isOngoing && !isGuess { plan.add(.repair, step, about: culprits) }
+    guard isOngoing else { return }
+    plan.isConditional = isGuess
+    for step in advice.repair { plan.add(.repair, step, about: culprits) }
   }
 }
 

@@ -25,6 +25,8 @@ package struct Plan: Sendable {
   package var steps: [Step] = []
   /// Whether the repair applies only if the first step confirms the cause.
   package var isConditional = false
+  /// Whether the repair is left out, because it could destroy data while the cluster is split or has lost some.
+  package internal(set) var isRepairWithheld = false
   /// For an error in a paste that has several causes, how to tell them apart.
   package var usualCauses: [(sign: String, fix: Step)] = []
   /// The steps instead, if the logs of another cluster single out the reporter; nil unless it began without data.
@@ -35,5 +37,15 @@ package struct Plan: Sendable {
 
   mutating func add(_ kind: Step.Kind, _ advice: Advice.Step, about subjects: [Party]) {
     steps.append(Step(kind: kind, advice: advice, subjects: subjects))
+  }
+
+  /// Keeps the confirmation, and replaces any other steps with a backup.
+  mutating func withholdRepair() {
+    let hasRepair = steps.contains { $0.kind != .confirm } || !usualCauses.isEmpty
+    isRepairWithheld = true
+    isConditional = false
+    usualCauses = []
+    steps.removeAll { $0.kind != .confirm }
+    if hasRepair { add(.backup, Advice.Step(text: ""), about: []) }
   }
 }

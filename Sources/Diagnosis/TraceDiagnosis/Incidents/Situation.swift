@@ -59,6 +59,11 @@ package struct Situation: Sendable {
     incidents[0].evidence.insert(contentsOf: fresh.prefix(2), at: min(first.evidence.count, 1))
   }
 
+  package mutating func withholdRepairs(during risk: DataRisk) {
+    for i in incidents.indices { incidents[i].withholdRepair(during: risk) }
+    for i in (paste?.explanations ?? []).indices { paste?.explanations[i].withholdRepair(during: risk) }
+  }
+
   package mutating func relocate(_ move: (SourcePosition) -> SourcePosition) {
     for i in problems.indices { problems[i].relocate(move) }
     for i in otherErrors.indices { otherErrors[i].relocate(move) }

@@ -8,6 +8,8 @@ public struct ClusterWarning: Hashable, Sendable {
   package var facts: [any Fact]
   /// The claims about the end of the logs that the warning states, those about the cluster first.
   package let claims: [Claim]
+  /// Whether an operator gets no remedy, because it could destroy data while the cluster is split or has lost some.
+  package internal(set) var isRepairWithheld = false
 
   package init(_ kind: WarningKind, group: GroupID, facts: [any Fact], claims: [Claim] = []) {
     (self.kind, self.group, self.facts, self.claims) = (kind, group, facts, claims)

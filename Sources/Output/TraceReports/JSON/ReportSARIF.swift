@@ -88,14 +88,18 @@ public struct ReportSARIF {
         SARIFRun.Rule(id: ConformanceDescription.name, summary: summary, why: ConformanceDescription.why))
     }
     let isTest = context.symbols.run.kind == .test
-    rules += warnings.map(\.kind).uniqued.map {
-      SARIFRun.Rule(
-        id: $0.name, summary: $0.summary,
-        why: "\($0.meaning) \($0.background(isTest: isTest)) \($0.advice(isTest: isTest))")
+    rules += warnings.map(\.kind).uniqued.map { kind in
+      let isWithheld = !isTest && warnings.contains { $0.kind == kind && $0.isRepairWithheld }
+      let advice = isWithheld ? DataRisk.precaution : kind.advice(isTest: isTest)
+      return SARIFRun.Rule(
+        id: kind.name, summary: kind.summary,
+        why: "\(kind.meaning) \(kind.background(isTest: isTest)) \(advice)")
     }
-    rules += incidents.compactMap(\.cause).uniqued.map {
-      SARIFRun.Rule(
-        id: Self.rule(of: $0), summary: $0.summary, why: "\($0.meaning) \($0.generalAdvice)")
+    rules += incidents.compactMap(\.cause).uniqued.map { cause in
+      let isWithheld = incidents.contains { $0.cause == cause && $0.plan.isRepairWithheld }
+      let advice = isWithheld ? DataRisk.precaution : cause.generalAdvice
+      return SARIFRun.Rule(
+        id: Self.rule(of: cause), summary: cause.summary, why: "\(cause.meaning) \(advice)")
     }
     rules += report.deviations.map(\.rule).uniqued.map {
       SARIFRun.Rule(id: $0.name, summary: "\($0.sentence) (\($0.reference))", why: $0.harmlessness ?? "")

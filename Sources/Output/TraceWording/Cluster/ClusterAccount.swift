@@ -139,9 +139,7 @@ extension Incident {
 extension [Incident] {
   /// The loss of a server's state or identity, if there is advice for it.
   package var lossOfState: Incident? {
-    let loss = first {
-      $0.cause?.warnings.contains(WarningKind.stateLost.name) == true || $0.cause == Cause.duplicateIdentity
-    }?.widened(by: self)
+    let loss = first(where: \.isLossOfState)?.widened(by: self)
     return loss?.plan.steps.isEmpty == false ? loss : nil
   }
 }

@@ -26,10 +26,11 @@ extension IncidentSentences {
 
   fileprivate func paragraphs(isBrief: Bool) -> [(label: String, text: String)] {
     let isConditional = incident.plan.isConditional && confirmation != nil
+    let repairLabel = isConditional ? "If confirmed, to fix it:" : "To fix it:"
     let usual = usualCauses
     var paragraphs: [(String, String?)] = [
       (usual.isEmpty ? "To confirm it:" : "To find out why:", confirmation),
-      (isConditional ? "If confirmed, to fix it:" : "To fix it:", usual.isEmpty ? repair : nil),
+      (incident.plan.isRepairWithheld ? "Before any repair:" : repairLabel, usual.isEmpty ? repair : nil),
     ]
     paragraphs += usual
     if procedure != nil, !isBrief, usual.isEmpty {
@@ -62,6 +63,7 @@ extension IncidentSentences {
   private var procedure: Plan.Step? { steps.first { !$0.advice.details.isEmpty } }
 
   fileprivate func sentence(of step: Plan.Step) -> String {
+    if step.kind == .backup, incident.plan.isRepairWithheld { return DataRisk.precaution }
     if step.kind == .backup, step.advice.text.isEmpty {
       return "Back up the data directories of all servers."
     }
@@ -106,6 +108,12 @@ extension IncidentSentences {
       return (needsHost ? incident.plan.hosts[party] : nil).map(Party.address) ?? party
     }
   }
+}
+
+extension DataRisk {
+  /// The advice that takes the place of a withheld repair.
+  package static let precaution =
+    "Back up the data directories of all servers. Starting, reconnecting or wiping a server can now destroy data."
 }
 
 extension Incident {

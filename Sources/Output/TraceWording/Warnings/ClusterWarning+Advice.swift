@@ -2,7 +2,11 @@ package import RaftTraceChecker
 
 extension ClusterWarning {
   /// What to do: an implementer looks at the code, and an operator at the deployment.
-  package func advice(isTest: Bool) -> String { missingStep?.hint ?? kind.advice(isTest: isTest) }
+  package func advice(isTest: Bool) -> String {
+    if let hint = missingStep?.hint { return hint }
+    if isRepairWithheld, !isTest { return DataRisk.precaution }
+    return kind.advice(isTest: isTest)
+  }
 }
 
 extension WarningKind {

@@ -1,0 +1,42 @@
+import RaftTraceTestSupport
+import Testing
+
+@Suite("No symptom is repaired while data is at risk")
+struct DataRiskTests {
+  private static let split = "Tests/Fixtures/Recoveries/etcd-force-on-other-port"
+  private static let precaution = "can now destroy data"
+
+  @Test(arguments: [
+    "check", "check --details", "check --json", "check --output-format markdown",
+    "check --output-format sarif",
+    "check --output-format junit", "stats --details", "stats --json", "view --no-open -o -",
+  ])
+  func aForcedMemberIsNotStarted(command: String) throws {
+    let report = try Sandbox().run("raft-trace \(command) \(Self.split)/*").words
+    #expect(report.contains("split in two"))
+    #expect(!report.contains(/[Ss]tart (elm|it|the peer)/), "\(report)")
+  }
+
+  @Test func aProbableSplitAsksForABackup() throws {
+    let report = try Sandbox().run("cd \(Self.split) && raft-trace check *").words
+    #expect(report.contains("back up the data of both"))
+    #expect(report.contains("ss -ltnp"))
+    #expect(report.contains(Self.precaution))
+  }
+
+  @Test func theOnlyCopyIsNotStartedBesideAWipedMajority() throws {
+    let logs = "Tests/Fixtures/Recoveries/etcd-third-not-restarted/*"
+    let report = try Sandbox().run("raft-trace check --json \(logs)").words
+    #expect(!report.contains("Start n3"))
+    #expect(report.contains(Self.precaution))
+  }
+
+  @Test(arguments: [
+    ("Recoveries/etcd-founder-alone", "Find out which cluster has the data"),
+    ("Advice/etcd-wal-owned-by-root", "Start n2 with its data directory"),
+  ])
+  func otherRepairsRemain(folder: String, repair: String) throws {
+    let report = try Sandbox().run("raft-trace check --json Tests/Fixtures/\(folder)/*").words
+    #expect(report.contains(repair))
+  }
+}
