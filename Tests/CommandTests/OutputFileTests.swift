@@ -3,6 +3,8 @@ import Testing
 
 @Suite("No command loses data", .long, .serialized)
 struct OutputFileTests {
+  private static let oldOutput = #"{"schema":"raft-trace/old"}"#
+
   /// A folder `logs` with logs that violate ElectionSafety, links to them, and an older output.
   private func sandbox() throws -> Sandbox {
     let sandbox = try Sandbox()
@@ -10,7 +12,7 @@ struct OutputFileTests {
       """
       mkdir logs && cp samples/etcd-two-leaders/n?.log logs && echo notes > logs/notes.txt && chmod u+w logs/* \
       && cp samples/vote-forgotten/trace.ndjson t.svg && cp Tests/Fixtures/Released/drafted.yaml my.yaml \
-      && chmod u+w t.svg my.yaml && ln -s t.svg soft.svg && ln t.svg hard.svg && ln -s logs other && echo old > old.ndjson
+      && chmod u+w t.svg my.yaml && ln -s t.svg soft.svg && ln t.svg hard.svg && ln -s logs other && echo '\(Self.oldOutput)' > old.ndjson
       """)
     try #require(outcome.status == 0, "\(outcome.errors)")
     return sandbox
@@ -148,9 +150,9 @@ struct OutputFileTests {
   @Test("Devices are written directly")
   func devices() throws {
     let outcome = try sandbox().run(
-      "raft-trace convert t.svg -o /dev/null && raft-trace convert t.svg -o /dev/stdout >> old.ndjson; head -c 5 old.ndjson"
+      "raft-trace convert t.svg -o /dev/null && raft-trace convert t.svg -o /dev/stdout >> old.ndjson; head -c \(Self.oldOutput.count + 2) old.ndjson"
     )
-    #expect(outcome.output == "old\n{")
+    #expect(outcome.output == "\(Self.oldOutput)\n{")
   }
 
   @Test("A conversion that could not read all of its input does not pass for a whole trace")

@@ -5,21 +5,12 @@ import TraceFormat
 struct OverwriteOptions: ParsableArguments {
   @Flag(
     help:
-      "Replace the output file even if it looks like a server's log or lies below an input directory. An input is never replaced."
+      "Replace the output file even if raft-trace did not write it. An input is never replaced."
   )
   var force = false
 
   /// The protection for a command that reads no file.
   var protected: ProtectedFiles { ProtectedFiles(isForced: force) }
-
-  /// Refuses to replace a file that raft-trace did not write, unless it is empty.
-  func requireEarlierOutput(at path: String) throws {
-    guard !force, !OutputFile.isRedirection(path), Platform.status(of: path)?.length != 0 else { return }
-    guard let existing = ExistingFile(at: path), existing != .earlierOutput else { return }
-    throw Console.fail(
-      "\(ReadingError.escape(path)) exists and was not written by raft-trace; nothing was written; choose another name with -o, or pass --force to replace it",
-      .usage)
-  }
 
   func output(_ path: String?) -> PlannedOutput? { path.map { PlannedOutput(path: $0, isForced: force) } }
 }

@@ -111,7 +111,6 @@ struct Render: Subcommand {
     allowance.warnOfIdleNames()
     let format = try format
     let input = try input.resolved(output: overwrite.output(output), marks: picture.marks)
-    try overwrite.requireEarlierOutput(at: output)
     if format == .html {
       let wasReadToEnd = try input.writeViewer(
         to: output, limit: max, filter: filter, notes: picture, allowed: allowance.names)

@@ -28,7 +28,7 @@ struct View: Subcommand {
     name: [.customShort("o"), .long],
     help: ArgumentHelp("The .html file, or - for standard output.", valueName: "file"),
     completion: .file())
-  var output = View.defaultOutput
+  var output = "raft-trace.html"
 
   @Flag(help: "Write the file without opening a browser.")
   var noOpen = false
@@ -54,8 +54,6 @@ struct View: Subcommand {
 
   @OptionGroup var overwrite: OverwriteOptions
 
-  private static let defaultOutput = "raft-trace.html"
-
   func validate() throws {
     if let max, max < 1 { throw ValidationError("--max-events must be at least 1.") }
     if maxLines < 1 { throw ValidationError("--max-lines must be at least 1.") }
@@ -73,7 +71,6 @@ struct View: Subcommand {
 
   func run() throws {
     allowance.warnOfIdleNames()
-    if output == Self.defaultOutput { try overwrite.requireEarlierOutput(at: output) }
     let input = try input.resolved(output: overwrite.output(output), marks: picture.marks)
     let wasReadToEnd = try input.writeViewer(
       to: output, limit: max, lineLimit: maxLines, filter: filter, notes: picture, allowed: allowance.names)

@@ -41,7 +41,7 @@ package enum ExistingFile {
       ("digraph raft_trace {", "graph ["), ("digraph state_space {", "graph ["),
       ("(?<host>", #"{"format":"raft-trace""#),
       (#"{"traceEvents":["#, #""ph":"M","name":"process_name""#), (##"{"#meta":"##, "written by raft-trace"),
-      (#"{"counterexample":"#, #""action_taken":"Init""#), (#"{"schema":"raft-trace/"#, "{"),
+      (#"{"counterexample":"#, #""action_taken":"Init""#), (#"{"schema":"raft-trace/"#, "schema"),
     ].map { (start: String, mark: StaticString) in (Array(start.utf8), mark) }
     // Graphviz draws with cairo, which leaves no other mark than these.
     + [(Array("%PDF-".utf8), "\n%"), ([0x89] + "PNG".utf8, "bKGD")]

@@ -8,6 +8,8 @@ package enum OutputError: Error, Equatable {
   case isLog(path: String)
   /// The output exists below a folder that the command reads.
   case isInInputFolder(path: String, folder: String)
+  /// The output exists and raft-trace did not write it, so it may be a recording, as after `-o *.csv`.
+  case isForeign(path: String)
   case failed(path: String, reason: String)
   /// The process that read the output has ended.
   case closedPipe
@@ -30,6 +32,8 @@ extension OutputError: CustomStringConvertible {
       "\(ReadingError.escape(path)) looks like a server's log; \(hint); \(advice), or pass --force to replace it"
     case .isInInputFolder(let path, let folder):
       "\(ReadingError.escape(path)) is in the input directory \(ReadingError.escape(folder)); \(hint); \(advice), or pass --force to replace it"
+    case .isForeign(let path):
+      "\(ReadingError.escape(path)) exists and was not written by raft-trace; \(advice), or pass --force to replace it"
     case .failed(let path, let reason): "\(ReadingError.escape(path)): cannot be written: \(reason)"
     case .closedPipe: "the output pipe was closed by its reader"
     }

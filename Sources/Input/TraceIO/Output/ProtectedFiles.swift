@@ -1,7 +1,7 @@
 /// The files that a command must not replace, recognized by identity and not by name.
 ///
-/// An input is always protected. A file that looks like a log, and any file below an input folder, is protected unless the user
-/// forces the command or raft-trace wrote the file.
+/// An input is always protected. Any other file with content is protected unless the user forces the command or raft-trace
+/// wrote the file, because `--line` or a mapping can make an input of any text.
 package struct ProtectedFiles {
   private let isForced: Bool
   private var inputs: [Platform.Status.Identity: String] = [:]
@@ -37,6 +37,8 @@ package struct ProtectedFiles {
     case .log: throw .isLog(path: path)
     case .other:
       if let folder = inputFolder(above: path) { throw .isInInputFolder(path: path, folder: folder) }
+      let isEmpty = status.length == 0
+      guard isEmpty else { throw .isForeign(path: path) }
     }
   }
 
