@@ -120,6 +120,7 @@ struct Step {
   }
 
   private func judge() {
+    followLogChange()
     if event.kind.name != .configurationProposed { followMembership() }
     checkRecovery()
     if showsEarlierState { checkVoteIsRemembered() }

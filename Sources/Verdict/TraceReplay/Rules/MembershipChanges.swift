@@ -25,6 +25,8 @@ struct OpenChanges {
   /// The latest change that it proposed as the sole voter, in a term that no line has shown yet.
   var soleChange: Change?
   var removed: RemovedConfiguration?
+  /// Whether the current line belongs to a handler that has changed the log, and may have yet to update the configuration.
+  var isChangingLog = false
 }
 
 /// A leader changes the membership one step at a time, after the previous change and an entry of its term are committed.

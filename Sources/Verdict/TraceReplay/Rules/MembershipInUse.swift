@@ -9,12 +9,27 @@ struct RemovedConfiguration {
   let lines: [Witness]
   /// The finding at the first state after the removal, if any, which the line about the configuration may still follow.
   var findings: [Finding] = []
+  /// Whether a state has followed the lines with which the handler changed the log.
+  var hasStateAfterChange = false
 }
 
 /// A server uses the latest configuration in its log, and returns to the one before if it loses that entry.
 ///
 /// Raft §6 · dissertation §4.1.
 extension Step {
+  /// Notes whether a line begins, continues or ends a change of the log.
+  ///
+  /// A handler may truncate, append, store and apply entries before it restores its configuration, because none of these
+  /// steps counts a quorum. A leader's commit does count one.
+  func followLogChange() {
+    switch event.kind.name {
+    case .logTruncated, .entriesAppended, .snapshotInstalled: process.changes.isChangingLog = true
+    case .persisted, .applied, .troubleReported: break
+    case .committed where implied.role != .leader: break
+    default: process.changes.isChangingLog = false
+    }
+  }
+
   /// Takes in the configuration that a line shows.
   func settleConfiguration() {
     guard let shown = state.configuration.value else { return }
@@ -24,9 +39,8 @@ extension Step {
     else { return }
     tested()
     // After a change of the log, only later lines show the resulting configuration.
-    guard latest.configuration != shown,
-      ![.configurationProposed, .entriesAppended, .logTruncated, .snapshotInstalled].contains(event.kind.name)
-    else { return }
+    let mayBeUpdatedLater = process.changes.isChangingLog || event.kind.name == .configurationProposed
+    guard latest.configuration != shown, !mayBeUpdatedLater else { return }
     refute(
       .configurationIs(shown), missOfUse(shown, latest: latest.configuration), because: process.lines.log)
     group.hasWrongConfiguration = true
@@ -71,10 +85,17 @@ extension Step {
     let found =
       removed.findings.first
       ?? finding(.logEnd(state.logEnd), miss, because: [membership.line] + removed.lines)
-    let isInStep = [.entriesAppended, .logTruncated, .snapshotInstalled].contains(event.kind.name)
-    if !isInStep, state.configuration.isKnown || !removed.findings.isEmpty { return record(found) }
+    if isTooLate(toReplace: removed) { return record(found) }
     removed.findings = [found]
+    if !process.changes.isChangingLog { removed.hasStateAfterChange = true }
     process.changes.removed = removed
+  }
+
+  /// Whether a correct server would have shown another configuration by this line.
+  private func isTooLate(toReplace removed: RemovedConfiguration) -> Bool {
+    guard !process.changes.isChangingLog else { return false }
+    let beginsNextHandler = event.isReceipt && !removed.findings.isEmpty
+    return state.configuration.isKnown || removed.hasStateAfterChange || beginsNextHandler
   }
 
   /// The entry that the log held in the previous state, and cannot hold with this last entry.
