@@ -66,7 +66,8 @@ let inlined = reading + ["TraceEvidence"]
 // For the same reason, a target names the parts that RaftTraceChecker and TraceRendering re-export.
 let analyses =
   inlined + [
-    "TraceFormat", "RaftModel", "RaftExploration", "TraceComparison", "TraceReplay", "TraceHistory",
+    "TraceFormat", "RaftModel", "SafetyRules", "RaftExploration", "TraceComparison", "TraceReplay",
+    "TraceHistory",
     "TraceDiagnosis", "TraceStatistics", "TraceProperties", "TraceStory", "TraceMinimization",
   ]
 let checker = analyses + ["RaftTraceChecker"]
@@ -139,6 +140,7 @@ let package = Package(
 
     library("Input/TraceIO", ["TraceCore", "CAllocator", "CArchive", "CZlib", "CZstd"], settings: inlinable),
     library("Model/RaftModel", ["TraceCore"]),
+    library("Model/SafetyRules", ["TraceCore"], settings: inlinable),
     library("Verdict/TraceEvidence", ["TraceCore"], settings: inlinable),
     library("Support/MappingSyntax", ["TraceCore", "TraceIO", "CYAML"]),
     library("Input/TraceReading", ["TraceCore", "TraceIO"], settings: inlinable),
@@ -152,7 +154,7 @@ let package = Package(
     library("Input/SystemTraces", reading + ["ProtobufDecoding"], exclude: ["Durable/Etcd/etcd.proto"]),
     library("Model/RaftExploration", ["TraceCore", "RaftModel"]),
     library("Diagnosis/TraceHistory", ["TraceCore", "TraceEvidence", "LoggedErrors"]),
-    library("Verdict/TraceReplay", ["TraceCore", "TraceEvidence"]),
+    library("Verdict/TraceReplay", ["TraceCore", "TraceEvidence", "SafetyRules"]),
     library("Tools/TraceComparison", ["TraceCore", "TraceEvidence"], settings: compact),
 
     library(
@@ -166,7 +168,7 @@ let package = Package(
 
     library(
       "Verdict/TraceProperties",
-      ["TraceCore", "TraceIO", "TraceEvidence", "RaftModel", "RaftExploration", "TraceReplay"]),
+      ["TraceCore", "TraceIO", "TraceEvidence", "RaftModel", "SafetyRules", "RaftExploration", "TraceReplay"]),
     library(
       "Story/TraceStory",
       [
@@ -209,7 +211,7 @@ let package = Package(
       path: "Tests/RaftTraceTestSupport", swiftSettings: strict),
     tests("TraceFormatTests", inlined + readers + ["TraceFormat", "RaftTraceTestSupport"]),
     tests(
-      "RaftModelTests", ["TraceCore", "TraceFormat", "RaftModel", "RaftTraceTestSupport"],
+      "RaftModelTests", ["TraceCore", "TraceFormat", "RaftModel", "SafetyRules", "RaftTraceTestSupport"],
       exclude: ["Scenarios"]),
     tests(
       "RaftTraceCheckerTests", checker + ["RaftTraceTestSupport"],

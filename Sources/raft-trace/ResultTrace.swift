@@ -80,6 +80,7 @@ struct ResultTrace {
     var options = CheckOptions(reading: ReadingOptions(format: .native))
     options.allowed = symbols.run.allowedNames
     options.reading.trustsGuess = symbols.run.trustsGuess
+    options.reading.voters = symbols.run.voters
     return try TraceChecker.check(sources: [ByteSource(bytes: native, name: name)], options: options)
   }
 

@@ -15,7 +15,7 @@ struct WrittenChangeTests {
       [
         ("minority-commit", "a committed an entry that no quorum had acknowledged"),
         ("joint-new-only", "a committed an entry that no quorum had acknowledged"),
-        ("vote-longer-older", "c voted for a candidate with a less up-to-date log"),
+
         ("apply-uncommitted", "a applied an entry beyond its commit index"),
         ("snapshot-uncommitted", "a had a snapshot beyond its commit index"),
         ("two-pending-changes", "a began a membership change before the previous one was committed"),
@@ -28,8 +28,15 @@ struct WrittenChangeTests {
     #expect(try !report(name, "--dialect isComplete=false").contains(fault))
   }
 
+  @Test func aVoteThatTheLogsContradictIsSuspectedAsWrittenAndProvenIfComplete() throws {
+    let fault = "c voted for a candidate with a less up-to-date log"
+    #expect(try report("vote-longer-older").hasPrefix("INCONCLUSIVE – c probably voted for"))
+    #expect(try report("vote-longer-older", "--complete").hasPrefix("VIOLATES Raft – \(fault)"))
+    #expect(try !report("vote-longer-older", "--dialect isComplete=false").contains("voted for"))
+  }
+
   @Test func aQuorumNeedsTheOrderOfServers() throws {
-    #expect(try report("minority-commit").contains("The quorums of commits were not checked"))
+    #expect(try report("minority-commit").contains("Possibly, a committed an entry that no quorum"))
     #expect(try report("learner-counted").hasPrefix("CONFORMS"))
     #expect(try report("learner-counted", Self.declared).hasPrefix("VIOLATES"))
   }

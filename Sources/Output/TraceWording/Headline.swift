@@ -41,7 +41,7 @@ package struct Headline {
       tone = behavior.map { $0.behavior.failure == nil ? .held : .heading } ?? assessment.tone
     case .inconclusive:
       clause = behavior?.headline ?? InconclusiveReason(report, context: context)?.clause ?? ""
-      if report.suspectsViolation { return }
+      if report.suspectsViolation || report.suspicion != nil { return }
     }
     guard hasHistory else { return }
     if story == nil { cluster = account }

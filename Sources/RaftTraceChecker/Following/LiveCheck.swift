@@ -62,6 +62,8 @@ package struct LiveCheck {
     -> Output
   {
     hasNewEvents = false
+    symbols.run.isGrowing = true
+    defer { symbols.run.isGrowing = false }
     return symbols.withProvisionalUnions {
       var copy = pass
       copy.consider(restOf: stage)

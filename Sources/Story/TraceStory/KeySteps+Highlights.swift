@@ -34,7 +34,7 @@ extension KeySteps {
   }
 
   private func restart(after stop: KeyStep) -> KeyStep? {
-    all.first { $0.stateKept != nil && stop.precedes($0) }
+    all.first { $0.isRestart && stop.precedes($0) }
   }
 }
 
@@ -47,7 +47,7 @@ private struct LeaderPeriod {
   var commit: KeyStep? { steps.first { $0.commitIndex != nil } }
   var lastCommit: KeyStep? { steps.last { $0.commitIndex != nil } }
   var truncation: KeyStep? { steps.first { $0.truncatedIndex != nil } }
-  var stop: KeyStep? { steps.first { election.precedes($0) && ($0.kind == .stopped || $0.stateKept != nil) } }
+  var stop: KeyStep? { steps.first { election.precedes($0) && ($0.kind == .stopped || $0.isRestart) } }
 
   /// A change of membership after which the leader still commits.
   var proposal: KeyStep? {

@@ -4,6 +4,9 @@ import TraceCore
 struct StepOrder {
   typealias Line = (position: SourcePosition, server: ServerID?)
 
+  /// Within one timestamp, an election comes after the votes of other servers.
+  private typealias Instant = (time: WallTime, phase: Int)
+
   /// Lines that a file lists in the order in which they happened.
   struct Log: Hashable {
     var file: FileID
@@ -38,13 +41,14 @@ struct StepOrder {
   /// Merges the logs by timestamp and keeps each log's lines in order; without timestamps, the proof keeps its own order.
   func sorted(_ steps: [ViolationStory.Step]) -> [ViolationStory.Step] {
     guard Self.canOrder(steps.map(\.position)) else { return steps }
-    var latest: [Log: WallTime] = [:]
+    var latest: [Log: Instant] = [:]
     let byLine = steps.sorted { lineOrder.rank($0.position) < lineOrder.rank($1.position) }
     guard steps.allSatisfy({ $0.position.time != nil }) else { return byLine }
-    let keyed = byLine.map { step -> (time: WallTime, step: ViolationStory.Step) in
-      let own = step.position.time ?? WallTime(nanoseconds: 0)
+    let keyed = byLine.map { step -> (time: Instant, step: ViolationStory.Step) in
+      let isElection = if case .becameLeader? = step.statement { true } else { false }
+      let own: Instant = (step.position.time ?? WallTime(nanoseconds: 0), isElection ? 1 : 0)
       let log = log(of: (step.position, step.server))
-      let time = max(own, latest[log] ?? own)
+      let time = latest[log].flatMap { $0 > own ? $0 : nil } ?? own
       latest[log] = time
       return (time, step)
     }

@@ -16,7 +16,7 @@ struct StoryBuilder {
   }
 
   private let subject: ViolationStory.Subject
-  private let keySteps: KeySteps
+  private let record: TermDecisions
   private let order: StepOrder
   private var steps: [Story.Step] = []
   /// The last line of the proof.
@@ -24,14 +24,14 @@ struct StoryBuilder {
 
   /// - Parameters:
   ///   - lines: the proof with its cause and context, in order.
-  ///   - traced: the cause, if the backings found it.
+  ///   - traced: the cause, if the six rules found it.
   init(
-    _ subject: ViolationStory.Subject, lines: [ViolationStory.Step], traced: TracedCause? = nil,
+    _ subject: ViolationStory.Subject, lines: [ViolationStory.Step], traced: FaultyStep? = nil,
     _ report: CheckReport, _ order: StepOrder
   ) {
     self.subject = subject
     self.order = order
-    keySteps = report.keySteps.of(subject.group)
+    record = TermDecisions(of: subject.group, in: report)
     let proof = subject.proof.map(\.position)
     let end = lines.last { line in
       subject.refutation.map { $0.position == line.position } ?? proof.contains(line.position)
@@ -135,16 +135,16 @@ struct StoryBuilder {
     steps.append(Story.Step(position: line.position, facts: [line], rank: rank.rawValue, isContext: true))
   }
 
-  private func decisions(in clash: Clash) -> [KeyStep] {
-    let decisions: [KeyStep?] =
+  private func decisions(in clash: Clash) -> [TermDecisions.Decision] {
+    let decisions: [TermDecisions.Decision?] =
       switch clash {
-      case .twoLeaders(let a, let b, let term): [a, b].map { keySteps.leadership(of: $0, in: term) }
+      case .twoLeaders(let a, let b, let term): [a, b].map { record.leadership(of: $0, in: term) }
       case .leaderLacksCommitted(let leader, let term, _, let index, let entryTerm, _):
         [
-          keySteps.commit(of: index, since: entryTerm.value ?? .zero),
-          keySteps.leadership(of: leader, in: term),
+          record.commit(of: index, since: entryTerm.value ?? .zero),
+          record.leadership(of: leader, in: term),
         ]
-      default: [clash.index.flatMap { keySteps.commit(of: $0) }]
+      default: [clash.index.flatMap { record.commit(of: $0) }]
       }
     return decisions.compactMap(\.self)
   }
@@ -152,44 +152,42 @@ struct StoryBuilder {
   /// Adds where the disputed entries were made and committed, and the election of a leader that commits wrongly.
   private mutating func addOrigins() {
     guard let end else { return }
-    let isEarlier = { [order] (step: KeyStep) in order.isNotAfter(step.witness.line, end.line) }
+    let isEarlier = { [order] (step: TermDecisions.Decision) in order.isNotAfter(step.witness.line, end.line)
+    }
     for entry in subject.disputedEntries {
-      let earlier = keySteps.creations(at: entry.index).filter(isEarlier)
+      let earlier = record.creations(at: entry.index).filter(isEarlier)
       for creation in earlier.filter({ entry.term.agrees(with: .known($0.term)) }).suffix(2) {
-        add(creation.creation(of: entry.index), .origin, before: end)
-        guard let commit = keySteps.commit(of: entry.index), commit.term == creation.term else { continue }
+        add(creation.witness, .origin, before: end)
+        guard let commit = record.commit(of: entry.index), commit.term == creation.term else { continue }
         add(commit.witness, .origin, before: end)
       }
     }
     guard subject.isAboutLeadersCommit,
-      let election = keySteps.leaderships.last(where: { $0.server == end.server && isEarlier($0) })
+      let election = record.leaderships.last(where: { $0.server == end.server && isEarlier($0) })
     else { return }
     add(election.witness, .origin, before: end)
     for entry in subject.disputedEntries { addRival(of: entry, committedBy: election) }
   }
 
   /// Adds the other entry at a wrongly committed index, if the server that made it goes on to lead.
-  private mutating func addRival(of entry: LogEntry, committedBy election: KeyStep) {
-    guard let next = keySteps.leaderships.first(where: { $0.term > election.term }),
-      let rival = keySteps.creations(at: entry.index).first(where: {
+  private mutating func addRival(of entry: LogEntry, committedBy election: TermDecisions.Decision) {
+    guard let next = record.leaderships.first(where: { $0.term > election.term }),
+      let rival = record.creations(at: entry.index).first(where: {
         $0.server == next.server && $0.term > entry.term.value ?? election.term && $0.term <= next.term
       })
     else { return }
-    add(rival.creation(of: entry.index), .lesserDamage, before: nil)
+    add(rival.witness, .lesserDamage, before: nil)
     add(next.witness, .lesserDamage, before: nil)
   }
 
   private mutating func addElectionByWrongVote() {
-    guard let vote = keySteps.all.last(where: { $0.position == end?.position }),
-      case .voted(let candidate) = vote.kind,
-      let election = keySteps.leadership(of: candidate, in: vote.term)
-    else { return }
+    guard let end, let election = record.election(byVoteOf: end.server, at: end.position) else { return }
     add(election.witness, .clashingDecision, before: nil)
   }
 }
 
 extension Statement {
-  /// Whether this statement of a server says what a key step of it would add.
+  /// Whether this statement of a server says what a decision of it would add.
   fileprivate func states(_ other: Statement) -> Bool {
     switch (self, other) {
     case (.leads(let term), _), (.becameLeader(let term), _):

@@ -16,6 +16,8 @@ public struct ViolationStory: Sendable {
     /// It is certain if the loss is itself a violation and the servers' own lines place it before the subject.
     case lostState([Finding], isCertain: Bool)
     /// These servers restarted at the decisive time, and their logs do not show what they recovered.
+    ///
+    /// The checker does not report it, because a restart that is not shown to lose anything is no cause.
     case restarts([ServerID])
     /// A correct server would not have taken this step.
     case wrongStep(Witness)
@@ -57,8 +59,8 @@ public struct ViolationStory: Sendable {
   public let others: [Violation]
   /// The later lines at which the consequences show, in order.
   package let damage: [Consequence]
-  /// Why the wrong step is to blame, if the backings found it.
-  package let traced: TracedCause?
+  /// Why the wrong step is to blame, if the six rules found it.
+  package let traced: FaultyStep?
   /// These steps, with the origins of their facts and the damage, as every output shows them.
   package let told: Story
   /// The lines of that story without the later damage.
@@ -71,6 +73,14 @@ public struct ViolationStory: Sendable {
     let violation: Violation
   }
 
+  /// Whether the subject is only a consequence of the step that the six rules have found.
+  package var isTracedBack: Bool { Self.isTracedBack(traced, from: subject) }
+
+  private static func isTracedBack(_ step: FaultyStep?, from subject: Subject) -> Bool {
+    guard let step, let violation = subject.violation else { return false }
+    return step.clash != violation.clash
+  }
+
   public var group: GroupID { subject.group }
 
   /// Nil if the report has no proof of a violation.
@@ -81,14 +91,14 @@ public struct ViolationStory: Sendable {
       let subject = other ?? report.leadingRefutation.map(Subject.refutation)
         ?? report.violations.first.map(Subject.violation)
     else { return nil }
-    let search = CauseSearch(proof: subject.proof, in: subject.group, report, statistics)
+    let search = CitedHistory(proof: subject.proof, in: subject.group, report, statistics)
     var seen = Set(subject.violation.asList.map(\.kind))
     var isConsequence: (Violation) -> Bool
     switch subject {
     case .refutation(let refutation):
       let wrong = refutation.witness
       cause = .wrongStep(wrong)
-      traced = nil
+      traced = report.faultyStep(at: wrong.position, in: refutation.group)
       steps = search.steps(cause, withContext: false)
       let later = Set(report.consequences(of: refutation).map(\.violation))
       isConsequence = {
@@ -110,7 +120,9 @@ public struct ViolationStory: Sendable {
     consequences = report.violations.filter { isConsequence($0) && seen.insert($0.kind).inserted }
     damage = search.damage(of: consequences)
     others = report.violations.filter { seen.insert($0.kind).inserted }
-    var builder = StoryBuilder(subject, lines: steps, traced: traced, report, search.order)
+    var builder = StoryBuilder(
+      subject, lines: steps, traced: Self.isTracedBack(traced, from: subject) ? traced : nil, report,
+      search.order)
     explanation = builder.linesUpToEnd
     builder.add(damage: damage)
     builder.addRivalLeaders(in: consequences)
@@ -118,7 +130,7 @@ public struct ViolationStory: Sendable {
     told = builder.story(blame: report.isConditional && blame == .wrong ? .probablyWrong : blame)
   }
 
-  private static func blame(_ cause: Cause, _ traced: TracedCause?, _ subject: Subject) -> Story.Blame {
+  private static func blame(_ cause: Cause, _ traced: FaultyStep?, _ subject: Subject) -> Story.Blame {
     switch cause {
     case .wrongStep(let step):
       // Of a step that violates a property by itself, only the explanation is a guess.

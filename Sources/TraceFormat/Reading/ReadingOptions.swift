@@ -18,6 +18,7 @@ public struct ReadingOptions: Sendable {
   package var kind: RunKind?
   /// Whether guessed events give a verdict, as with `--trust-guess`.
   package var trustsGuess = false
+  package var voters: DeclaredVoters?
 
   private var overrides: [(parameter: String, value: String)] = []
 

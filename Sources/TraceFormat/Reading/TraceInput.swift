@@ -210,6 +210,7 @@ public struct TraceInput {
     kind = own?.joined(with: kind) ?? kind
     symbols.run.kind = options.kind ?? kind ?? .cluster
     symbols.run.trustsGuess = options.trustsGuess
+    symbols.run.voters = options.voters
     sources.append(Source(lines: lines, reader: reader, kind: own))
   }
 

@@ -25,8 +25,9 @@ package struct UnusedEvidence: Hashable, Sendable {
     case omittedEntries
     /// No follower appends an entry, so the trace is not read as written.
     case omittedFollowers
-    /// Neither acknowledgements nor the order of the servers' lines show who held an entry at its commit.
-    case unorderedReplicas
+    /// The lines do not show who held the entries that leaders commit, or who voted for them.
+    case uncountedCopies = "unorderedReplicas"
+    case uncountedVotes
     /// After a gap, a server's steps are checked only as far as its later lines show its state.
     case stepsAfterGap
     /// A missing line may have been any write.

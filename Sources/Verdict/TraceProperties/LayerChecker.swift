@@ -19,6 +19,7 @@ struct LayerChecker {
   private var clients = ClientEvents()
   private var serverHistories = ServerHistories()
   private var voteTerms = VoteTerms()
+  private var terms = TermRecorder()
   private var keySteps = KeyStepRecorder()
   private var events = 0
   private var unusedEvidence: [UnusedEvidence] = []
@@ -179,6 +180,7 @@ struct LayerChecker {
     nameless.consider(event, symbols)
     readings.consider(event, vote: vote, slot: slot, dialect: dialect, symbols: symbols) { context in
       suspicions.consider(event, context)
+      terms.consider(event, context)
       keySteps.consider(event, context)
     }
   }
@@ -202,7 +204,8 @@ struct LayerChecker {
   mutating func findings() -> Ruling {
     releaseHeldLines()
     let names = ServerNames(symbols: symbols, nameless: nameless)
-    let replayed = ReplayResult(replay)
+    var replayed = ReplayResult(replay)
+    let steps = checkSteps(beside: &replayed)
     var (findings, reading) = readings.finish(names, replayed)
     let doubtedOperation = serverHistories.add(to: &findings, names)
     for i in findings.indices {
@@ -212,16 +215,23 @@ struct LayerChecker {
       verdict: .inconclusive, events: events, servers: slots.servers, groups: slots.groupCount,
       properties: findings.map { PropertyResult(testsOf: $0) }, violations: findings.flatMap(\.violations),
       conformance: reportsConformance ? replayed.conformance : nil)
-    found.keySteps = keySteps.finish(symbols)
+    found.keySteps = keySteps.finish()
+    found.faultySteps = steps.proven
+    found.comparesCommits = steps.comparesCommits
+
     found.lineOrder = LineOrder(symbols)
     found.reservation = doubtedOperation.map { .unorderedOperations($0) }
     found.writtenReading = reading
     let doubtedSteps = (reading.omission == nil ? replayed : replayed.cautious).doubtedSteps
     found.doubts = findings.compactMap(\.doubt) + doubtedSteps.map(Doubt.init)
+    found.doubts += steps.suspected.map(Doubt.init)
     found.partlyCheckedGroups = Set(findings.flatMap(\.partlyCheckedGroups))
-    for unused in replayed.conformance.unusedEvidence + serverHistories.unusedEvidence + unusedEvidence {
+    for unused in replayed.conformance.unusedEvidence + steps.unusedEvidence + serverHistories.unusedEvidence
+      + unusedEvidence
+    {
       found.unusedEvidence.note(unused.reason, server: unused.server, at: unused.position)
     }
+    keepRecords(in: &found)
     var ruling = Ruling(found, symbols: symbols)
     ruling.mayHideFinding = replayed.mayHideFinding
     ruling.isInOrder = replay.isInOrder
@@ -232,6 +242,28 @@ struct LayerChecker {
     return ruling
   }
 
+  private func checkSteps(beside replayed: inout ReplayResult) -> StepCheck {
+    StepCheck((0..<terms.groupCount).lazy.map { record(of: GroupID(UInt32($0))) }, beside: &replayed, symbols)
+  }
+
+  /// Keeps what causes and stories need.
+  private func keepRecords(in report: inout CheckReport) {
+    let violated = Set(report.violations.map(\.group))
+    let steps = (report.conformance?.departures ?? []) + (report.conformance?.suspects ?? [])
+    let suspected = report.doubts.filter(\.withholdsVerdict).compactMap(\.suspicion?.faulty.group)
+    for group in violated.union(steps.map(\.group) + suspected) {
+      let record = record(of: group)
+      report.records[group] = record
+      if violated.contains(group) { report.tracers[group] = DamageTracer(record, symbols) }
+    }
+  }
+
+  private func record(of group: GroupID) -> TermRecord {
+    terms.record(
+      of: group, symbols, omitsEntries: readings.main.omitsLines(of: group),
+      hasUnrecordedChange: replay.hasUnrecordedChange(in: group))
+  }
+
   /// Adds what the events suggest without proving it, and the doubts about the input.
   mutating func complete(_ ruling: inout Ruling, _ lifetimes: ClusterLifetimes, _ doubts: InputDoubts) {
     ruling.frame.doubtfulServers = slots.servers.filter(symbols.isDoubtful)
@@ -240,6 +272,9 @@ struct LayerChecker {
     ruling.frame.showsLeader = showsLeader
     ruling.frame.isExcerpt = isExcerpt
     suspicions.complete(&ruling, lifetimes)
+    for doubt in ruling.frame.doubts where doubt.suspicion != nil {
+      if let property = doubt.property { ruling.doubtedProperties[property] = doubt.need }
+    }
     ruling.object(by: doubts)
     ruling.object(toFallingTermsIn: printedFiles)
     ruling.considerGuesses(in: guessedFiles)

@@ -27,6 +27,8 @@ struct StateCheck {
   /// The first line which shows that the trace cannot be read as written.
   var omission: UnusedEvidence? { (0..<groupCount).lazy.compactMap { trees[$0].habits.omission }.first }
 
+  func omitsLines(of group: GroupID) -> Bool { trees[Int(group.rawValue)].habits.omission != nil }
+
   /// Those of the groups that record appends.
   var habits: [GroupID: RecordingHabits] {
     let groups = (0..<groupCount).filter { trees[$0].habits.recordsAppends }

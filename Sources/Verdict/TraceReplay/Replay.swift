@@ -41,6 +41,11 @@ package struct Replay {
 
   package var outdatedTerms: OutdatedTerms { shared.outdatedTerms }
 
+  /// Whether the membership of a group seems to change without a line.
+  package func hasUnrecordedChange(in group: GroupID) -> Bool {
+    shared.quorums[group].unrecordedChange != nil
+  }
+
   package mutating func note(namesProcesses: Bool) { shared.namesProcesses = namesProcesses }
 
   /// Takes in the next event of a server.

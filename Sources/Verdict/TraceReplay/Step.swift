@@ -145,9 +145,7 @@ struct Step {
     followVotes()
     compareLogsAtVote()
     checkCandidate()
-    checkTermOfCommit()
     followChanges()
-    checkWrittenReplicas()
     noteStored()
     if isComplete, !isOutdated { end() }
   }

@@ -33,9 +33,15 @@ struct InputOptions: ParsableArguments {
 
   @Flag(
     help:
-      "Declare that no line of the logs was filtered out or lost. A missing line for a step that the program always logs is then a violation instead of a warning. For a native trace, it means isComplete."
+      "Declare that no line of the logs was filtered out or lost. A missing line for a step that the program always logs is then a violation instead of a warning. For a native trace, it means isComplete. For printed states, each step has its record."
   )
   var complete = false
+
+  @Option(
+    help: ArgumentHelp(
+      "Declare the voters of a run that shows no configuration: their number, or their names with commas.",
+      valueName: "voters"))
+  var voters: String?
 
   @Flag(
     help:
@@ -98,7 +104,8 @@ struct InputOptions: ParsableArguments {
     let switches: KeyValuePairs = [
       "--complete": complete, "--trust-guess": trustGuess, "--keep-going": keepGoing,
     ]
-    return switches.filter(\.value).map(\.key)
+    let declared: [String] = voters.map { ["--voters", $0] } ?? []
+    return switches.filter(\.value).map(\.key) + declared
       + (maxGroups.map { ["--max-groups", "\($0)"] } ?? [])
       + (maxTerms.map { ["--max-terms", "\($0)"] } ?? [])
   }
@@ -137,6 +144,10 @@ struct InputOptions: ParsableArguments {
     options.kind = kind
     options.assumesWholeLogs = complete
     options.trustsGuess = trustGuess
+    options.voters = voters.flatMap(DeclaredVoters.init)
+    guard voters == nil || options.voters != nil else {
+      throw ValidationError("--voters takes a positive number or distinct names, such as 3 or a,b,c.")
+    }
     if let maxGroups { options.sizeLimit.groups = Int(clamping: maxGroups) }
     if let maxTerms { options.sizeLimit.terms = Int(clamping: maxTerms) }
     for text in dialect {

@@ -47,9 +47,14 @@ struct ProductionRaftTests {
       for follower in followers { run.acknowledge(2, by: follower) }
       run.lead(last: 2, commit: 2)
       #expect(try run.outcome() == outcome)
-      let backings = try run.check().conformance?.backings
-      #expect(backings?.leaderships.map(\.supporters.count) == [2])
-      #expect(backings?.recent.last?.supporters.count == followers.count)
+      let counted = try run.check().conformance?.refutations.first?.causes.count {
+        switch $0.statement {
+        case .hearsAcknowledgement(_, let index): index == LogIndex(2)
+        case .received(let reply): reply.body.reachedIndex == LogIndex(2)
+        default: false
+        }
+      }
+      #expect(counted == (followers == few ? few.count : nil))
     }
   }
 

@@ -7,7 +7,7 @@ import TraceFormat
 @testable import TraceScenes
 @testable import TraceWording
 
-@Suite("The cause from two backings")
+@Suite("The cause of damage")
 struct TracedCauseTests {
   private func expectCause(_ path: String, line: UInt32, _ words: String) throws {
     let story = try #require(Headline(try CheckedRun(at: path).result).story)

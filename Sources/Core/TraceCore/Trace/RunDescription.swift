@@ -27,6 +27,9 @@ package final class RunDescription {
   package var allowedNames: Set<String> = []
   /// Whether the user accepts guessed events as the basis of a verdict.
   package var trustsGuess = false
+  package var voters: DeclaredVoters?
+  /// Whether further lines may arrive, so that the end of a server's lines proves nothing.
+  package var isGrowing = false
   /// The text of the guessed lines that findings cite, without secrets, by `file:line` as a report shows it.
   package var quotations: [String: String] = [:]
 

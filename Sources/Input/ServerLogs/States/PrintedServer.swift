@@ -7,9 +7,12 @@ struct PrintedServer {
   private var digests: [Observed<PayloadHash>] = []
   private var highestCommit = 0
   private var highestApplied = 0
+  private var lastIndex = LogIndex.zero
   /// A vote that the program did not clear when its term ended.
   private var oldVote: PrintedValue?
   private var vote: String?
+  /// The number of elections and commits that the file had shown at its latest event.
+  var decisionCount = 0
 
   /// What a record shows.
   struct Reading {
@@ -27,6 +30,11 @@ struct PrintedServer {
     StateField.allCases.allSatisfy { [.time, .event].contains($0) || record.values[$0] == new.values[$0] }
   }
 
+  /// Whether a record shows an election, or a leader's commit.
+  func decides(in new: StateRecord) -> Bool {
+    new.role == .leader && (record.role != .leader || new[.commit] != record[.commit])
+  }
+
   /// - Parameter campaigns: whether the server of a name is known to be a candidate in the record's term.
   mutating func read(
     _ new: StateRecord, _ states: PrintedStates, _ names: ServerAliases, campaigns: (String) -> Bool
@@ -42,6 +50,7 @@ struct PrintedServer {
     readLog(new, states, names.symbols, &reading)
     readCommit(new, states.numbering, &reading)
     readVote(new, states, names, campaigns, &reading)
+    lastIndex = reading.observation.lastLogIndex.value ?? .zero
     record = new
     return reading
   }
@@ -106,8 +115,11 @@ struct PrintedServer {
     let fallsInOffice = keepsOffice && numbering.index(.commit, of: record) == highestCommit
     if commit < highestCommit, !fallsInOffice {
       let last = reading.observation.lastLogIndex.value
+      // Without a restart, a server keeps its committed entries, and a former leader all of them until its term ends.
+      let leavesOffice = record.role == .leader && new.role == .follower && new[.term] == record[.term]
+      let kept = max(LogIndex(printed: highestCommit), leavesOffice ? lastIndex : .zero)
       // The commit index is volatile, so its fall proves neither a fault nor a restart.
-      guard last.map({ $0 < LogIndex(printed: highestCommit) }) == true else {
+      guard last.map({ $0 < kept }) == true else {
         return reading.ignoresDecrease = true
       }
       reading.needsRestart = true
@@ -138,11 +150,21 @@ struct PrintedServer {
       vote = nil
     }
     if new.role == .candidate || new.role == .leader { vote = vote ?? new.server }
-    guard let printed = new.values[.vote], printed != oldVote else { return }
+    if vote == nil, let printed = new.values[.vote], printed.isNothing || printed.number == -1 {
+      reading.observation.votedFor = .known(nil)
+      let dropsVote = new[.term] != record[.term] && oldVote.map { states.servers.contains($0.text) } == true
+      if dropsVote { states.clearsVotes = true }
+    }
+    guard let printed = new.values[.vote] else { return }
+    let isGivenAgain =
+      states.clearsVotes && new[.term] != record[.term] && vote == nil && campaigns(printed.text)
+    guard printed != oldVote || isGivenAgain else { return }
     oldVote = nil
     guard states.servers.contains(printed.text), new[.term] ?? 0 > 0 else { return }
+    let electsRival =
+      new[.term].flatMap { states.leaders[$0] }?.isSuperset(of: [vote ?? "", printed.text]) == true
     // Some programs keep the name of their leader in this field.
-    guard vote ?? printed.text == printed.text || campaigns(printed.text) else {
+    guard vote ?? printed.text == printed.text || campaigns(printed.text) || electsRival else {
       return reading.ignoresVote = true
     }
     vote = printed.text

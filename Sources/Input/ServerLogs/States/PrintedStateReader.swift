@@ -24,6 +24,7 @@ package struct PrintedStateReader: TraceReader {
   private var campaigns: [LineOwner: Int] = [:]
   private var tests = SuccessiveClusters()
   private var followsHeading = false
+  private var decisionCount = 0
   /// Whether the only server of the file went back to its first term, which the other files may do too.
   private var mayHideRun = false
   private var symbols: TraceSymbols { names.symbols }
@@ -143,7 +144,10 @@ package struct PrintedStateReader: TraceReader {
     let showsRestart = stopped.remove(owner) != nil || record.namesRestart
     var server = servers.removeValue(forKey: owner).flatMap { showsRestart ? nil : $0 } ?? PrintedServer()
     defer { servers[owner] = server }
-    if server.isRepeated(by: record) { return }
+    // A repetition shows that the server has had no part in a decision since its previous record.
+    if server.isRepeated(by: record), server.decisionCount == decisionCount { return }
+    if server.decides(in: record) { decisionCount += 1 }
+    server.decisionCount = decisionCount
     let reading = server.read(record, states, names) { [campaigns, names] in
       campaigns[LineOwner(server: names.server($0), group: owner.group)] == record[.term]
     }
@@ -176,7 +180,7 @@ package struct PrintedStateReader: TraceReader {
     guard var notes = tally.printedStates else { return }
     if reading.hidesCommands { notes.hidesCommands = true }
     if reading.ignoresVote { notes.changedVoteLine = notes.changedVoteLine ?? line }
-    if reading.observation.votedFor.isKnown { notes.hasVotes = true }
+    if case .known(_?) = reading.observation.votedFor { notes.hasVotes = true }
     notes.leaderCode = states.leaderCode
     if record.role == nil, states.leaderCode == nil { notes.unknownRoleLine = notes.unknownRoleLine ?? line }
     if let log = reading.log {

@@ -63,6 +63,10 @@ package final class PrintedStates {
   var placement = LogPlacement()
   /// Whether the program seems to compact its logs without printing where they begin.
   var hidesCompaction = false
+  /// Whether the program is seen to clear its vote in a new term.
+  var clearsVotes = false
+  /// The servers that lead each term, if each has a file of its own.
+  private(set) var leaders: [Int: Set<String>] = [:]
   /// Whether a field may mean something else, or servers of an earlier test may still print.
   private(set) var isGuess = false
   /// Whether the field of the log has only one number, which may be its length.
@@ -92,6 +96,9 @@ package final class PrintedStates {
     unsampled = []
     let records = samples.flatMap(\.records)
     servers.formUnion(records.compactMap(\.server))
+    for record in records where record.role == .leader && record.values[.group] == nil && samples.count > 1 {
+      if let term = record[.term], let server = record.server { leaders[term, default: []].insert(server) }
+    }
     let mayCountRecords =
       servers.count == records.count && records.contains { $0.vagueFields.contains(.server) }
     let mayBeOfMessage = records.contains {

@@ -4,7 +4,7 @@ import TraceFormat
 /// What Raft requires in place of the wrong step; a rule without a sentence here is stated in general.
 extension FailingCaseWords {
   var expected: (says: String, reference: String) {
-    if let rule = failing.story.traced.map({ ReplayRule(of: $0.fault.brokenRule) }) {
+    if failing.story.isTracedBack, let rule = failing.story.traced.map({ ReplayRule(of: $0.fault.rule) }) {
       return (rule.sentence, rule.reference)
     }
     switch failing.story.subject {
@@ -109,26 +109,5 @@ extension FailingCaseWords {
 
   private func defers(_ index: LogIndex, in term: Term) -> String {
     "it does not commit entry \(index) until a quorum has an entry of term \(term)"
-  }
-}
-
-extension TracedCause.Fault {
-  fileprivate var brokenRule: RuleTable {
-    switch self {
-    case .followerLeads: .senderIsLeader
-    case .fewVotes: .leaderHasVotes
-    case .fewAcknowledgements: .commitNeedsQuorum
-    case .commitsOldTerm: .commitNeedsCurrentTerm
-    case .votesTwice: .voteIsKept
-    case .forgetsVote: .restartKeepsVote
-    case .forgetsTerm: .restartKeepsTerm
-    case .forgetsEntry, .removesEntry, .lacksEntry: .acknowledgedEntryIsKept
-    case .removesAsLeader: .leaderKeepsLog
-    case .acceptsAfterVote: .staleRequestIsRejected
-    case .votesAgainstLog: .voteLogUpToDate
-    case .disjointQuorums: .changeIsOneStep
-    case .commitsOutOfOrder: .commitDoesNotFall
-    case .appendsAfterSteppingDown: .onlyLeaderAppends
-    }
   }
 }

@@ -55,7 +55,13 @@ public struct MinimizationText {
       page.paragraph(remark, .undecided, hanging: 2)
     }
     let trust = summary.report.guess == .trusted ? [GuessWords.option] : []
-    page.next(commands: Self.next(for: file, options: summary.context.allowingOptions + trust))
+    let voters: [String] =
+      switch summary.context.symbols.run.voters {
+      case .count(let count)?: ["--voters", "\(count)"]
+      case .names(let names)?: ["--voters", ShellCommand.quote(names.joined(separator: ","))]
+      case nil: []
+      }
+    page.next(commands: Self.next(for: file, options: summary.context.allowingOptions + trust + voters))
   }
 
   private func method(for behavior: CheckedBehavior) -> String {

@@ -25,6 +25,15 @@ extension ReportText {
     return ShellCommand(["raft-trace", "formats", "--draft"], options: [], files: logs)
   }
 
+  /// The command that decides about a suspected step, and what it declares.
+  var decision: (text: String, command: ShellCommand)? {
+    guard let suspicion = report.suspicion, let condition = suspicion.condition(by: sentences) else {
+      return nil
+    }
+    let words = ["check"] + suspicion.decidingOptions
+    return ("\(condition):", onInput(words).first ?? ShellCommand(["raft-trace"] + words))
+  }
+
   private var nextCommands: [ShellCommand] {
     switch report.verdict {
     case .violates:

@@ -31,7 +31,11 @@ struct CitedFinding: Sendable {
       self.init(story, StoryArgument(refutation, words.sentences), words)
     } else if let property = violation?.subject.violation {
       self.init(story, StoryArgument(property, words.sentences), words)
-      if let traced = violation?.traced {
+      if let traced = violation?.traced, violation?.isTracedBack == true {
+        if traced.clash != nil {
+          argument = StoryArgument(traced.refutation, words.sentences)
+
+        }
         argument.take(traced, words.sentences)
       } else if let cause = report.story?.cause {
         argument.reason = cause.text.firstSentence

@@ -83,7 +83,7 @@ extension StoryArgument {
   }
 
   /// Points to the step to which the violation was traced back.
-  mutating func take(_ traced: TracedCause, _ sentences: Sentences) {
+  mutating func take(_ traced: FaultyStep, _ sentences: Sentences) {
     switch traced.fault {
     // This step is certainly wrong, and its explanation is a guess.
     case .commitsOutOfOrder, .appendsAfterSteppingDown: break

@@ -6,6 +6,7 @@ struct CheckedParts {
   let elections: Bool
   let replication: Bool
   let clients: Bool
+  private let commits: Bool
 
   init(_ report: CheckReport, context: ReportContext) {
     func shows(_ names: PropertyKind...) -> Bool {
@@ -19,6 +20,7 @@ struct CheckedParts {
     replication =
       hasEntries && shows(.logMatching, .stateMachineSafety) || shows(.prevLogConform, .commitQuorum)
       || report.writtenReading.recordsAppends
+    commits = report.comparesCommits || shows(.commitQuorum)
     let skipsOperations = report.unusedEvidence.contains {
       [.undeclaredOperations, .unorderedOperations].contains($0.reason)
     }
@@ -28,6 +30,8 @@ struct CheckedParts {
   /// What the verdict CONFORMS covers, as words that follow "no safety violation".
   var extent: String {
     switch (elections, replication, clients) {
+    case (true, true, false) where !commits: " in elections or logs; commits were not checked"
+    case (false, true, false) where !commits: " in logs; elections and commits were not checked"
     case (true, true, true): " in elections, replication or clients' results"
     case (true, true, false): " in elections or replication"
     case (true, false, _): " in elections; replication was not checked"

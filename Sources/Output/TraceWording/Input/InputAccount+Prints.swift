@@ -70,7 +70,7 @@ extension InputAccount {
       notes.unreadKeys.isEmpty ? nil : "Not read: \(Numerals.list(notes.unreadKeys.map(quoted), "and")).",
       notes.unknownRoleLine.map { "The role at \(file):\($0) was not understood." },
       notes.changedVoteLine.map {
-        "The vote changes within a term at \(file):\($0). That is a second vote, unless the field also names the leader."
+        "Possibly a second vote: the vote changes within a term at \(file):\($0). The field may also name the leader."
       },
       notes.firstOtherLine.map {
         "Not read: \(Numerals.count(notes.otherLineCount, "line")) without a state, such as \(file):\($0)."

@@ -8,7 +8,8 @@ extension InputAccount {
 
   /// The remarks that no screen omits.
   package var exceptions: [String] {
-    allowance.asList + report.assumption.asList + doubts.map(sentence) + unusedEvidence.map(sentence)
+    allowance.asList + unusedVoters.asList + report.assumption.asList + doubts.map(sentence)
+      + unusedEvidence.map(sentence)
   }
 
   /// The first contradiction that was set aside, unless the verdict or its reason says more.
@@ -19,8 +20,33 @@ extension InputAccount {
 
   package func sentence(_ doubt: Doubt) -> String {
     let places = doubt.lines(context.symbols).map(location).joined(separator: ", ")
-    return
-      "Possibly, \(doubt.claim(by: Sentences(symbols: context.symbols))) (\(places)). \(doubt.remedy)"
+    let sentences = Sentences(symbols: context.symbols)
+    let parts = [
+      "Possibly, \(doubt.claim(by: sentences)) (\(places)).", doubt.suspicion?.others,
+      doubt.remedy(by: sentences),
+    ]
+    return parts.compactMap(\.self).joined(separator: " ")
+  }
+
+  /// Says where `--voters` does not fit the trace.
+  private var unusedVoters: String? {
+    let symbols = context.symbols
+    switch symbols.run.voters {
+    case nil: return nil
+    case _ where !symbols.configurations.isEmpty:
+      return "--voters is not used where the input shows a configuration."
+    case .count(let count)?:
+      guard count < report.servers.count, report.groups == 1 else { return nil }
+      return
+        "The input has \(report.servers.count) servers, so each was counted as a possible voter. Give --voters their names."
+    case .names(let names)?:
+      let unknown = names.filter { symbols.knownServer($0) == nil }.map {
+        "“\(VisibleText.name(Redaction.quotation($0)))”"
+      }
+      guard !unknown.isEmpty else { return nil }
+      return
+        "No line names \(Numerals.list(unknown, "or")) of --voters, so a quorum may rest on such a voter."
+    }
   }
 
   private var allowance: String? {
@@ -48,7 +74,8 @@ extension InputAccount {
           && report.verdict != .violates
           && context.tally.badLines == context.tally.gaps
       case (.omittedEntries, _), (.omittedFollowers, _): report.damage.isEmpty
-      case (.stepsAfterGap, _), (.unorderedReplicas, _), (.operationsAfterGap, _): report.verdict != .violates
+      case (.uncountedCopies, _), (.uncountedVotes, _): report.verdict == .conforms
+      case (.stepsAfterGap, _), (.operationsAfterGap, _): report.verdict != .violates
       default: true
       }
     }
@@ -76,7 +103,10 @@ extension InputAccount {
     case .omittedFollowers:
       "The logs were not followed from line to line, because only leaders append entries (\(place))."
     case .undeclaredMessages: "The messages were not replayed in full."
-    case .unorderedReplicas: "The quorums of commits were not checked, first \(who)'s at \(place)."
+    case .uncountedVotes:
+      "The quorums of elections were not checked where votes are missing, first \(who)'s at \(place)."
+    case .uncountedCopies:
+      "The quorums of commits were not checked where logs are missing, first \(who)'s at \(place)."
     case .missingStart: "\(who)'s messages were not replayed (\(place))."
     case .incompleteMessage: "\(who)'s messages were not replayed from \(place) on."
     case .undeclaredOperations: "The clients' operations were not checked."
@@ -99,7 +129,9 @@ extension InputAccount {
     case .missingStart: "Record its `start` as a follower before them."
     case .incompleteMessage: "Record `to` and `term` in each message."
     case .undeclaredOperations: #"If all are recorded, add "coverage":"whole" to the header's dialect."#
-    case .unorderedOperations, .unorderedReplicas:
+    case .uncountedVotes: "Record each server's `voteGranted`."
+    case .uncountedCopies: "Record each server's `entriesAppended`, and its log at each start."
+    case .unorderedOperations:
       #"If all lines are in one order, add "isOrdered":true to the header's dialect."#
     case .stepsAfterGap: "Record each server's state and `configuration` after a gap."
     case .operationsAfterGap: nil
@@ -125,9 +157,12 @@ extension InputAccount {
 }
 
 extension CheckReport {
-  /// Nil unless a violation rests on reading the trace as written.
+  /// Nil unless a violation rests on reading the trace as written, or on the support that it lacks.
   package var assumption: String? {
-    guard restsOnWriting else { return nil }
+    guard restsOnWriting else {
+      return restsOnCount
+        ? "This assumes that no change of the voters and no server's last lines are missing." : nil
+    }
     return "This assumes that every change of a role, a log or a commit index has its line; "
       + "if not, pass --dialect isComplete=false."
   }

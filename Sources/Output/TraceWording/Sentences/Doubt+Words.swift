@@ -6,15 +6,26 @@ extension Doubt {
   func claim(by sentences: Sentences) -> String {
     switch subject {
     case .violation(let violation): sentences.explanation(of: violation).headline
-    case .step(let step): sentences.fault(step)
+    case .step(let step):
+      if let faulty = suspicion?.faulty, faulty.clash == nil {
+        sentences.words(for: faulty).fault
+      } else {
+        sentences.fault(step)
+      }
     }
   }
 
   /// The first and the last lines of its proof.
   func lines(_ symbols: TraceSymbols) -> [SourcePosition] {
+    if let suspicion { return [symbols.located(suspicion.faulty.step.position)] }
     let all = witnesses.map { symbols.located($0.position) }.uniqued
     return (all.prefix(1) + all.suffix(2)).uniqued.sorted()
   }
 
-  var remedy: String { "To decide, the input must show \(need)." }
+  func remedy(by sentences: Sentences) -> String {
+    guard let suspicion, let condition = suspicion.condition(by: sentences) else {
+      return "To decide, the input must show \(need)."
+    }
+    return "\(condition), check with \(suspicion.decidingOptions.joined(separator: " "))."
+  }
 }

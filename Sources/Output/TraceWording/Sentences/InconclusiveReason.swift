@@ -49,6 +49,14 @@ package struct InconclusiveReason {
       self.init("noEvents", "FizzBee wrote no counterexample, so nothing was checked")
     } else if let reservation = report.reservation {
       self.init(reservation, context.symbols)
+    } else if report.suspicion != nil, let doubt = report.decisiveDoubt,
+      let story = RunStory(report, context: context)
+    {
+      let line = story.blamed.map { context.symbols.located($0.position) }
+      self.init(
+        "unprovenContradiction", story.headline,
+        at: line.map { Place(file: context.symbols[$0.file], line: Int($0.line)) },
+        detail: "shows that step. \(doubt.remedy(by: Sentences(symbols: context.symbols)))")
     } else if let doubt = report.decisiveDoubt, !report.isGuess || report.guess == .trusted {
       self.init(doubt, context.symbols)
     } else if report.lacksGuarantees {
@@ -158,7 +166,7 @@ package struct InconclusiveReason {
     self.init(
       "unprovenContradiction", "it seems that \(doubt.claim(by: Sentences(symbols: symbols)))",
       at: lines.last.map { Place(file: symbols[$0.file], line: Int($0.line)) },
-      detail: "\(Self.contradiction(of: lines, symbols)) \(doubt.remedy)")
+      detail: "\(Self.contradiction(of: lines, symbols)) \(doubt.remedy(by: Sentences(symbols: symbols)))")
   }
 
   /// Continues a sentence about the last of these lines.

@@ -100,7 +100,7 @@ extension RunStory {
     }
   }
 
-  private mutating func describe(_ suspect: Refutation, _ sentences: Sentences) {
+  mutating func describe(_ suspect: Refutation, _ sentences: Sentences) {
     let explanation = sentences.explanation(of: suspect)
     blamed = suspect
     steps = (told?.steps ?? []).map { step in

@@ -25,12 +25,18 @@ extension RunStory {
     alsoSeen =
       (grave.map { $0.sentence(words) } + DeviationSentences.all(in: report, sentences).map(\.brief)).uniqued
     switch story.cause {
-    case .lostState, .restarts: cause = words.cause(of: story)
+    case .lostState: cause = words.cause(of: story)
     case .unknown where !report.allowed.isEmpty:
       remarks = ["An allowed departure may have caused this. Check again without --allow."]
     case .unknown where report.isConditional: remarks = ["The lines do not show a cause."]
-    case .unknown: remarks = ["The trace proves the violation but does not show its cause."]
-    case .wrongStep where story.traced != nil: cause = words.cause(of: story)
+    case .unknown, .restarts:
+      let canRecordMore =
+        story.subject.violation?.isSymptom == true && !report.isFromIncidentalLines(story.group)
+      remarks = ["The trace proves the violation but does not show its cause."]
+      if canRecordMore { remarks.append(report.wishForCause(in: story.group)) }
+    case .wrongStep where story.traced != nil:
+      cause = words.cause(of: story)
+      if !sentences.symbols.hasServerLogs { advice = story.traced?.hint }
     case .wrongStep:
       let parts = [words.fault(in: story), story.refutation.flatMap { sentences.trigger(of: $0) }]
       if let text = String(joining: parts), !steps.contains(where: { $0.sentence == text }) {
@@ -43,7 +49,7 @@ extension RunStory {
     {
       remarks.append(
         sentences.symbols.run.kind == .test || report.writtenReading.applies
-          ? "\(words.name(server)) may just have followed a leader that lacks these entries. Check how that leader got its votes."
+          ? "\(words.name(server)) may just have followed a leader that lacks these entries."
           : sentences.earlierCause(ofLossAt: server))
     }
     if let count = report.properties.first(where: { $0.kind == violation.kind })?.violationCount,
@@ -57,8 +63,7 @@ extension RunStory {
 
 extension RunStory.Step {
   fileprivate init(_ step: Story.Step, in story: ViolationStory, _ words: StatisticsSentences) {
-    // Restarts are only suspects if the logs do not show which of them lost state.
-    let isSuspicion = if case .restarts = story.cause { true } else { false }
+
     let isLaterDamage = step.position != story.told.end
     let events = step.facts.filter { fact in !step.facts.contains { $0.implies(fact) } }.map { fact in
       let harm = isLaterDamage || story.traced != nil ? step.harm : nil
@@ -66,7 +71,7 @@ extension RunStory.Step {
     }
     self.init(
       line: step.position, sentence: events.uniqued.joined(separator: " "),
-      isWrong: step.part == .wrongStep && !isSuspicion, rank: step.rank, isContext: step.isContext)
+      isWrong: step.part == .wrongStep, rank: step.rank, isContext: step.isContext)
   }
 }
 
@@ -92,11 +97,11 @@ extension StatisticsSentences {
       let end = sentences.phrase(log).map { "; its log \($0)" } ?? ""
       return "\(event(step)) without the committed entry \(index)\(end)"
     }
-    if story.traced != nil, case .roleIs(.follower, let term)? = step.statement {
+    if story.traced?.fault.followsStepDown == true, case .roleIs(.follower, let term)? = step.statement {
       return "\(who) steps down\(sentences.phrase(term, after: "in"))"
     }
     guard step.part == .cause, case .wrongStep = story.cause else { return event(step) }
-    if case .followerLeads(let term, _)? = story.traced?.fault {
+    if case .followerLeads? = story.traced?.fault, let term = story.traced?.term {
       return "\(who) sends as leader of term \(term)"
     }
     switch (step.content, story.refutation) {
@@ -200,6 +205,15 @@ extension ViolationStory.Step {
     case (.becameCandidate(let term), .inTerm(let same)), (.voted(_, let term), .becameCandidate(let same)):
       return term == same && other.part != .cause
     default: return false
+    }
+  }
+}
+
+extension RuleFault {
+  fileprivate var followsStepDown: Bool {
+    switch self {
+    case .followerLeads(deposedIn: _?), .appendsAfterSteppingDown: true
+    default: false
     }
   }
 }

@@ -49,7 +49,7 @@ package struct RunStory {
     alsoViolatedLabel = report.alsoViolatedLabel
     let failed = diagnosis.warnings.filter { $0.kind == .testFailed }
     failures = failed.map { warning in
-      let isInHeadline = failed.count == 1 && diagnosis.story == nil
+      let isInHeadline = failed.count == 1 && diagnosis.story == nil && report.suspicion == nil
       let reason = warning.testerMessage.map { "The tester says “\(words.escaped($0))”." }
       return Step(
         line: warning.facts[0].mainLine,
@@ -63,6 +63,8 @@ package struct RunStory {
       } else if !context.isFromLogs, context.symbols.run.kind != .cluster || report.writtenReading.applies {
         damage = Self.damage(in: report, story)
       }
+    } else if let suspicion = report.suspicion {
+      describe(suspicion, in: report, words.sentences)
     } else if !failed.isEmpty || Self.isTest(report, diagnosis, context) {
       describeTest(report, diagnosis, failed: failed, words)
     }

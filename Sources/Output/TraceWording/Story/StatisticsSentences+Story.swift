@@ -14,20 +14,14 @@ extension StatisticsSentences {
   /// Nil if the trace does not show the cause.
   package func cause(of story: ViolationStory) -> CauseWords? {
     switch story.cause {
-    case .unknown: return nil
+    case .unknown, .restarts: return nil
     case .wrongStep(let witness):
       if let traced = story.traced {
         return CauseWords(text: sentences.words(for: traced).cause, isCertain: traced.isCertain)
       }
       let step = sentences.sentence(witness.statement, of: witness.server)
       return CauseWords(text: fault(in: story) ?? "The first wrong step is that \(step).", isCertain: true)
-    case .restarts(let servers):
-      let who = Numerals.list(servers.map { name($0) }.sorted(by: NaturalOrder.isBefore), "or")
-      return CauseWords(
-        text: sentences.symbols.run.kind == .test
-          ? "\(who) restarted with another state than it had before, because some was not saved or not loaded correctly."
-          : "\(who) restarted with less state than it had before, as after a wiped or restored disk.",
-        isCertain: false)
+
     case .lostState(let losses, let isCertain):
       let facts = losses.map { $0.fact }
       let actions = facts.all(ReportedProblem.self).map { sentence($0) }.uniqued

@@ -15,6 +15,8 @@ struct EvidenceOracle {
   private let anchors: Set<Anchor>?
   /// For a recording of messages, the lines at which the whole trace has a finding; nil for other traces.
   private let faults: Set<Fault>?
+  /// The lines that the whole trace blames; without a supporter's last lines, any other step could lack support too.
+  private let blamedLines: Set<SourcePosition>
   private let progress: (MinimizationProgress) -> Bool
 
   /// What a subset must tell and show besides the violation; nil if the proof suffices.
@@ -70,6 +72,9 @@ struct EvidenceOracle {
     let all = Self.anchors(of: target, in: whole, withCauses: trace.isMessageRecording)
     anchors = isAnchored ? Set(trace.isMessageRecording ? all.prefix(1) : all[...]) : nil
     faults = trace.isMessageRecording ? Set(Fault.all(in: whole)) : nil
+    blamedLines = Set(
+      whole.faultySteps.map(\.step.position) + whole.violations.compactMap(\.firstUnexplained)
+        + (whole.conformance?.refutations ?? []).map(\.position))
     smallest = trace.lines.count
   }
 
@@ -101,6 +106,7 @@ struct EvidenceOracle {
       return nil
     }
     if let faults, !faults.isSuperset(of: Fault.all(in: report)) { return nil }
+    guard blamedLines.isSuperset(of: report.faultySteps.map(\.step.position)) else { return nil }
     if let kept, places.count < trace.lines.count {
       let excerpt = trace.part(places)
       guard kept.states.confirm(excerpt.states(report, symbols), at: places),

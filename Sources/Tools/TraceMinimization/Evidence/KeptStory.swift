@@ -7,7 +7,7 @@ struct KeptStory {
   let lines: Set<SourcePosition>
   private let inputs: [SourcePosition]
   private let blame: Story.Blame
-  private let fault: TracedCause.Fault?
+  private let fault: RuleFault?
   /// Nil for the story that `check` tells.
   private let target: ViolationTarget?
 

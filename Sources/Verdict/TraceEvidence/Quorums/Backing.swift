@@ -62,24 +62,3 @@ package struct Supporter: Hashable, Sendable {
     Witness(position: position, server: leader, statement: .hearsAcknowledgement(from: server, index))
   }
 }
-
-/// The backing of each leadership, and of the latest commits and reads.
-package struct Backings: Sendable {
-  private static let recentMinimum = 256
-
-  package private(set) var leaderships: [Backing] = []
-  package private(set) var recent: [Backing] = []
-
-  package init() {}
-
-  package mutating func add(_ backing: Backing) {
-    guard backing.decision != .leadership else { return leaderships.append(backing) }
-    if recent.count >= 2 * Self.recentMinimum { recent.removeFirst(Self.recentMinimum) }
-    recent.append(backing)
-  }
-
-  package mutating func add(_ other: Backings) {
-    leaderships += other.leaderships
-    recent += other.recent
-  }
-}

@@ -73,6 +73,9 @@ package struct CarriedLog: Sendable {
       entry: held.entry, isExact: limit == nil || end == .zero, proof: [held.witness, cut].compactMap(\.self))
   }
 
+  /// The last index, if it is certain.
+  package var exactEnd: LogIndex? { limit == nil ? endMaximum : nil }
+
   private var endMaximum: LogIndex? { doubt == nil ? (limit?.end ?? shown.end).value : nil }
 
   private func entry(at index: LogIndex, of log: ShownLog) -> HeldEntry? {

@@ -93,7 +93,7 @@ struct BehaviorCause {
       || outcome != nil && index.causalPast(of: [last]).contains(finding.step)
   }
 
-  /// The step that wrote a wrong value, or that the backings blame for a violated property; otherwise the finding itself.
+  /// The step that wrote a wrong value, or that the six rules blame for a violated property; otherwise the finding itself.
   ///
   /// A finding that is no symptom yields only to an earlier step that is certainly behind the outcome.
   func tracedBack(_ finding: BehaviorFinding, in report: CheckReport) -> BehaviorFinding {
@@ -101,9 +101,10 @@ struct BehaviorCause {
     guard finding.violation != nil else { return finding }
     for symptom in [finding, outcome].compactMap(\.self) + findings.filter(\.isOutcome) {
       guard let cause = symptom.violation.flatMap(report.tracedCause), !cause.restsOnAbsence,
+        cause.clash != symptom.violation?.clash,
         let step = index.step(at: cause.step.position)
       else { continue }
-      // The backings take a campaign for a vote.
+      // The events take a campaign for a vote.
       if index.asksItself, symptom.violation?.kind == .electionSafety { continue }
       let isBehind = cause.isCertain && step < finding.step && past.contains(step)
       guard symptom.fault == finding.fault || isBehind else { continue }

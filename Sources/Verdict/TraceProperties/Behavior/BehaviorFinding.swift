@@ -12,7 +12,7 @@ struct BehaviorFinding {
   var refutation: Refutation?
   /// Whether the server holds a copy of an entry without having adopted its term, as in MongoDB.
   var pullsLaterEntry = false
-  var traced: TracedCause?
+  var traced: FaultyStep?
 
   var violation: Violation? { if case .violated(let violation) = fault { violation } else { nil } }
 
@@ -57,7 +57,7 @@ extension BehaviorIndex {
     let refutations = (report.conformance?.refutations ?? []).filter { $0.group == group }
     let reported =
       refutations.compactMap(finding) + report.violations.filter { $0.group == group }.compactMap(finding)
-    let own = StateRules(self).findings.compactMap { finding -> BehaviorFinding? in
+    let own = stateFindings.compactMap { finding -> BehaviorFinding? in
       var finding = finding
       let same = reported.first {
         $0.step == finding.step && $0.server == finding.server
@@ -74,6 +74,28 @@ extension BehaviorIndex {
       return finding
     }
     return (own.filter(\.isProven) + reported + own.filter { !$0.isProven }).sorted { $0.step < $1.step }
+  }
+
+  func finding(_ rule: RuleTable, _ act: Act, _ shown: Statement, _ evidence: [Act?], isProven: Bool = false)
+    -> BehaviorFinding
+  {
+    finding(.refuted(refutation(rule, act, shown)), act, shown, evidence, isProven: isProven)
+  }
+
+  func finding(
+    _ fault: BehaviorFault, _ act: Act, _ shown: Statement, _ evidence: [Act?], isProven: Bool = false
+  ) -> BehaviorFinding {
+    let showsSender = [.countedVotesArrived, .acceptNeedsPrevious].contains(fault.rule?.entry)
+    return BehaviorFinding(
+      step: act.step, server: act.server, fault: fault,
+      evidence: evidence.compactMap { $0?.step } + (showsSender ? senders[act.step] : []),
+      isProven: isProven, refutation: fault.rule.map { refutation($0.entry, act, shown) })
+  }
+
+  func refutation(_ rule: RuleTable, _ act: Act, _ shown: Statement) -> Refutation {
+    Refutation(
+      group: group, server: act.server, position: states[act.step].position, shown: shown,
+      nearMisses: [NearMiss(of: rule)], causes: [])
   }
 
   private func finding(_ refutation: Refutation) -> BehaviorFinding? {

@@ -52,22 +52,22 @@ extension BehaviorIndex {
 
   /// The voters among whom these servers are no majority; nil if they are a quorum before or after the step, or may be.
   func votersWithoutMajority(_ servers: [ServerID], for act: Act) -> [ServerID]? {
+    QuorumCount(in: configurations(of: act.server, in: act.step), by: servers.contains).votersWithoutMajority
+  }
+
+  /// The configurations that a server may be using before or after a step; none if they are unknown.
+  func configurations(of server: ServerID, in step: Int) -> [Configuration] {
     // A vote or a copy may have come and gone in the states that are left out.
-    guard act.step < firstGap ?? .max else { return nil }
+    guard step < firstGap ?? .max else { return [] }
     // What a server writes as it takes office does not govern its election.
-    let known =
-      elections[act.term]?.contains(act) == true && act.step == unreadMembership ? act.step - 1 : act.step
-    guard (0..<(unreadMembership ?? .max)).contains(known) else { return nil }
-    var voters: [ServerID]?
-    for state in states[max(0, act.step - 1)...known] {
-      let possible = state[act.server].map(possibleConfigurations) ?? []
-      if possible.isEmpty { return nil }
-      for members in possible {
-        voters = Quorum.votersWithoutMajority(in: members) { servers.contains($0) }
-        if voters?.isEmpty ?? true { return nil }
-      }
-    }
-    return voters
+    let writesUnread =
+      step == unreadMembership
+      && elections.values.joined().contains { $0.step == step && $0.server == server }
+    let known = writesUnread ? step - 1 : step
+    guard (0..<(unreadMembership ?? .max)).contains(known) else { return [] }
+    let possible = states[max(0, step - 1)...known].map { $0[server].map(possibleConfigurations) ?? [] }
+    let isUnknown = possible.contains { $0.isEmpty || $0.contains(where: \.voters.isEmpty) }
+    return isUnknown ? [] : Array(possible.joined())
   }
 
   /// The configurations that a server may be using, the most likely last; none if they are unknown.

@@ -27,8 +27,8 @@ extension BehaviorIndex {
     }
     guard let write, isExact(write.step) else { return nil }
     if let copy = copies[entry]?.first(where: { $0.server == follower && $0.step <= commit.step }) {
-      // In a specification with messages, it is the follower that must refuse an old leader.
-      guard copy.term > commit.term, !senders[copy.step].isEmpty else { return nil }
+      // The match index shows an acknowledgement, and it is the follower that must refuse an old leader.
+      guard copy.term > commit.term else { return nil }
       let fault = BehaviorFault.acceptedFromOldLeader(entry, leader: commit.server, ownTerm: copy.term)
       return BehaviorFinding(step: copy.step, server: follower, fault: fault, evidence: [write.step])
     }

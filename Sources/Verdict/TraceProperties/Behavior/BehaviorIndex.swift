@@ -149,6 +149,23 @@ struct BehaviorIndex {
     (votes[term] ?? []).filter { $0.candidate == candidate && $0.act.step <= step }.map(\.act)
   }
 
+  /// Whether elections leave a trace in the voters' states.
+  var showsVoters: Bool { elections.values.joined().contains { supporters(of: $0).count > 1 } }
+
+  /// Whether the term of an election is one of each server's own, and begins within the behavior.
+  func showsCampaign(before election: Act) -> Bool {
+    states[election.step].globalTerm == nil && arrivals[election.term]?.first?.step != 0
+  }
+
+  /// Whether a leader moves alone into a term that another server has begun, and still leads.
+  func keepsOffice(_ change: ServerChange, _ act: Act) -> Bool {
+    let staysLeader = change.before.has(.leader) && change.after.has(.leader)
+    guard staysLeader, change.before.shownTerm ?? act.term < act.term, changes[act.step].count == 1 else {
+      return false
+    }
+    return arrivals[act.term]?.contains { $0.step < act.step } == true
+  }
+
   /// The servers that may have voted for a new leader: those that it counts, or else those that the states allow.
   func supporters(of election: Act) -> [ServerID] {
     let counted = self[election]?.countedVotes ?? []

@@ -12,7 +12,7 @@ package struct BehaviorStory: Sendable {
     /// The earlier steps that show it to be wrong.
     package var evidence: [Int] = []
     /// Why the step is wrong, if `fault` is only the violation that it leads to.
-    package var traced: TracedCause?
+    package var traced: FaultyStep?
     /// The variables that were not read, and from which the step may have taken a wrong value.
     package var unreadTallies: [String] = []
     /// Whether a correct action may take this step, after a wrong one that was not found.

@@ -44,7 +44,7 @@ extension Findings {
 }
 
 extension Clash {
-  fileprivate var repeatedProperty: PropertyKind? {
+  var repeatedProperty: PropertyKind? {
     switch self {
     case .twoVotes: .oneVotePerTerm
     case .voteForgotten: .voteDurable

@@ -5,7 +5,9 @@ extension CheckReport {
   ///
   /// Messages show only some steps, so a property may find an earlier wrong step than the replay does.
   package var leadingRefutation: Refutation? {
-    guard let first = conformance?.refutations.first else { return nil }
+    guard let first = conformance?.refutations.first, !leadsWithViolation || violations.isEmpty else {
+      return nil
+    }
     guard conformance?.checkedMessages ?? 0 > 0, let line = violations.first?.firstUnexplained,
       line.file == first.position.file
     else { return first }

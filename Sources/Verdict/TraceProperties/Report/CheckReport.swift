@@ -61,6 +61,16 @@ public struct CheckReport: Sendable {
   /// The groups whose lines do not show enough of the logs to rule out a lost entry.
   package internal(set) var partlyCheckedGroups: Set<GroupID> = []
   package internal(set) var keySteps = KeySteps()
+  /// The record of terms of each group in which the check has found something.
+  var records: [GroupID: TermRecord] = [:]
+  /// For each group with a violation, its wrong steps.
+  var tracers: [GroupID: DamageTracer] = [:]
+  /// The steps that only the six rules have proven wrong.
+  package internal(set) var faultySteps: [FaultyStep] = []
+  /// Whether the first violation has a cause of which the refutations are only consequences.
+  var leadsWithViolation = false
+  /// Whether a commit was compared with the lines of another server.
+  package internal(set) var comparesCommits = false
   /// Whether a model's states lack a variable that the verdict `conforms` needs.
   var lacksVariables = false
   /// Whether the input is a model's behavior, which conforms only if a property of Figure 3 could be checked.
@@ -115,6 +125,12 @@ public struct CheckReport: Sendable {
 
   /// The first doubt that rules out the verdict `conforms`.
   package var decisiveDoubt: Doubt? { doubts.first(where: \.withholdsVerdict) }
+
+  /// The step that makes the check inconclusive, if nothing else does.
+  package var suspicion: SuspectedStep? {
+    let isOnlyReason = verdict == .inconclusive && reservation == nil && (!isGuess || guess == .trusted)
+    return isOnlyReason ? decisiveDoubt?.suspicion : nil
+  }
 
   /// Derives the verdict from the results; nothing else assigns it.
   mutating func decide() {

@@ -10,6 +10,8 @@ package struct Doubt: Sendable {
   package let need: String
   /// Whether the check is inconclusive because of it; other doubts are only cited.
   let withholdsVerdict: Bool
+  /// Nil unless one of the six rules has raised it.
+  package private(set) var suspicion: SuspectedStep?
 
   init(_ violation: Violation, need: String) {
     subject = .violation(violation.alone)
@@ -23,7 +25,21 @@ package struct Doubt: Sendable {
     withholdsVerdict = [.configurationInGap, .unrecordedApply].contains(doubted.reason)
   }
 
-  var property: PropertyKind? { if case .violation(let violation) = subject { violation.kind } else { nil } }
+  init(_ suspicion: SuspectedStep) {
+    subject = .step(suspicion.faulty.refutation)
+    need =
+      suspicion.deciding == nil ? "each server's messages and writes" : "that no step of a voter is missing"
+    withholdsVerdict = suspicion.isContradicted
+    self.suspicion = suspicion
+  }
+
+  var property: PropertyKind? {
+    if case .violation(let violation) = subject {
+      violation.kind
+    } else {
+      suspicion?.faulty.clash?.repeatedProperty
+    }
+  }
 
   package var witnesses: [Witness] {
     switch subject {

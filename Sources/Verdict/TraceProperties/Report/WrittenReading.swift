@@ -31,8 +31,6 @@ package struct WrittenReading: Sendable {
 }
 
 extension CheckReport {
-  /// Whether a restart may be named as a probable cause without a line that shows a loss, as in server logs.
-  package var suspectsRestarts: Bool { conformance?.completeEvents ?? 0 == 0 && !writtenReading.applies }
 
   /// Whether a violation assumes that no line is missing, although the trace does not declare it.
   package var restsOnWriting: Bool { violations.contains(where: writtenReading.dependentViolations.contains) }

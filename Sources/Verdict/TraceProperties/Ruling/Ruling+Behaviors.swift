@@ -36,7 +36,7 @@ extension Ruling {
     guard !showsVotes || !showsMessages else { return }
     let index = BehaviorIndex(behavior, configurations: frame.configurations)
     let confirmed = Set(
-      StateRules(index).findings.filter { $0.lacksMajority || $0.breaks(.countedVotesArrived) }
+      index.stateFindings.filter { $0.lacksMajority || $0.breaks(.countedVotesArrived) }
         .map { index.states[$0.step].position })
     func isUnproven(_ rules: [RuleTable], at position: SourcePosition?) -> Bool {
       let needsVotes = rules.contains { [.leaderHasVotes, .countedVotesArrived].contains($0) }
@@ -65,7 +65,7 @@ extension Ruling {
   /// The events give each server one configuration, but the states may allow several, or hide it (law 1).
   private mutating func objectToAssumedVoters(in behavior: CheckedBehavior, of group: GroupID) {
     let index = BehaviorIndex(behavior, configurations: frame.configurations)
-    let small = StateRules(index).findings.filter(\.lacksMajority)
+    let small = index.stateFindings.filter(\.lacksMajority)
     let excused = Set(small.filter(index.mayHaveOwnQuorum).map(\.step))
     let confirmed = Set(small.map(\.step)).subtracting(excused).filter { $0 != index.unreadMembership }
     let doubts =

@@ -71,8 +71,9 @@ struct Ruling {
     let standingSteps = standingRefutations
     let proven = standing.filter { allowance.name(of: $0) == nil }
     let steps = standingSteps.compactMap(allowance.remainder)
+    let suspected = frame.doubts.filter(\.withholdsVerdict).compactMap(\.suspicion?.faulty.refutation)
     var report = frame
-    report.allowed = allowance.departures(among: standing, standingSteps)
+    report.allowed = allowance.departures(among: standing, standingSteps + suspected)
     report.allowedProperties = Set(standing.map(\.kind)).subtracting(proven.map(\.kind))
     report.properties = frame.properties.map { result(of: $0, proven, allowed: report.allowedProperties) }
     report.violations = listed(proven)
@@ -82,6 +83,7 @@ struct Ruling {
       report.leadWithLoss()
       report.leadWithHarmfulCommit()
     }
+    if !report.isAboutStates { report.leadWithCause(among: steps) }
     for step in leadingSteps.compactMap(allowance.remainder) { report.conformance?.lead(with: step) }
     for i in report.violations.indices {
       if let line = blamedLines[report.violations[i]] { report.violations[i].firstUnexplained = line }
@@ -139,7 +141,7 @@ struct Ruling {
 
 extension ConformanceResult {
   /// Moves a refutation to the front.
-  fileprivate mutating func lead(with refutation: Refutation) {
+  mutating func lead(with refutation: Refutation) {
     refutations = [refutation] + refutations.filter { $0 != refutation }.prefix(Self.refutationMaximum - 1)
   }
 }

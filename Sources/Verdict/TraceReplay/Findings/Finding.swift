@@ -130,6 +130,12 @@ package struct PropertyFinding: SampledFinding {
   }
 }
 
+extension PropertyFinding {
+  package init(_ clash: Clash, in group: GroupID, _ evidence: [Witness], blaming step: Witness) {
+    self.init(group: group, clash: clash, witnesses: evidence + [step], blamed: step.position)
+  }
+}
+
 /// A line that breaks a rule unless something happened that the trace cannot show.
 package struct DoubtedStep: Sendable {
   /// Each says what would decide, as a phrase that follows "no event shows".

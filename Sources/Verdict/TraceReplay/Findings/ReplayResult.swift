@@ -13,7 +13,7 @@ package struct ReplayResult {
   package private(set) var doubtedSteps: [DoubtedStep] = []
   /// Whether a finding that was only counted may hold, although the listed ones of its sort do not.
   package private(set) var mayHideFinding = false
-  private let testCounts: [Int]
+  private var testCounts: [Int]
   private var writtenTestCounts: [Int]?
   private var proven: [Finding] = []
   private var unexplained: [Refutation]
@@ -37,7 +37,7 @@ package struct ReplayResult {
     contradictions = found.contradictions.findings
     testCounts = found.testCounts
     writtenTestCounts = found.writtenTestCounts
-    contradictions += replay.groups.flatMap { $0.olderCommits.sorted { $0.key < $1.key }.map(\.value) }
+
     unexplained = found.unexplained.findings
     for sign in replay.shared.quorums.groups.compactMap(\.unrecordedChange)
     where conformance.checkedMessages > 0 {
@@ -63,6 +63,20 @@ package struct ReplayResult {
       conformance.partial?.unexplainedCount = open.totalCount
     }
     conformance.settleStatus()
+  }
+
+  /// Adds the steps that the six rules have proven wrong.
+  package mutating func add(_ steps: [Refutation]) {
+    guard let file = steps.first?.position.file else { return }
+    conformance.refutations += steps
+    let isOneFile = conformance.refutations.allSatisfy { $0.position.file == file }
+    if isOneFile { conformance.refutations.sort { $0.position < $1.position } }
+    conformance.settleStatus()
+  }
+
+  /// Counts their tests for a property; the replay's own tests are mostly of the same steps.
+  package mutating func credit(_ rule: RuleTable, _ count: Int) {
+    testCounts[rule.number] += max(0, count - testCount(of: rule))
   }
 
   private mutating func judge(_ finding: Finding, _ replay: Replay) {

@@ -15,7 +15,9 @@ public enum ConformanceDescription {
     A server log shows only some steps. Its terms, roles and votes are replayed, and any other steps may lie between two \
     lines. If a line needs a step that the program always logs, and that step has no line, the result is the warning \
     MissingStep. With --complete it is a violation or a deviation.
-    The replay does not run the model. It tracks what is known about each server, and calls the same functions as the \
+    Six of the rules need no messages: they compare a vote, an election, a change of a log or a commit with what the other \
+    servers showed in that term. --voters and --complete declare what a count of votes or copies needs.
+    The replay does not run the model of explore. It tracks what is known about each server, and calls the same functions as the \
     model for the conditions that both evaluate.
     """
   /// What a trace must show for the replay to be effective, as list items.

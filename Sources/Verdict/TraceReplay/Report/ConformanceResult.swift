@@ -30,8 +30,6 @@ public struct ConformanceResult: Sendable {
   /// The steps that a correct server may also take, but that would explain a test's failure; at most one for each rule.
   package internal(set) var suspects: [Refutation] = []
 
-  /// The servers on which the replayed leaderships and the latest commits rest.
-  package internal(set) var backings = Backings()
   package internal(set) var unusedEvidence: [UnusedEvidence] = []
 
   /// The most refutations that a report lists.

@@ -1,3 +1,4 @@
+import SafetyRules
 import TraceCore
 import TraceEvidence
 
@@ -12,6 +13,8 @@ struct ComparedLogs {
 ///
 /// Raft §5.4.1 and Figure 2 (RequestVote RPC, receiver implementation 2).
 ///
+/// `UpToDateVote` states the rule, and the replay asks it about the request that a vote answers.
+///
 /// The voter's log is known from the line of the decision, from its earlier steps, or from what it has acknowledged. A reply may be
 /// sent late, so the log on its line counts only in a complete trace.
 extension Step {
@@ -19,7 +22,8 @@ extension Step {
 
   /// - Parameter own: the voter's last entry, or any other that it holds.
   func missOfLog(_ candidate: LogPosition?, _ own: LogPosition?) -> NearMiss? {
-    guard let candidate, let own, comparesEnds, !RaftCondition.isUpToDate(candidate, comparedWith: own)
+    guard let candidate, let own, comparesEnds,
+      UpToDateVote.judge(candidate: candidate, voter: own) == .contradicted
     else { return nil }
     return NearMiss(of: .voteLogUpToDate, expected: .position(own), found: .position(candidate))
   }
@@ -40,27 +44,12 @@ extension Step {
       if isAnswer, state.currentTerm.agrees(with: reply.term) { check(logs) }
     case .voteDecided(let vote) where vote.isGranted && vote.candidate != event.server:
       guard var logs = logsOnLine else { return }
-      if !logs.candidate.end.term.isKnown { compareWrittenLogs(with: logs.candidate) }
       let isCarried = !logs.voter.index.isKnown && comparesEnds && carried.knowsLog
       guard isCarried, let last = carried.log.last, last.isExact else { return check(logs) }
       logs.voter = LogEnd(index: .known(last.entry.index), term: last.entry.term)
       check(logs, origin: last.proof.first, restsOnWriting: !isComplete)
     default: break
     }
-  }
-
-  /// A candidate's log stays the same during its campaign, so this needs no order between the two servers.
-  private func compareWrittenLogs(with request: CandidateLog) {
-    guard let other = group.slots[request.candidate]?.sole,
-      let candidacy = places.servers[other].process.candidacy,
-      candidacy.term == request.term, let own = writtenEnd, own.last.term < request.term,
-      let miss = missOfLog(candidacy.last, own.last)
-    else { return }
-    let ends = [candidacy.last, own.last].map { LogEnd(index: .known($0.index), term: .known($0.term)) }
-    let clash = Clash.voteForStaleLog(
-      voter: event.server, candidate: request.candidate, candidateLog: ends[0], voterLog: ends[1])
-    let vote = Statement.voted(candidate: request.candidate, request.term)
-    recordAsWritten(finding(vote, miss, because: [own.line, candidacy.line]).violating(clash))
   }
 
   /// If voters compare their last committable entries, the commit index serves as a lower bound.
@@ -87,7 +76,9 @@ extension Step {
     let repeatsVote = own.term.value.map { $0 >= request.term } ?? false
     guard !repeatsVote, request.end.isComparable(to: own) else { return }
     credit(.voteLogUpToDate, restsOnWriting: restsOnWriting)
-    guard request.end.isCertainlyBehind(own) else { return }
+    guard UpToDateVote.judge(candidate: request.end.comparable, voter: own.comparable) == .contradicted else {
+      return
+    }
 
     let asked = Cited(request, at: logs.position, of: event.server)
     violate(
@@ -113,5 +104,12 @@ extension Step {
       voterLog: LogEnd(index: .unknown, term: .unknown))
     let found = finding(sentStatement, miss, because: [held.witness, understatement, held.restart, request])
     record(found.provided(condition).violating(clash))
+  }
+}
+
+extension LogEnd {
+  /// The end for a comparison that the terms decide if an index is unknown.
+  fileprivate var comparable: LogPosition? {
+    term.value.map { LogPosition(term: $0, index: index.value ?? .zero) }
   }
 }

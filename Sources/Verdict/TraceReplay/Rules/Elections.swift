@@ -112,9 +112,7 @@ extension Step {
     } else if server.hasEveryMessage {
       checkVotesSoFar(k, shown())
     } else if isComplete, winsHere {
-      shared.findings.result.backings.add(
-        backing(.leadership, in: term, by: server.campaigns[k].votes, under: []))
-      if dialect.showsMessages ? server.campaigns[k].isWhole : showsPeersVotes { note(.unknownConfiguration) }
+      if dialect.showsMessages, server.campaigns[k].isWhole { note(.unknownConfiguration) }
     }
     guard server.hasEveryMessage else { return }
     server.offered.noteMayLead(term)
@@ -126,26 +124,13 @@ extension Step {
     }
   }
 
-  private var showsPeersVotes: Bool { dialect.isOrdered && kinds.showsVotes && !dialect.showsMessages }
-
   /// Counts the votes at the step of the election.
   private func checkVotes(_ k: Int, _ shown: Statement, under configuration: ConfigurationID) {
     let term = server.campaigns[k].term
     let votes = backing(.leadership, in: term, by: server.campaigns[k].votes, under: [configuration])
     // The candidate's own vote cannot be found among the voters if only its file names it.
     guard isComplete || !symbols.isNamedByFile(event.server) else { return }
-    shared.findings.result.backings.add(votes)
     let causes = [process.lines.configuration, process.lines.role]
-    if showsPeersVotes {
-      tested(.leaderHasVotes)
-      let found = lackOfVotes(votes, shown, because: causes) { voter in
-        guard voter != event.server, let peer = peer(voter), let reached = peer.state.term else {
-          return true
-        }
-        return reached > term || reached == term && peer.state.vote.agrees(with: .known(event.server))
-      }
-      if let found { return record(found) }
-    }
     let showsArrivals = dialect.showsMessages || process.election?.logged.contains(.voteResponse) == true
     guard server.campaigns[k].isWhole, showsArrivals || keepsConfiguration else { return }
     if showsArrivals || group.showsVoteResponses { isComplete ? tested(.leaderHasVotes) : tested() }
@@ -173,7 +158,6 @@ extension Step {
     guard campaign.isWhole else { return }
     let votes = backing(
       .leadership, in: campaign.term, by: campaign.votes, under: campaign.winningConfigurations)
-    shared.findings.result.backings.add(votes)
     if membership.mayBeOutdated { note(.unknownConfiguration) }
     guard !votes.configurations.isEmpty else { return note(.unknownConfiguration) }
     tested(.leaderHasVotes)

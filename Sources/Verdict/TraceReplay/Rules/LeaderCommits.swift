@@ -1,3 +1,4 @@
+import SafetyRules
 import TraceCore
 
 /// A leader commits an entry of its own term once a quorum has acknowledged it.
@@ -14,59 +15,33 @@ extension Step {
       return [process.lines.role, commitLine, reply] + acknowledgementLines(k)
     }
     let entryTerm = process.log.knownTerm(at: commit)
-    if entryTerm != nil, !RaftCondition.isOfCurrentTerm(entryTerm: entryTerm, currentTerm: term) {
+    let showsReplies = dialect.showsMessages || group.showsAcknowledgements
+    if showsReplies, LeaderCommit.judge(entryTerm: entryTerm, in: term) == .contradicted {
       refute(shown, [missOfEntryTerm(entryTerm, term)], because: causes)
     }
     let known = [prior.configuration ?? implied.configuration, state.configuration.value].compactMap(\.self)
     let needsBounds = known.isEmpty || server.campaigns[k].hasBareReplies
     if server.hasEveryMessage, needsBounds { return checkCommitSoFar(commit, k, shown) }
-    let showsPeersLogs = !dialect.showsMessages && dialect.isOrdered && kinds.showsLogs
-    let showsArrivals = server.campaigns[k].counts(commit) && keepsConfiguration
-    guard showsPeersLogs || showsArrivals else { return }
+    guard server.campaigns[k].counts(commit), keepsConfiguration else { return }
 
     let holders = server.campaigns[k].acknowledgements.filter { $0.index >= commit }
     let backing = backing(.commit(commit), in: term, by: holders, under: known)
-    let isRecorded = showsArrivals && (dialect.showsMessages || group.showsAcknowledgements)
-    if showsPeersLogs || isRecorded { shared.findings.result.backings.add(backing) }
-    guard !known.isEmpty else { return showsPeersLogs || isRecorded ? note(.unknownConfiguration) : () }
-    if !isRecorded, !dialect.isOrdered, count(backing) != .reached { note(.unorderedReplicas) }
+    guard !known.isEmpty else { return showsReplies ? note(.unknownConfiguration) : () }
     guard kinds.showsCommits || known.first == known.last else { return }
     server.campaigns[k].checkedCommit = max(server.campaigns[k].checkedCommit, commit)
     if server.hasEveryMessage { noteMayHaveCommitted(commit, in: term) }
-    if showsPeersLogs || isRecorded { tested(.commitNeedsQuorum) }
-
-    var found =
-      showsPeersLogs ? lackOfQuorum(backing, commit, shown, causes) { mayStore($0, commit, in: term) } : nil
-    if found == nil, showsArrivals {
-      found = lackOfQuorum(backing, commit, shown, causes, holds: backing.includes)
-      if !dialect.showsMessages {
-        found?.condition = .isRecorded(.appendEntriesResponse, assumesConfiguration: !showsConfiguration)
-      }
+    if showsReplies { tested(.commitNeedsQuorum) }
+    guard var found = lackOfQuorum(backing, commit, shown, causes, holds: backing.includes) else {
+      return rely(on: backing, commit, k, shown)
     }
-    guard var found else { return showsArrivals ? rely(on: backing, commit, k, shown) : () }
+    if !dialect.showsMessages {
+      found.condition = .isRecorded(.appendEntriesResponse, assumesConfiguration: !showsConfiguration)
+    }
     found.isDirect = true
     found.contradiction?.witnesses = [server.campaigns[k].leads, event.witness(ofCommit: commit)].compactMap(
       \.self)
     if !showsConfiguration { found.contradiction?.excuse = .membershipChanged }
     record(found)
-  }
-
-  /// A quorum must at least have appended what a leader commits; a snapshot or a message may hide a change of membership.
-  func checkWrittenReplicas() {
-    guard showsOnlyChanges, case .committed(let commit) = event.kind, let term = carried.ledTerm(at: event),
-      keepsConfiguration, process.restoredIndex == .zero, server.highestHeld < LogIndex(.max),
-      carried.log.term(at: commit.index) == term, commit.index > carried.after.highestCommit?.value ?? .zero
-    else { return }
-    let backing = backing(.commit(commit.index), in: term, by: [], under: group.configurations)
-    let found = lackOfQuorum(backing, commit.index, .commitIs(commit.index), [carried.after.office?.witness])
-    { !hasNeverHeld(commit.index, $0) }
-    if let found { dialect.isOrdered ? recordAsWritten(found) : note(.unorderedReplicas) }
-  }
-
-  /// Without messages a peer's log decides, unless a later leader may have replaced the entry.
-  private func mayStore(_ server: ServerID, _ index: LogIndex, in term: Term) -> Bool {
-    guard server != event.server, let peer = peer(server), let reached = peer.state.term else { return true }
-    return reached > term || peer.log.contains(process.log.knownTerm(at: index), at: index) != false
   }
 
   /// Tests a commit index at a later line, by any configuration that the leader may have used.
@@ -83,7 +58,6 @@ extension Step {
     let backing = backing(
       .commit(commit), in: campaign.term, by: campaign.holders(of: commit),
       under: hadQuorum ? campaign.committingConfigurations : nil)
-    shared.findings.result.backings.add(backing)
     guard !backing.configurations.isEmpty else { return note(.unknownConfiguration) }
     tested(.commitNeedsQuorum)
     noteTestOfEntryTerm()

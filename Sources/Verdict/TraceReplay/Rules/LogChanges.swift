@@ -38,10 +38,8 @@ extension Step {
     if role == .leader {
       if first <= last { return [missOfRemoval(expected: .index(last.next), found: .index(first))] }
       miss = batch.entries.lazy.compactMap { missOfNewEntry($0.term.value, in: implied.term) }.first
-    } else if process.hasUnknownEffect {
+    } else if process.hasUnknownEffect || !dialect.showsMessages {
       miss = nil
-    } else if !dialect.showsMessages {
-      miss = batch.entries.lazy.compactMap(missOfLeadersEntry).first
     } else if let pending = process.pending, pending.mayEnd(at: end) {
       if first <= last, !pending.mayTruncate(from: first) {
         return [missOfConflict(.index(last.next), first)]
@@ -88,30 +86,6 @@ extension Step {
     return [removes ? removal : missOfStored(.index(end), sent: .index(max(pending.reach, last)))]
   }
 
-  /// In a trace without messages, a follower's new entry must be in the log of the term's leader.
-  func missOfLeadersEntry(_ entry: LogEntry) -> NearMiss? {
-    guard dialect.isOrdered else { return nil }
-    guard let leader = log(ofLeaderOf: implied.term) else {
-      let peers = group.slots.keys.lazy.filter { slot(of: $0) != nil }.map(peer)
-      let wouldShowLeader =
-        kinds.showsRoles && !server.followsGap
-        && peers.allSatisfy { $0?.state.term != nil && $0?.state.role != nil }
-      return wouldShowLeader ? missOfNonLeader : nil
-    }
-    guard let stored = entry.position.value, leader.contains(stored.term, at: stored.index) == false else {
-      return nil
-    }
-    let own: ReplayValue? =
-      leader.position(at: stored.index).map { .position($0) } ?? leader.last.map { .index($0) }
-    return missOfUnsent(.position(stored), expected: own)
-  }
-
-  /// In a trace without messages, the term of an entry that a follower shares with its leader.
-  func termSharedWithLeader(at index: LogIndex) -> Term? {
-    let own = process.log.knownTerm(at: index)
-    return dialect.isOrdered && log(ofLeaderOf: implied.term)?.knownTerm(at: index) == own ? own : nil
-  }
-
   func truncate(from index: LogIndex) {
     process.truncation = Cited(index, by: event)
     let isRollback = rollsBack && index > process.commitFloor
@@ -139,9 +113,7 @@ extension Step {
       return NearMiss(of: .committedNotTruncated, expected: .index(process.commitFloor), found: .index(index))
     }
     guard implied.role != nil, implied.term != nil, !process.hasUnknownEffect else { return nil }
-    guard dialect.showsMessages else {
-      return termSharedWithLeader(at: index).map { missOfConflict(.term($0), index) }
-    }
+    guard dialect.showsMessages else { return nil }
     guard let pending = process.pending else { return missOfConflict(nil, index) }
     if pending.mayTruncate(from: index) || has(.handlesInSteps) && pending.mayTruncateTail(from: index) {
       return nil

@@ -95,14 +95,7 @@ extension Step {
   private func missesOfFollower(_ shown: LogIndex, _ last: LogIndex, _ term: Term?) -> [NearMiss] {
     guard implied.role != nil, implied.term != nil else { return [] }
     let removes = shown < last
-    guard dialect.showsMessages else {
-      if removes, let removed = termSharedWithLeader(at: shown.next) {
-        return [missOfConflict(.term(removed), shown)]
-      }
-      return missOfLeadersEntry(LogEntry(index: shown, term: removes ? .unknown : Observed(term))).map {
-        [$0]
-      } ?? []
-    }
+    guard dialect.showsMessages else { return [] }
     let keepsPrefix = process.log.contains(term, at: shown) != false && shown >= process.commitFloor
     if removes, keepsPrefix, process.pending?.refutesEntries(from: shown.next, in: process.log) == true {
       return [missOfConflict(.index(last), shown).harmless()]

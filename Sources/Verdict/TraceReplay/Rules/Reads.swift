@@ -117,7 +117,6 @@ extension Step {
     else { return }
     let backing = backing(
       .read, in: read.term, by: read.supporters, under: (read.configurations + readConfigurations).uniqued)
-    shared.findings.result.backings.add(backing)
     guard !backing.configurations.isEmpty else { return note(.unknownConfiguration) }
     tested()
     guard case .missed(let voters) = count(backing) else { return }

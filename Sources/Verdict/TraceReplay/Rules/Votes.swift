@@ -158,9 +158,8 @@ extension Step {
       return miss
     }
     // Without messages, the candidate's own lines must show a campaign in the term.
-    guard let peer = peer(candidate), let reached = peer.state.term else { return nil }
-    if reached < term, kinds.showsRoles { return missOfRequest(Ballot(term: term), for: candidate, in: term) }
-    return reached == term && peer.state.role == .candidate ? missOfLog(peer.log.lastEntry, own) : nil
+    guard let reached = peer(candidate)?.term, reached < term, kinds.showsRoles else { return nil }
+    return missOfRequest(Ballot(term: term), for: candidate, in: term)
   }
 
   /// The request that arrived last must be the candidate's, in the term of the vote.

@@ -49,10 +49,6 @@ struct ReplayedGroup {
   var hasVoteInFirstTerm = false
   /// Each server's latest vote request that understates its log.
   var understated: [ServerID: (term: Term, refutation: Refutation)] = [:]
-  /// By term, the first commit of an older entry that is wrong as it is written.
-  var olderCommits: [Term: PropertyFinding] = [:]
-  /// In a trace without messages, the latest that lines have shown, any of which a leader may be using.
-  var configurations: [ConfigurationID] = []
   var secondVotes = SecondVotes()
   var applied = AppliedCommands()
   var unwritten = UnwrittenCommits()
@@ -90,9 +86,9 @@ extension Step {
   }
 
   /// Such a server as it is now; nil if its last line shows an earlier state.
-  func peer(_ peer: ServerID) -> (state: TrackedState, log: ShownLog)? {
+  func peer(_ peer: ServerID) -> TrackedState? {
     guard let slot = slot(of: peer), places.servers[slot].process.isUpToDate else { return nil }
-    return (carried.implied(inSlot: slot), places.servers[slot].process.log)
+    return carried.implied(inSlot: slot)
   }
 
   /// The log of a term's leader, which supplies what a message does not show of its entries (Raft §5.3).

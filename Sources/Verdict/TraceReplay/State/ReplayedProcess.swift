@@ -28,8 +28,6 @@ struct ReplayedProcess {
   @Indirect var comparedLogs: ComparedLogs?
   /// The term of the election that it has started.
   var election: Known<Term>?
-  /// Its latest campaign, with the end of its carried log.
-  @Indirect var candidacy: (term: Term, last: LogPosition, line: Witness)?
   /// The highest term in a message that it has sent.
   var entered: EnteredTerm?
   /// The first term that a running process showed; it may have led any earlier one.
@@ -49,8 +47,6 @@ struct ReplayedProcess {
   var commitTerm: Term?
   /// Whether a commit has had a line in its present term and role.
   var writesCommits = false
-  /// The term in which it has committed an older entry, if it has only committed and applied since.
-  var olderCommitTerm: Term?
   /// The highest commit index in a heartbeat for which its sender was blamed.
   var misreportedCommit = LogIndex.zero
   /// The last index that a snapshot which it took or installed covers.

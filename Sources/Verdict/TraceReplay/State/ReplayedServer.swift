@@ -54,8 +54,6 @@ struct ReplayedServer {
   /// The highest commit index that any of its processes has shown, and the highest whose cause was tested.
   var highestCommit = LogIndex.zero
   var checkedCommit = LogIndex.zero
-  /// The highest index that its log may ever have held.
-  var highestHeld = LogIndex.zero
   /// No entry from this index on was committed before the trace began.
   var firstNewIndex = LogIndex(.max)
   /// The last entry of the latest snapshot that a leader has sent.

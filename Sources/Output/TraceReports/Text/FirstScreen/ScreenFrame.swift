@@ -41,7 +41,7 @@ struct ScreenFrame {
     section { page in
       page.append(heading)
       writeStatedVerdict(to: &page)
-      if let reason = input.indecision { page.paragraph(reason, indent: 2) }
+      if let reason = input.indecision, report.suspicion == nil { page.paragraph(reason, indent: 2) }
     }
   }
 
@@ -61,6 +61,13 @@ struct ScreenFrame {
       }
       if let period = input.period, diagnosis.story == nil { page.paragraph(period, .faint) }
       page.paragraph(([input.coverage] + input.age.asList).joined(separator: " "), .faint)
+      if let decision = whole.decision {
+        page.paragraph(decision.text, .heading)
+        for line in decision.command.lines(width: page.width - 2, fileMaximum: whole.options.fileMaximum) {
+          page.line([LineFiller.margin(2), TextSpan(line)])
+        }
+        return
+      }
       // An operator cannot change what a released program logs.
       if report.verdict == .inconclusive, report.reservation == nil, !context.isFromLogs, !report.isGuess,
         let wish = LoggingWish.all(in: report.properties).first

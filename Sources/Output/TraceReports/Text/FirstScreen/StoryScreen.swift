@@ -7,7 +7,7 @@ struct StoryScreen {
 
   init(_ frame: ScreenFrame) { self.frame = frame }
 
-  private var isViolation: Bool { frame.diagnosis.story != nil }
+  private var isViolation: Bool { frame.diagnosis.story != nil || frame.report.suspicion != nil }
   private var list: StoryList { StoryList(rows: frame.rows, symbols: frame.context.symbols) }
 
   var page: TextPage {
@@ -41,7 +41,7 @@ struct StoryScreen {
     }
     let (lines, conclusion) = ([failures, steps(of: story, limits)], conclusion(of: story, limits))
     guard !isViolation else {
-      let needsRepair = frame.context.symbols.run.kind != .test && !frame.report.isConditional
+      let needsRepair = frame.context.symbols.run.kind != .test && frame.report.verdict == .violates
       return lines + [conclusion] + (needsRepair ? [frame.repair(limits)] : [])
     }
     // The leaders are the story of a run in which no step is to blame.

@@ -15,15 +15,10 @@ struct KeyStepRecorder {
   private var progress = SlotArray(KeyStep.Progress())
   private var kept: [KeyStep] = []
   private var ordinal = 0
-  private var isWhole = true
 
   mutating func consider(_ event: TraceEvent, _ context: EventContext) {
     let slot = context.slot
-    guard slot < Self.slotMaximum else {
-      isWhole = false
-      return
-    }
-    if event.isUnseen { isWhole = false }
+    guard slot < Self.slotMaximum else { return }
     servers[slot].follow(event, context)
     for offset in servers[slot].found.indices where !event.isUnseen {
       add(servers[slot].found[offset], at: event, slot: slot)
@@ -42,7 +37,7 @@ struct KeyStepRecorder {
       kind: found.kind, group: event.group, server: event.server, position: event.position, term: found.term,
       ordinal: ordinal, progress: progress[group])
     switch found.kind {
-    case .created, .stored, .acknowledged, .committed, .rejected, .showedLog:
+    case .created, .acknowledged, .committed, .rejected:
       if replication[slot].last?.term != found.term { keepReplication(of: slot) }
       replication[slot].append(keyStep)
       Self.thin(&replication[slot], to: Self.replicationMaximum)
@@ -50,7 +45,7 @@ struct KeyStepRecorder {
       keepReplication(of: slot)
       kept.append(keyStep)
     }
-    if Self.thin(&kept, to: Self.maximum) { isWhole = false }
+    Self.thin(&kept, to: Self.maximum)
   }
 
   private mutating func keepReplication(of slot: Int) {
@@ -58,19 +53,14 @@ struct KeyStepRecorder {
     replication[slot].removeAll(keepingCapacity: true)
   }
 
-  /// Removes the middle third of a full list, and returns whether it did.
-  @discardableResult
-  private static func thin(_ list: inout [KeyStep], to maximum: Int) -> Bool {
-    guard list.count >= maximum else { return false }
-    list.removeSubrange(maximum / 3..<2 * maximum / 3)
-    return true
+  /// Removes the middle third of a full list.
+  private static func thin(_ list: inout [KeyStep], to maximum: Int) {
+    if list.count >= maximum { list.removeSubrange(maximum / 3..<2 * maximum / 3) }
   }
 
-  func finish(_ symbols: TraceSymbols) -> KeySteps {
+  func finish() -> KeySteps {
     var all = kept
     for slot in 0..<Self.slotMaximum { all += replication[slot] }
-    var configurations: [ConfigurationID: Configuration] = [:]
-    for id in all.compactMap(\.configuration) { configurations[id] = symbols[id] }
-    return KeySteps(all: all, isWhole: isWhole, configurations: configurations)
+    return KeySteps(all: all)
   }
 }

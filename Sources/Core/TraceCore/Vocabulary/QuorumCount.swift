@@ -1,5 +1,3 @@
-package import TraceCore
-
 /// Whether some servers are a quorum of any configuration that a server may have been using.
 ///
 /// Raft §6: a learner never counts, and a joint configuration needs both majorities.
@@ -11,9 +9,13 @@ package enum QuorumCount: Equatable {
   case unknown
 
   package init(in configurations: [ConfigurationID], _ symbols: TraceSymbols, by agrees: (ServerID) -> Bool) {
+    self.init(in: configurations.lazy.map { symbols[$0] }, by: agrees)
+  }
+
+  package init(in configurations: some Sequence<Configuration>, by agrees: (ServerID) -> Bool) {
     self = .unknown
     for configuration in configurations where self != .reached {
-      let voters = Quorum.votersWithoutMajority(in: symbols[configuration], by: agrees)
+      let voters = Quorum.votersWithoutMajority(in: configuration, by: agrees)
       self = voters.map { .missed(voters: $0) } ?? .reached
     }
   }

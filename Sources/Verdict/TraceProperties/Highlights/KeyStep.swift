@@ -1,43 +1,26 @@
 package import TraceCore
 
-/// A step of a server from which a cause or a story can be built.
+/// A step of a server from which the story of a correct run can be built.
 ///
-/// No verdict depends on one.
+/// No verdict or cause depends on one.
 package struct KeyStep: Hashable, Sendable {
   package enum Kind: Hashable, Sendable {
-    indirect case restarted(Recovered, StateKept)
+    indirect case restarted(Recovered)
     case stopped
-    /// A leader is shown as a follower, or in a later term.
-    case steppedDown(from: Term)
-    case campaigned
-    case voted(for: ServerID)
     case refused(ServerID)
     case elected
     /// The first line that shows a leader whose election has no line.
     case led(wasFollower: Bool)
     /// A leader has new entries of its own term.
     case created(ClosedRange<LogIndex>)
-    /// A follower's log grows up to this entry.
-    case stored(LogPosition)
-    /// `request` is kept only if the server had left the request's term, and the reply names no other.
-    case acknowledged(LogIndex, leader: ServerID, leaderTerm: Term, request: Witness?)
+
+    case acknowledged(LogIndex, leader: ServerID, leaderTerm: Term)
     case rejected(leader: ServerID)
     case truncated(from: LogIndex)
-    /// A state shows the log's end for the first time since a restart, or shows it to be shorter than it was.
-    case showedLog(LogIndex)
     case installed(LogIndex)
     /// A leader advances its commit index.
     case committed(LogIndex)
     case configured(ConfigurationID, isProposal: Bool)
-  }
-
-  /// Whether a restart recovers each part of the persistent state; nil if the lines do not show it.
-  package struct StateKept: Hashable, Sendable {
-    var term: Bool?
-    var vote: Bool?
-    var log: Bool?
-
-    package var isAll: Bool { term == true && vote == true && log == true }
   }
 
   /// How far a group has come, in the order of reading.
@@ -77,22 +60,11 @@ package struct KeyStep: Hashable, Sendable {
   @inline(never) package var truncatedIndex: LogIndex? {
     if case .truncated(let index) = kind { index } else { nil }
   }
-  @inline(never) var shownEnd: LogIndex? { if case .showedLog(let index) = kind { index } else { nil } }
-  @inline(never) var configuration: ConfigurationID? {
-    if case .configured(let id, _) = kind { id } else { nil }
-  }
-  @inline(never) package var stateKept: StateKept? {
-    if case .restarted(_, let kept) = kind { kept } else { nil }
-  }
-  @inline(never) var abandonedTerm: Term? { if case .steppedDown(let term) = kind { term } else { nil } }
-
-  var isAcknowledgement: Bool { if case .acknowledged = kind { true } else { false } }
-
-  func removes(_ index: LogIndex) -> Bool { truncatedIndex.map { $0 <= index } ?? false }
+  package var isRestart: Bool { if case .restarted = kind { true } else { false } }
 
   /// The index that a follower acknowledges to the leader of a term.
   package func acknowledgedIndex(to leadership: KeyStep) -> LogIndex? {
-    guard case .acknowledged(let index, leadership.server, leadership.term, _) = kind else { return nil }
+    guard case .acknowledged(let index, leadership.server, leadership.term) = kind else { return nil }
     return index
   }
 
@@ -108,30 +80,19 @@ package struct KeyStep: Hashable, Sendable {
     return time <= otherTime
   }
 
-  /// The line that creates several entries, as the origin of one of them.
-  package func creation(of index: LogIndex) -> Witness {
-    Witness(
-      position: position, server: server, statement: .appended(LogEntry(index: index, term: .known(term))))
-  }
-
   private var statement: Statement {
     switch kind {
-    case .restarted(let recovered, _): .started(recovered)
+    case .restarted(let recovered): .started(recovered)
     case .stopped: .stopped
-    case .steppedDown: .roleIs(.follower, .known(term))
-    case .campaigned: .becameCandidate(term)
-    case .voted(let candidate): .voted(candidate: candidate, term)
     case .refused(let candidate):
       reply(.requestVoteResponse(RequestVoteResponse(voteGranted: .known(false))), to: candidate)
     case .elected: .becameLeader(term)
     case .led: .leads(term)
-    case .created(let indices): creation(of: indices.lowerBound).statement
-    case .stored(let last): .appended(LogEntry(index: last.index, term: .known(last.term)))
-    case .acknowledged(let index, _, _, _): .acknowledged(index)
+    case .created(let indices): .appended(LogEntry(index: indices.lowerBound, term: .known(term)))
+    case .acknowledged(let index, _, _): .acknowledged(index)
     case .rejected(let leader):
       reply(.appendEntriesResponse(AppendEntriesResponse(success: .known(false))), to: leader)
     case .truncated(let index): .truncated(from: index)
-    case .showedLog(let index): .logEnd(LogEnd(index: .known(index), term: .unknown))
     case .installed(let index):
       .installedSnapshot(Snapshot(lastIncludedIndex: index, lastIncludedTerm: .unknown))
     case .committed(let index): .committed(index, entryTerm: .unknown)

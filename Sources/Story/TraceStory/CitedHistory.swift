@@ -1,9 +1,10 @@
 package import TraceCore
 
-/// Looks for the cause of a violation among the restarts, votes and operator actions of its group.
+/// Places a violation and its cause among the restarts, votes and operator actions of its group.
 ///
-/// A later event is never a cause. Where only timestamps of different servers give the order, the cause is not certain.
-struct CauseSearch {
+/// The six rules find the wrong step. A cluster's history adds the losses of state and the operator actions that its logs
+/// report. A later event is never a cause, and one that only timestamps place earlier is not certain.
+struct CitedHistory {
   /// The properties that correct servers violate after one of them has lost persistent state.
   private static let needsDurability: Set<PropertyKind> = [
     .electionSafety, .oneVotePerTerm, .voteDurable, .termMonotonic, .logMatching, .commitMonotonic,
@@ -19,8 +20,6 @@ struct CauseSearch {
   /// The restarts, losses of state and operator actions of that group.
   private let discontinuities: [any Fact]
   private let restartLines: Set<SourcePosition>
-  /// The restarts that are shown to recover the same term, vote and log.
-  private let faithfulRestarts: Set<SourcePosition>
   let order: StepOrder
 
   init(proof: [Witness], in group: GroupID, _ report: CheckReport, _ statistics: StatisticsReport?) {
@@ -35,12 +34,13 @@ struct CauseSearch {
     discontinuities = own.flatMap(\.discontinuities)
     restartLines = Set(discontinuities.all(ServerRestart.self).compactMap { $0.lines.first })
     order = StepOrder(report, statistics)
-    faithfulRestarts = Set(report.keySteps.all.filter { $0.stateKept?.isAll == true }.map(\.position))
+
   }
 
-  /// - Parameter traced: what the backings say; a loss of state explains more.
-  func cause(of violation: Violation, traced: TracedCause?) -> ViolationStory.Cause {
-    if Self.needsDurability.contains(violation.kind) {
+  /// - Parameter traced: the wrong step; a server's log reports a loss of state better than it shows steps.
+  func cause(of violation: Violation, traced: FaultyStep?) -> ViolationStory.Cause {
+    let isExplained = traced != nil && !report.isFromIncidentalLines(violation.group)
+    if Self.needsDurability.contains(violation.kind), !isExplained {
       let story = proof + context
       let losses = discontinuities.filter { loss in
         // A later line of the same log gives the order even if the clocks disagree.
@@ -49,8 +49,7 @@ struct CauseSearch {
       if !losses.isEmpty {
         return .lostState(losses.map { Finding($0) }, isCertain: losses.contains(where: isProven))
       }
-      let servers = suspectRestarts.map(\.server).uniqued
-      if !servers.isEmpty, traced?.restsOnAbsence ?? true { return .restarts(servers) }
+
     }
     if let traced { return .wrongStep(traced.step) }
     // A follower that removes committed entries only obeys its leader, so its step is not the cause.
@@ -73,11 +72,13 @@ struct CauseSearch {
     }
     switch cause {
     case .lostState(let losses, _): for loss in losses.reversed() { step(loss.fact).map(add) }
-    case .restarts: for restart in suspectRestarts.reversed() { add(step(restart, .cause)) }
+
     case .wrongStep(let witness): add(step(witness, .cause))
-    case .unknown: break
+    case .restarts, .unknown: break
     }
-    for line in evidence.reversed() { add(step(line, .proof)) }
+    let cited = Set(proof.map(\.position))
+    let further = evidence.filter { !cited.contains($0.position) }.map { step($0, .proof) }
+    steps.insert(contentsOf: further, at: 0)
     // Without timestamps or a common file, a reader could not tell where the context belongs.
     if withContext {
       for event in context where StepOrder.canOrder(steps.map(\.position) + [event.position]) {
@@ -134,28 +135,6 @@ struct CauseSearch {
       return elections.contains { $0.leadership == Election(leader: candidate, term: term) }
     }
     return elections + votes
-  }
-
-  /// Each server's last restart between the beginning of the proof and its decisive election.
-  ///
-  /// There are none in a trace that is complete or read as written, where a restart loses only what a line shows.
-  private var suspectRestarts: [Witness] {
-    guard report.suspectsRestarts,
-      let election = elections.max(by: { !order.isNotAfter($1.line, $0.line) })
-    else { return [] }
-    let restarts = events.filter { event in
-      guard case .started(let recovered) = event.statement, isRestart(event.position),
-        !keepsDisputedTerm(recovered), !faithfulRestarts.contains(event.position)
-      else { return false }
-      return order.isNotAfter(event.line, election.line) && follows(event.line)
-    }
-    return restarts.filter { restart in restarts.last { $0.server == restart.server } == restart }
-  }
-
-  /// Whether the proof is of two leaders of a term, and a restart recovers that term or a later one.
-  private func keepsDisputedTerm(_ recovered: Recovered) -> Bool {
-    guard let term = recovered.term.value else { return false }
-    return proof.allSatisfy { $0.leadership.map { $0.term <= term } ?? false }
   }
 
   private func isRestart(_ line: SourcePosition) -> Bool { restartLines.contains(line) }
@@ -243,10 +222,10 @@ extension Fact {
 }
 
 extension Witness {
-  fileprivate var leadership: CauseSearch.Election? {
+  fileprivate var leadership: CitedHistory.Election? {
     switch statement {
-    case .becameLeader(let term), .leads(let term): CauseSearch.Election(leader: server, term: term)
-    case .followsLeader(let leader, let term): CauseSearch.Election(leader: leader, term: term)
+    case .becameLeader(let term), .leads(let term): CitedHistory.Election(leader: server, term: term)
+    case .followsLeader(let leader, let term): CitedHistory.Election(leader: leader, term: term)
     default: nil
     }
   }

@@ -9,7 +9,6 @@ struct ServerKeySteps {
 
   /// What the server has done in its current term.
   private struct InTerm {
-    var vote: ServerID?
     var hasCampaigned = false
     var wasFollower = false
     var hasLed = false
@@ -44,14 +43,9 @@ struct ServerKeySteps {
   private mutating func add(_ kind: KeyStep.Kind) { found.append(Found(kind: kind, term: term)) }
 
   private mutating func restart(_ state: Recovered) {
-    var kept = KeyStep.StateKept()
-    kept.term = state.term.value.map { $0 >= term }
-    kept.vote = state.votedFor.value.map { inTerm.vote == nil || $0 == inTerm.vote }
-    if let recovered = state.term.value, recovered != term { kept.vote = recovered > term }
-    if let had = lastIndex, let has = state.lastLog.index.value { kept.log = has >= had }
-    if hasRun { add(.restarted(state, kept)) }
+    if hasRun { add(.restarted(state)) }
     term = state.term.value ?? .zero
-    inTerm = InTerm(vote: state.votedFor.value ?? nil)
+    inTerm = InTerm()
     lastIndex = state.lastLog.index.value
     acknowledged = .zero
     isStopped = false
@@ -59,25 +53,25 @@ struct ServerKeySteps {
 
   /// Moves to a later term, and returns whether the server is now in that term.
   @discardableResult
-  private mutating func reach(_ shown: Term?, asFollower: Bool) -> Bool {
+  private mutating func reach(_ shown: Term?) -> Bool {
     guard let shown, shown > term else { return shown == term }
-    let led = inTerm.leads ? term : nil
+
     term = shown
     inTerm = InTerm()
-    if let led, asFollower { add(.steppedDown(from: led)) }
+
     return true
   }
 
   private mutating func takeRole(of event: TraceEvent) {
     let role = event.shownRole
-    guard reach(event.observation.currentTerm.value, asFollower: role == .follower) else { return }
+    guard reach(event.observation.currentTerm.value) else { return }
     switch role {
     case .leader?: lead(event.isElection ? .elected : .led(wasFollower: false))
     case .candidate?:
-      campaign()
+      inTerm.hasCampaigned = true
       if event.isElection { lead(.elected) }
     case .follower?:
-      if inTerm.leads { add(.steppedDown(from: term)) }
+
       inTerm.leads = false
       inTerm.wasFollower = true
     default: break
@@ -85,13 +79,11 @@ struct ServerKeySteps {
   }
 
   private mutating func takeValues(_ shown: Observation) {
-    if case .known(let candidate?) = shown.votedFor, shown.currentTerm == .known(term) {
-      vote(for: candidate)
-    }
+
     if let index = shown.lastLogIndex.value {
       let firstNew = min(lastIndex?.next ?? index, index)
       if shown.lastLogTerm == .known(term) { create(from: firstNew, through: index) }
-      if hasRun, lastIndex.map({ index < $0 }) ?? true { add(.showedLog(index)) }
+
       lastIndex = index
     }
     if let index = shown.commitIndex.value { advanceCommit(to: index) }
@@ -105,19 +97,19 @@ struct ServerKeySteps {
       isStopped = true
     case .roleChanged(.leader) where inTerm.hasCampaigned: lead(.elected)
     case .voteDecided(let decision) where !decision.isPreVote:
-      decide(decision.isGranted, on: decision.candidate, in: decision.term.value, by: event.server)
+      decide(decision.isGranted, on: decision.candidate, in: decision.term.value)
     case .messageReceived(let message) where message.body.replyType != nil:
       if !inTerm.leads { commit = max(commit, message.body.commit ?? .zero) }
     case .messageSent(let message):
       if message.body.isResponse {
-        answer(context.state.answered, with: message, event)
+        answer(context.state.answered, with: message)
       } else {
         ask(message)
       }
     case .entriesAppended(let batch): append(batch)
     case .logTruncated(let index):
       if let request = context.state.requests.all.last?.message, request.body.isReplication {
-        reach(request.term.value, asFollower: true)
+        reach(request.term.value)
       }
       if lastIndex.map({ index <= $0 }) ?? true { add(.truncated(from: index)) }
       lastIndex = index.previous
@@ -129,11 +121,6 @@ struct ServerKeySteps {
     }
   }
 
-  private mutating func campaign() {
-    if !inTerm.hasCampaigned { add(.campaigned) }
-    inTerm.hasCampaigned = true
-  }
-
   private mutating func lead(_ kind: KeyStep.Kind) {
     guard !inTerm.hasLed else { return }
     inTerm.hasLed = true
@@ -141,16 +128,11 @@ struct ServerKeySteps {
     add(kind)
   }
 
-  private mutating func vote(for candidate: ServerID) {
-    if inTerm.vote != candidate { add(.voted(for: candidate)) }
-    inTerm.vote = candidate
-  }
-
   private mutating func decide(
-    _ isGranted: Bool, on candidate: ServerID, in asked: Term?, by server: ServerID
+    _ isGranted: Bool, on candidate: ServerID, in asked: Term?
   ) {
     if isGranted {
-      if reach(asked, asFollower: candidate != server) { vote(for: candidate) }
+      reach(asked)
     } else if !inTerm.hasRefused {
       inTerm.hasRefused = true
       add(.refused(candidate))
@@ -159,10 +141,10 @@ struct ServerKeySteps {
 
   private mutating func ask(_ request: Message) {
     let asksForVotes = request.body.type == .requestVoteRequest
-    guard asksForVotes || request.body.comesFromLeader, reach(request.term.value, asFollower: false) else {
+    guard asksForVotes || request.body.comesFromLeader, reach(request.term.value) else {
       return
     }
-    if asksForVotes { return campaign() }
+    if asksForVotes { return inTerm.hasCampaigned = true }
     lead(.led(wasFollower: inTerm.wasFollower && !inTerm.hasCampaigned))
     guard case .appendEntriesRequest(let body) = request.body else { return }
     create(among: body.entries)
@@ -170,17 +152,17 @@ struct ServerKeySteps {
   }
 
   private mutating func answer(
-    _ request: PendingRequests<SourcePosition>.Request?, with reply: Message, _ event: TraceEvent
+    _ request: PendingRequests<SourcePosition>.Request?, with reply: Message
   ) {
     guard let peer = reply.destination.value, let isPositive = reply.body.isPositive,
       reply.body.type != .preVoteResponse,
       let asked = request?.message.term.value ?? reply.term.value
     else { return }
     if reply.body.type == .requestVoteResponse {
-      return decide(isPositive, on: peer, in: asked, by: event.server)
+      return decide(isPositive, on: peer, in: asked)
     }
-    reach(reply.term.value, asFollower: true)
-    let isCurrent = reach(asked, asFollower: true)
+    reach(reply.term.value)
+    let isCurrent = reach(asked)
     if !isPositive, isCurrent, !inTerm.isRejecting { add(.rejected(leader: peer)) }
     if isCurrent { inTerm.isRejecting = !isPositive }
     guard isPositive, let index = reply.body.reachedIndex ?? request?.message.body.reachedIndex,
@@ -188,19 +170,13 @@ struct ServerKeySteps {
     else { return }
     acknowledged = LogPosition(term: asked, index: index)
     lastIndex = max(lastIndex ?? .zero, index)
-    let late = !isCurrent && reply.term.agrees(with: .known(asked)) ? request : nil
-    let arrival = late.map {
-      Witness(position: $0.value, server: event.server, statement: .received($0.message))
-    }
-    add(.acknowledged(index, leader: peer, leaderTerm: asked, request: arrival))
+    add(.acknowledged(index, leader: peer, leaderTerm: asked))
   }
 
   private mutating func append(_ batch: EntryBatch) {
     guard let last = batch.entries.last else { return }
     if inTerm.leads {
       create(among: batch)
-    } else if let position = last.position.value {
-      add(.stored(position))
     }
     lastIndex = last.index
   }

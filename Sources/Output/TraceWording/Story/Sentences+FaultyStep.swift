@@ -1,0 +1,177 @@
+package import RaftTraceChecker
+import TraceFormat
+
+/// What a report says about a step that one of the six rules contradicts.
+package struct TracedWords {
+  let server: String
+  /// What the server did wrong, in the past tense.
+  let deed: String
+  /// Sentences on what it needed, or on how that came about.
+  let explanation: String
+
+  package var fault: String { "\(server) \(deed)" }
+  var probableFault: String { "\(server) probably \(deed)" }
+  package var cause: String { "\(fault). \(explanation)" }
+}
+
+extension Sentences {
+  package func words(for faulty: FaultyStep) -> TracedWords {
+    let (deed, explanation) = FaultWords(faulty: faulty, sentences: self).parts
+    return TracedWords(server: name(faulty.step.server), deed: deed, explanation: explanation)
+  }
+
+}
+
+private struct FaultWords {
+  let faulty: FaultyStep
+  let sentences: Sentences
+
+  private var term: Term { faulty.term }
+
+  var parts: (deed: String, explanation: String) {
+    switch faulty.fault {
+    case .lowersTerm(let had, let now, inRestart: true):
+      ("forgot term \(had) when it restarted", "It went on in term \(now).")
+    case .lowersTerm(let had, let now, inRestart: false):
+      (
+        "went back from term \(had) to term \(now)",
+        "No line shows a restart, and a restart must keep the term too."
+      )
+    case .forgetsVote(let candidate, inRestart: true):
+      (
+        "forgot its vote for \(name(candidate)) when it restarted",
+        "It could then vote again in term \(term)."
+      )
+    case .forgetsVote(let candidate, inRestart: false):
+      ("cleared its vote for \(name(candidate))", "It could then vote again in term \(term).")
+    case .votesTwice(let first, let second):
+      (
+        "voted for \(name(second)) in term \(term), after it had voted for \(name(first))",
+        "Both leaders could therefore count it."
+      )
+    case .votesForStaleLog(let candidate, let theirs, let own):
+      (
+        "voted for \(name(candidate)), which lacked entry \(own.index) of term \(own.term)",
+        "\(name(candidate))'s log \(end(theirs)), so it was less up-to-date than the voter's."
+      )
+    case .winsWithStaleLog(let own, let voter, let theirs):
+      (
+        "was elected with a log that no quorum may vote for",
+        "Its log \(end(own)), and \(name(voter))'s \(end(theirs)). Either a voter compared the logs wrongly, or the votes were miscounted."
+      )
+    case .fewVotes(let tally):
+      ("led term \(term) without a quorum", "\(shown("vote", "votes", tally)) It needed \(needed(tally)).")
+    case .followerLeads(let led?):
+      (
+        "had stepped down, and still sent as leader, with the new term \(term)",
+        "It was elected only in term \(led); no quorum for it in term \(term) is shown."
+      )
+    case .followerLeads(nil):
+      ("was a follower in term \(term), and sent as its leader", "No quorum for it in that term is shown.")
+    case .keepsOffice(let led):
+      (
+        "stayed leader when it entered term \(term)",
+        "It was elected only in term \(led), and had to step down."
+      )
+    case .removesAsLeader(let index):
+      ("removed entry \(index) while it led term \(term)", "A leader only appends to its log.")
+    case .createsInOtherTerm(let own):
+      ("appended \(entry(own)) while it led term \(term)", "A leader gives new entries its own term.")
+    case .keepsConflict(let own, let theirs):
+      (
+        "appended after \(entry(own)), which its leader did not have",
+        (theirs.map { "The leader's entry \(own.index) has term \($0). " } ?? "")
+          + "The follower had to reject the request, or to remove that entry."
+      )
+    case .storesForeignEntry(let own, let leader?):
+      (
+        "stored \(entry(own)), which its leader did not have",
+        "It was in term \(term), which \(name(leader)) led."
+      )
+    case .storesForeignEntry(let own, nil):
+      ("stored \(entry(own)) without a leader", "It was in term \(term), for which no leader was shown.")
+    case .storesOtherCommand(let own, let leader):
+      (
+        "stored another command than its leader as \(entry(own))",
+        "Only \(name(leader)) could create that entry."
+      )
+    case .acceptsAfterVote(let index, let requestTerm, let isInterrupted):
+      (
+        "accepted a request of term \(requestTerm) after it had voted in term \(term)",
+        (isInterrupted ? "The vote came between the request's arrival and its reply. " : "")
+          + "So \(sentences.name(faulty.step.server)) helped to commit entry \(index) and to elect a leader that lacks it."
+      )
+    case .removesEntry(let own, let leader):
+      (
+        "dropped \(entry(own)) without a conflict",
+        leader.map { "Its leader \(name($0)) had the same entry." }
+          ?? "No leader that lacks this entry was shown."
+      )
+    case .forgetsEntry(let own):
+      (
+        "lost entry \(own.index) when it restarted",
+        "It had to keep each entry that a leader may count toward a commit."
+      )
+    case .lacksEntry(let index):
+      ("did not store entry \(index), or did not keep it", "It had acknowledged that entry.")
+    case .commitsAhead(let own, let theirs?):
+      (
+        "committed \(entry(own)), which its leader did not have",
+        "The leader's entry \(own.index) has term \(theirs)."
+      )
+    case .commitsAhead(let own, nil):
+      ("committed \(entry(own)) before a leader had", "No line shows that a leader had committed it by then.")
+    case .commitsOldTerm(let own, let isOnEveryVoter):
+      (
+        "committed entry \(own.index), of \(own.term.value.map { "term \($0)" } ?? "an earlier term"), as leader of term \(term)",
+        isOnEveryVoter
+          ? "That was safe here, because every server that is shown stored the entry."
+          : "It first needed a quorum for an entry of term \(term)."
+      )
+    case .fewCopies(let index, let tally):
+      (
+        "committed entry \(index) without a quorum",
+        "\(shown("copy", "copies", tally)) It needed \(needed(tally))."
+      )
+    case .countsLaterTerm(let index, let helper, let later):
+      (
+        "committed entry \(index) with the help of a server in a later term",
+        "\(name(helper)) was already in term \(later) when it stored that entry."
+      )
+    case .disjointQuorums(let first, let firstQuorum, let second, let secondQuorum):
+      (
+        "moved to a configuration whose quorums need not overlap those of one still in use",
+        "\(sentences.set(firstQuorum)) decided for \(sentences.set(first)), and \(sentences.set(secondQuorum)) for \(sentences.set(second))."
+      )
+    case .commitsOutOfOrder(let lower, let higher):
+      (
+        "replicated entries \(lower) and \(higher) at the same time, and finished them in the wrong order",
+        "It set its commit index to \(lower) without comparing it with \(higher)."
+      )
+    case .appendsAfterSteppingDown(let led):
+      (
+        "appended an entry of term \(led) after it had stepped down in term \(term)",
+        "It made the entry as leader, was interrupted, and did not check its role again."
+      )
+    }
+  }
+
+  private func name(_ peer: ServerID) -> String { sentences.name(peer, from: faulty.step.server) }
+
+  private func entry(_ entry: LogPosition) -> String { "entry \(entry.index) of term \(entry.term)" }
+
+  private func entry(_ own: LogEntry) -> String { own.position.value.map(entry) ?? "entry \(own.index)" }
+
+  private func end(_ last: LogPosition) -> String {
+    last.index == .zero ? "was empty" : "ended at \(entry(last))"
+  }
+
+  private func needed(_ tally: RuleFault.Tally) -> String { "\(tally.needed) of \(tally.voterCount) voters" }
+
+  private func shown(_ noun: String, _ plural: String, _ tally: RuleFault.Tally) -> String {
+    let others = tally.shown.filter { $0 != faulty.step.server }
+    guard !others.isEmpty else { return "No other voter's \(noun) is shown by then." }
+    return
+      "The trace shows only the \(others.count == 1 ? noun : plural) of \(sentences.names(others)) by then, apart from its own."
+  }
+}

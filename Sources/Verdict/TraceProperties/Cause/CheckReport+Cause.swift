@@ -1,0 +1,94 @@
+package import TraceCore
+
+/// Relates the violations to the steps that the six rules contradict.
+extension CheckReport {
+  /// What a trace must show of each server for the cause of damage to be found.
+  package enum Need: CaseIterable, Sendable {
+    case votes
+    case logs
+    case commits
+    case everyStep
+  }
+
+  /// The first wrong step on which a violation depends; nil if the record of terms shows none.
+  package func tracedCause(of violation: Violation) -> FaultyStep? {
+    guard let tracer = tracers[violation.group] else { return nil }
+    if let cause = tracer.cause(of: violation) { return cause }
+    return faultyStep(at: violation.firstUnexplained, in: violation.group).flatMap {
+      $0.clash == violation.clash ? $0 : nil
+    }
+  }
+
+  /// The step of a line that only the six rules have proven wrong.
+  package func faultyStep(at line: SourcePosition?, in group: GroupID) -> FaultyStep? {
+    faultySteps.first { $0.step.position == line && $0.group == group }
+  }
+
+  /// Whether a group's lines were not chosen to record its steps, as those of a server's log.
+  package func isFromIncidentalLines(_ group: GroupID) -> Bool { records[group]?.kinds.isDeliberate != true }
+
+  /// Whether the report has no damage, and leads with a step for which the lines of other servers show no support.
+  package var restsOnCount: Bool {
+    guard damage.isEmpty, !isAboutStates, let first = leadingRefutation,
+      records[first.group]?.kinds.isOrdered == false
+    else { return false }
+    let rule = faultyStep(at: first.position, in: first.group)?.fault.rule
+    return [.leaderHasVotes, .commitNeedsQuorum, .commitNeedsCause, .onlyLeaderAppends].contains(rule)
+  }
+
+  package func needs(ofCauseIn group: GroupID) -> [Need] {
+    guard let record = records[group] else { return [.everyStep] }
+    let showsLogs =
+      record.kinds.hasAppendLines
+      || record.offices.contains { $0.firstLog.map { record[$0].statesLog } == true }
+    let isAboutLogs = violations.contains { $0.group == group && $0.isSymptom && $0.kind != .electionSafety }
+    let needs: [Need?] = [
+      record.habits.showsVotes ? nil : .votes, showsLogs || !isAboutLogs ? nil : .logs,
+      record.habits.committers.isEmpty && isAboutLogs ? .commits : nil,
+    ]
+    return needs.allSatisfy { $0 == nil } ? [.everyStep] : needs.compactMap(\.self)
+  }
+
+  /// Puts the finding in front whose story has the cause of the damage.
+  ///
+  /// An earlier finding of the replay stays in front, because its rules about messages, disks and membership refine the blame.
+  mutating func leadWithCause(among steps: [Refutation]) {
+    guard let group = leadingRefutation?.group ?? violations.first?.group, !isFromIncidentalLines(group)
+    else { return }
+    let symptoms = violations.filter { $0.isSymptom && $0.group == group }
+    guard
+      let (damage, cause) = symptoms.lazy.compactMap({ [self] found in
+        tracedCause(of: found).map { (found, $0) }
+      }).first
+    else { return }
+    let line = cause.step.position
+    func refines(_ other: SourcePosition?) -> Bool {
+      guard let other, faultyStep(at: other, in: damage.group) == nil else { return false }
+      let hasMessages = records[damage.group]?.kinds.hasReplies == true
+      let isLater = other.file == line.file && lineOrder.rank(line) < lineOrder.rank(other)
+      return hasMessages || !isLater || !cause.isCertain
+    }
+    if let first = leadingRefutation, !first.isSymptom, refines(first.position) { return }
+    if let same = steps.first(where: { $0.position == line && $0.group == damage.group }) {
+      conformance?.lead(with: same.alone)
+      return
+    }
+    leadsWithViolation = true
+    guard let first = violations.first, first.isSymptom || !refines(first.firstUnexplained) else { return }
+    // Figure 8 is known by the name of its wrong step.
+    let leading = violations.first { $0.kind == .commitCurrentTerm && $0.firstUnexplained == line } ?? damage
+    violations = [leading] + violations.filter { $0 != leading }
+  }
+}
+
+extension Violation {
+  /// Whether correct steps can lead to it after a wrong one.
+  package var isSymptom: Bool {
+    [.electionSafety, .logMatching, .leaderCompleteness, .stateMachineSafety, .committedNeverOverwritten]
+      .contains(kind)
+  }
+}
+
+extension Refutation {
+  fileprivate var isSymptom: Bool { nearMisses.allSatisfy { $0.rule.entry == .committedNotTruncated } }
+}

@@ -1,0 +1,66 @@
+import SafetyRules
+import TraceCore
+
+/// Runs Raft's safety proof backwards, from damage to the first wrong step on which it depends.
+///
+/// Raft §5.2 and §5.4.3. It finds no fault of its own: it chooses among the steps that the six rules contradict.
+struct DamageTracer: Sendable {
+
+  private let judge: RecordJudge
+  private var steps: [(step: FaultyStep, aspect: RecordJudge.Aspect)] = []
+
+  init(_ record: TermRecord, _ symbols: TraceSymbols) {
+    // Support that only comes too late is still support for the proof, so damage does not depend on the order.
+    var assumptions = Assumptions.all.subtracting(.order)
+    if !record.kinds.isDeliberate { assumptions.remove(.absence) }
+    judge = RecordJudge(record, Electorate(record, symbols), assuming: assumptions)
+    var steps = steps
+    judge.forEachOutcome { aspect, outcome, _ in
+      if let step = outcome.faulty { steps.append((step, aspect)) }
+    }
+    let order = LineOrder(symbols)
+    self.steps = steps.sorted { $0.step.precedes($1.step, order) }
+  }
+
+  /// Nil if the violation is no consequence of another step, or if the record shows no such step.
+  func cause(of violation: Violation) -> FaultyStep? {
+    guard let damage = Dependence(violation, judge) else {
+      return InterruptedLeader(judge.record).explanation(of: violation)
+    }
+    let suspects = steps.lazy.filter { damage.includes($0.step) }.prefix(RecordJudge.lookaround).map {
+      judge.narrowing($0.step, $0.aspect, dropping: [.inference, .ending, .absence, .voters])
+    }
+    let all = Array(suspects)
+    let roots = all.filter { step in !all.contains { $0.refines(step) } }
+    guard
+      var cause = roots.first(where: \.isShown) ?? roots.first ?? damage.disjointQuorums
+        ?? damage.otherCommand
+    else { return nil }
+    // Of two leaders without a quorum, either alone would have done no damage.
+    if cause.fault.ruleNumber == 3,
+      roots.count(where: { $0.fault.ruleNumber == 3 && $0.term == cause.term }) > 1
+    {
+      cause.needs.insert(.inference)
+    }
+    let cited = Set(([cause.step] + cause.evidence).map(\.position))
+    cause.evidence += damage.decisions.filter { !cited.contains($0.position) }
+    return cause
+  }
+}
+
+extension FaultyStep {
+  fileprivate var isShown: Bool { !restsOnAbsence && !needs.contains(.inference) }
+
+  /// Whether this step is the reason why another one is wrong, although it comes later in Raft's proof.
+  fileprivate func refines(_ other: FaultyStep) -> Bool {
+    switch (fault, other.fault) {
+    case (.acceptsAfterVote, .storesForeignEntry): step.server == other.step.server
+    case (.acceptsAfterVote, .countsLaterTerm(_, let helper, _)),
+      (.storesForeignEntry, .countsLaterTerm(_, let helper, _)):
+      step.server == helper
+    case (.removesAsLeader, .votesForStaleLog(let candidate, _, _)):
+      step.server == candidate && !other.isShown
+    default: false
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package import TraceCore
+
+/// A step that one of the six rules contradicts, under some assumptions.
+package struct FaultyStep: Hashable, Sendable {
+  package let fault: RuleFault
+  package let group: GroupID
+  package let step: Witness
+  package let term: Term
+  /// The lines that show the step to be wrong, and to matter.
+  package var evidence: [Witness]
+  /// The undeclared assumptions without which the step may be right.
+  package var needs: Assumptions = []
+  /// The indices that the step adds, removes or commits.
+  var indices: ClosedRange<LogIndex>?
+  let place: TermRecord.Place
+
+  /// Whether damage leaves no other reading of the step.
+  package var isCertain: Bool {
+    switch fault {
+    case .fewVotes, .fewCopies: needs.isSubset(of: .noHabits)
+    default: needs.isSubset(of: [.writing, .noHabits])
+    }
+  }
+
+  /// Whether it only lacks support, and no line contradicts it.
+  package var restsOnAbsence: Bool { !needs.isDisjoint(with: [.absence, .ending]) }
+
+  /// The order of Raft's proof.
+  func precedes(_ other: FaultyStep, _ order: LineOrder = LineOrder()) -> Bool {
+    (term, fault.ruleNumber, order.rank(step.position)) < (
+      other.term, other.fault.ruleNumber, order.rank(other.step.position)
+    )
+  }
+
+  /// The step in the form of the replay's findings.
+  package var refutation: Refutation {
+    Refutation(
+      group: group, server: step.server, position: step.position, shown: step.statement, nearMisses: [miss],
+      causes: evidence.filter { $0.position != step.position })
+  }
+
+  /// The same fault in the terms of the property that repeats its rule.
+  package var clash: Clash? {
+    let server = step.server
+    switch fault {
+    case .votesForStaleLog(let candidate, let theirs, let own):
+      return .voteForStaleLog(
+        voter: server, candidate: candidate, candidateLog: LogEnd(theirs), voterLog: LogEnd(own))
+    case .fewVotes(let tally):
+      return .electedWithoutQuorum(server, term, votes: tally.supporters.count, voters: tally.voterCount)
+    case .fewCopies(let index, let tally):
+      return .committedWithoutQuorum(
+        server, index, term, acknowledgements: tally.supporters.count, voters: tally.voterCount)
+    case .commitsOldTerm(let entry, _):
+      return .commitsOldTerm(leader: server, term, entry.index, entryTerm: entry.term)
+    default: return nil
+    }
+  }
+
+  private var miss: NearMiss {
+    func miss(_ expected: ReplayValue?, _ found: ReplayValue?) -> NearMiss {
+      NearMiss(of: fault.rule, expected: expected, found: found)
+    }
+    switch fault {
+    case .forgetsVote(let candidate, _): return miss(.server(candidate), .server(nil))
+    case .votesForStaleLog(_, let theirs, let own): return miss(.position(own), .position(theirs))
+    case .fewVotes(let tally), .fewCopies(_, let tally):
+      return miss(.count(tally.needed), .servers(tally.supporters))
+    case .keepsOffice: return miss(.role(.follower), .role(.leader))
+    case .keepsConflict(let own, let term?):
+      return miss(.position(LogPosition(term: term, index: own.index)), .term(own.term))
+    case .storesForeignEntry(_, nil): return miss(.role(.leader), .role(.follower))
+    case .storesForeignEntry(let entry, _): return miss(nil, .position(entry))
+    case .removesEntry(let entry, let leader):
+      let showsEnd = if case .logEnd = step.statement { true } else { false }
+      return miss(
+        leader.map { _ in .term(entry.term) }, .index(showsEnd ? entry.index.previous : entry.index))
+    case .forgetsEntry(let entry):
+      return miss(.index(indices?.upperBound ?? entry.index), .index(entry.index.previous))
+    case .commitsAhead(let entry, _): return miss(nil, .index(entry.index))
+    case .commitsOldTerm(let entry, _): return miss(.term(term), entry.term.value.map { .term($0) })
+    default: return miss(nil, nil)
+    }
+  }
+}

@@ -1,0 +1,182 @@
+import SafetyRules
+import TraceCore
+
+/// Gives the six rules of SafetyRules the values of a record of terms, as far as some assumptions make them known.
+///
+/// `VoteJudge`, `ElectionJudge`, `LogJudge` and `CommitJudge` each ask the rules about one part of a step.
+struct RecordJudge: Sendable {
+  typealias Place = TermRecord.Place
+
+  /// A part of a step.
+  enum Aspect: CaseIterable {
+    case promise
+    case vote
+    case election
+    case removal
+    case addition
+    case commitTerm
+    case commitQuorum
+    case learnedCommit
+  }
+
+  enum Outcome {
+    case supported
+    /// The lines do not record what the rule needs.
+    case unknown
+    case wrong(FaultyStep)
+
+    init(_ support: Support) { self = support == .supported ? .supported : .unknown }
+
+    var faulty: FaultyStep? { if case .wrong(let step) = self { step } else { nil } }
+  }
+
+  /// How many states or leaders around a step are searched.
+  static let lookaround = 64
+
+  @Indirect private(set) var record: TermRecord
+  @Indirect private(set) var electorate: Electorate
+  private(set) var assumptions: Assumptions
+
+  init(_ record: TermRecord, _ electorate: Electorate, assuming assumptions: Assumptions) {
+    self.record = record
+    self.electorate = electorate
+    self.assumptions = assumptions
+  }
+
+  func assuming(_ others: Assumptions) -> RecordJudge {
+    var judge = self
+    judge.assumptions = others
+    return judge
+  }
+
+  func assumes(_ some: Assumptions) -> Bool { assumptions.contains(some) }
+
+  /// Judges each part of each step.
+  func forEachOutcome(_ body: (Aspect, Outcome, Place) -> Void) {
+    for (number, history) in record.histories.enumerated() {
+      for index in history.states.indices.dropFirst()
+      where !(history.hasGap && history.states[index].followsDropped) {
+        let place = Place(history: number, index: index)
+        history.states[index].forEachAspect(after: history.states[index - 1]) { aspect in
+          if let outcome = outcome(of: aspect, at: place) { body(aspect, outcome, place) }
+        }
+      }
+    }
+  }
+
+  /// Nil if the step has no such part.
+  func outcome(of aspect: Aspect, at place: Place) -> Outcome? {
+    guard let step = RecordedStep(at: place, by: self) else { return nil }
+    switch aspect {
+    case .promise: return VoteJudge(step).promise
+    case .vote: return VoteJudge(step).vote
+    case .election: return ElectionJudge(step).outcome
+    case .removal: return LogJudge(step).removal
+    case .addition: return LogJudge(step).addition
+    case .commitTerm: return CommitJudge(step).entryTerm
+    case .commitQuorum: return CommitJudge(step).quorum
+    case .learnedCommit: return CommitJudge(step).learned
+    }
+  }
+
+  /// The step as the fewest assumptions show it to be wrong.
+  ///
+  /// - Parameter candidates: the assumptions to do without, the least wanted first.
+  func narrowing(_ found: FaultyStep, _ aspect: Aspect, dropping candidates: [Assumptions]) -> FaultyStep {
+    let declared = record.declaredAssumptions
+    var needed = assumptions
+    var step = found
+    for candidate in candidates {
+      let fewer = needed.subtracting(candidate.subtracting(declared))
+      guard fewer != needed, let same = assuming(fewer).outcome(of: aspect, at: found.place)?.faulty else {
+        continue
+      }
+      needed = fewer
+      if needed.isSubset(of: declared) { step = same }
+    }
+    step.needs = needed.subtracting(declared)
+    return step
+  }
+
+  /// What is known of a state's log.
+  func log(at place: Place) -> KnownLog {
+    let state = record[place]
+    if state.mayHideSnapshot, !assumes(.noHabits) { return .unknown }
+    let isInferred = assumes(.inference)
+    let isCarried =
+      record.kinds.hasAppendLines && (isInferred || assumes(.writing) && !record.kinds.omitsEntries)
+    switch state.logBasis {
+    case .stated: return state.log
+    case .statedEnd where isCarried, .carried where isCarried: return state.log
+    case .statedEnd: return KnownLog(endingAt: state.log.reach, term: state.log.last?.term)
+    case .carried, .inferred:
+      var log = isInferred ? state.log : .unknown
+      if state.deed != .truncates { log.end = nil }
+      return log
+    }
+  }
+
+  /// The branch of a leader: the log with which it was elected, and its own entries after that.
+  func leader(of office: TermRecord.Office, isFinal: Bool = false) -> TermLeader {
+    var branch = log(at: office.longestLog)
+    let isFinal = isFinal && branch.end != nil
+    if var elected = office.firstLog.map(log), let end = elected.end,
+      branch.end == nil || branch.term(at: end) == nil
+    {
+      let reach = record[office.longestLog].log.reach
+      if reach > end { elected.append(office.term, from: end.next, through: reach) }
+      // The commit index of a leader whose appends have no lines is beyond that log.
+      if branch.end == nil, reach > end || office.commitIndex > end { elected.end = nil }
+      branch = elected
+    }
+    return TermLeader(
+      term: office.term, log: office.removesEntries ? .unknown : branch, commitIndex: office.commitIndex,
+      isFinal: isFinal)
+  }
+
+  /// The last entry with which a server campaigned in a term, and the state that shows it.
+  func candidacy(of server: ServerID, in term: Term) -> (last: LogPosition, place: Place)? {
+    var best: (last: LogPosition, place: Place)?
+    for place in record.places(of: server, in: term) where record[place].seeksOffice {
+      var log = log(at: place)
+      if let own = log.firstEntry(from: log.reach, where: { $0.term >= term }) {
+        log.truncate(from: log.runs(from: own.index)[0].first)
+      }
+      let claim = record[place].deed == .sendsVoteRequest ? record[place].quoted : nil
+      if let last = log.last ?? claim, best.map({ last > $0.last }) ?? true { best = (last, place) }
+      if record[place].leads, best != nil { break }
+    }
+    return best
+  }
+}
+
+extension TermRecord {
+  var declaredAssumptions: Assumptions {
+    [
+      kinds.isComplete ? [.writing, .absence] : [], kinds.hasLastLines ? .ending : [],
+      kinds.isOrdered ? .order : [],
+    ]
+  }
+}
+
+extension RecordedState {
+  /// Visits the parts of a step that may need a rule.
+  fileprivate func forEachAspect(after before: RecordedState, _ body: (RecordJudge.Aspect) -> Void) {
+    let hasNewTerm = term != before.term
+    let hasNewVote = hasNewTerm || vote != before.vote
+    if term < before.term || !hasNewTerm && (hasNewVote || role != before.role) { body(.promise) }
+    if votedFor != nil, hasNewVote || deed == .votes { body(.vote) }
+    if leads, hasNewTerm || !before.leads { body(.election) }
+    if log != before.log || deed == .sendsAcknowledgement {
+      let removes = before.isRestart || before.log.firstEntry(missingFrom: log) != nil
+      if removes { body(.removal) }
+      let extendsOwnRun =
+        leads && before.leads && before.log.lastKnown.term == term && log.lastKnown.term == term
+      if !extendsOwnRun { body(.addition) }
+    }
+    guard commitIndex > before.commitIndex, !isRestart, deed != .installs else { return }
+    guard leads else { return body(.learnedCommit) }
+    body(.commitTerm)
+    body(.commitQuorum)
+  }
+}

@@ -1,0 +1,133 @@
+import SafetyRules
+import TraceCore
+
+/// Two successive states of a server, and what the assumptions let a rule know about the time of that step.
+struct RecordedStep {
+  typealias Place = TermRecord.Place
+
+  let judge: RecordJudge
+  let place: Place
+  let previous: Place
+  let server: ServerID
+  let before: RecordedState
+  let after: RecordedState
+  /// The server's last state before anyone could support the step; a gap before that hides no support.
+  var beginning: Place?
+
+  init?(at place: Place, by judge: RecordJudge) {
+    guard let previous = place.previous else { return nil }
+    self.judge = judge
+    self.place = place
+    self.previous = previous
+    server = judge.record.server(at: place)
+    before = judge.record[previous]
+    after = judge.record[place]
+  }
+
+  var voters: Voters? { judge.electorate.voters(at: place, in: judge.record, judge.assumptions) }
+
+  /// The states before the step, the latest first.
+  var past: some Sequence<Place> {
+    sequence(first: previous, next: \.previous).prefix(RecordJudge.lookaround)
+  }
+
+  /// Whether what has no line did not happen before this step.
+  var trustsAbsence: Bool {
+    guard judge.assumes([.writing, .absence]) else { return false }
+    guard let firstGap = judge.record.kinds.firstGap else { return true }
+    guard judge.record.kinds.isOrdered else { return false }
+    guard let beginning, beginning.history == place.history, beginning.index < place.index else {
+      return after.rank <= firstGap
+    }
+    return !judge.record.histories[place.history].states[beginning.index..<place.index].contains {
+      $0.deed == .skips
+    }
+  }
+
+  /// Whether another server's history has all that it did before it left a term.
+  func trustsAbsence(inHistory history: Int, through term: Term) -> Bool {
+    let goesOn = judge.record.histories[history].states.last?.term ?? .zero > term
+    return trustsAbsence && (goesOn || judge.assumes(.ending))
+  }
+
+  /// The terms in which the step may have happened, because a record may hold several steps and a line need not show a term.
+  var terms: ClosedRange<Term> { min(before.term, after.term)...latestTerm }
+
+  var latestTerm: Term {
+    let habits = judge.record.habits
+    let keepsOffice = after.leads && judge.assumes(.writing) && habits.recordsStepDowns
+    if after.isTermExact || keepsOffice || judge.assumes(.noHabits) && habits.recordsTerms {
+      return after.term
+    }
+    let future = judge.record.histories[place.history].states[(place.index + 1)...].prefix(
+      RecordJudge.lookaround)
+    guard let next = future.first(where: \.isTermExact), next.term >= after.term else { return Term(.max) }
+    return next.seeksOffice && next.term > after.term ? Term(next.term.rawValue - 1) : next.term
+  }
+
+  /// Whether a state of another server begins after this step.
+  func precedes(_ other: Place) -> Bool { isOrdered(with: other) && after.rank < judge.record[other].rank }
+
+  /// Whether a line shows another server to be still in a state at or after this step.
+  func isOutlasted(by other: Place) -> Bool {
+    isOrdered(with: other) && after.rank <= judge.record[other].lastRank
+  }
+
+  /// Whether another server took the step to a state only after this step.
+  func comesTooEarly(for other: Place) -> Bool {
+    guard precedes(other), let earlier = other.previous, trustsAbsence, !judge.record.kinds.hasReplies else {
+      return false
+    }
+    if after.rank < judge.record[earlier].lastRank { return true }
+    let state = judge.record[other]
+    let showsItsTime = judge.record.kinds.hasOnlyStates ? judge.record.kinds.isComplete : state.deed != .shows
+    return showsItsTime && !state.followsDropped
+  }
+
+  /// The leaders of some terms; nil stands for those that may have no line.
+  func offices(in terms: ClosedRange<Term>) -> [TermRecord.Office?] {
+    let shown = judge.record.offices(in: terms)
+    guard shown.count <= RecordJudge.lookaround else { return shown.suffix(RecordJudge.lookaround) + [nil] }
+    let ledCount = shown.count - zip(shown, shown.dropFirst()).count { $0.term == $1.term }
+    let isEachLed = UInt64(ledCount) > terms.upperBound.rawValue - terms.lowerBound.rawValue
+    return shown.filter { !comesTooEarly(for: $0.election) }
+      + (isEachLed || showsEachLeader(since: terms.lowerBound) ? [] : [nil])
+  }
+
+  /// Whether an entry may be one with which the cluster was founded, so that it needs no leader.
+  func mayBeInitial(_ entry: LogEntry) -> Bool {
+    guard let first = judge.record.offices.first else { return true }
+    if let term = entry.term.value, term != first.term { return term < first.term }
+    guard let elected = first.firstLog.map({ judge.record[$0] }) else { return before.term < first.term }
+    return entry.index <= elected.log.reach && before.term <= first.term && !precedesStep(first.election)
+  }
+
+  func wrong(
+    _ fault: RuleFault, _ shown: Witness?, because evidence: [Witness?], indices: ClosedRange<LogIndex>? = nil
+  ) -> RecordJudge.Outcome {
+    guard let shown else { return .unknown }
+    let lines = evidence.compactMap(\.self).filter { $0 != shown }.uniqued
+    return .wrong(
+      FaultyStep(
+        fault: fault, group: judge.record.group, step: shown, term: max(before.term, after.term),
+        evidence: lines,
+        indices: indices, place: place))
+  }
+
+  private func precedesStep(_ other: Place) -> Bool { isOrdered(with: other) && !precedes(other) }
+
+  private func showsEachLeader(since term: Term) -> Bool {
+    trustsAbsence && judge.assumes(.ending) && term >= judge.record.habits.firstWholeTerm
+      && judge.electorate.areAllShown(in: judge.record, judge.assumptions)
+  }
+
+  /// A file that has one server's lines after another's says nothing about their order.
+  private func isOrdered(with other: Place) -> Bool {
+    guard judge.assumes(.order), judge.record[other].position.file == after.position.file else {
+      return false
+    }
+    if judge.record.kinds.isOrdered { return true }
+    let states = judge.record.histories[other.history].states
+    return judge.record.habits.seemsOrdered && (states.count == 1 || states[0].rank < after.rank)
+  }
+}

@@ -1,0 +1,119 @@
+package import TraceCore
+
+/// What a server did wrong in one step, with the values that show it.
+package enum RuleFault: Hashable, Sendable {
+  /// The servers that may support a decision, out of so many voters.
+  package struct Tally: Hashable, Sendable {
+    package let supporters: [ServerID]
+    /// Those of them whose support has a line.
+    package let shown: [ServerID]
+    package let voterCount: Int
+
+    package var needed: Int { Quorum.majority(of: voterCount) }
+  }
+
+  // Rule 1
+  case lowersTerm(from: Term, to: Term, inRestart: Bool)
+  case forgetsVote(ServerID, inRestart: Bool)
+  case votesTwice(first: ServerID, second: ServerID)
+
+  // Rule 2
+  case votesForStaleLog(candidate: ServerID, LogPosition, own: LogPosition)
+  /// The votes are not shown, but every quorum has a server with a more up-to-date log.
+  case winsWithStaleLog(LogPosition, voter: ServerID, votersLog: LogPosition)
+
+  // Rule 3
+  case fewVotes(Tally)
+  /// A follower of the term acts as its leader; `deposedIn` is the term that it had led.
+  case followerLeads(deposedIn: Term?)
+  /// The leader of an earlier term enters this one, and still leads.
+  case keepsOffice(of: Term)
+
+  // Rule 4
+  case removesAsLeader(LogIndex)
+  case createsInOtherTerm(LogPosition)
+  /// A follower appends after an entry that its leader lacks.
+  case keepsConflict(LogPosition, leadersTerm: Term?)
+  /// `leader` is nil if the server's term has none.
+  case storesForeignEntry(LogPosition, leader: ServerID?)
+  case storesOtherCommand(LogPosition, leader: ServerID)
+  /// `isInterrupted` says that the request had arrived before the vote.
+  case acceptsAfterVote(LogIndex, requestTerm: Term, isInterrupted: Bool)
+  case removesEntry(LogPosition, leader: ServerID?)
+  case forgetsEntry(LogPosition)
+  /// No line shows how an acknowledged entry was lost, or that it was ever stored.
+  case lacksEntry(LogIndex)
+
+  // Rule 5; `leadersTerm` is that of another entry which the leader has at that index.
+  case commitsAhead(LogEntry, leadersTerm: Term?)
+
+  // Rule 6
+  case commitsOldTerm(LogEntry, isOnEveryVoter: Bool)
+  case fewCopies(LogIndex, Tally)
+  case countsLaterTerm(LogIndex, helper: ServerID, helperTerm: Term)
+
+  // The six rules assume fixed voters and uninterrupted steps.
+  /// Each list is a quorum of its configuration.
+  case disjointQuorums(ConfigurationID, [ServerID], ConfigurationID, [ServerID])
+  case commitsOutOfOrder(LogIndex, after: LogIndex)
+  case appendsAfterSteppingDown(led: Term)
+
+  /// The place of its rule in Raft's proof.
+  var ruleNumber: Int {
+    switch self {
+    case .lowersTerm, .forgetsVote, .votesTwice: 1
+    case .votesForStaleLog, .winsWithStaleLog: 2
+    case .fewVotes, .followerLeads, .keepsOffice, .disjointQuorums: 3
+    case .removesAsLeader, .createsInOtherTerm, .keepsConflict, .storesForeignEntry, .storesOtherCommand,
+      .acceptsAfterVote, .removesEntry, .forgetsEntry, .lacksEntry, .appendsAfterSteppingDown:
+      4
+    case .commitsAhead: 5
+    case .commitsOldTerm, .fewCopies, .countsLaterTerm, .commitsOutOfOrder: 6
+    }
+  }
+
+  /// The name that reports, `explain` and `--allow` have for it.
+  package var rule: RuleTable {
+    switch self {
+    case .lowersTerm(_, _, let inRestart): inRestart ? .restartKeepsTerm : .termDoesNotFall
+    case .forgetsVote(_, let inRestart): inRestart ? .restartKeepsVote : .voteIsKept
+    case .votesTwice: .voteIsKept
+    case .votesForStaleLog, .winsWithStaleLog: .voteLogUpToDate
+    case .fewVotes: .leaderHasVotes
+    case .followerLeads: .senderIsLeader
+    case .keepsOffice: .higherTermIsAdopted
+    case .removesAsLeader: .leaderKeepsLog
+    case .createsInOtherTerm: .entryOfCurrentTerm
+    case .keepsConflict: .acceptNeedsPrevious
+    case .storesForeignEntry(_, let leader): leader == nil ? .onlyLeaderAppends : .entriesWereSent
+    case .storesOtherCommand: .logAfterAccept
+    case .acceptsAfterVote: .staleRequestIsRejected
+    case .removesEntry: .truncateOnlyOnConflict
+    case .forgetsEntry: .restartKeepsLog
+    case .lacksEntry: .acknowledgedEntryIsKept
+    case .commitsAhead: .commitNeedsCause
+    case .commitsOldTerm: .commitNeedsCurrentTerm
+    case .fewCopies, .countsLaterTerm: .commitNeedsQuorum
+    case .disjointQuorums: .changeIsOneStep
+    case .commitsOutOfOrder: .commitDoesNotFall
+    case .appendsAfterSteppingDown: .onlyLeaderAppends
+    }
+  }
+
+  /// Whether it can decide a verdict.
+  ///
+  /// The others only explain damage. One server's lines prove them, and the replay and the properties weigh what that
+  /// server had stored.
+  var bearsOnVerdict: Bool {
+    switch self {
+    case .votesForStaleLog, .winsWithStaleLog, .fewVotes, .keepsOffice, .keepsConflict, .storesForeignEntry,
+      .removesEntry, .forgetsEntry, .forgetsVote(_, inRestart: true), .commitsAhead, .commitsOldTerm,
+      .fewCopies,
+      .countsLaterTerm, .followerLeads:
+      true
+    default: false
+    }
+  }
+
+  package var isInRestart: Bool { [.restartKeepsTerm, .restartKeepsVote, .restartKeepsLog].contains(rule) }
+}

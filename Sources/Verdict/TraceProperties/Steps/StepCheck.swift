@@ -1,0 +1,108 @@
+import SafetyRules
+import TraceCore
+
+/// Replays each group's record of terms against the six rules, and joins what they find to the replay's findings.
+struct StepCheck {
+  private let symbols: TraceSymbols
+
+  /// The steps that were added to the replay's findings.
+  private(set) var proven: [FaultyStep] = []
+  private(set) var suspected: [SuspectedStep] = []
+  private(set) var unusedEvidence: [UnusedEvidence] = []
+  /// Whether a commit was compared with the lines of another server.
+  private(set) var comparesCommits = false
+
+  private var testCounts: [RuleTable: Int] = [:]
+
+  /// - Parameter replayed: gets the proofs, and the counts of the tests.
+  init(_ records: some Sequence<TermRecord>, beside replayed: inout ReplayResult, _ symbols: TraceSymbols) {
+    self.symbols = symbols
+    for record in records { check(record, beside: &replayed) }
+    for (rule, count) in testCounts { replayed.credit(rule, count) }
+  }
+
+  private mutating func check(_ record: TermRecord, beside replayed: inout ReplayResult) {
+    let judge = RecordJudge(record, Electorate(record, symbols), assuming: assumptions(for: record))
+    let findings = StepFindings(judge)
+    add(findings.proven, of: record, to: &replayed)
+    credit(findings, judge)
+    if raisesSuspicions(record) { suspected += findings.suspected }
+    let hasPeers = record.histories.count > 1
+    if record.habits.committers.count > 1 || hasPeers && findings.counts[.commitQuorum]?.supported ?? 0 > 0 {
+      comparesCommits = true
+    }
+  }
+
+  /// A model's states are judged with its failure, and a server's log shows too few steps for one to be missed.
+  private func raisesSuspicions(_ record: TermRecord) -> Bool {
+    record.kinds.isDeliberate && symbols.run.kind != .model && !record.kinds.declaresMessages
+  }
+
+  private func assumptions(for record: TermRecord) -> Assumptions {
+    var assumptions = record.declaredAssumptions
+    if record.kinds.isReadAsWritten { assumptions.insert(.writing) }
+    if raisesSuspicions(record) { assumptions.formUnion([.declarable, .noHabits]) }
+    let mayLackLastLines = symbols.run.isGrowing && !record.kinds.isOrdered
+    if mayLackLastLines { assumptions.remove(.ending) }
+    let isSampled = record.kinds.hasOnlyStates && record.habits.skipsCampaigns && !record.kinds.isComplete
+    if isSampled || record.kinds.deniesCompleteness { assumptions.remove(.absence) }
+    return assumptions
+  }
+
+  /// Messages refine the blame, so the replay's finding about the same step is the one that is kept.
+  private mutating func add(_ steps: [FaultyStep], of record: TermRecord, to replayed: inout ReplayResult) {
+    guard !steps.isEmpty else { return }
+    let refuted = replayed.conformance.departures.filter { $0.group == record.group }
+    let refutedLines = Set(refuted.map(\.position))
+    let isRefined =
+      record.kinds.hasReplies && replayed.conformance.refutations.contains { $0.group == record.group }
+    let known = replayed.contradictions.filter { $0.group == record.group && !$0.restsOnWriting }
+    let blamedLines = Set(known.map { Blame(line: $0.blamed, property: $0.clash.repeatedProperty) })
+    var refutations: [Refutation] = []
+    for step in steps {
+      let isNew = !refutedLines.contains(step.step.position) && !isRefined
+      let isBlamed = blamedLines.contains(
+        Blame(line: step.step.position, property: step.clash?.repeatedProperty))
+      if isNew, record.kinds.isComplete || step.clash == nil { refutations.append(step.refutation) }
+      if isNew, !isBlamed { proven.append(step) }
+      guard let clash = step.clash, !isBlamed, !isRefined || refutedLines.contains(step.step.position) else {
+        continue
+      }
+      var found = PropertyFinding(clash, in: step.group, step.evidence, blaming: step.step)
+      found.restsOnWriting = !step.needs.isEmpty
+      found.assumesOffice = found.restsOnWriting && !record[step.place].isTermExact
+      replayed.contradictions.append(found)
+    }
+    replayed.add(refutations)
+  }
+
+  private struct Blame: Hashable {
+    let line: SourcePosition?
+    let property: PropertyKind?
+  }
+
+  /// A quorum has held only if each decision was counted, among declared voters, in a trace in which it could have failed.
+  private mutating func credit(_ findings: StepFindings, _ judge: RecordJudge) {
+    let kinds = judge.record.kinds
+    for (aspect, rule) in [
+      (RecordJudge.Aspect.vote, RuleTable.voteLogUpToDate), (.commitTerm, .commitNeedsCurrentTerm),
+    ] {
+      guard let count = findings.counts[aspect] else { continue }
+      testCounts[rule, default: 0] += count.supported
+    }
+    let quorums: [(RecordJudge.Aspect, RuleTable, UnusedEvidence.Reason, hasReplies: Bool)] = [
+      (.election, .leaderHasVotes, .uncountedVotes, kinds.hasVoteReplies),
+      (.commitQuorum, .commitNeedsQuorum, .uncountedCopies, kinds.hasAcknowledgements),
+    ]
+    for (aspect, rule, reason, hasReplies) in quorums where !hasReplies && !kinds.declaresMessages {
+      guard let count = findings.counts[aspect] else { continue }
+      if kinds.isComplete, judge.electorate.isExact, count.unknown == 0 {
+        testCounts[rule, default: 0] += count.supported
+      }
+      guard count.unknown > 0, raisesSuspicions(judge.record),
+        let first = count.firstUnknown
+      else { continue }
+      unusedEvidence.note(reason, server: first.server, at: first.position)
+    }
+  }
+}

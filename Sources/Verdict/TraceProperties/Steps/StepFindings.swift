@@ -1,0 +1,81 @@
+import SafetyRules
+package import TraceCore
+
+/// A step that is wrong under assumptions which its trace does not declare.
+package struct SuspectedStep: Sendable {
+  package let faulty: FaultyStep
+  /// The declarations with which a check proves it; nil if none can.
+  package let deciding: Assumptions?
+  /// The servers that were taken for the voters.
+  package let voters: [ServerID]
+  /// How many other steps of its group are suspected.
+  package let otherCount: Int
+
+  /// Whether lines contradict the step, so that the check is inconclusive; otherwise it lacks support, or may be a habit.
+  package var isContradicted: Bool { faulty.isContradicted }
+}
+
+/// What the six rules add to the verdict on one group.
+struct StepFindings {
+  /// How often a rule was asked, and what it could not decide.
+  struct Count {
+    var supported = 0
+    var wrong = 0
+    var unknown = 0
+    var firstUnknown: Witness?
+  }
+
+  /// The steps that are wrong under the declared assumptions, or by one server's lines as they are written.
+  private(set) var proven: [FaultyStep] = []
+  /// The first of each rule, those that lines contradict first.
+  private(set) var suspected: [SuspectedStep] = []
+  private(set) var counts: [RecordJudge.Aspect: Count] = [:]
+
+  /// - Parameter judge: has the assumptions under which a step is worth mentioning.
+  init(_ judge: RecordJudge) {
+    var open: [(step: FaultyStep, aspect: RecordJudge.Aspect)] = []
+    judge.forEachOutcome { aspect, outcome, place in
+      switch outcome {
+      case .supported: counts[aspect, default: Count()].supported += 1
+      case .unknown:
+        counts[aspect, default: Count()].unknown += 1
+        if counts[aspect]?.firstUnknown == nil {
+          counts[aspect]?.firstUnknown = judge.record.roleWitness(at: place)
+        }
+      case .wrong(let found) where found.fault.bearsOnVerdict:
+        counts[aspect, default: Count()].wrong += 1
+        let step = judge.narrowing(
+          found, aspect, dropping: [.noHabits, .ending, .absence, .order, .voters, .writing])
+        let isWritten = aspect == .commitTerm && step.needs == .writing && judge.record.kinds.isReadAsWritten
+        if step.needs.isEmpty || isWritten { proven.append(step) } else { open.append((step, aspect)) }
+      case .wrong: break
+      }
+    }
+    proven.sort { $0.precedes($1) }
+    open.removeAll { !Self.isWorthCiting($0.step, judge.record.kinds) }
+    open.sort {
+      $0.step.isContradicted == $1.step.isContradicted ? $0.step.precedes($1.step) : $0.step.isContradicted
+    }
+    var rules: Set<RuleTable> = []
+    let declaring = judge.assuming(.declarable)
+    for (step, aspect) in open where rules.insert(step.fault.rule).inserted {
+      let deciding = declaring.outcome(of: aspect, at: step.place)?.faulty.map {
+        declaring.narrowing($0, aspect, dropping: [.order, .completeness, .voters]).needs
+      }
+      suspected.append(
+        SuspectedStep(
+          faulty: step, deciding: deciding, voters: judge.electorate.shown, otherCount: open.count - 1))
+    }
+  }
+
+  /// The replay knows better which reply or write a step lacks, and says what it could not check.
+  private static func isWorthCiting(_ step: FaultyStep, _ kinds: RecordedKinds) -> Bool {
+    if kinds.declaresMessages { return false }
+    if step.isContradicted { return true }
+    return !kinds.hasReplies && !(step.fault.isInRestart && kinds.hasWriteLines)
+  }
+}
+
+extension FaultyStep {
+  fileprivate var isContradicted: Bool { !restsOnAbsence && !needs.contains(.noHabits) }
+}

@@ -1,0 +1,106 @@
+import SafetyRules
+import TraceCore
+
+/// One server's state after a line that changed it; a step is the difference between two such states.
+struct RecordedState: Sendable {
+  /// What the line says that its server did.
+  enum Deed: Sendable {
+    case shows
+    case starts
+    /// A reader has assumed a restart, which no line shows.
+    case mayStart
+    /// Lines are missing here.
+    case skips
+    case wins
+    case votes
+    case appends
+    case truncates
+    case installs
+    case commits
+    // A message may be logged long after the step that built it.
+    case sendsVoteRequest
+    case sendsVote
+    case sendsAsLeader
+    case sendsAcknowledgement
+  }
+
+  /// How the log is known.
+  enum LogBasis: Sendable {
+    case stated
+    /// The line states the end, and earlier lines give the entries.
+    case statedEnd
+    /// It is exact if every change has a line.
+    case carried
+    /// The server has appended, sent or acknowledged these entries at some time.
+    case inferred
+  }
+
+  var position: SourcePosition
+  /// The rank of the latest line that shows the same term and log.
+  var lastRank: UInt64 = 0
+  /// A lower bound unless `isTermExact`.
+  var term = Term.zero
+  /// The latest that the running process has shown.
+  var commitIndex = LogIndex.zero
+  /// The last entry in a vote request, the entry that is committed, or an acknowledged index with its leader's term.
+  var quoted: LogPosition?
+  var deed = Deed.shows
+  var role: Role?
+  var logBasis = LogBasis.inferred
+  var statesTerm = false
+  /// Whether this line or a later one with the same values states the term.
+  var isTermExact = false
+  /// Whether the commit index was shown in this term and role.
+  var showsCommit = false
+  var statesConfiguration = false
+  /// Whether the server has no line between the previous state and this one, except those of applied entries.
+  var isAdjacent = false
+  var log = KnownLog.unknown
+  var vote: Observed<ServerID?> = .unknown
+  /// Whether states before this one were dropped.
+  var followsDropped = false
+  /// Whether the state shows who had an entry when a server committed it without support.
+  var isPinned = false
+  /// Whether a state of this term has no vote that could be read, or one that may be left over.
+  var hidesVote = false
+  /// Whether the line shows the state before its event.
+  var followsOwnState = false
+  /// Whether the log is shown as empty by a server that may have compacted it.
+  var mayHideSnapshot = false
+  var configuration: ConfigurationID?
+
+  /// Orders the lines of one file.
+  var rank: UInt64 { position.rank }
+
+  /// The latest line that shows the same term and log.
+  var lastPosition: SourcePosition {
+    let last = SourcePosition(
+      file: position.file, line: UInt32(lastRank >> 32), state: UInt32(truncatingIfNeeded: lastRank))
+    return last == position ? position : last
+  }
+
+  var leads: Bool { role == .leader }
+  var seeksOffice: Bool { role == .candidate || role == .leader }
+  var isRestart: Bool { deed == .starts || deed == .mayStart }
+  var votedFor: ServerID? { vote.value ?? nil }
+
+  func hasValues(of other: RecordedState) -> Bool {
+    hasStanding(of: other) && commitIndex == other.commitIndex && showsCommit == other.showsCommit
+      && log == other.log
+  }
+
+  /// Whether only the log and the commit index have advanced, as they do for every command.
+  func isRoutine(after earlier: RecordedState) -> Bool {
+    let extendsRun = log.lastKnown.term == earlier.log.lastKnown.term && log.reach >= earlier.log.reach
+    return hasStanding(of: earlier) && extendsRun && !isRestart && deed != .skips
+  }
+
+  private func hasStanding(of other: RecordedState) -> Bool {
+    term == other.term && role == other.role && vote == other.vote && hidesVote == other.hidesVote
+      && configuration == other.configuration
+  }
+}
+
+extension SourcePosition {
+  var rank: UInt64 { UInt64(high: line, low: state) }
+}

@@ -1,0 +1,88 @@
+import SafetyRules
+import TraceCore
+
+/// What the states of a whole record show about the way in which it was written.
+struct TermHabits: Sendable {
+  /// Whether a vote for another server is ever shown; if not, the votes are unknown.
+  private(set) var showsVotes = false
+  private(set) var showsLeadersCommits = false
+  private(set) var followersAppend = false
+  private(set) var clearsVotesInTerm = false
+  /// Whether a server takes office in a term whose campaign has no line, as in states that are printed from time to time.
+  private(set) var skipsCampaigns = false
+  /// Whether nothing shows that a file has an effect before its cause.
+  private(set) var seemsOrdered = true
+  /// The first term that begins after each server's first line.
+  private(set) var firstWholeTerm = Term.zero
+  private(set) var historiesWithFalls: Set<Int> = []
+  private(set) var learners: Set<ServerID> = []
+  /// The servers that lines name as voters or candidates, whether or not they have lines.
+  private(set) var named: Set<ServerID> = []
+  private(set) var committers: Set<ServerID> = []
+  private var showsStepDown = false
+  private var hidesStepDown = false
+  private var showsNewTerm = false
+  private var hidesNewTerm = false
+
+  /// Whether a leader is still one if no line says otherwise.
+  var recordsStepDowns: Bool { showsStepDown && !hidesStepDown }
+
+  /// Whether a follower seems to have a line for each new term.
+  var recordsTerms: Bool { showsNewTerm && !hidesNewTerm }
+
+  init() {}
+
+  init(_ record: TermRecord) {
+    for (number, history) in record.histories.enumerated() {
+      named.formUnion(history.replies.lazy.map(\.supporter))
+      noteBeginning(of: history)
+      if history.states.contains(where: { $0.commitIndex > .zero }) { committers.insert(history.server) }
+      if history.states.contains(where: { $0.role == .learner }) { learners.insert(history.server) }
+      var before: RecordedState?
+      for state in history.states {
+        defer { before = state }
+        if let vote = state.votedFor, vote != history.server, vote != before?.votedFor {
+          showsVotes = true
+          named.insert(vote)
+        }
+        if state.deed == .appends, !state.leads { followersAppend = true }
+        guard let before else { continue }
+        if state.term < before.term { historiesWithFalls.insert(number) }
+        note(state, after: before)
+        if seemsOrdered, !record.kinds.isOrdered { checkOrder(of: state, after: before, record) }
+      }
+    }
+  }
+
+  private mutating func noteBeginning(of history: RecordedHistory) {
+    guard let first = history.states.first else { return }
+    let isNew = first.deed == .starts && first.term == .zero
+    let shown = history.states.first(where: \.isTermExact)
+    let showsRole = shown?.role != nil && shown?.deed == .shows
+    let term = shown.map { showsRole ? $0.term : $0.term.next } ?? Term(.max)
+    firstWholeTerm = max(firstWholeTerm, isNew ? .zero : term)
+  }
+
+  private mutating func note(_ state: RecordedState, after before: RecordedState) {
+    if state.leads, state.commitIndex > before.commitIndex { showsLeadersCommits = true }
+    if before.leads, state.role == .follower { showsStepDown = true }
+    let losesVote = before.votedFor != nil && (state.hidesVote || state.vote == .known(nil))
+    if state.term == before.term, losesVote, !state.isRestart { clearsVotesInTerm = true }
+    guard state.term > before.term, !state.isRestart else { return }
+    if state.leads, !before.leads { skipsCampaigns = true }
+    if before.leads, state.role != .follower { hidesStepDown = true }
+    if state.deed != .shows, state.deed != .wins { hidesNewTerm = true }
+    if before.role == .follower, state.role == .follower { showsNewTerm = true }
+  }
+
+  /// A follower's copy must come after the line in which its leader creates the entry.
+  private mutating func checkOrder(of state: RecordedState, after before: RecordedState, _ record: TermRecord)
+  {
+    let entry = state.log.lastKnown
+    guard !state.leads, entry > before.log.lastKnown,
+      let office = record.offices(in: entry.term...entry.term).sole,
+      let origin = record.copy(of: entry, at: office.server).map({ record[$0] }), !origin.followsDropped
+    else { return }
+    if origin.position.file == state.position.file, state.rank < origin.rank { seemsOrdered = false }
+  }
+}
