@@ -55,7 +55,8 @@ struct ReadmeTests {
   @Test(
     "The commands of the guides print what they show, one after the other", .long,
     arguments: [
-      "Mappings", "Lifetimes", "Guides/AddALogFormat", "Guides/DebugARaftLab", "Guides/ReadACounterexample",
+      "Mappings", "Lifetimes", "WrongSteps", "Guides/AddALogFormat", "Guides/DebugARaftLab",
+      "Guides/ReadACounterexample",
     ])
   func guideToMappings(page: String) throws {
     let blocks = try Self.blocks(in: PackageFile.text("Documentation/\(page).md"))
