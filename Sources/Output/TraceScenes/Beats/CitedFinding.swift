@@ -34,7 +34,7 @@ struct CitedFinding: Sendable {
       if let traced = violation?.traced, violation?.isTracedBack == true {
         if traced.clash != nil {
           argument = StoryArgument(traced.refutation, words.sentences)
-
+          argument.isTraced = true
         }
         argument.take(traced, words.sentences)
       } else if let cause = report.story?.cause {

@@ -190,8 +190,8 @@ struct EventBeats {
       drafts[i].beat.detail = damage.step.harm.flatMap(captions.harm)
     }
     let gravest = drafts.map(\.beat).filter { $0.part == .damage }.min { $0.rank < $1.rank }
-    // If a property is the finding, the title states the damage.
-    if beats.argument.property == nil { beats.damage = gravest?.detail.map { "Later, \($0)." } }
+    let titleStatesDamage = beats.argument.property != nil || beats.argument.isTraced
+    if !titleStatesDamage { beats.damage = gravest?.detail.map { "Later, \($0)." } }
   }
 
   private mutating func countSkippedSteps(until end: KeyStep.Progress) {

@@ -36,6 +36,8 @@ package struct StoryArgument: Sendable {
   package var rule: String?
   /// The violated property; nil for a step that no rule explains.
   package var property: String?
+  /// Whether the step is the cause to which a violation was traced back.
+  var isTraced = false
   /// The place in the implementation or in the specification.
   package var code: String?
   /// The servers that may be counted toward a quorum that is missed.

@@ -23,6 +23,8 @@ package struct PictureHeading: Sendable {
       verdict == .inconclusive ? "Inconclusive: \(report.clause)" : report.clause.asSentence.withoutFullStop
     if let cluster = report.cluster, let focus {
       self.init(cluster, focus, words)
+    } else if let story = report.story, story.isSuspicion {
+      self.init(title: "Inconclusive: \(story.headline)", sentence: story.remarks.first?.firstSentence)
     } else if let story = report.story {
       let reason = story.cause.map { ($0.isCertain ? "" : "Probable cause: ") + $0.text.firstSentence }
       let isSuspected = verdict == .inconclusive && story.told != nil && story.blamed == nil

@@ -9,6 +9,7 @@ extension RunStory {
     told = Story(of: faulty.refutation, as: .probablyWrong, report)
     describe(faulty.refutation, sentences)
     headline = words.probableFault + (report.groups > 1 ? " (group \(sentences.name(faulty.group)))" : "")
+    isSuspicion = true
     cause = nil
     remarks = [words.explanation] + suspicion.others.asList
     advice = faulty.hint

@@ -38,6 +38,8 @@ package struct RunStory {
   package internal(set) var alsoSeen: [String] = []
   /// The deviation or the unproven wrong step that the steps show, if nothing is violated.
   package internal(set) var blamed: Refutation?
+  /// Whether the blamed step is wrong only under assumptions that the trace does not declare.
+  package internal(set) var isSuspicion = false
   /// The story of the violation, or of `blamed`.
   package internal(set) var told: Story?
   /// The warning that the steps show.
