@@ -16,7 +16,7 @@ struct WrongStepTests {
         ("victim-is-blamed", "> run.log:12 "),
         ("restart-is-invented", "> run.log:9 "),
         ("faithful-restart-is-blamed", "> run.log:12 "),
-
+        ("only-last-indices-are-stated", "> trace.ndjson:7 "),
         ("election-precedes-its-vote", "votes for m1 in term 3. 09:10:05.200 m1.log:4 m1 becomes leader"),
         ("model-marks-the-leader-for-its-follower", "Peer#2 accepted an entry from a deposed leader"),
       ], quick: 3))
@@ -44,6 +44,12 @@ struct WrongStepTests {
         "apart from what is allowed"))
     let long = try run("check ../\(folder)/states.jsonl", in: folder)
     #expect(long.contains("--complete \\ ../\(folder)/states.jsonl"), "\(long)")
+  }
+
+  @Test func thePictureOfASuspicionSaysProbably() throws {
+    let picture = try run("render states.jsonl --output-format svg -o -", in: "printed-commit-on-one-server")
+    #expect(picture.contains(">Inconclusive: S1 probably committed entry 1 without a quorum<"))
+    #expect(!picture.contains("S1 committed"))
   }
 
   @Test func votersThatDoNotFitAreReported() throws {

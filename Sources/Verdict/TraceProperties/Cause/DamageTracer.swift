@@ -5,7 +5,6 @@ import TraceCore
 ///
 /// Raft §5.2 and §5.4.3. It finds no fault of its own: it chooses among the steps that the six rules contradict.
 struct DamageTracer: Sendable {
-
   private let judge: RecordJudge
   private var steps: [(step: FaultyStep, aspect: RecordJudge.Aspect)] = []
 

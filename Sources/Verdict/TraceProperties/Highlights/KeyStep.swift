@@ -13,7 +13,6 @@ package struct KeyStep: Hashable, Sendable {
     case led(wasFollower: Bool)
     /// A leader has new entries of its own term.
     case created(ClosedRange<LogIndex>)
-
     case acknowledged(LogIndex, leader: ServerID, leaderTerm: Term)
     case rejected(leader: ServerID)
     case truncated(from: LogIndex)

@@ -55,10 +55,8 @@ struct ServerKeySteps {
   @discardableResult
   private mutating func reach(_ shown: Term?) -> Bool {
     guard let shown, shown > term else { return shown == term }
-
     term = shown
     inTerm = InTerm()
-
     return true
   }
 
@@ -71,7 +69,6 @@ struct ServerKeySteps {
       inTerm.hasCampaigned = true
       if event.isElection { lead(.elected) }
     case .follower?:
-
       inTerm.leads = false
       inTerm.wasFollower = true
     default: break
@@ -79,11 +76,9 @@ struct ServerKeySteps {
   }
 
   private mutating func takeValues(_ shown: Observation) {
-
     if let index = shown.lastLogIndex.value {
       let firstNew = min(lastIndex?.next ?? index, index)
       if shown.lastLogTerm == .known(term) { create(from: firstNew, through: index) }
-
       lastIndex = index
     }
     if let index = shown.commitIndex.value { advanceCommit(to: index) }

@@ -219,7 +219,7 @@ struct CommitJudge {
     let commit =
       isFinal || judge.assumes(.order)
       ? office.stay.places.first { judge.record[$0].commitIndex >= index } : nil
-    let isLate = commit.map(step.comesTooEarly) == true
+    let isLate = commit.map { step.comesTooEarly(for: .commit(index), at: $0) } == true
     return TermLeader(
       term: office.term, log: judge.leader(of: office).log,
       commitIndex: isLate ? index.previous : office.commitIndex,
@@ -229,7 +229,7 @@ struct CommitJudge {
   /// A server's copy of an entry, with the state that shows it or its absence.
   private func copy(of entry: LogPosition, at server: ServerID) -> (copy: LeaderCommit.Copy, place: Place?) {
     if let place = judge.record.copy(of: entry, at: server) {
-      let isLate = server != step.server && step.comesTooEarly(for: place)
+      let isLate = server != step.server && step.comesTooEarly(for: .copy(entry), at: place)
       let earlier = place.previous.map { min(judge.record[$0].term, judge.record[place].term) } ?? entry.term
       return (isLate ? .absent : .stored(in: earlier), place)
     }
@@ -290,7 +290,7 @@ struct CommitJudge {
   private func lines(about entry: LogPosition, at server: ServerID) -> [Witness?] {
     guard var place = copy(of: entry, at: server).place else { return [] }
     // A state that still lacks the entry says more than the late copy.
-    if judge.record.kinds.hasOnlyStates, step.comesTooEarly(for: place),
+    if judge.record.kinds.hasOnlyStates, step.comesTooEarly(for: .copy(entry), at: place),
       judge.record[place].mayHaveStored(entry)
     {
       place = place.previous ?? place

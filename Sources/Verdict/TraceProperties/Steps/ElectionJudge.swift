@@ -45,7 +45,10 @@ struct ElectionJudge {
   }
 
   private var showsItsTerm: Bool {
-    let followsCampaign = step.before.role == .candidate && judge.assumes(.writing)
+    let campaignShowsTerm = step.past.prefix { judge.record[$0].role == .candidate }.contains {
+      judge.record[$0].isTermExact || judge.record[$0].deed == .sendsVoteRequest
+    }
+    let followsCampaign = campaignShowsTerm && judge.assumes(.writing)
     return step.after.isTermExact || step.after.deed == .sendsAsLeader || followsCampaign
   }
 
@@ -57,7 +60,7 @@ struct ElectionJudge {
   private func ballot(of voter: ServerID) -> (isGiven: Bool?, place: Place?) {
     let stay = judge.record.places(of: voter, in: term)
     if let vote = stay.first(where: { judge.record[$0].votedFor == step.server }) {
-      return (voter == step.server || !step.comesTooEarly(for: vote), vote)
+      return (voter == step.server || !step.comesTooEarly(for: .vote(term), at: vote), vote)
     }
     if judge.record.hasReply(of: voter, to: step.server, in: term) { return (true, nil) }
     let history = judge.record.histories(of: voter).sole.flatMap {
@@ -71,7 +74,9 @@ struct ElectionJudge {
     if judge.record.hasReply(of: voter, to: step.server, in: .zero) { return (nil, nil) }
     let habits = judge.record.habits
     let unread = stay.first { judge.record[$0].hidesVote }
-    if let unread, judge.record.kinds.hasOnlyStates, habits.showsVotes, !step.comesTooEarly(for: unread) {
+    if let unread, judge.record.kinds.hasOnlyStates, habits.showsVotes,
+      !step.comesTooEarly(for: .vote(term), at: unread)
+    {
       return (nil, nil)
     }
     // A candidate may give up its own vote, which only its votes would show.
@@ -79,7 +84,8 @@ struct ElectionJudge {
     guard judge.assumes(.writing), let own = judge.record.histories(of: voter).sole else { return (nil, nil) }
     let earlier = judge.record.lastPlace(inHistory: own, before: term)
     let showsNoVote = habits.showsVotes && (!habits.clearsVotesInTerm || judge.record.kinds.isComplete)
-    let unvoted = showsNoVote ? stay.filter { judge.record[$0].vote == .known(nil) } : []
+    let showsEachVote = judge.record.kinds.hasOnlyStates || judge.record.kinds.hasVoteLines
+    let unvoted = showsNoVote && showsEachVote ? stay.filter { judge.record[$0].vote == .known(nil) } : []
     if let later = (earlier.asList + unvoted).first(where: {
       judge.record[$0].isTermExact && step.isOutlasted(by: $0)
     }),
@@ -95,6 +101,8 @@ struct ElectionJudge {
 
   private func votesForRival(at place: Place) -> Bool {
     let state = judge.record[place]
+    let isOfThisTerm = state.isTermExact || state.deed == .sendsVote || state.deed == .sendsVoteRequest
+    guard isOfThisTerm || judge.assumes(.inference) else { return false }
     let asksItself = judge.record.kinds.divergences.contains(.asksItself)
     let vote = state.votedFor ?? (state.seeksOffice && !asksItself ? judge.record.server(at: place) : nil)
     return vote.map { $0 != step.server && !judge.record.histories(of: $0).isEmpty } ?? false
@@ -105,7 +113,7 @@ struct ElectionJudge {
     let kinds = judge.record.kinds
     if kinds.hasVoteLines || kinds.hasVoteReplies && judge.assumes(.inference) { return true }
     guard kinds.hasOnlyStates, judge.record.habits.showsVotes || kinds.isComplete else { return false }
-    return stay.first.map(step.comesTooEarly) == true
+    return stay.first.map { step.comesTooEarly(for: .vote(term), at: $0) } == true
       || stay.count { judge.record[$0].deed != .mayStart } == unvoted.count
   }
 

@@ -27,7 +27,8 @@ struct Electorate: Sendable {
       }.uniqued
     let members = Set(all.flatMap { $0.voters + $0.outgoingVoters + $0.learners }.map(symbols.canonical))
     let changesSilently = configurations.count > 1 && !record.kinds.hasConfigurationLines
-    isInDoubt = record.kinds.hasUnrecordedChange || changesSilently || !members.isSuperset(of: shown)
+    let lacksOne = changesSilently || !record.showsInitialConfiguration
+    isInDoubt = record.kinds.hasUnrecordedChange || lacksOne || !members.isSuperset(of: shown)
     switch symbols.run.voters {
     case _ where !configurations.isEmpty, nil: break
     case .count(let count)?: declared = .count(count, among: record.habits.learners.union(shown).sorted())
@@ -90,5 +91,15 @@ struct Electorate: Sendable {
     let startsLater = first.position.file == record[place].position.file && first.rank > record[place].rank
     let isInterleaved = record.histories[place.history].states.last?.rank ?? 0 > first.rank
     return first.deed == .starts && startsLater && isInterleaved
+  }
+}
+
+extension TermRecord {
+  /// False if lines show only changes, so that a server may use, or return to, the configuration before them.
+  fileprivate var showsInitialConfiguration: Bool {
+    histories.contains { history in
+      guard let first = history.states.first(where: { $0.configuration != nil }) else { return false }
+      return first.statesConfiguration || first.term < offices.first?.term ?? Term(.max)
+    }
   }
 }

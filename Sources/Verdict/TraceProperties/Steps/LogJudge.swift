@@ -186,7 +186,7 @@ struct LogJudge {
       else { continue }
       let regains = judge.record.places(of: step.server, in: run.term).contains {
         $0.index > step.place.index && judge.record[$0].mayHaveStored(committed)
-          && !commit.comesTooEarly(for: $0)
+          && !commit.comesTooEarly(for: .copy(committed), at: $0)
       }
       if !regains, CommitJudge(commit).support(for: committed, without: step.server) == .contradicted {
         return place

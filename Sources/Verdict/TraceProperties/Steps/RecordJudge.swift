@@ -107,7 +107,8 @@ struct RecordJudge: Sendable {
       record.kinds.hasAppendLines && (isInferred || assumes(.writing) && !record.kinds.omitsEntries)
     switch state.logBasis {
     case .stated: return state.log
-    case .statedEnd where isCarried, .carried where isCarried: return state.log
+    case .statedEnd where isCarried, .statedIndex where isCarried, .carried where isCarried: return state.log
+    case .statedIndex: return KnownLog(endingAt: state.log.reach, term: nil)
     case .statedEnd: return KnownLog(endingAt: state.log.reach, term: state.log.last?.term)
     case .carried, .inferred:
       var log = isInferred ? state.log : .unknown

@@ -73,15 +73,18 @@ struct RecordedStep {
     isOrdered(with: other) && after.rank <= judge.record[other].lastRank
   }
 
-  /// Whether another server took the step to a state only after this step.
-  func comesTooEarly(for other: Place) -> Bool {
+  /// Whether another server gave some support only after this step.
+  ///
+  /// - Parameter other: the first state that shows the support.
+  func comesTooEarly(for support: SupportingStep, at other: Place) -> Bool {
     guard precedes(other), let earlier = other.previous, trustsAbsence, !judge.record.kinds.hasReplies else {
       return false
     }
-    if after.rank < judge.record[earlier].lastRank { return true }
-    let state = judge.record[other]
-    let showsItsTime = judge.record.kinds.hasOnlyStates ? judge.record.kinds.isComplete : state.deed != .shows
-    return showsItsTime && !state.followsDropped
+    let kinds = judge.record.kinds
+    let showsLack = kinds.hasOnlyStates || support.isDenied(at: earlier, by: judge)
+    if showsLack, after.rank < judge.record[earlier].lastRank { return true }
+    let showsItsTime = kinds.hasOnlyStates ? kinds.isComplete : support.isTaken(at: other, by: judge)
+    return showsItsTime && !judge.record[other].followsDropped
   }
 
   /// The leaders of some terms; nil stands for those that may have no line.
@@ -90,7 +93,7 @@ struct RecordedStep {
     guard shown.count <= RecordJudge.lookaround else { return shown.suffix(RecordJudge.lookaround) + [nil] }
     let ledCount = shown.count - zip(shown, shown.dropFirst()).count { $0.term == $1.term }
     let isEachLed = UInt64(ledCount) > terms.upperBound.rawValue - terms.lowerBound.rawValue
-    return shown.filter { !comesTooEarly(for: $0.election) }
+    return shown.filter { !comesTooEarly(for: .election($0.term), at: $0.election) }
       + (isEachLed || showsEachLeader(since: terms.lowerBound) ? [] : [nil])
   }
 
@@ -117,7 +120,11 @@ struct RecordedStep {
   private func precedesStep(_ other: Place) -> Bool { isOrdered(with: other) && !precedes(other) }
 
   private func showsEachLeader(since term: Term) -> Bool {
-    trustsAbsence && judge.assumes(.ending) && term >= judge.record.habits.firstWholeTerm
+    let kinds = judge.record.kinds
+    let recordsElections =
+      kinds.hasOnlyStates || kinds.hasRoleLines && !judge.record.habits.hidesTermOfElection
+    guard recordsElections || judge.assumes(.inference) else { return false }
+    return trustsAbsence && judge.assumes(.ending) && term >= judge.record.habits.firstWholeTerm
       && judge.electorate.areAllShown(in: judge.record, judge.assumptions)
   }
 

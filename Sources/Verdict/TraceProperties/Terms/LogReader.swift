@@ -54,7 +54,7 @@ struct LogReader {
     let isRepeated = state.log.end == end && state.log.term(at: end) == term && state.logBasis != .inferred
     let hasEntries = isRepeated || context.map { takeCarriedLog($0, &state) } == true
     if !hasEntries { state.log = KnownLog(endingAt: end, term: term) }
-    state.logBasis = !hasEntries ? .stated : term == nil && end > .zero ? .carried : .statedEnd
+    state.logBasis = !hasEntries ? .stated : term == nil && end > .zero ? .statedIndex : .statedEnd
     return true
   }
 

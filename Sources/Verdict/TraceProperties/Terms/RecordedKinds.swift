@@ -9,6 +9,7 @@ struct RecordedKinds: Sendable {
   /// Whether a program's author has not chosen the lines to record its steps, as in a server's log.
   private(set) var isIncidental = false
   private(set) var hasOnlyStates = true
+  private(set) var hasRoleLines = false
   private(set) var hasVoteLines = false
   private(set) var hasVoteReplies = false
   private(set) var hasAppendLines = false
@@ -66,6 +67,7 @@ struct RecordedKinds: Sendable {
     case .observed, .start, .stop, .crash, .serverNamed: return
     case .voteDecided(let vote) where !vote.isPreVote && vote.candidate != event.server:
       hasVoteLines = hasVoteLines || vote.isGranted
+    case .roleChanged: hasRoleLines = true
     case .entriesAppended: hasAppendLines = true
     case .committed: hasCommitLines = true
     case .configurationProposed, .configurationInUse: hasConfigurationLines = true

@@ -29,6 +29,8 @@ struct RecordedState: Sendable {
     case stated
     /// The line states the end, and earlier lines give the entries.
     case statedEnd
+    /// The line states the last index, and earlier lines give all terms.
+    case statedIndex
     /// It is exact if every change has a line.
     case carried
     /// The server has appended, sent or acknowledged these entries at some time.

@@ -7,6 +7,7 @@ struct TermHabits: Sendable {
   private(set) var showsVotes = false
   private(set) var showsLeadersCommits = false
   private(set) var followersAppend = false
+  private(set) var hidesTermOfElection = false
   private(set) var clearsVotesInTerm = false
   /// Whether a server takes office in a term whose campaign has no line, as in states that are printed from time to time.
   private(set) var skipsCampaigns = false
@@ -46,6 +47,7 @@ struct TermHabits: Sendable {
           named.insert(vote)
         }
         if state.deed == .appends, !state.leads { followersAppend = true }
+        if state.deed == .wins, !state.isTermExact { hidesTermOfElection = true }
         guard let before else { continue }
         if state.term < before.term { historiesWithFalls.insert(number) }
         note(state, after: before)

@@ -52,7 +52,7 @@ extension TermRecord {
     let state = self[place]
     let last = LogEntry(index: state.log.reach, term: Observed(state.log.term(at: state.log.reach)))
     switch state.deed {
-    case .appends: return witness(.appended(last), at: place)
+    case .appends: return last.index > .zero ? witness(.appended(last), at: place) : nil
     case .truncates: return witness(.truncated(from: last.index.next), at: place)
     case .sendsAcknowledgement: return state.quoted.map { witness(.acknowledged($0.index), at: place) }
     case .starts where state.statesLog: return startWitness(at: place)
