@@ -93,11 +93,26 @@ struct BehaviorCause {
       || outcome != nil && index.causalPast(of: [last]).contains(finding.step)
   }
 
+  /// An append without a leader, if it copies the entry of a deposed one that then counts it.
+  private func countedCopy(_ finding: BehaviorFinding) -> BehaviorFinding? {
+    guard finding.breaks(.onlyLeaderAppends) else { return nil }
+    for commit in findings {
+      guard case .committedWithLaterTerm(let entry, _, finding.server, let term) = commit.fault,
+        index.copies[entry]?.contains(where: { $0.step == finding.step }) == true
+      else { continue }
+      return BehaviorFinding(
+        step: finding.step, server: finding.server,
+        fault: .acceptedFromOldLeader(entry, leader: commit.server, ownTerm: term),
+        evidence: finding.evidence + commit.evidence + [commit.step])
+    }
+    return nil
+  }
+
   /// The step that wrote a wrong value, or that the six rules blame for a violated property; otherwise the finding itself.
   ///
   /// A finding that is no symptom yields only to an earlier step that is certainly behind the outcome.
   func tracedBack(_ finding: BehaviorFinding, in report: CheckReport) -> BehaviorFinding {
-    if let writer = index.writer(behind: finding) { return writer }
+    if let writer = index.writer(behind: finding) ?? countedCopy(finding) { return writer }
     guard finding.violation != nil else { return finding }
     for symptom in [finding, outcome].compactMap(\.self) + findings.filter(\.isOutcome) {
       guard let cause = symptom.violation.flatMap(report.tracedCause), !cause.restsOnAbsence,

@@ -54,7 +54,9 @@ struct CommitJudge {
     let support = LeaderCommit.judge(entryTerm: bound.term, in: term)
     guard support == .contradicted, bound.term < term else { return .init(support) }
     let entry = LogEntry(index: index, term: bound.isExact ? .known(bound.term) : .unknown)
-    guard supportByLeaders(of: entry) != .supported, !continuesToOwnEntry else { return .supported }
+    // If every message has a line, none can have told the leader of another one's commit unseen.
+    let mayBeLearned = !judge.record.kinds.declaresMessages && supportByLeaders(of: entry) == .supported
+    guard !mayBeLearned, !continuesToOwnEntry else { return .supported }
 
     let shown = judge.record.witness(.committed(index, entryTerm: entry.term), at: step.place)
     let lines = [bound.line(), judge.record.roleWitness(at: office.election)]

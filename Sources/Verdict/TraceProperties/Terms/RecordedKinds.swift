@@ -27,6 +27,7 @@ struct RecordedKinds: Sendable {
   private var declaresEveryEvent = true
   private var declaresEveryLine = true
   private var isFromPrints = false
+  private var hasOwnVoteLines = false
   private var latestRank: UInt64 = 0
 
   /// Whether each step of a recorded kind has a line; `isComplete` does not say that states are printed after each step.
@@ -48,6 +49,9 @@ struct RecordedKinds: Sendable {
     divergences.contains(.rollsBackAtElection) || divergences.contains(.rollsBackAtStepDown)
   }
 
+  /// A model's events come from its variables, so a vote for another server would have a line like a candidate's own.
+  mutating func noteModel() { hasVoteLines = hasVoteLines || hasOwnVoteLines }
+
   mutating func note(_ dialect: SourceDialect) {
     isOrdered = isOrdered && dialect.isOrdered
     isReadAsWritten = isReadAsWritten && dialect.isReadAsWritten
@@ -67,6 +71,7 @@ struct RecordedKinds: Sendable {
     case .observed, .start, .stop, .crash, .serverNamed: return
     case .voteDecided(let vote) where !vote.isPreVote && vote.candidate != event.server:
       hasVoteLines = hasVoteLines || vote.isGranted
+    case .voteDecided(let vote) where !vote.isPreVote && vote.isGranted: hasOwnVoteLines = true
     case .roleChanged: hasRoleLines = true
     case .entriesAppended: hasAppendLines = true
     case .committed: hasCommitLines = true

@@ -35,6 +35,7 @@ struct TermRecorder {
   {
     var own = Int(group.rawValue) < groups.count ? groups[Int(group.rawValue)] : Group()
     if omitsEntries { own.kinds.omitsEntries = true }
+    if symbols.run.kind == .model { own.kinds.noteModel() }
     own.kinds.hasUnrecordedChange = hasUnrecordedChange
     var histories = own.slots.map { readers[$0].history }
     for place in histories.indices where symbols.hasUnions { histories[place].rename(symbols.canonical) }
