@@ -104,7 +104,7 @@ struct DiagnosisTests {
   @Test(arguments: [
     (
       "Error: Invariant ElectionSafety is violated.",
-      "where ElectionSafety fails. The violation of Raft shows in state 2. state"
+      "where ElectionSafety fails. The wrong step is the last one. state"
     ),
     ("Error: Invariant LogMatchingInv is violated.", "This check could not test LogMatching."),
     ("Error: Invariant OneVotePerTerm is violated.", "This check does not confirm"),

@@ -31,7 +31,7 @@ extension Sentences {
     case .leaderWasCandidate: "\(n) became leader without being a candidate"
     case .leaderHasVotes: "\(n) became leader without the votes of a quorum"
     case .candidateYieldsToLeader: "\(n) remained a candidate after it heard from the leader"
-    case .onlyLeaderAppends: "\(n) created an entry without being leader"
+    case .onlyLeaderAppends: "\(n) appended an entry that no leader of its term had sent"
     case .entryOfCurrentTerm: "\(n) created an entry with the wrong term"
     case .leaderKeepsLog: "\(n) removed entries from its log while it was leader"
     case .senderIsLeader: "\(n) acted as leader while it was not the leader"

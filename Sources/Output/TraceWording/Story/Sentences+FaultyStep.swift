@@ -171,7 +171,9 @@ private struct FaultWords {
   private func shown(_ noun: String, _ plural: String, _ tally: RuleFault.Tally) -> String {
     let others = tally.shown.filter { $0 != faulty.step.server }
     guard !others.isEmpty else { return "No other voter's \(noun) is shown by then." }
+    let countsItself = tally.supporters.contains(faulty.step.server)
     return
-      "The trace shows only the \(others.count == 1 ? noun : plural) of \(sentences.names(others)) by then, apart from its own."
+      "The trace shows only the \(others.count == 1 ? noun : plural) of \(sentences.names(others)) by then"
+      + (countsItself ? ", apart from its own." : "; its own does not count.")
   }
 }
