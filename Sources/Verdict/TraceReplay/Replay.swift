@@ -24,8 +24,10 @@ package struct Replay {
 
   let symbols: TraceSymbols
   private(set) var shared: Shared
-  private(set) var servers: [ReplayedServer] = []
+  private(set) var servers = ReplayedServers()
   private(set) var groups: [ReplayedGroup] = []
+  /// It holds no state between two events, and is kept only to spare an allocation for each.
+  private var step: Step
   /// By input.
   private var kinds: [Int: ShownKinds] = [:]
   private var latestKinds = ShownKinds()
@@ -36,6 +38,7 @@ package struct Replay {
 
   package init(symbols: TraceSymbols) {
     self.symbols = symbols
+    step = Step(symbols: symbols)
     shared = Shared(quorums: QuorumRecord(symbols: symbols))
   }
 
@@ -56,29 +59,31 @@ package struct Replay {
   ///   - isEarlierVote: whether the event only gives the term of a vote that an earlier line has shown.
   /// - Returns: what the properties must see, if that differs from the line.
   package mutating func consider(
-    _ event: TraceEvent, slot: Int, carried: UnsafeMutablePointer<CarriedState>, dialect: SourceDialect,
+    _ event: TraceEvent, slot: Int, carried: inout CarriedState, dialect: SourceDialect,
     input: Int,
     isEarlierVote: Bool
   ) -> EventKind? {
     if !isEarlierVote { count(event, dialect) }
     include(event, slot: slot, input: input)
     if dialect.isComplete { latestKinds.note(event.kind) }
-    return withUnsafePointer(to: event) { [symbols, latestKinds] line in
-      servers.withUnsafeMutableBufferPointer { servers in
-        withUnsafeMutablePointer(to: &groups[Int(event.group.rawValue)]) { group in
-          withUnsafeMutablePointer(to: &shared) { shared in
-            let places = Step.Places(
-              event: line, carried: carried, servers: servers.baseAddress.unsafelyUnwrapped, group: group,
-              shared: shared)
-            var step = Step(places, slot: slot, dialect: dialect, kinds: latestKinds, symbols: symbols)
-            guard isEarlierVote else { return step.run() }
-            step.followVotes()
-            step.compareLogsAtVote()
-            return nil
-          }
-        }
-      }
+    if !isKnownUniquelyReferenced(&step) { step = Step(symbols: symbols) }
+    step.borrow(&servers, for: slot)
+    exchangeState(of: event.group, &carried)
+    defer {
+      exchangeState(of: event.group, &carried)
+      step.giveBack(&servers)
     }
+    step.begin(event, dialect: dialect, kinds: latestKinds)
+    guard isEarlierVote else { return step.run() }
+    step.followVotes()
+    step.compareLogsAtVote()
+    return nil
+  }
+
+  private mutating func exchangeState(of group: GroupID, _ carried: inout CarriedState) {
+    swap(&step.carried, &carried)
+    swap(&step.group, &groups[Int(group.rawValue)])
+    swap(&step.shared, &shared)
   }
 
   /// Takes in a diagnostic that shows nothing about its server's state.
@@ -89,19 +94,19 @@ package struct Replay {
 
   /// Takes in a restart that has no line.
   package mutating func noteRestart(slot: Int, dialect: SourceDialect) {
-    guard slot < servers.count else { return }
-    if !dialect.isComplete { servers[slot].process.forgetSteps() }
-    if dialect.reusesIdentities { servers[slot].promises = Promises() }
-    servers[slot].promises.committed = nil
-    servers[slot].process.comparedLogs = nil
+    guard servers.slots.contains(slot) else { return }
+    if !dialect.isComplete { servers.processes[slot].forgetSteps() }
+    if dialect.reusesIdentities { servers.lasting[slot].promises = Promises() }
+    servers.lasting[slot].promises.committed = nil
+    servers.processes[slot].comparedLogs = nil
   }
 
   /// Forgets all that missing lines may have changed in the servers of an input.
   package mutating func noteGap(input: Int) {
     inputsWithGaps.insert(input)
     shared.findings.noteGap(input: input)
-    for slot in servers.indices where servers[slot].key?.input == input {
-      servers[slot] = servers[slot].afterGap
+    for slot in servers.slots where servers.lasting[slot].key?.input == input {
+      servers.noteGap(in: slot)
     }
   }
 
@@ -118,12 +123,12 @@ package struct Replay {
       isInOrder = false
     }
     latestInput = input
-    while servers.count <= slot { servers.append(.blank) }
-    guard servers[slot].key == nil else { return }
+    servers.extend(through: slot)
+    guard servers.lasting[slot].key == nil else { return }
     let group = Int(event.group.rawValue)
     while groups.count <= group { groups.append(ReplayedGroup()) }
-    servers[slot].key = HistoryKey(event, input: input)
-    if inputsWithGaps.contains(input) { servers[slot] = servers[slot].afterGap }
+    servers.lasting[slot].key = HistoryKey(event, input: input)
+    if inputsWithGaps.contains(input) { servers.noteGap(in: slot) }
     groups[group].slots[event.server, default: []].append(slot)
     shared.quorums.include(slot: slot, group: group)
   }

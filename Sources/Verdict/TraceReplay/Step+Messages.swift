@@ -8,7 +8,7 @@ extension Step {
     if message.body.isResponse { return receiveResponse(message) }
     guard showsEachPromise || keepsPromises, message.body.isReplication, message.source != event.server
     else { return }
-    follow(written.pointee.message ?? message, correctedTo: message)
+    follow(writtenMessage ?? message, correctedTo: message)
   }
 
   func send(_ message: Message) {
@@ -64,7 +64,7 @@ extension Step {
   }
 
   /// The message of the line, as it was sent.
-  var sentStatement: Statement { written.pointee.message.map { .sent($0) } ?? .stopped }
+  var sentStatement: Statement { writtenMessage.map { .sent($0) } ?? .stopped }
 
   /// Rejects a message for contradicting its sender's state.
   func refuteSent(_ miss: NearMiss) {

@@ -12,80 +12,83 @@ import TraceCore
 ///   rejected if no line is missing, and otherwise only listed as unexplained.
 ///
 /// A `settle` method checks a value that a line shows and then stores it. A parameter `k` is an index into `campaigns`.
-struct Step {
-  /// A copy for each event would be costly, so a step must not outlive the call that creates it.
-  struct Places {
-    let event: UnsafePointer<TraceEvent>
-    let carried: UnsafeMutablePointer<CarriedState>
-    let servers: UnsafeMutablePointer<ReplayedServer>
-    let group: UnsafeMutablePointer<ReplayedGroup>
-    let shared: UnsafeMutablePointer<Replay.Shared>
-  }
+///
+/// `Replay` lends the state to one instance for each event, and takes it back. It is a class, so that a rule can change that
+/// state in place.
+final class Step {
+  /// What the server's lines have shown before the event.
+  var carried = CarriedState()
+  var server = ReplayedServer.blank
+  var process = ReplayedProcess.blank
+  var group = ReplayedGroup()
+  var shared: Replay.Shared
+  /// By slot; that of this server is unused. Rules reach them through `withServer`.
+  private var others = ReplayedServers()
 
-  private static let processOffset = MemoryLayout<ReplayedServer>.offset(of: \.process).unsafelyUnwrapped
-
-  let places: Places
-  private let own: UnsafeMutablePointer<ReplayedServer>
-  private let running: UnsafeMutablePointer<ReplayedProcess>
-  let slot: Int
-  let dialect: SourceDialect
-  let kinds: ShownKinds
   let symbols: TraceSymbols
+  private(set) var slot = 0
+  private(set) var dialect = SourceDialect()
+  private(set) var kinds = ShownKinds()
   /// Whether an earlier event of the server comes from the same line, so that nothing happened between the two.
-  let isContinued: Bool
+  private(set) var isContinued = false
   /// What was known before the line.
-  let prior: TrackedState
-  /// The event as its line has it; `event` lacks the fields of a message that would mislead.
-  let written: UnsafePointer<TraceEvent>
-  /// A copy, because the compiler would copy the line for each use through a pointer.
-  private(set) var event: TraceEvent
+  private(set) var prior = CarriedState().implied
+  /// It lacks the fields of a message that would mislead.
+  private(set) var event = TraceEvent(
+    group: GroupID(0), server: ServerID(0), position: SourcePosition(file: FileID(0), line: 0),
+    kind: .observed)
+  private var uncorrectedMessage: Message?
   private(set) var isCorrected = false
   /// The requests that the event may answer; empty if they are unknown.
   var answered: [OpenRequest] = []
 
-  init(_ places: Places, slot: Int, dialect: SourceDialect, kinds: ShownKinds, symbols: TraceSymbols) {
-    self.places = places
+  init(symbols: TraceSymbols) {
+    self.symbols = symbols
+    shared = Replay.Shared(quorums: QuorumRecord(symbols: symbols))
+  }
+
+  /// Takes the servers' state, until `giveBack` returns it.
+  func borrow(_ servers: inout ReplayedServers, for slot: Int) {
     self.slot = slot
+    swap(&server, &servers.lasting[slot])
+    swap(&process, &servers.processes[slot])
+    swap(&others, &servers)
+  }
+
+  func giveBack(_ servers: inout ReplayedServers) {
+    swap(&others, &servers)
+    swap(&server, &servers.lasting[slot])
+    swap(&process, &servers.processes[slot])
+  }
+
+  func begin(_ event: TraceEvent, dialect: SourceDialect, kinds: ShownKinds) {
+    self.event = event
     self.dialect = dialect
     self.kinds = dialect.isComplete ? kinds : ShownKinds()
-    self.symbols = symbols
-    own = places.servers + slot
-    running = (UnsafeMutableRawPointer(own) + Self.processOffset).assumingMemoryBound(
-      to: ReplayedProcess.self)
-    written = places.event
-    event = places.event.pointee
-    isContinued = running.pointee.position == written.pointee.position
-    prior = places.carried.pointee.implied
+    isCorrected = false
+    answered = []
+    isContinued = process.position == event.position
+    prior = implied
     implied.keepsValues = dialect.isComplete
   }
 
+  /// Gives access to any server, including this one; `body` must use only its argument.
+  func withServer<Result>(_ slot: Int, _ body: (inout ReplayedServer) -> Result) -> Result {
+    slot == self.slot ? body(&server) : body(&others.lasting[slot])
+  }
+
+  func withProcess<Result>(_ slot: Int, _ body: (inout ReplayedProcess) -> Result) -> Result {
+    slot == self.slot ? body(&process) : body(&others.processes[slot])
+  }
+
   var state: Observation { event.observation }
-  /// What the server's lines have shown before the event.
-  var carried: CarriedState { unsafeAddress { UnsafePointer(places.carried) } }
+
+  /// The event's message as its line has it.
+  var writtenMessage: Message? { isCorrected ? uncorrectedMessage : event.message }
 
   var implied: TrackedState {
-    get { places.carried.pointee.implied }
-    nonmutating _modify { yield &places.carried.pointee.implied }
-  }
-
-  var server: ReplayedServer {
-    unsafeAddress { UnsafePointer(own) }
-    nonmutating unsafeMutableAddress { own }
-  }
-
-  var process: ReplayedProcess {
-    unsafeAddress { UnsafePointer(running) }
-    nonmutating unsafeMutableAddress { running }
-  }
-
-  var group: ReplayedGroup {
-    unsafeAddress { UnsafePointer(places.group) }
-    nonmutating unsafeMutableAddress { places.group }
-  }
-
-  var shared: Replay.Shared {
-    unsafeAddress { UnsafePointer(places.shared) }
-    nonmutating unsafeMutableAddress { places.shared }
+    get { carried.implied }
+    _modify { yield &carried.implied }
   }
 
   var input: Int { server.key?.input ?? 0 }
@@ -103,7 +106,7 @@ struct Step {
   func areOne(_ a: ServerID, _ b: ServerID) -> Bool { a == b || symbols.canonical(a) == symbols.canonical(b) }
 
   /// - Returns: what the properties must see, if that differs from the line.
-  mutating func run() -> EventKind? {
+  func run() -> EventKind? {
     if case .troubleReported(let report) = event.kind {
       shared.quorums.consider(diagnostic: event)
       if state.isEmpty { return provenVote(in: report) }
@@ -113,6 +116,7 @@ struct Step {
       judge()
       return withoutMisleadingFields(event.kind)
     }
+    uncorrectedMessage = event.message
     event.kind = kind
     isCorrected = true
     judge()

@@ -88,7 +88,8 @@ package struct ReplayResult {
       guard line.hasDistinctServers(replay.symbols) else { return }
     }
     let judge = FindingJudge(
-      group: replay.groups[Int(line.group.rawValue)], quorums: replay.shared.quorums, servers: replay.servers)
+      group: replay.groups[Int(line.group.rawValue)], quorums: replay.shared.quorums,
+      servers: replay.servers.lasting)
     switch judge.outcome(of: finding) {
     case .proven(let finding):
       proven.append(finding)
@@ -100,7 +101,8 @@ package struct ReplayResult {
       contradictions.append(contradiction)
     // A server that logs its writes shows that the response was still waiting for one.
     case .doubted(.undeliveredResponse)
-    where judge.group.slots[line.server]?.contains { replay.servers[$0].promises.disk.logsWrites } == true:
+    where judge.group.slots[line.server]?.contains { replay.servers.lasting[$0].promises.disk.logsWrites }
+      == true:
       break
     case .doubted(let reason):
       doubtedSteps.append(DoubtedStep(step: line, reason: reason))

@@ -3,7 +3,7 @@ import TraceCore
 /// Pairs responses with requests, and removes the fields of a message that would mislead the rules and the properties.
 extension Step {
   /// The event's message as the rules must see it, if that differs from the line.
-  mutating func correctedMessage() -> EventKind? {
+  func correctedMessage() -> EventKind? {
     switch event.kind {
     case .messageSent(let message) where message.source == event.server && message.body.isChecked:
       return corrected(sent: message).map { .messageSent($0) }
@@ -26,7 +26,7 @@ extension Step {
     server.settledCommit = max(server.settledCommit, server.learnedCommit)
   }
 
-  private mutating func corrected(sent original: Message) -> Message? {
+  private func corrected(sent original: Message) -> Message? {
     guard let peer = original.destination.value, peer != event.server else { return nil }
     var message = original
     if isRelayedSnapshot(original) {

@@ -191,10 +191,11 @@ extension Step {
   /// Blames a follower if a commit needs its acknowledgement of an entry that it cannot have.
   func checkMatchesAreFounded(for backing: Backing, _ commit: LogIndex, _ shown: Statement) {
     let claims: [(slot: Int, match: UnfoundedMatch)] = backing.supporters.compactMap { supporter in
-      guard let slot = slot(of: supporter.server), let match = places.servers[slot].following.unfounded else {
+      guard let slot = slot(of: supporter.server), let match = withServer(slot, { $0.following.unfounded })
+      else {
         return nil
       }
-      let isOfTerm = places.servers[slot].following.term == backing.term
+      let isOfTerm = withServer(slot, { $0.following.term }) == backing.term
       return isOfTerm && match.isStanding && match.matched < commit ? (slot, match) : nil
     }
     guard let first = claims.first(where: { $0.match.previous.index >= commit }) else { return }
@@ -203,6 +204,6 @@ extension Step {
     }
     guard count != .reached else { return }
     recordUnlessAlone(first.match.finding(for: commit, effect: event.witness(shown)), in: backing.term)
-    places.servers[first.slot].following.unfounded?.isStanding = false
+    withServer(first.slot) { $0.following.unfounded?.isStanding = false }
   }
 }

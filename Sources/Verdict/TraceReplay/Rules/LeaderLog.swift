@@ -86,7 +86,7 @@ extension Step {
       server.firstNewIndex = min(server.firstNewIndex, own.index)
     }
     // A leader that was elected again may have read the index in its latest term.
-    guard let commit = written.pointee.message?.body.commit, commit > server.campaigns[k].checkedCommit else {
+    guard let commit = writtenMessage?.body.commit, commit > server.campaigns[k].checkedCommit else {
       return
     }
     checkCommitSoFar(commit, server.latestLeadership(since: k), sentStatement)

@@ -37,14 +37,14 @@ extension Step {
     let miss: NearMiss?
     if role == .leader {
       if first <= last { return [missOfRemoval(expected: .index(last.next), found: .index(first))] }
-      miss = batch.entries.lazy.compactMap { missOfNewEntry($0.term.value, in: implied.term) }.first
+      miss = batch.entries.lazy.compactMap { [self] in missOfNewEntry($0.term.value, in: implied.term) }.first
     } else if process.hasUnknownEffect || !dialect.showsMessages {
       miss = nil
     } else if let pending = process.pending, pending.mayEnd(at: end) {
       if first <= last, !pending.mayTruncate(from: first) {
         return [missOfConflict(.index(last.next), first)]
       }
-      miss = batch.entries.lazy.compactMap { missOfAccepted($0, pending) }.first
+      miss = batch.entries.lazy.compactMap { [self] in missOfAccepted($0, pending) }.first
     } else {
       return missesOfUnrequested(end, after: last, removes: false)
     }

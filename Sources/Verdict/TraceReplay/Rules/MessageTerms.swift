@@ -57,7 +57,7 @@ extension Step {
   func noteEntered(_ term: Term) {
     let known = process.entered?.term ?? .zero
     guard term > known || term == known && process.entered?.isShown == false else { return }
-    let isShown = written.pointee.message?.term == .known(term)
+    let isShown = writtenMessage?.term == .known(term)
     process.entered = EnteredTerm(term: term, witness: event.witness(sentStatement), isShown: isShown)
   }
 
@@ -86,7 +86,7 @@ extension Step {
       has(.untracedVoteAnswers)
       && [.requestVoteResponse, .preVoteResponse, .timeoutNow].contains(message.body.type)
     guard dialect.showsMessages, !isUntraced, let sender = slot(of: message.source),
-      let since = places.servers[sender].seenSince, message.term.value ?? since > since,
+      let since = withServer(sender, { $0.seenSince }), message.term.value ?? since > since,
       let wasSent = shared.sent.contains(message)
     else { return }
     tested()

@@ -99,7 +99,7 @@ extension Step {
     if isComplete, !dialect.reusesIdentities { checkAgainstLastStep() }
     if !dialect.reusesIdentities { checkPromisedEntry() }
     leaveLeadership()
-    var next = ReplayedServer.blank.process
+    var next = ReplayedProcess.blank
     next.hasUnknownEffect = false
     let mayLeaveStrays = !shared.namesProcesses && !isComplete
     next.applied = process.applied.afterRestart(

@@ -74,8 +74,7 @@ extension Step {
       follower: follower)
     refute(sentStatement, miss, because: process.lines.role, acknowledgementLine(of: follower, k))
     for slot in group.slots[follower] ?? [] {
-      places.servers[slot].process.misreportedCommit = max(
-        places.servers[slot].process.misreportedCommit, commit)
+      withProcess(slot) { $0.misreportedCommit = max($0.misreportedCommit, commit) }
     }
   }
 

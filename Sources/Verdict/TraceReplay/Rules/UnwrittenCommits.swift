@@ -45,7 +45,8 @@ struct UnwrittenCommits {
 
   func contradictions(_ replay: Replay) -> [PropertyFinding] {
     func evidence(against replica: Replica) -> Witness? {
-      replica.proof ?? (replay.servers[replica.slot].promises.disk.logsEveryWrite ? replica.lastWrite : nil)
+      replica.proof
+        ?? (replay.servers.lasting[replica.slot].promises.disk.logsEveryWrite ? replica.lastWrite : nil)
     }
     let commits = (proven + presumed + open).sorted {
       ($0.backing.term, $0.index) < ($1.backing.term, $1.index)
@@ -77,15 +78,15 @@ struct UnwrittenCommits {
 extension Step {
   /// An acknowledgement may be logged while it waits for its write, but must not arrive before it.
   func checkStored(through index: LogIndex, by follower: ServerID, in term: Term, _ delivery: Witness) {
-    guard isComplete, let slot = slot(of: follower), let limit = places.servers[slot].promises.disk.limit,
-      limit.index < index, let promise = places.servers[slot].promises.held
+    guard isComplete, let slot = slot(of: follower), let limit = withServer(slot, { $0.promises.disk.limit }),
+      limit.index < index, let promise = withServer(slot, { $0.promises.held })
     else { return }
     let isStanding = promise.term == term && promise.kind == .acknowledged && promise.restart == nil
-    guard isStanding, promise.index >= index, places.servers[slot].following.term == term,
-      !places.servers[slot].promises.disk.hasUnloggedWrite
+    guard isStanding, promise.index >= index, withServer(slot, { $0.following.term }) == term,
+      !withServer(slot, { $0.promises.disk.hasUnloggedWrite })
     else { return }
     let miss = NearMiss(of: .acknowledgesOnlyStored, expected: .index(limit.index), found: .index(index))
-    let accepted = places.servers[slot].process.applied.accepted
+    let accepted = withProcess(slot, { $0.applied.accepted })
     let response = accepted.last { $0.request.value.body.reachedIndex == index }?.response ?? promise.witness
     let refutation = Refutation(
       group: event.group, server: follower, position: response.position, shown: response.statement,
@@ -99,9 +100,9 @@ extension Step {
     let replicas = counted.compactMap { server -> UnwrittenCommits.Replica? in
       let isComparable = !dialect.reusesIdentities && group.slots[server]?.count == 1
       guard let slot = server == event.server ? slot : isComparable ? slot(of: server) : nil,
-        places.servers[slot].key?.file == event.position.file
+        withServer(slot, { $0.key?.file }) == event.position.file
       else { return nil }
-      let limit = places.servers[slot].promises.disk.limit
+      let limit = withServer(slot, { $0.promises.disk.limit })
       return limit?.index ?? .zero < index
         ? .init(server: server, slot: slot, lastWrite: limit?.witness) : nil
     }
@@ -146,9 +147,9 @@ extension Step {
 
   private func close(_ i: Int) {
     let commit = group.unwritten.open.remove(at: i)
-    let mayLack = { (replica: UnwrittenCommits.Replica) in
+    let mayLack = { [self] (replica: UnwrittenCommits.Replica) in
       replica.proof != nil
-        || replica.lastWrite != nil && !places.servers[replica.slot].promises.disk.hasUnloggedWrite
+        || replica.lastWrite != nil && !withServer(replica.slot, { $0.promises.disk.hasUnloggedWrite })
     }
     if commit.votersWithoutQuorum(symbols, lacking: { $0.proof != nil }) != nil {
       if group.unwritten.proven.count < UnwrittenCommits.closedMaximum {

@@ -155,7 +155,7 @@ extension Step {
 
   /// The campaign of the latest term that the server may have won.
   var latestCampaign: Int? {
-    server.campaigns.indices.lazy.filter {
+    server.campaigns.indices.lazy.filter { [self] in
       server.campaigns[$0].leads != nil || !server.campaigns[$0].votes.isEmpty
     }
     .max { server.campaigns[$0].term < server.campaigns[$1].term }

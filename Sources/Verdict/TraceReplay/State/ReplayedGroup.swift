@@ -82,12 +82,12 @@ extension Step {
   /// The slot of a server whose lines are in the same input, in the order of cause and effect.
   func slot(of peer: ServerID) -> Int? {
     guard dialect.isOrdered else { return nil }
-    return group.slots[peer]?.first { places.servers[$0].key?.input == input }
+    return group.slots[peer]?.first { withServer($0, { $0.key?.input }) == input }
   }
 
   /// Such a server as it is now; nil if its last line shows an earlier state.
   func peer(_ peer: ServerID) -> TrackedState? {
-    guard let slot = slot(of: peer), places.servers[slot].process.isUpToDate else { return nil }
+    guard let slot = slot(of: peer), withProcess(slot, { $0.isUpToDate }) else { return nil }
     return carried.implied(inSlot: slot)
   }
 
@@ -95,7 +95,7 @@ extension Step {
   func log(ofLeaderOf term: Term?) -> ShownLog? {
     guard let leader = group.leaders.last(where: { $0.term == term }) else { return nil }
     let isInOffice = carried.implied(inSlot: leader.slot).lastTerm?.value == term
-    return leader.log ?? (isInOffice ? places.servers[leader.slot].process.log : ShownLog())
+    return leader.log ?? (isInOffice ? withProcess(leader.slot, { $0.log }) : ShownLog())
   }
 
   func beginLeadership(of term: Term) {

@@ -16,6 +16,9 @@ struct ReplayedProcess {
     var log: Witness? { logEnd.map { $0.witness(.logEnd($0.value)) } ?? start }
   }
 
+  /// Its copies share each indirect part until they change it.
+  static let blank = ReplayedProcess()
+
   var lines = Lines()
   /// The roles that it has entered in a line that declares logged steps.
   var declaredRoles: [Role] = []
@@ -98,7 +101,7 @@ struct ReplayedProcess {
 
   /// Keeps only what its messages have shown.
   mutating func forgetSteps() {
-    var next = ReplayedServer.blank.process
+    var next = ReplayedProcess.blank
     next.entered = entered
     next.requests = requests
     next.inputs = inputs

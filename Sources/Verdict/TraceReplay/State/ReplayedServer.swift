@@ -9,7 +9,6 @@ struct ReplayedServer {
   static let blank = ReplayedServer()
 
   var key: HistoryKey?
-  var process = ReplayedProcess()
   var promises = Promises()
   var offered = OfferedEntries()
   @Indirect var following = Following()
@@ -68,13 +67,13 @@ struct ReplayedServer {
   var refutedTerm: Term?
 
   /// Only the stored term and the votes outlast a gap; the later lines give new bounds.
-  var afterGap: ReplayedServer {
+  func afterGap(hadEveryStep: Bool) -> ReplayedServer {
     var server = Self.blank
     server.bootstrapIndex = bootstrapIndex
     server.key = key
     server.promises.term = promises.term
     server.promises.votes = promises.votes
-    server.wasReplayed = wasReplayed || hasEveryMessage || process.position != nil
+    server.wasReplayed = wasReplayed || hasEveryMessage || hadEveryStep
     server.promises.disk = promises.disk
     server.promises.disk.forgetProcess()
     server.hasEveryMessage = hasEveryMessage
