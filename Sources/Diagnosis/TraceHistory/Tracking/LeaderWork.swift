@@ -33,6 +33,10 @@ package struct LeaderWork {
     heartbeats = [:]
   }
 
+  func isReset(after end: LogIndex) -> Bool {
+    pending.isEmpty && newest == end && lastStored == nil && heartbeats.isEmpty
+  }
+
   mutating func send(to follower: ServerID, isHeartbeat: Bool, _ stamp: Stamp) {
     if isHeartbeat, let interval = heartbeats[follower]?.duration(to: stamp) {
       heartbeatIntervals.add(interval)

@@ -178,7 +178,7 @@ extension ServerTrack {
       if eventCount > 1 {
         segments[segments.count - 1].end(withStart: stamp)
         push(Segment(isUp: true, at: stamp))
-        work.reset()
+        resetWork()
       }
     }
     // Entries of an older term show that a crash undid the write which replaced them.

@@ -9,6 +9,9 @@ package struct ServerTrack {
   static let milestoneMaximum = 1 << 17
   static let segmentMaximum = 1 << 16
   static let cutMaximum = 1 << 12
+  // Tracks share these until they change them, because most replicas of a fleet never do.
+  private static let noWork = Indirect(wrappedValue: LeaderWork())
+  private static let noTroubles = Indirect(wrappedValue: SignLog())
 
   package let group: GroupID
   /// The name that its latest line uses.
@@ -26,10 +29,10 @@ package struct ServerTrack {
   package var milestones: [Milestone] = []
   package var segments: [Segment] = []
   var contacts = Contacts()
-  var work = LeaderWork()
+  @Indirect var work: LeaderWork
   var electionTimer = ElectionTimerWatch()
   var replication = ReplicationTimes()
-  package var troubles = SignLog()
+  @Indirect package var troubles: SignLog
   /// How far the state machine is behind the commit index.
   @OutOfLine package var applyLag: Lag?
   var snapshots = SnapshotTransfers()
@@ -61,6 +64,8 @@ package struct ServerTrack {
 
   package init(group: GroupID, server: ServerID, file: FileID, dialect: SourceDialect, symbols: TraceSymbols)
   {
+    _work = Self.noWork
+    _troubles = Self.noTroubles
     self.dialect = dialect
     self.symbols = symbols
     self.group = group
@@ -95,6 +100,10 @@ package struct ServerTrack {
   mutating func rename(to name: ServerID) {
     if leader == server { segments[segments.count - 1].leader = name }
     server = name
+  }
+
+  mutating func resetWork(after end: LogIndex = .zero) {
+    if !work.isReset(after: end) { work.reset(after: end) }
   }
 
   /// Frees the largest parts, which the analysis of other groups does not need.
@@ -211,7 +220,7 @@ package struct ServerTrack {
     if leader != nil || !isUp { denials = nil }
     // Another leadership begins, or this one ends.
     let changesLeadership = role == .leader ? !leads || !fillsIn : leads
-    if changesLeadership { work.reset(after: lastLog.index.value ?? .zero) }
+    if changesLeadership { resetWork(after: lastLog.index.value ?? .zero) }
     if fillsIn {
       segments[i].role = role
       segments[i].term = term

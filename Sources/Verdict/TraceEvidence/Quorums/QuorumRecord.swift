@@ -44,7 +44,7 @@ package struct QuorumRecord {
   private let symbols: TraceSymbols
   /// By the numbers of groups and slots.
   package private(set) var groups: [GroupMembership] = []
-  package private(set) var servers: [ServerConfiguration] = []
+  package private(set) var servers = SlotArray(ServerConfiguration())
   /// For each slot, the decisions that further reports may still justify.
   private var waiting: [[LateConfigurations]] = []
   private var settled: [SourcePosition: LateConfigurations] = [:]
@@ -58,10 +58,7 @@ package struct QuorumRecord {
   /// Makes room for a server and its group.
   package mutating func include(slot: Int, group: Int) {
     while groups.count <= group { groups.append(GroupMembership()) }
-    while servers.count <= slot {
-      servers.append(ServerConfiguration())
-      waiting.append([])
-    }
+    while waiting.count <= slot { waiting.append([]) }
   }
 
   /// The configurations that a server may be using now; one that shows none has that of its group, until that changes.
@@ -83,7 +80,7 @@ package struct QuorumRecord {
       groups[Int(event.group.rawValue)].note(shown, at: event.position, symbols)
     }
     let report = Report(event).flatMap { take($0, event, slot, dialect, ledTerm) }
-    servers[slot].boundSolitude(by: event)
+    if servers[slot].hasBeenAlone { servers[slot].boundSolitude(by: event) }
     guard !waiting[slot].isEmpty else { return report }
     for i in waiting[slot].indices {
       if let report { waiting[slot][i].note(report) }

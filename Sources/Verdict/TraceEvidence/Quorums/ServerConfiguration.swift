@@ -34,6 +34,8 @@ package struct ServerConfiguration {
   private var former: [ConfigurationID] = []
   private var solitude: Solitude?
 
+  var hasBeenAlone: Bool { solitude != nil }
+
   /// Whether it may have won a term without messages.
   package func mayHaveLedAlone(_ term: Term) -> Bool { solitude.map { term <= $0.term ?? term } ?? false }
 

@@ -23,9 +23,9 @@ struct KilledInstances {
   }
 
   private struct Server {
-    /// The state on the latest line, and on the line before the latest change.
+    /// The state on the latest line, and the term before the latest change.
     var current: State?
-    var previous: State?
+    var previousTerm: Term?
     /// The last state of the process before the restart.
     @Indirect var old: State?
     @Indirect var start: SourcePosition?
@@ -81,7 +81,8 @@ struct KilledInstances {
       note(event, slot)
       servers[slot].old = nil
     }
-    (servers[slot].previous, servers[slot].current) = (servers[slot].current, shown)
+    servers[slot].previousTerm = servers[slot].current?.term
+    servers[slot].current = shown
   }
 
   private mutating func note(_ event: TraceEvent, _ slot: Int, at line: SourcePosition? = nil) {
@@ -140,7 +141,7 @@ struct KilledInstances {
     let oldCampaigns = { (state: State) in state.role == .candidate && state.term == old.term.next }
     // The term falls when the lines switch from one process to the other.
     if shown.term < current.term {
-      let resumes = shown.term == server.previous?.term && oldCampaigns(current)
+      let resumes = shown.term == server.previousTerm && oldCampaigns(current)
       return resumes || shown.term >= server.startTerm ?? .zero && (isOldState || oldCampaigns(shown))
     }
     if event.beginsElection, oldCampaigns(shown), current.term == shown.term { return true }

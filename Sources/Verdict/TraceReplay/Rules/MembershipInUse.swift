@@ -26,7 +26,8 @@ extension Step {
     case .logTruncated, .entriesAppended, .snapshotInstalled: process.changes.isChangingLog = true
     case .persisted, .applied, .troubleReported: break
     case .committed where implied.role != .leader: break
-    default: process.changes.isChangingLog = false
+    // A write would give each server a copy of its own.
+    default: if process.changes.isChangingLog { process.changes.isChangingLog = false }
     }
   }
 

@@ -59,7 +59,7 @@ struct Promises {
   @Indirect var counted: Entry?
   /// The highest index that was committed and on its disk.
   @Indirect var committed: Cited<LogIndex>?
-  var disk = DiskState()
+  @Indirect var disk = DiskState()
 
   subscript(term: Term) -> Vote? {
     get {
