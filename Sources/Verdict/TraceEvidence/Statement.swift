@@ -18,12 +18,12 @@ public enum Statement: Hashable, Sendable {
   /// The candidate counts a vote that the voter gave it.
   case countedVote(voter: ServerID, Term)
   /// A candidate's log ends here, as its request for votes says.
-  case candidateLog(candidate: ServerID, Term, LogEnd)
+  indirect case candidateLog(candidate: ServerID, Term, LogEnd)
   /// The server's own log ends here.
   case logEnd(LogEnd)
   case appended(LogEntry)
   /// The entry follows directly on one of this term.
-  case entryFollows(LogEntry, prevTerm: Term)
+  indirect case entryFollows(LogEntry, prevTerm: Term)
   /// The server is asked to append entries after this one.
   case askedToAppend(after: LogPosition)
   /// The server says that its log equals the leader's up to here.

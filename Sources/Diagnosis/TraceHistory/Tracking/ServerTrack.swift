@@ -39,7 +39,7 @@ package struct ServerTrack {
   var cuts: [Truncation] = []
   var times = TimeQuality()
   var lastLog = LogEnd(index: .unknown, term: .unknown)
-  @CompactOptional var lastLogAt: Stamp?
+  @OutOfLine var lastLogAt: Stamp?
   var commit: LogIndex?
   /// The highest index that earlier incarnations committed and that the server still holds.
   var earlierCommit = LogIndex.zero
@@ -51,7 +51,7 @@ package struct ServerTrack {
   /// The sender and term of the previous line's message; `isCandidate` means a vote request or a reply, so not from a leader.
   var heard: (from: ServerID, term: Term, isCandidate: Bool)?
   /// The last reply with a higher term than the server's own.
-  var lastAnswer: (from: ServerID, term: Term)?
+  @OutOfLine var lastAnswer: (from: ServerID, term: Term)?
   var process = ProcessMarks()
   /// The panics that have no timestamp of their own.
   var undatedPanics: [SourcePosition] = []

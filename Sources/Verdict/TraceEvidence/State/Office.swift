@@ -6,11 +6,18 @@ package struct Office {
   /// Whether no line suggests that the server has stepped down.
   package private(set) var isHeld = true
   /// The longest log that a state of this term has shown.
-  package private(set) var longest: Cited<(last: LogIndex, end: LogEnd)>?
+  package var longest: Cited<(last: LogIndex, end: LogEnd)>? { boxedLongest?.wrappedValue }
+  private var boxedLongest: Indirect<Cited<(last: LogIndex, end: LogEnd)>>?
   /// The highest commit index that a line of this term has shown.
   package private(set) var commitIndex: LogIndex?
 
-  init(_ term: Term, shownBy event: TraceEvent) { beginning = Cited(term, by: event) }
+  /// The last index of an earlier term, if the first line shows it; otherwise zero.
+  package let lastInherited: LogIndex
+
+  init(_ term: Term, shownBy event: TraceEvent) {
+    beginning = Cited(term, by: event)
+    lastInherited = event.observation.lastLog.value.flatMap { $0.term < term ? $0.index : nil } ?? .zero
+  }
 
   package var term: Term { beginning.value }
   package var witness: Witness { beginning.witness(.leads(term)) }
@@ -21,7 +28,7 @@ package struct Office {
     isHeld = isConfirmed || isHeld && event.shownRole ?? .leader == .leader && !event.mayLeave(term)
     guard showsTerm else { return }
     if let last = event.observation.lastHeldIndex, longest.map({ last > $0.value.last }) ?? true {
-      longest = Cited((last, event.observation.logEnd), by: event)
+      boxedLongest = Indirect(wrappedValue: Cited((last, event.observation.logEnd), by: event))
     }
     if let commit = event.commitInShownTerm { commitIndex = max(commitIndex ?? .zero, commit) }
   }

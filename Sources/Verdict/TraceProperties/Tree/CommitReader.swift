@@ -10,7 +10,7 @@ struct CommitReader {
   @Indirect private var unbounded: (highest: Commit?, known: Commit?) = (nil, nil)
   private var highestTerm = Term.zero
   /// The term that the server has lost, and its last index then; it may know such a commit from that term.
-  private var lostTerm: (term: Term, through: LogIndex)?
+  @Indirect private var lostTerm: (term: Term, through: LogIndex)?
   /// The latest term of a snapshot that the server was given; a faulty server may keep older entries behind it.
   private var snapshotTerm = Term.zero
   /// The highest term in its messages, and whether it has led that term.
@@ -18,7 +18,7 @@ struct CommitReader {
   /// The last entry that it has sent as leader.
   private var lastSent = LogIndex.zero
   // What was added last, which most lines only repeat.
-  private var latestState: (index: LogIndex, lastTerm: Observed<Term>, isLast: Bool)?
+  @Indirect private var latestState: (index: LogIndex, lastTerm: Observed<Term>, isLast: Bool)?
   private var latestAnnounced = LogPosition.zero
 
   mutating func read(_ event: TraceEvent, _ context: EventContext, into tree: inout EntryTree) {
