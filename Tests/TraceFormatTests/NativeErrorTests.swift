@@ -182,7 +182,7 @@ struct NativeErrorTests {
     ),
     (
       NativeReading.header,
-      #"t.ndjson:2: found another header, expected an event; a header is allowed only at the start of the file"#
+      #"t.ndjson:2: found another header, expected an event; a header begins a new run only after the lines of several servers"#
     ),
   ]
 

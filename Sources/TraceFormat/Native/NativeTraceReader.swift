@@ -39,6 +39,7 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
   private let symbols: TraceSymbols
   private var directives: DirectiveInterpreter
   private var processes = ServerProcesses()
+  private var runs = NativeRuns()
   package private(set) var namesProcesses = true
   /// A line that was parsed and belongs to the next batch.
   private var pending: Record?
@@ -147,9 +148,9 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
       if lines.origin.source != headerSource, try NativeHeader(line).dialect == directives.headerDialect {
         return tally.linesWithoutEvents += 1
       }
-      throw NativeScanner.malformed(
-        "another header", expected: "an event; a header is allowed only at the start of the file")
+      return try beginRun(line)
     }
+    runs.place(&events[events.count - 1], symbols)
     if parser.process == nil { namesProcesses = false }
     guard processes.accepts(lastOf: events, of: parser.process) else {
       events.removeLast()
@@ -160,6 +161,22 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
       return pending = .event(events.removeLast(), source: parser.source)
     }
     acceptLast(of: events)
+  }
+
+  /// Takes in a further header.
+  private mutating func beginRun(_ line: Span<UInt8>) throws(ReadingError) {
+    guard runs.hasSeveralServers else {
+      throw NativeScanner.malformed(
+        "another header",
+        expected: "an event; a header begins a new run only after the lines of several servers")
+    }
+    guard try NativeHeader(line).dialect == directives.headerDialect else {
+      throw NativeScanner.malformed(
+        "a header with another dialect", expected: "the same dialect for all runs of a file")
+    }
+    runs.beginNext()
+    processes = ServerProcesses()
+    tally.linesWithoutEvents += 1
   }
 
   /// Returns false if the line is not a header.

@@ -8,7 +8,7 @@ struct LayerChecker {
   private var replay: Replay
   private let reportsConformance: Bool
   private var preCandidates = PreCandidates()
-  private var joiner = StepJoiner()
+  private var joiner: StepJoiner
   private var killedInstances = KilledInstances()
   /// Whether the events name their processes, so that the reader has already dropped those of killed ones.
   private var batchNamesProcesses = false
@@ -27,6 +27,8 @@ struct LayerChecker {
   private var printedFiles: Set<FileID> = []
   private var showsLeader = false
   private var isExcerpt = false
+  /// The first line of a program's own trace that appends an entry at index 0.
+  private var entryZero: SourcePosition?
   /// After `findings()`, the violations that further lines could explain.
   private(set) var excuses: [Violation: PossibleExcuse] = [:]
 
@@ -34,6 +36,7 @@ struct LayerChecker {
   init(symbols: TraceSymbols, layers: Set<CheckLayer>, catalogue: [PropertyKind]) {
     self.symbols = symbols
     slots = ServerSlots(symbols: symbols)
+    joiner = StepJoiner(symbols: symbols)
     readings = Readings(layers.contains(.facts) ? catalogue : nil)
     replay = Replay(symbols: symbols)
     reportsConformance = layers.contains(.conformance)
@@ -100,6 +103,7 @@ struct LayerChecker {
   private mutating func takeStep(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
     let slot = slots.slot(of: event, input: input)
     if !batchNamesProcesses { killedInstances.consider(event, slot: slot, dialect: dialect) }
+    if entryZero == nil, event.appendsEntryZero, !dialect.isFromDeployedSystem { entryZero = event.position }
     separateRuns.consider(event, slot: slot, dialect: dialect)
     guard let lines = preCandidates.lines(for: event, slot: slot, dialect: dialect, input: input) else {
       return join(event, slot: slot, dialect, input)
@@ -108,10 +112,13 @@ struct LayerChecker {
   }
 
   private mutating func join(_ event: TraceEvent, slot: Int, _ dialect: SourceDialect, _ input: Int) {
-    var released: [StepJoiner.Held] = []
-    let isHeld = joiner.holds(event, slot: slot, dialect: dialect, input: input, released: &released)
-    for line in released { check(line.event, slot: slot, line.dialect, line.input) }
-    if !isHeld { check(event, slot: slot, dialect, input) }
+    readings.main.current.select(slot)
+    if joiner.passes(event, slot: slot, dialect: dialect, input: input, after: &readings.main.current) {
+      return check(event, slot: slot, dialect, input)
+    }
+    while let line = joiner.next(slot: slot, after: &readings.main.current) {
+      check(line.event, slot: slot, line.dialect, line.input)
+    }
   }
 
   private mutating func check(_ event: TraceEvent, slot: Int, _ dialect: SourceDialect, _ input: Int) {
@@ -154,8 +161,8 @@ struct LayerChecker {
     for line in preCandidates.releaseAll() {
       join(line.event, slot: slots.slot(of: line.event, input: line.input), line.dialect, line.input)
     }
-    for line in joiner.releaseAll() {
-      check(line.event, slot: slots.slot(of: line.event, input: line.input), line.dialect, line.input)
+    for slot in joiner.slotsWithHeldLines {
+      for line in joiner.release(slot) { check(line.event, slot: slot, line.dialect, line.input) }
     }
   }
 
@@ -222,8 +229,7 @@ struct LayerChecker {
     found.lineOrder = LineOrder(symbols)
     found.reservation = doubtedOperation.map { .unorderedOperations($0) }
     found.writtenReading = reading
-    let doubtedSteps = (reading.omission == nil ? replayed : replayed.cautious).doubtedSteps
-    found.doubts = findings.compactMap(\.doubt) + doubtedSteps.map(Doubt.init)
+    found.doubts = findings.compactMap(\.doubt) + replayed.doubtedSteps.compactMap(reading.doubt)
     found.doubts += steps.suspected.map(Doubt.init)
     found.partlyCheckedGroups = Set(findings.flatMap(\.partlyCheckedGroups))
     for unused in replayed.conformance.unusedEvidence + steps.unusedEvidence + serverHistories.unusedEvidence
@@ -236,6 +242,7 @@ struct LayerChecker {
     ruling.mayHideFinding = replayed.mayHideFinding
     ruling.isInOrder = replay.isInOrder
     ruling.object(by: names)
+    if let line = entryZero { ruling.object(toCountingFromZeroAt: line) }
     ruling.object(by: replay.outdatedTerms)
     ruling.object(by: killedInstances.found)
     if let files = separateRuns.files(symbols) { ruling.object(toComparing: files) }
@@ -260,7 +267,7 @@ struct LayerChecker {
 
   private func record(of group: GroupID) -> TermRecord {
     terms.record(
-      of: group, symbols, omitsEntries: readings.main.omitsLines(of: group),
+      of: group, symbols, omissions: readings.main.omissions(in: group),
       hasUnrecordedChange: replay.hasUnrecordedChange(in: group))
   }
 
@@ -298,6 +305,12 @@ extension PropertyResult {
 }
 
 extension TraceEvent {
+  /// A placeholder at index 0 has term 0.
+  fileprivate var appendsEntryZero: Bool {
+    guard case .entriesAppended(let batch) = kind, let first = batch.entries.first else { return false }
+    return first.index == .zero && first.term.value ?? .zero > .zero
+  }
+
   fileprivate func with(_ kind: EventKind) -> TraceEvent {
     var event = self
     event.kind = kind

@@ -35,24 +35,36 @@ struct Readings {
     reading.applies = cautious != nil
     reading.omission = main.omission
     reading.habits = main.habits
-    if reading.omission == nil { reading.openViolation = findings.lazy.compactMap(\.openViolation).first }
+    reading.openViolation = findings.compactMap(\.openViolation).first { !reading.putsInDoubt($0) }
     for proven in cautious?.finish(names, replay.cautious) ?? [] {
       guard let i = findings.firstIndex(where: { $0.property == proven.property }) else { continue }
-      if reading.omission != nil, findings[i].violationCount > 0, proven.violationCount == 0 {
-        reading.dependentProperties.insert(proven.property)
-        let open = findings[i].violations.first { reading.habits[$0.group]?.explains($0) != true }
-        reading.openViolation = reading.openViolation ?? open
-      }
-      // A proof that needs no assumption is the better one.
-      if reading.omission != nil || proven.violationCount >= max(1, findings[i].violationCount) {
-        findings[i] = proven
-      } else {
-        let clashes = Set(proven.violations.map(\.clash))
-        reading.dependentViolations.formUnion(
-          findings[i].violations.filter { !clashes.contains($0.clash) }.map(\.alone))
-      }
+      findings[i] = reading.reconcile(findings[i], with: proven)
     }
     return (findings, reading)
+  }
+}
+
+extension WrittenReading {
+  /// The findings of one property: those that need no assumption, and those as written that no omission puts in doubt.
+  fileprivate mutating func reconcile(_ written: Findings, with proven: Findings) -> Findings {
+    // A proof that needs no assumption is the better one.
+    if proven.violationCount >= max(1, written.violationCount) { return proven }
+    let clashes = Set(proven.violations.map(\.clash))
+    let dependent = written.violations.filter { !clashes.contains($0.clash) }
+    let standing = dependent.filter { !putsInDoubt($0) }
+    dependentViolations.formUnion(standing.map(\.alone))
+    guard omission != nil else { return written }
+
+    var findings = proven
+    for violation in standing { findings.violate(violation.alone, unless: written.excuses[violation.alone]) }
+    if let doubt = written.doubt, case .violation(let violation) = doubt.subject, !putsInDoubt(violation) {
+      findings.doubt(violation, need: doubt.need)
+    }
+    if findings.violationCount == 0, !dependent.isEmpty {
+      dependentProperties.insert(proven.property)
+      openViolation = openViolation ?? dependent.first { habits[$0.group]?.explains($0) != true }
+    }
+    return findings
   }
 }
 

@@ -24,10 +24,10 @@ struct StateCheck {
     return copy
   }
 
-  /// The first line which shows that the trace cannot be read as written.
+  /// The first line which shows that the trace omits others.
   var omission: UnusedEvidence? { (0..<groupCount).lazy.compactMap { trees[$0].habits.omission }.first }
 
-  func omitsLines(of group: GroupID) -> Bool { trees[Int(group.rawValue)].habits.omission != nil }
+  func omissions(in group: GroupID) -> Omissions { trees[Int(group.rawValue)].habits.omissions }
 
   /// Those of the groups that record appends.
   var habits: [GroupID: RecordingHabits] {
@@ -40,7 +40,9 @@ struct StateCheck {
     current.select(slot)
     let group = Int(event.group.rawValue)
     let isWhole = dialect.isComplete || trustsWriting && dialect.isReadAsWritten
-    current.assume(isWhole: isWhole, recordsAppends: trees[group].habits.recordsAppends)
+    current.assume(
+      isWhole: isWhole, recordsAppends: trees[group].habits.recordsAppends,
+      followersAppend: trees[group].habits.followersAppend)
   }
 
   /// - Parameters:

@@ -9,7 +9,7 @@ struct ModelOracleTests {
   private static let stepMaximum = 300
 
   /// The mutants for which a run that breaks Figure 3 is known, with that run.
-  private static let known: [String: [String]] = MutationCatalogue.all.reduce(into: [:]) { known, mutation in
+  static let known: [String: [String]] = MutationCatalogue.all.reduce(into: [:]) { known, mutation in
     let found = try? mutation.counterexamples().counterexamples.first {
       $0.view == .figure3 && !$0.lines.isEmpty
     }

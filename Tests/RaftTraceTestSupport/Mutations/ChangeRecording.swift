@@ -5,9 +5,13 @@ import TraceFormat
 /// A run in which each line says only what changed; only a start shows a state.
 public struct ChangeRecording {
   public var events: [TraceEvent] = []
-  private let symbols = TraceSymbols()
+  public let symbols = TraceSymbols()
 
-  public init(_ steps: [Step], of model: RaftModel) {
+  /// - Parameters:
+  ///   - messages: the types of messages that have lines too.
+  ///   - showsState: whether each line has the whole state.
+  public init(_ steps: [Step], of model: RaftModel, messages: Set<MessageType> = [], showsState: Bool = false)
+  {
     var trace = BehaviorTrace(of: model, symbols: symbols)
     trace.begin(model.initialState)
     for step in steps { trace.record(step) }
@@ -15,13 +19,16 @@ public struct ChangeRecording {
     for whole in trace.events {
       let term = whole.termAfter
       let hasNewTerm = term.map { terms.updateValue($0, forKey: whole.server) != $0 } ?? false
-      guard let kind = Self.change(in: whole.kind) ?? (hasNewTerm ? .observed : nil) else { continue }
+      let message = whole.message.flatMap { messages.contains($0.body.type) ? whole.kind : nil }
+      guard let kind = Self.change(in: whole.kind) ?? message ?? (hasNewTerm ? .observed : nil) else {
+        continue
+      }
       let line = SourcePosition(file: whole.position.file, line: UInt32(events.count + 1))
       var event = TraceEvent(server: whole.server, position: line, kind: kind)
       if hasNewTerm || kind.name == .roleChanged { event.observation.currentTerm = Observed(term) }
       // A role belongs to a term, so the line of a new term repeats it.
       if hasNewTerm { event.observation.role = whole.observation.role }
-      if kind == .start { event.observation = whole.observation }
+      if kind == .start || showsState { event.observation = whole.observation }
       events.append(event)
     }
   }

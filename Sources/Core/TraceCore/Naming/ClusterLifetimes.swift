@@ -116,6 +116,8 @@ package struct ClusterLifetime: Hashable, Sendable {
 package struct UndecidedRestart: Hashable, Sendable {
   package enum Kind: Hashable, Sendable {
     case wipe
+    /// The servers of a program's own trace begin again, and no line says that a run has ended.
+    case rerun
     /// The servers recovered older state.
     case rollback
     /// The servers start with state that is or may be empty, and then contradict lines that may be from an earlier lifetime.

@@ -47,6 +47,9 @@ package struct InconclusiveReason {
         detail: "Check the name of the unit, the period, and that you may read the journal.")
     } else if context.hasOnlyPassingRuns {
       self.init("noEvents", "FizzBee wrote no counterexample, so nothing was checked")
+    } else if case .undecidedRestart(let restart, _)? = report.reservation, restart.kind == .rerun {
+      self.init(
+        rerun: restart, report.gravestDoubt, context)
     } else if let reservation = report.reservation {
       self.init(reservation, context.symbols)
     } else if report.suspicion != nil, let doubt = report.decisiveDoubt,
@@ -140,6 +143,14 @@ package struct InconclusiveReason {
         detail:
           "\(Self.contradiction(of: lines, symbols)) If lines are missing, pass --dialect isComplete=false."
       )
+    case .countsFromZero(let position):
+      let line = symbols.located(position)
+      self.init(
+        "tooLittleInformation", "the trace counts entries from 0, so its logs were not checked",
+        at: Place(file: symbols[line.file], line: Int(line.line)),
+        detail:
+          "appends entry 0. Raft counts from 1, and index 0 means no entry. Add 1 to every index that you record."
+      )
     case .tooManyFindings:
       self.init(
         "tooManyFindings", "too many lines looked wrong to examine them all",
@@ -175,6 +186,24 @@ package struct InconclusiveReason {
       $0.file == lines.last?.file ? "line \($0.line)" : VisibleText.name(symbols.describe($0))
     }
     return "contradicts \(others.isEmpty ? "earlier lines" : Numerals.list(others, "and"))."
+  }
+
+  /// Gives both readings of a program's own trace in which all servers begin again.
+  private init(rerun restart: UndecidedRestart, _ doubt: Doubt?, _ context: ReportContext) {
+    let symbols = context.symbols
+    let sentences = Sentences(symbols: symbols)
+    let first = restart.restarts.min { $0.position < $1.position } ?? restart.restarts[0]
+    let line = symbols.located(first.position)
+    let damage = doubt?.claim(by: sentences) ?? "a rule of Raft is broken"
+    let isNative = context.inputs.allSatisfy { $0.format == InputFormat.native.name }
+    let separation = isNative ? "begin each with a header" : "give each a file, and pass --each"
+    self.init(
+      "undecidedLifetime", "either restarts lost state, or the trace holds several runs",
+      at: Place(file: symbols[line.file], line: Int(line.line)),
+      detail:
+        "shows \(sentences.name(first.server)) starting again, and no server is shown to keep its state. "
+        + "If this is one run, \(damage): pass --complete to see the proof. "
+        + "If it is several runs, \(separation).")
   }
 
   /// Gives both readings of restarts without the earlier state, and asks for the log that decides between them.

@@ -11,9 +11,23 @@ extension RunStory {
     guard !report.partlyCheckedGroups.contains(story.group) else {
       return "Unknown, because the trace shows too little of the logs and commits."
     }
+    guard report.possibleHabit(in: story.group) == nil else { return "None is shown." }
     let rules = story.subject.refutation?.nearMisses.map(\.rule.name) ?? []
     let name = story.subject.violation?.kind.name ?? String(joining: rules, with: ",")
     return "None is shown." + (name.map { " If intended, use --allow \($0)." } ?? "")
+  }
+}
+
+extension PossibleHabit {
+  var sentence: String {
+    switch self {
+    case .commitBeforeAppend:
+      "A handler that records a commit before its entries leaves the same lines. If yours does, record the entries first."
+    case .applyBeforeCommit:
+      "A handler that records applies before their commit leaves the same lines. If yours does, record the commit first."
+    case .entriesWithoutLine:
+      "A snapshot or a no-op entry without a line would explain this. If there is one, record it."
+    }
   }
 }
 

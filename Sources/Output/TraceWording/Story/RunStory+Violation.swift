@@ -24,7 +24,9 @@ extension RunStory {
     let grave = warnings.filter { $0.kind == .panic || isOpen && $0.kind.category == .guaranteesSuspended }
     alsoSeen =
       (grave.map { $0.sentence(words) } + DeviationSentences.all(in: report, sentences).map(\.brief)).uniqued
+    let habit = report.possibleHabit(in: story.group)
     switch story.cause {
+    case .unknown where habit != nil: break
     case .lostState: cause = words.cause(of: story)
     case .unknown where !report.allowed.isEmpty:
       remarks = ["An allowed departure may have caused this. Check again without --allow."]
@@ -43,8 +45,10 @@ extension RunStory {
         cause = .init(text: text, isCertain: true)
       }
     }
+    if let habit { remarks.append(habit.sentence) }
     guard case .violation(let violation) = story.subject else { return }
-    if case .unknown = story.cause, case .committedEntryLost(let server, _, _)? = violation.wordedClash,
+    if case .unknown = story.cause, habit == nil,
+      case .committedEntryLost(let server, _, _)? = violation.wordedClash,
       violation.witnesses.last?.statement.changesLog == true
     {
       remarks.append(

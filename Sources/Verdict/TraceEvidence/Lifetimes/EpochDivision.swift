@@ -1,4 +1,4 @@
-import TraceCore
+package import TraceCore
 
 /// Puts the spans of each server of one cluster in order, and divides them into epochs where its state does not continue.
 struct EpochDivision {
@@ -8,7 +8,8 @@ struct EpochDivision {
   private let spans: [ServerSpan]
   private let symbols: TraceSymbols
   private let hasForcedRecovery: Bool
-  private var repeatsRun = false
+  /// A start without state may begin another run, unless its process begins above this term.
+  private var repeatedTerm: Term?
 
   /// What a server is known to have had so far in its current epoch.
   private struct State {
@@ -39,7 +40,7 @@ struct EpochDivision {
     let servers = byServer.sorted { NaturalOrder.isBefore(symbols[$0.key], symbols[$1.key]) }.map {
       (server: $0.key, spans: inOrder($0.value))
     }
-    repeatsRun = mayRepeatRun(servers.map(\.spans))
+    repeatedTerm = mayRepeatRun(servers.map(\.spans)) ? Term(.max) : repeatedFirstTerm(servers.map(\.spans))
     for (server, own) in servers { divide(own, of: server, otherStarts: nil) }
     let resets = epochs.compactMap(\.reset)
     let logsBlankStarts = numbers.contains { [.blank, .restored].contains(spans[$0].beginning) }
@@ -65,6 +66,19 @@ struct EpochDivision {
     guard processes.allSatisfy({ $0.count > 1 }) else { return false }
     let reached = processes.map { $0[0].highestTerm }.filter { $0 > .zero }.min() ?? .zero
     return processes.flatMap { $0.dropFirst() }.compactMap(\.firstCandidacy).contains { $0 <= reached }
+  }
+
+  /// The term of a trace's first campaign, if all servers start again without passing it, and one campaigns in it again.
+  private func repeatedFirstTerm(_ spansByServer: [[Int]]) -> Term? {
+    guard spansByServer.count > 1,
+      spansByServer.allSatisfy({ $0.count > 1 && spans[$0[0]].isFromOwnTrace(symbols) }),
+      let first = spansByServer.compactMap({ spans[$0[0]].firstCandidacy }).min()
+    else { return nil }
+    let restarts = spansByServer.map { own in
+      own.dropFirst().map { spans[$0] }.filter { $0.beginning == .silent && $0.firstTerm ?? .zero <= first }
+    }
+    let repeatsCampaign = restarts.joined().contains { $0.firstCandidacy == first }
+    return repeatsCampaign && !restarts.contains(where: \.isEmpty) ? first : nil
   }
 
   /// Whether the logs of a deployed system show two leaders of one term, which two lifetimes would explain.
@@ -158,6 +172,7 @@ struct EpochDivision {
     case .forcedCluster: return .forcedCluster
     case .forcedMembership: return .forcedMembership
     case .groupReused: return nil
+    case .restored where span.isFromOwnTrace(symbols): return nil
     case .blank, .restored:
       guard state.hasRun else { return span.beginning == .restored ? .restored : nil }
       if let previous, surrounds(previous, start: span) { return nil }
@@ -173,6 +188,7 @@ struct EpochDivision {
       return nil
     }
     let isLower = span.firstTerm.map { $0 < state.highestTerm } ?? false
+    let repeatsRun = repeatedTerm.map { span.firstTerm ?? .zero <= $0 } ?? false
     if span.beginning == .silent { return isLower || repeatsRun ? .lowerTerm : nil }
     guard symbols.hasServerLogs, span.dialect.isFromDeployedSystem else { return nil }
     if span.beginning == .unseen { return isLower && !isSameFile ? .lowerTerm : nil }
@@ -181,7 +197,14 @@ struct EpochDivision {
   }
 }
 
+extension ServerSpan {
+  /// Whether a program's author has recorded it to have the program checked.
+  func isFromOwnTrace(_ symbols: TraceSymbols) -> Bool {
+    !symbols.hasServerLogs && !dialect.isFromDeployedSystem
+  }
+}
+
 extension SourceDialect {
   /// Whether operators set up, replace and restore the source's servers, which a test of an implementation does not.
-  var isFromDeployedSystem: Bool { mixesClusters || reusesIdentities }
+  package var isFromDeployedSystem: Bool { mixesClusters || reusesIdentities }
 }

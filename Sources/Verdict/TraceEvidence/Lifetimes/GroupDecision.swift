@@ -111,11 +111,10 @@ struct GroupDecision {
     links += proof.links
     premises += proof.survivors + proof.matchedResets
     if proof.hasAssumedSurvivor { lifetimes.groupsWithAssumedSurvivor.formUnion(groups) }
+    for resets in division.undecided where symbols.hasServerLogs || spans[0].isFromOwnTrace(symbols) {
+      addQuestion(resets, in: groups[division.placements[resets[0]].lifetime], division, proof.classes.epochs)
+    }
     if symbols.hasServerLogs {
-      for resets in division.undecided {
-        addQuestion(
-          resets, in: groups[division.placements[resets[0]].lifetime], division, proof.classes.epochs)
-      }
       if shown.count > 1 || !division.undecided.isEmpty || epochs.contains(where: { $0.reset == .rollback }) {
         symbols.recordServerLogs()
       }
@@ -172,9 +171,14 @@ struct GroupDecision {
     lifetimes.undecided.append(
       UndecidedRestart(
         group: group, restarts: resets.map { epochs[$0].beginning },
-        kind: resets.allSatisfy { epochs[$0].reset?.isShown != true }
-          ? .start : resets.allSatisfy { epochs[$0].reset == .rollback } ? .rollback : .wipe,
+        kind: kind(of: resets.map { epochs[$0].reset }),
         withoutLog: members.filter { !withLog.contains($0) }, withShortLog: members.filter(withLog.contains)))
+  }
+
+  private func kind(of resets: [ServerEpoch.Reset?]) -> UndecidedRestart.Kind {
+    if spans[0].isFromOwnTrace(symbols) { return .rerun }
+    if resets.allSatisfy({ $0?.isShown != true }) { return .start }
+    return resets.allSatisfy { $0 == .rollback } ? .rollback : .wipe
   }
 
   /// Finds the clusters that succeed another one under new identities.

@@ -3,7 +3,8 @@ import TraceCore
 /// Divides the proven classes of one cluster into lifetimes.
 ///
 /// A class begins a lifetime only if lines show a forced recovery, a restore, or the wipe of all members. After any other reset
-/// it stays in the lifetime before it as a separate scope, and the question is left open.
+/// it stays in the lifetime before it as a separate scope, and the question is left open. A program's own trace needs a
+/// line that says so, because there a restart without state may be the bug.
 ///
 /// etcd's restore shows as a start in term 1 with several entries of term 1. A wipe shows as an empty start of every member,
 /// followed by a first election. New IDs on the same hosts show as a new cluster ID, or as servers with no earlier member in
@@ -85,6 +86,7 @@ struct LifetimeDivision {
     let kinds = resets.compactMap { epochs[$0].reset }
     if kinds.contains(.forcedCluster) { return .forcedCluster }
     if kinds.contains(.forcedMembership) { return .forcedMembership }
+    guard !epochs[resets[0]].spans[0].isFromOwnTrace(symbols) else { return nil }
     if kinds.contains(.restored) { return .restore }
     if resets.allSatisfy({ epochs[$0].spans.contains(where: \.isAdded) }) { return nil }
     // Servers that never had a leader have no earlier lifetime.

@@ -86,7 +86,9 @@ package struct LifetimeSurvey {
           beginning == spans[previous].beginning && beginning != .unseen && spans[previous].elections.isEmpty
           && spans[previous].highestTerm == event.observation.currentTerm.value ?? .zero
         // A guess may see nothing but the starts of a follower.
-        guard !isRepeated || dialect.isFromPrints, counts.restarts < Self.spanMaximum else { return previous }
+        let mayEndRun =
+          dialect.isFromPrints || spans[previous].hasSteps && spans[previous].isFromOwnTrace(symbols)
+        guard !isRepeated || mayEndRun, counts.restarts < Self.spanMaximum else { return previous }
         counts.restarts += 1
       } else {
         guard counts.resets < Self.spanMaximum else {

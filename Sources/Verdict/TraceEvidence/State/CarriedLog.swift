@@ -15,6 +15,8 @@ package struct CarriedLog: Sendable {
     package var removesEntries = false
     /// Whether the log has entries that no line appended.
     package var isUnexplained = false
+    /// If so, the latest line after which they must have arrived.
+    package var lastExact: SourcePosition?
   }
 
   package struct End {
@@ -50,13 +52,17 @@ package struct CarriedLog: Sendable {
   /// The last entry of the latest request that could change the log.
   private var requested: Observed<LogPosition> = .unknown
   /// Whether no line has said anything about the log.
-  private var isUntouched = true
+  private(set) var isUntouched = true
+  /// The latest line that has set the end of the log.
+  private var lastExact: SourcePosition?
+  /// The latest line as leader; no entry of a later term can have arrived before it.
+  var lastInOffice: (term: Term, line: SourcePosition)?
   var exchanges = Exchanges()
 
   /// - Parameter keepsAll: whether memory may grow with the log.
   package init(keepsAll: Bool = false) { shown = ShownLog(keepsAll: keepsAll) }
 
-  var isBlank: Bool { isUntouched && doubt == nil && limit == nil && !shown.snapshotIndex.isKnown }
+  package var isBlank: Bool { isUntouched && doubt == nil && limit == nil && !shown.snapshotIndex.isKnown }
 
   package func entry(at index: LogIndex) -> HeldEntry? { entry(at: index, of: shown) }
 
@@ -76,7 +82,7 @@ package struct CarriedLog: Sendable {
   /// The last index, if it is certain.
   package var exactEnd: LogIndex? { limit == nil ? endMaximum : nil }
 
-  private var endMaximum: LogIndex? { doubt == nil ? (limit?.end ?? shown.end).value : nil }
+  package var endMaximum: LogIndex? { doubt == nil ? (limit?.end ?? shown.end).value : nil }
 
   private func entry(at index: LogIndex, of log: ShownLog) -> HeldEntry? {
     guard doubt.map({ index < $0 }) ?? true else { return nil }
@@ -109,16 +115,21 @@ package struct CarriedLog: Sendable {
     isUntouched = false
   }
 
-  /// - Parameter isWhole: whether each kind of change that the trace records has a line every time.
-  package mutating func follow(_ event: TraceEvent, dialect: SourceDialect, isWhole: Bool) {
+  /// - Parameters:
+  ///   - isWhole: whether each kind of change that the trace records has a line every time.
+  ///   - showsEffect: whether a change by the request that the event receives would have a line.
+  package mutating func follow(
+    _ event: TraceEvent, dialect: SourceDialect, isWhole: Bool, showsEffect: Bool = false
+  ) {
     change = Change()
     guard isWhole else { return shown.follow(event) }
+    defer { if event.setsEndOfLog { lastExact = event.position } }
     if event.isStart {
       restart(event, dialect)
       return observe(event)
     }
     if event.observation.moment == .before { observe(event) }
-    apply(event, dialect)
+    apply(event, dialect, showsEffect: showsEffect)
     if event.observation.moment == .after { observe(event) }
   }
 
@@ -135,7 +146,7 @@ package struct CarriedLog: Sendable {
     shown = ShownLog(keepsAll: shown.keepsAll)
   }
 
-  private mutating func apply(_ event: TraceEvent, _ dialect: SourceDialect) {
+  private mutating func apply(_ event: TraceEvent, _ dialect: SourceDialect, showsEffect: Bool) {
     switch event.kind {
     case .entriesAppended(let batch): return append(batch, event)
     case .logTruncated(let index):
@@ -150,7 +161,7 @@ package struct CarriedLog: Sendable {
       if !event.observation.lastLogIndex.isKnown, let entry = event.committedEntry { require(entry) }
     case .persisted(let write):
       if write.lastLogIndex.isKnown, write.lastLogIndex == shown.end { unwrittenRemoval = nil }
-    case .messageReceived(let message): return receive(message)
+    case .messageReceived(let message): return receive(message, showsEffect: showsEffect)
     case .messageSent:
       guard !event.observation.lastLogIndex.isKnown else { return }
       if let end = event.candidateLog?.end, let last = end.index.value {
@@ -171,6 +182,7 @@ package struct CarriedLog: Sendable {
     guard batch.isWhole, let first = batch.entries.first, let last = batch.entries.last else {
       isUntouched = false
       doubt = .zero
+      limit = nil
       return shown.apply(event)
     }
     if requested.isKnown, last.position == requested { appendsOnRequest = true }
@@ -210,12 +222,12 @@ package struct CarriedLog: Sendable {
     cite(from: last, through: last, Cited(.snapshot, by: event))
   }
 
-  private mutating func receive(_ message: Message) {
+  private mutating func receive(_ message: Message, showsEffect: Bool) {
     switch message.body {
-    case .installSnapshotRequest: doubt = .zero
+    case .installSnapshotRequest: if !showsEffect { doubt = .zero }
     case .appendEntriesRequest(let request):
       change.predecessor = request.prevLogIndex.value.flatMap { entry(at: $0) }
-      guard !appendsOnRequest, request.entries.count != .known(0) else { return }
+      guard !appendsOnRequest, !showsEffect, request.entries.count != .known(0) else { return }
       let first = request.prevLogIndex.value?.next ?? .zero
       let changed =
         request.entries.isWhole ? request.entries.entries.first { !shown.holds($0) }?.index : first
@@ -287,6 +299,8 @@ package struct CarriedLog: Sendable {
       entry.term.value ?? .zero > .zero && !(limit ?? shown)[entry.index].term.agrees(with: entry.term)
     if isBeyondEnd || hasOtherTerm {
       change.isUnexplained = doubt == nil
+      let led = lastInOffice.flatMap { $0.term < entry.term.value ?? .zero ? $0.line : nil }
+      change.lastExact = [lastExact, led].compactMap(\.self).max()
       limit = nil
       if hasOtherTerm { doubt = .zero }
     } else if var confirmed = limit, entry.index >= shown.lastKnownIndex {
@@ -323,4 +337,8 @@ package struct CarriedLog: Sendable {
     if origins.count == Self.originMaximum { origins.removeFirst(Self.originMaximum / 2) }
     origins.append(Origin(first: first, last: last, line: line))
   }
+}
+
+extension TraceEvent {
+  fileprivate var setsEndOfLog: Bool { kind.name == .entriesAppended || observation.lastLogIndex.isKnown }
 }

@@ -27,6 +27,7 @@ package struct CarriedState {
   package private(set) var isWhole = false
   /// Whether appends are such a kind.
   private var recordsAppends = false
+  private var followersAppend = false
   /// The campaign that the event wins, if only an earlier line shows its term.
   package private(set) var wonCandidacy: Cited<Term>?
   package private(set) var requests = PendingRequests<SourcePosition>()
@@ -53,10 +54,11 @@ package struct CarriedState {
   }
 
   /// Sets what may be assumed about the time until the next event.
-  package mutating func assume(isWhole: Bool, recordsAppends: Bool) {
+  package mutating func assume(isWhole: Bool, recordsAppends: Bool, followersAppend: Bool) {
     if self.isWhole, !isWhole { log.forget() }
     self.isWhole = isWhole
     self.recordsAppends = recordsAppends
+    self.followersAppend = followersAppend
   }
 
   package mutating func follow(_ event: TraceEvent, dialect: SourceDialect) {
@@ -65,10 +67,19 @@ package struct CarriedState {
     after.advance(past: event, wonTerm: wonCandidacy?.value, dialect)
     followRequests(event)
     guard isWhole else { return }
-    log.follow(event, dialect: dialect, isWhole: true)
+    let showsEffect = followersAppend && !dialect.showsMessages && showsEffect(of: event)
+    log.follow(event, dialect: dialect, isWhole: true, showsEffect: showsEffect)
+    if !log.isUntouched, let term = ledTerm(after: event) { log.lastInOffice = (term, event.position) }
     if answered != nil, let request = acceptedRequest(by: event) {
       log.learn(fromAccepted: request.value, by: event)
     }
+  }
+
+  /// A trace of appends may still omit snapshots, but a server ignores one of an earlier term.
+  private func showsEffect(of event: TraceEvent) -> Bool {
+    guard case .messageReceived(let message) = event.kind else { return false }
+    let isStale = message.term.value ?? Term(.max) < before.term ?? .zero
+    return isStale || message.body.type == .appendEntriesRequest
   }
 
   /// Ends the latest event, so that the state shows no change.
@@ -93,6 +104,9 @@ package struct CarriedState {
 
   /// Whether the log cannot have changed without a line.
   package var knowsLog: Bool { isWhole && recordsAppends }
+
+  /// The last index, if the appends of every role have lines.
+  package var writtenEnd: LogIndex? { knowsLog && followersAppend ? log.exactEnd : nil }
 
   /// The AppendEntries request that the event certainly accepts, with the line of its arrival.
   @inline(__always) package func acceptedRequest(by event: TraceEvent) -> Cited<AppendEntriesRequest>? {

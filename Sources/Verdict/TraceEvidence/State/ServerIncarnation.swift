@@ -26,6 +26,8 @@ package struct ServerIncarnation {
   package private(set) var highestCommit: Cited<LogIndex>?
   /// The term in which the server is a candidate, until a line suggests another.
   private var candidacy: Cited<Term>?
+  /// Whether the latest line has raised the term by one, and shown nothing else.
+  private var hasAssignedTerm = false
 
   package init(incarnation: UInt32 = 0) { self.incarnation = incarnation }
 
@@ -48,9 +50,16 @@ package struct ServerIncarnation {
   /// - Parameter wonTerm: the term of an election whose line shows none.
   mutating func advance(past event: TraceEvent, wonTerm: Term?, _ dialect: SourceDialect) {
     followProcess(event)
+    let assignsTerm = event.assigns(term?.next)
+    let wasCandidate = role == .candidate || candidacy != nil
     followTerm(event)
     followRole(event)
     followCampaign(event)
+    // A campaign may have one line for its term and another for its role, in either order.
+    let assignsRole =
+      hasAssignedTerm && event.kind == .roleChanged(.candidate) && !event.observation.currentTerm.isKnown
+    if assignsRole || assignsTerm && wasCandidate { candidacy = shownTerm }
+    hasAssignedTerm = assignsTerm
     followOffice(event, wonTerm: wonTerm, dialect)
     guard let commit = event.shownCommit, commit != commitIndex?.value else { return }
     commitIndex = Cited(commit, by: event)
@@ -86,7 +95,11 @@ package struct ServerIncarnation {
   }
 
   private mutating func followCampaign(_ event: TraceEvent) {
-    if let term = candidacy?.value, role != .candidate || event.mayLeave(term) { candidacy = nil }
+    if let term = candidacy?.value,
+      role ?? .candidate != .candidate || event.mayLeave(term) && !event.isBareOwnVote
+    {
+      candidacy = nil
+    }
     if candidacy == nil, event.shownRole == .candidate {
       candidacy = event.termAfter.map { Cited($0, by: event) }
     }
@@ -109,5 +122,20 @@ package struct ServerIncarnation {
       office = nil
     }
     office?.follow(event, wonTerm: wonTerm)
+  }
+}
+
+extension TraceEvent {
+  /// Whether the line shows this term, and nothing else.
+  fileprivate func assigns(_ term: Term?) -> Bool {
+    guard case .observed = kind, let term else { return false }
+    var bare = Observation()
+    bare.currentTerm = .known(term)
+    return observation == bare
+  }
+
+  fileprivate var isBareOwnVote: Bool {
+    guard case .voteDecided(let vote) = kind else { return false }
+    return vote.candidate == server && !vote.term.isKnown && !observation.currentTerm.isKnown
   }
 }

@@ -40,10 +40,10 @@ package struct ShownLog: Hashable, Sendable {
   }
 
   /// Whether the log is known to have an entry of that index and term.
-  func holds(_ entry: LogEntry) -> Bool { entry.term.isKnown && term(at: entry.index) == entry.term }
+  package func holds(_ entry: LogEntry) -> Bool { entry.term.isKnown && term(at: entry.index) == entry.term }
 
   /// Whether the log is known to have another entry at that index.
-  func contradicts(_ entry: LogEntry) -> Bool {
+  package func contradicts(_ entry: LogEntry) -> Bool {
     contradicts(entry.term, at: entry.index) || !payload(at: entry.index).agrees(with: entry.payload)
   }
 
@@ -164,6 +164,11 @@ package struct ShownLog: Hashable, Sendable {
       runs.last?.term != first.term.value
     {
       remove(from: .zero)
+    }
+    // The entries that a batch does not list may have replaced known ones.
+    if !batch.isWhole, let last = batch.entries.last, runs.last?.term != last.term.value {
+      let count = batch.count.value.map { UInt64(clamping: $0) } ?? .max
+      remove(from: LogIndex(last.index.rawValue - min(count, last.index.rawValue)).next)
     }
     for entry in batch.entries { add(entry) }
     end = batch.isWhole ? Observed(batch.entries.last?.index) : .unknown

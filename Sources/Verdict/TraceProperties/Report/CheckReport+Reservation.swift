@@ -29,5 +29,7 @@ extension CheckReport {
     case noLeaderGuessed
     /// The trace violates a property as written, but seems to omit lines.
     case omittedLines(Violation)
+    /// This line appends an entry at index 0, which stands for an empty log.
+    case countsFromZero(SourcePosition)
   }
 }

@@ -126,6 +126,11 @@ public struct CheckReport: Sendable {
   /// The first doubt that rules out the verdict `conforms`.
   package var decisiveDoubt: Doubt? { doubts.first(where: \.withholdsVerdict) }
 
+  /// The doubt about damage, or else the first.
+  package var gravestDoubt: Doubt? {
+    doubts.first { $0.withholdsVerdict && $0.suspicion == nil } ?? doubts.first
+  }
+
   /// The step that makes the check inconclusive, if nothing else does.
   package var suspicion: SuspectedStep? {
     let isOnlyReason = verdict == .inconclusive && reservation == nil && (!isGuess || guess == .trusted)

@@ -19,10 +19,10 @@ package struct Doubt: Sendable {
     withholdsVerdict = Damage(violation) != nil
   }
 
-  init(_ doubted: DoubtedStep) {
+  init(_ doubted: DoubtedStep, withholdsVerdict: Bool) {
     subject = .step(doubted.step)
     need = doubted.reason.rawValue
-    withholdsVerdict = [.configurationInGap, .unrecordedApply].contains(doubted.reason)
+    self.withholdsVerdict = withholdsVerdict
   }
 
   init(_ suspicion: SuspectedStep) {

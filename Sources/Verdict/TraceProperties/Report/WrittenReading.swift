@@ -4,7 +4,7 @@ package import TraceCore
 package struct WrittenReading: Sendable {
   /// Whether any source that changes roles or logs says nothing about its completeness.
   package var applies = false
-  /// The line which shows that the trace omits others, so that nothing was carried forward.
+  /// The first line which shows that the trace omits others.
   package var omission: UnusedEvidence?
   /// After an omission, the properties that are violated only if no line is missing.
   package var dependentProperties: Set<PropertyKind> = []
@@ -26,7 +26,30 @@ package struct WrittenReading: Sendable {
 
   /// Whether the log of a source's server changes only at its lines.
   package func carriesLogs(of group: GroupID, _ dialect: SourceDialect) -> Bool {
-    habits[group] != nil && (dialect.isComplete || dialect.isReadAsWritten && omission == nil)
+    habits[group] != nil && (dialect.isComplete || dialect.isReadAsWritten && !omitsByHabit(in: group))
+  }
+
+  /// Whether no log of some group was followed from line to line.
+  package var omitsByHabit: Bool { habits.keys.contains(where: omitsByHabit) }
+
+  private func omitsByHabit(in group: GroupID) -> Bool { habits[group]?.omissions.isHabit == true }
+
+  func putsInDoubt(_ violation: Violation) -> Bool {
+    habits[violation.group]?.omissions.putInDoubt(violation.witnesses) == true
+  }
+
+  /// Nil if an omission explains the step.
+  func doubt(about doubted: DoubtedStep) -> Doubt? {
+    let step = doubted.step
+    let own = habits[step.group] ?? RecordingHabits()
+    switch doubted.reason {
+    case .unrecordedChange where own.omissions.putInDoubt(step.causes + [step.witness]): return nil
+    // A snapshot without a line explains a skipped command.
+    case .unrecordedApply:
+      return Doubt(doubted, withholdsVerdict: own.recordsSnapshots || own.omissions.isEmpty)
+    case .unrecordedSnapshot: return Doubt(doubted, withholdsVerdict: own.recordsSnapshots)
+    default: return Doubt(doubted, withholdsVerdict: doubted.reason == .configurationInGap)
+    }
   }
 }
 

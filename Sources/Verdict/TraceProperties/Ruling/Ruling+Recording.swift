@@ -41,6 +41,21 @@ extension Ruling {
     for kind in doubted { doubtedProperties[kind] = "every change of the logs" }
   }
 
+  /// Index 0 stands for an empty log, so a finding must not rest on the logs of a trace that has an entry there.
+  mutating func object(toCountingFromZeroAt line: SourcePosition) {
+    guard !symbols.hasServerLogs, symbols.run.kind != .model else { return }
+    let unaffected: [PropertyKind] = [.electionSafety, .oneVotePerTerm, .voteDurable, .termMonotonic]
+    let need = "entries that are numbered from 1"
+    raise(
+      Objection(need: need, coversSort: true), toViolations: { !unaffected.contains($0.kind) },
+      toSteps: { _ in true })
+    frame.properties = frame.properties.map {
+      unaffected.contains($0.kind) ? $0 : PropertyResult($0.kind, lacking: need)
+    }
+    frame.writtenReading.omission = nil
+    frame.reservation = .countsFromZero(line)
+  }
+
   /// A finding must not compare the files of separate runs.
   mutating func object(toComparing files: (String, String)) {
     frame.conformance?.removeDeviations(where: \.spansFiles)

@@ -56,7 +56,7 @@ struct CommitJudge {
     let entry = LogEntry(index: index, term: bound.isExact ? .known(bound.term) : .unknown)
     // If every message has a line, none can have told the leader of another one's commit unseen.
     let mayBeLearned = !judge.record.kinds.declaresMessages && supportByLeaders(of: entry) == .supported
-    guard !mayBeLearned, !continuesToOwnEntry else { return .supported }
+    guard !mayBeLearned else { return .supported }
 
     let shown = judge.record.witness(.committed(index, entryTerm: entry.term), at: step.place)
     let lines = [bound.line(), judge.record.roleWitness(at: office.election)]
@@ -168,22 +168,6 @@ struct CommitJudge {
       return judge.record.logWitness(at: first ?? step.place)
     }
     return judge.record.witness(.appended(LogEntry(index: entry.index, term: .known(entry.term))), at: first)
-  }
-
-  /// Whether one handler writes a line for each entry, and goes on to one of the leader's term.
-  private var continuesToOwnEntry: Bool {
-    guard step.after.deed == .commits, !judge.assumes(.inference) else { return false }
-    var reached = index
-    for place in sequence(first: step.place, next: judge.record.place(after:)).dropFirst() {
-      let next = judge.record[place]
-      guard next.deed == .commits, next.isAdjacent, next.commitIndex == reached.next || next.followsDropped
-      else { break }
-      if RecordedStep(at: place, by: judge).flatMap({ CommitJudge($0).entryTermBound })?.term == term {
-        return true
-      }
-      reached = next.commitIndex
-    }
-    return false
   }
 
   /// Whether the entry was in the log before the campaign, as those are with which a cluster is founded.

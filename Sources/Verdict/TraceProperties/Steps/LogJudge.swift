@@ -23,7 +23,7 @@ struct LogJudge {
   }
 
   var removal: RecordJudge.Outcome? {
-    guard let removed, !judge.record.kinds.rollsBack, step.after.deed != .installs, !isRewritten else {
+    guard let removed, !judge.record.kinds.rollsBack, step.after.deed != .installs else {
       return nil
     }
     let first = min(removed.index, new.end?.next ?? removed.index)
@@ -107,14 +107,6 @@ struct LogJudge {
 
   /// Whether a trace of events, in which each start has a line, shows none at this step.
   private var isShownRunning: Bool { restart == nil && !judge.record.kinds.hasOnlyStates }
-
-  /// Whether the same handler appends the removed entries again.
-  private var isRewritten: Bool {
-    guard step.after.deed == .truncates, !judge.assumes(.inference) else { return false }
-    let later = judge.record.histories[step.place.history].states[(step.place.index + 1)...]
-    let appends = later.prefix { $0.deed == .appends && $0.isAdjacent }
-    return appends.contains { $0.log.holds(old.lastKnown) == true }
-  }
 
   /// Only an ordered trace of every append shows that a leader has created no further entry.
   private func leader(of office: TermRecord.Office) -> TermLeader {

@@ -32,6 +32,8 @@ struct RecordJudge: Sendable {
 
   /// How many states or leaders around a step are searched.
   static let lookaround = 64
+  /// How many earlier leaders are asked for the entries of a log.
+  private static let ancestorMaximum = 4
 
   @Indirect private(set) var record: TermRecord
   @Indirect private(set) var electorate: Electorate
@@ -103,8 +105,9 @@ struct RecordJudge: Sendable {
     let state = record[place]
     if state.mayHideSnapshot, !assumes(.noHabits) { return .unknown }
     let isInferred = assumes(.inference)
+    let isOutdated = record.kinds.mayOmitEntries(of: record.server(at: place), at: state.position)
     let isCarried =
-      record.kinds.hasAppendLines && (isInferred || assumes(.writing) && !record.kinds.omitsEntries)
+      record.kinds.hasAppendLines && (isInferred || assumes(.writing) && !isOutdated)
     switch state.logBasis {
     case .stated: return state.log
     case .statedEnd where isCarried, .statedIndex where isCarried, .carried where isCarried: return state.log
@@ -130,9 +133,28 @@ struct RecordJudge: Sendable {
       if branch.end == nil, reach > end || office.commitIndex > end { elected.end = nil }
       branch = elected
     }
+    if assumes(.inference) { branch = rooted(branch) }
     return TermLeader(
       term: office.term, log: office.removesEntries ? .unknown : branch, commitIndex: office.commitIndex,
       isFinal: isFinal)
+  }
+
+  /// A log that is known only by its end, with the entries that the leaders of its terms had before that (Raft §5.3).
+  private func rooted(_ log: KnownLog) -> KnownLog {
+    var log = log
+    for _ in 0..<Self.ancestorMaximum {
+      let runs = log.runs(from: LogIndex(1))
+      guard let first = runs.first, first.first > LogIndex(1), runs.count < KnownLog.runMaximum,
+        let creator = record.offices(in: first.term...first.term).sole,
+        let parent = candidacy(of: creator.server, in: first.term)?.last, parent.index < first.first
+      else { break }
+      var longer = KnownLog(endingAt: parent.index, term: parent.term)
+      longer.append(first.term, from: parent.index.next, through: first.last)
+      for run in runs.dropFirst() { longer.append(run.term, from: run.first, through: run.last) }
+      longer.end = log.end
+      log = longer
+    }
+    return log
   }
 
   /// The last entry with which a server campaigned in a term, and the state that shows it.

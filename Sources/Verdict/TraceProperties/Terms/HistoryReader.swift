@@ -16,7 +16,6 @@ struct HistoryReader {
   /// Whether a reader has already left out the votes that may be left over.
   private let isFromPrints: Bool
   private var mayBeAssumedStart = false
-  private var isAdjacent = false
 
   init(of server: ServerID, isFromPrints: Bool = false) {
     history = RecordedHistory(of: server)
@@ -28,7 +27,6 @@ struct HistoryReader {
     if case .messageReceived(let message) = event.kind, let last = history.states.indices.last,
       event.observation.isEmpty
     {
-      isAdjacent = false
       return hear(message, event, in: history.states[last].term)
     }
     var state = history.states.last ?? RecordedState(position: event.position)
@@ -50,21 +48,14 @@ struct HistoryReader {
     apply(event, context, &state)
     if !showsEarlierState { observe(event, &state) }
     logs.follow(event, context, showsLog: !showsEarlierState, &state)
-    let isKept = keep(&state)
-    isAdjacent = isKept || isAdjacent && event.showsAppliedEntry
+    keep(&state)
   }
 
-  @discardableResult
-  private mutating func keep(_ state: inout RecordedState) -> Bool {
+  private mutating func keep(_ state: inout RecordedState) {
     if state.leads { ledTerm = state.term }
     if state.log.reach > .zero { state.mayHideSnapshot = false }
-    if repeatsLatest(state) {
-      history.confirm(by: state)
-      return false
-    }
-    state.isAdjacent = isAdjacent
+    if repeatsLatest(state) { return history.confirm(by: state) }
     history.add(state)
-    return true
   }
 
   private func repeatsLatest(_ state: RecordedState) -> Bool {

@@ -21,6 +21,8 @@ struct RecordedKinds: Sendable {
   private(set) var snapshotConfigurations: Set<ConfigurationID> = []
   /// Whether a server has entries that no line appended.
   var omitsEntries = false
+  /// Where they are missing; empty if that is unknown.
+  var omissions = Omissions()
   var hasUnrecordedChange = false
   /// The rank of the last line before the first gap.
   private(set) var firstGap: UInt64?
@@ -38,6 +40,10 @@ struct RecordedKinds: Sendable {
 
   /// Whether the trace says that lines may be missing.
   var deniesCompleteness: Bool { !declaresEveryEvent && !isComplete && !isReadAsWritten && !isFromPrints }
+
+  func mayOmitEntries(of server: ServerID, at line: SourcePosition) -> Bool {
+    omitsEntries && (omissions.isEmpty || omissions.mayFollow(line, of: server))
+  }
 
   var hasReplies: Bool { hasVoteReplies || hasAcknowledgements || declaresMessages }
 

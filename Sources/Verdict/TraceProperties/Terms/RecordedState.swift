@@ -55,8 +55,6 @@ struct RecordedState: Sendable {
   /// Whether the commit index was shown in this term and role.
   var showsCommit = false
   var statesConfiguration = false
-  /// Whether the server has no line between the previous state and this one, except those of applied entries.
-  var isAdjacent = false
   var log = KnownLog.unknown
   var vote: Observed<ServerID?> = .unknown
   /// Whether states before this one were dropped.

@@ -30,11 +30,12 @@ struct TermRecorder {
     if !context.dialect.showsMessages { pinEarlyCommit(at: event.position, context) }
   }
 
-  func record(of group: GroupID, _ symbols: TraceSymbols, omitsEntries: Bool, hasUnrecordedChange: Bool)
+  func record(of group: GroupID, _ symbols: TraceSymbols, omissions: Omissions, hasUnrecordedChange: Bool)
     -> TermRecord
   {
     var own = Int(group.rawValue) < groups.count ? groups[Int(group.rawValue)] : Group()
-    if omitsEntries { own.kinds.omitsEntries = true }
+    own.kinds.omissions = omissions
+    if !omissions.isEmpty { own.kinds.omitsEntries = true }
     if symbols.run.kind == .model { own.kinds.noteModel() }
     own.kinds.hasUnrecordedChange = hasUnrecordedChange
     var histories = own.slots.map { readers[$0].history }

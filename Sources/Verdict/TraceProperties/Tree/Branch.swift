@@ -8,6 +8,8 @@ struct Branch {
     var witness: Witness
     /// The line that shows the term, if that of the election does not.
     var candidacy: Witness?
+    /// Whether its lines would show each append, and have said nothing about its log before it won.
+    var hasUntouchedLog = false
   }
 
   private struct Entries {

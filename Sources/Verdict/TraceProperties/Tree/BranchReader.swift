@@ -86,7 +86,8 @@ struct BranchReader {
       Branch.Leader(
         server: leader, directness: leadership.directness,
         witness: event.witness(leadership.statement(on: event)),
-        candidacy: context.state.wonCandidacy?.witness(.becameCandidate(term))))
+        candidacy: context.state.wonCandidacy?.witness(.becameCandidate(term)),
+        hasUntouchedLog: event.isElection && context.state.isWhole && context.state.log.isBlank))
     if !context.dialect.divergences.isDisjoint(with: Self.rollbacks) {
       tree[term][leader].mayHaveRolledBack = true
     }

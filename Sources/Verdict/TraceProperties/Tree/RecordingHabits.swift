@@ -6,26 +6,38 @@ struct RecordingHabits: Sendable {
   /// Whether requests show the logs, so that appends need no lines.
   private(set) var showsMessages = false
   private(set) var showsCommits = false
+  private(set) var recordsSnapshots = false
   /// The line at which a leader has created entry 1; until then, all logs were empty.
   private(set) var firstEntry: SourcePosition?
   private var showsStepDown = false
   private(set) var hasSilentStepDown = false
-  private var followersAppend = false
+  private(set) var followersAppend = false
   private var firstServer: ServerID?
   private(set) var hasSeveralServers = false
   // These are about sources that are read as written.
-  private var omitters: Set<ServerID> = []
+  private var shownOmissions = Omissions()
   private var firstAppend: UnusedEvidence?
-  private var firstUnexplained: UnusedEvidence?
 
   /// Whether a leader is still one if no line says otherwise.
   var recordsStepDowns: Bool { showsStepDown && !hasSilentStepDown }
 
-  /// The line which shows that the group cannot be read as written.
+  /// The line which shows that the group omits others.
   var omission: UnusedEvidence? {
     guard recordsAppends else { return nil }
-    return firstUnexplained ?? (hasSeveralServers && !followersAppend ? firstAppend : nil)
+    return shownOmissions.first ?? (omitsFollowers ? firstAppend : nil)
   }
+
+  var omissions: Omissions {
+    guard omission != nil else { return Omissions() }
+    var all = shownOmissions
+    if omitsFollowers || showsMessages { all.isHabit = true }
+    return all
+  }
+
+  /// Whether the trace begins before the first entry, and has lines for the appends of leaders and followers.
+  var showsEachLogGrow: Bool { firstEntry != nil && followersAppend && !showsMessages }
+
+  private var omitsFollowers: Bool { hasSeveralServers && !followersAppend }
 
   /// Whether the event's file has shown the time when all logs were empty.
   func followsFirstEntry(_ event: TraceEvent) -> Bool {
@@ -34,8 +46,8 @@ struct RecordingHabits: Sendable {
 
   /// Whether the lines that are shown to be missing account for a violation, and do not merely put it in doubt.
   func explains(_ violation: Violation) -> Bool {
-    let omitsAllFollowers = !followersAppend && !omitters.isEmpty
-    return showsMessages || omitsAllFollowers || violation.witnesses.contains { omitters.contains($0.server) }
+    let omitsAllFollowers = !followersAppend && !shownOmissions.isEmpty
+    return showsMessages || omitsAllFollowers || violation.witnesses.contains(where: shownOmissions.covers)
   }
 
   mutating func noteFollowersAppend() { followersAppend = true }
@@ -49,9 +61,7 @@ struct RecordingHabits: Sendable {
     firstServer = firstServer ?? event.server
     if event.server != firstServer { hasSeveralServers = true }
     if context.state.log.change.isUnexplained, context.dialect.isReadAsWritten {
-      omitters.insert(event.server)
-      firstUnexplained =
-        firstUnexplained ?? UnusedEvidence(.omittedEntries, server: event.server, at: event.position)
+      shownOmissions.add(of: event.server, after: context.state.log.change.lastExact, before: event.position)
     }
     switch event.kind {
     case .roleChanged(.follower): if context.state.before.role == .leader { showsStepDown = true }
@@ -61,6 +71,7 @@ struct RecordingHabits: Sendable {
     case .voteDecided(let vote) where vote.isGranted && !vote.isPreVote:
       noteStepDown(into: vote.term.value, context)
     case .roleChanged(.candidate): if context.state.before.role == .leader { hasSilentStepDown = true }
+    case .snapshotInstalled: recordsSnapshots = true
     default: break
     }
   }

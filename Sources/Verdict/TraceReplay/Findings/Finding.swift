@@ -146,6 +146,7 @@ package struct DoubtedStep: Sendable {
     case configurationInGap = "the server's configuration after the gap"
     case unrecordedChange = "every change of a log or a commit index, and declare isComplete"
     case unrecordedApply = "every apply, append and snapshot, and declare isComplete"
+    case unrecordedSnapshot = "each snapshot that a server installs, and declare isComplete"
   }
 
   package let step: Refutation

@@ -156,9 +156,11 @@ extension Step {
     let showsRequests =
       server.hasEveryMessage && (!server.mayHaveUnseenRequest || state.snapshotIndex.isKnown)
     let isCertain = (showsRequests || kinds.showsLogs) && process.applied.strays?.contains(line.index) != true
+    let needsNoSnapshot = carried.log.entry(at: line.index.previous) != nil || showsRequests
+    let doubt: DoubtedStep.Reason = needsNoSnapshot ? .unrecordedApply : .unrecordedSnapshot
     for offset in 1...min(Self.skipMaximum, line.index.rawValue - passed.rawValue - 1) {
       let skip = AppliedCommands.Skip(
-        index: passed.adding(offset), before: before, after: line, isCertain: isCertain)
+        index: passed.adding(offset), before: before, after: line, doubt: isCertain ? nil : doubt)
       let place = AppliedCommands.place(of: skip.index)
       if let command = group.applied.commands[place], command.entry.index == skip.index {
         return report(skip, appliedAt: command.witness)
@@ -182,7 +184,7 @@ extension Step {
       group: event.group, server: line.server, position: line.position, shown: line.statement,
       nearMisses: [miss],
       causes: [peer, skip.before])
-    record(Finding(refutation: refutation).provided(skip.isCertain ? nil : .inDoubt(.unrecordedApply)))
+    record(Finding(refutation: refutation).provided(skip.doubt.map { .inDoubt($0) }))
   }
 
   /// If two servers apply different commands at one index, works back to the request that brought or committed each.

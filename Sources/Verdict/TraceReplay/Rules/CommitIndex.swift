@@ -58,8 +58,11 @@ extension Step {
   }
 
   private func refuteCommit(_ commit: LogIndex, _ miss: NearMiss) {
+    let end =
+      miss.rule.entry == .commitWithinLog && !state.lastLogIndex.isKnown ? carried.log.last?.proof.last : nil
     let isCause = implied.role != .leader || process.cause?.value.body.type == .appendEntriesResponse
-    refute(.commitIs(commit), miss, because: process.lines.role, commitLine, isCause ? causeWitness : nil)
+    refute(
+      .commitIs(commit), miss, because: process.lines.role, commitLine, isCause ? causeWitness : nil, end)
   }
 
   /// - Parameter isAdvance: whether the event is the commit itself, and not only a state that shows it.
@@ -86,7 +89,8 @@ extension Step {
     // Without commit events, the rise may have happened in the previous term or role.
     let keepsRole = kinds.showsCommits || prior.term == implied.term && prior.role == implied.role
     let hasRisen = ledTerm != nil || keepsRole && (process.commitIndex != nil || process.commitFloor > .zero)
-    let last = hasRisen ? process.log.last : nil
+    let written = isAdvance && showsOnlyChanges && !state.lastLogIndex.isKnown ? carried.writtenEnd : nil
+    let last = (hasRisen ? process.log.last : nil) ?? written
     if let last, commit > last {
       refuteCommit(commit, NearMiss(of: .commitWithinLog, expected: .index(last), found: .index(commit)))
     }

@@ -73,8 +73,8 @@ struct AppliedCommands {
     var index: LogIndex
     var before: Witness
     var after: AppliedEntries.Line
-    /// Whether no line and no snapshot can be missing between them.
-    var isCertain: Bool
+    /// Nil if no line and no snapshot can be missing between them.
+    var doubt: DoubtedStep.Reason?
   }
 
   private static let window: UInt64 = 4096

@@ -97,6 +97,12 @@ struct LeaderCompletenessProperty: FactProperty {
         return findings.violate(violation(by: leader, of: branch.term, with: log, lacking: committed, tree))
       }
     }
+    if logs.isEmpty, leader.hasUntouchedLog, tree.habits.showsEachLogGrow, let committed = earlier.first {
+      let empty = ElectedLog(end: LogEnd(LogPosition.zero), isExact: false, indexProof: [], termProof: [])
+      findings.doubt(
+        violation(by: leader, of: branch.term, with: empty, lacking: committed, tree),
+        need: "the log with which that leader began, in a `start` event")
+    }
     guard let highest = earlier.map(\.index).max() else { return }
     let hasTerm = earlier.contains { $0.term != nil }
     if logs.contains(where: { $0.end.index.isKnown || hasTerm }) { findings.tested() }

@@ -4,7 +4,9 @@ import TraceCore
 ///
 /// Raft Figure 2: the term, the role and the vote change in one step. A line that shows only a part of such a change is held
 /// back. If the server's next lines complete the change, the line is given the final state; otherwise it is passed on as it is.
-struct StepJoiner {
+struct AssignmentJoiner {
+  typealias Held = StepJoiner.Held
+
   private struct State: Equatable {
     var term: Term
     var role: Observed<Role>
@@ -14,13 +16,6 @@ struct StepJoiner {
       guard let term = event.observation.currentTerm.value else { return nil }
       (self.term, role, vote) = (term, Observed(event.shownRole), event.observation.votedFor)
     }
-  }
-
-  /// A line that was held back, with what is needed to check it later.
-  struct Held {
-    var event: TraceEvent
-    let dialect: SourceDialect
-    let input: Int
   }
 
   private struct Server {
@@ -35,7 +30,7 @@ struct StepJoiner {
   private static let heldMaximum = 2
 
   private var servers = SlotArray<Server>(Server())
-  private var slotsWithHeldLines: Set<Int> = []
+  private(set) var slotsWithHeldLines: Set<Int> = []
 
   /// Takes in the next event of a server.
   ///
@@ -63,10 +58,8 @@ struct StepJoiner {
     return false
   }
 
-  /// Passes on all lines that are still held back.
-  mutating func releaseAll() -> [Held] { slotsWithHeldLines.sorted().flatMap { release($0) } }
-
-  private mutating func release(_ slot: Int) -> [Held] {
+  /// Passes on the lines that are still held back.
+  mutating func release(_ slot: Int) -> [Held] {
     defer { servers[slot].held = [] }
     slotsWithHeldLines.remove(slot)
     return servers[slot].held
