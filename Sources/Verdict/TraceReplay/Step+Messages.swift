@@ -16,7 +16,7 @@ extension Step {
     guard message.source == event.server, message.destination != .known(event.server) else { return }
     // A term that was removed for misleading says nothing about the sender.
     if isCorrected, !message.term.isKnown, !message.body.isResponse { return }
-    let isOwn = isComplete && checkTermOfMessage(message)
+    let isOwn = implied.isExact && checkTermOfMessage(message)
     let isLeaders = message.body.comesFromLeader && checkSenderIsLeader(message, hasOwnTerm: isOwn)
 
     switch message.body {
@@ -26,7 +26,7 @@ extension Step {
     case .requestVoteResponse where isOwn && message.body.isConsent:
       if let candidate = message.destination.value { grant(to: candidate) }
     case .appendEntriesResponse, .installSnapshotResponse:
-      if isComplete { checkAcknowledgedIndex(message, hasOwnTerm: isOwn) }
+      if process.isExact { checkAcknowledgedIndex(message, hasOwnTerm: isOwn) }
     default: break
     }
     guard message.body.isChecked, let peer = message.destination.value else { return }

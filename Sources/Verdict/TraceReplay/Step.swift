@@ -4,7 +4,8 @@ import TraceCore
 ///
 /// A rule runs wherever its inputs are known. Three kinds of evidence add to what any trace shows:
 ///
-/// - If the trace has every step (`isComplete`), a shown value is exact until the next line.
+/// - If the trace has every step (`isComplete`), a step without a line did not happen. `begin` then marks the state as
+///   exact, so that a shown value lasts until the next line. A rule about a value asks the state.
 /// - If it has every message (`hasEveryMessage`), the log and the commit index lie between bounds. Such a recorder does not
 ///   hold the server's lock. A request may be logged arbitrarily late. It is handled between the lines of its receipt and of
 ///   its response. The state on a line was read after all earlier responses of the server were built.
@@ -69,7 +70,8 @@ final class Step {
     answered = []
     isContinued = process.position == event.position
     prior = implied
-    implied.keepsValues = dialect.isComplete
+    implied.isExact = dialect.isComplete
+    process.isExact = dialect.isComplete
   }
 
   /// Gives access to any server, including this one; `body` must use only its argument.
@@ -194,7 +196,7 @@ final class Step {
     case .configurationProposed: followMembership()
     case .configurationInUse(let change): use(change.configuration)
     case .applied(let entry): apply(entry)
-    case .committed(let commit): if isComplete, !isAfter { settleCommit(commit.index, isAdvance: true) }
+    case .committed(let commit): if process.isExact, !isAfter { settleCommit(commit.index, isAdvance: true) }
     default: break
     }
   }
@@ -206,9 +208,9 @@ final class Step {
 
   private func settleRest() {
     settleVote()
-    if isComplete { settleLog() }
+    if process.isExact { settleLog() }
     settleConfiguration()
-    guard isComplete else { return }
+    guard process.isExact else { return }
     settleCommit(event.commitInShownTerm, isAdvance: isAfter && event.kind.name == .committed)
     settleApplied()
   }

@@ -31,7 +31,7 @@ package struct TrackedState: Sendable, BitwiseCopyable {
   /// The steps that the process is known to log.
   package var logged = LoggedSteps()
   /// Whether a new value is current until it is doubted; otherwise only `logged` makes it last.
-  package var keepsValues = true
+  package var isExact = true
   /// The current term is not lower.
   package private(set) var lastTerm: Known<Term>?
   package private(set) var lastRole: Known<Role>?
@@ -57,7 +57,7 @@ package struct TrackedState: Sendable, BitwiseCopyable {
   package mutating func assume(_ role: Role?) { lastRole = role.map(known) }
   package mutating func cast(_ ballot: Ballot?) { lastVote = ballot.map(known) }
   package mutating func use(_ id: ConfigurationID?) { lastConfiguration = id.map(known) }
-  package mutating func confirmVote() { lastVote?.isCurrent = keepsValues }
+  package mutating func confirmVote() { lastVote?.isCurrent = isExact }
   package mutating func restoreRole(of earlier: TrackedState) { lastRole = earlier.lastRole }
   package mutating func restoreVote(of earlier: TrackedState) { lastVote = earlier.lastVote }
 
@@ -67,9 +67,9 @@ package struct TrackedState: Sendable, BitwiseCopyable {
   package mutating func doubtVote() { lastVote?.isCurrent = false }
   package mutating func allowForUnloggedTerm() { lastTerm?.logged = [] }
   package mutating func allowForUnloggedVote() { lastVote?.logged = [] }
-  package mutating func forget() { self = TrackedState(keepsValues: keepsValues) }
+  package mutating func forget() { self = TrackedState(isExact: isExact) }
 
   package func known<Value>(_ value: Value) -> Known<Value> {
-    Known(value: value, isCurrent: keepsValues, logged: logged)
+    Known(value: value, isCurrent: isExact, logged: logged)
   }
 }

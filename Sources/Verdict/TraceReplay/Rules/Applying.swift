@@ -20,7 +20,7 @@ extension Step {
     }
     process.applied.followsCommit = entry.index <= writtenCommit ?? .zero
     checkOrder(of: line)
-    if isComplete { process.applied.current = entry.index }
+    if process.isExact { process.applied.current = entry.index }
   }
 
   private func missOfOrder(_ index: LogIndex, expected: LogIndex) -> NearMiss {
@@ -48,7 +48,7 @@ extension Step {
     let isOvertaken = index == earlier.overtaken && index <= earlier.own?.index ?? .zero
     if isOwn { process.applied.overtaken = isOvertaken ? index.next : nil }
     process.applied.advance(to: line, isOwn: isOwn && !isOvertaken)
-    guard isComplete || server.hasEveryMessage else { return }
+    guard showsEachPromise else { return }
     func step(after last: AppliedEntries.Line?) -> Finding {
       finding(
         line.witness.statement, missOfOrder(index, expected: (last?.index ?? .zero).next),
@@ -126,7 +126,7 @@ extension Step {
     violate(
       .appliedBeyondCommit(event.server, lastApplied: applied.index, commitIndex: commit), applied.witness,
       event.witness(ofCommit: commit), blaming: wasCommitted ? nil : applied.witness.position)
-    guard isComplete, shown > commit else { return }
+    guard process.isExact, shown > commit else { return }
     refute(.appliedThrough(shown), missOfEarly(shown, commit), because: commitLine)
   }
 
@@ -191,7 +191,7 @@ extension Step {
   ///
   /// An apply may be logged late, and a service may number its commands without the no-op entries, so nothing less is a proof.
   private func compare(_ entry: LogEntry, _ witness: Witness) {
-    guard isComplete || server.hasEveryMessage || dialect.isReadAsWritten else { return }
+    guard showsEachPromise || dialect.isReadAsWritten else { return }
     let place = AppliedCommands.place(of: entry.index)
     if let skip = group.applied.skips.removeValue(forKey: place), skip.index == entry.index {
       report(skip, appliedAt: witness)

@@ -12,7 +12,7 @@ extension Step {
   /// Whether the first line of a new term shows that its server campaigned in it.
   var showsCampaign: Bool {
     let isAnnounced = isAfter && (event.kind == .roleChanged(.candidate) || event.kind == .campaignStarted)
-    return isComplete
+    return implied.isExact
       ? event.shownRole?.isActive == true || state.votedFor == .known(event.server) : isAnnounced
   }
 
@@ -27,13 +27,13 @@ extension Step {
         .becameCandidate(shown), miss.harmless(if: event.shownRole != .leader),
         lacking: MissingStep(.termChange, term: shown.previous), because: [process.lines.term, causeWitness])
     }
-    let isCandidate = isComplete && event.shownRole == .candidate
+    let isCandidate = implied.isExact && event.shownRole == .candidate
     if isCandidate { checkIsNoLeader(.becameCandidate(shown)) }
-    if isComplete {
+    if implied.isExact {
       checkIsVoter(of: implied.configuration, .becameCandidate(shown), because: process.lines.role)
     }
     enter(shown, hasNoVote: implied.term != nil, role: isCandidate ? .candidate : nil)
-    if isComplete, let k = server.campaign(shown) { server.campaigns[k].isWhole = true }
+    if implied.isExact, let k = server.campaign(shown) { server.campaigns[k].isWhole = true }
     guard isCandidate else { return }
     process.lines.role = event.witness(.becameCandidate(shown))
     beginElection(shown)

@@ -14,7 +14,7 @@ extension Step {
 
   /// The server's commit index at the event; nil if it may have risen since it was last shown.
   var currentCommit: LogIndex? {
-    guard isComplete else { return nil }
+    guard process.isExact else { return nil }
     return state.commitIndex.value ?? (kinds.showsCommits || !isAfter ? process.commitIndex : nil)
   }
 
@@ -44,7 +44,7 @@ extension Step {
       .commitFell(event.server, from: earlier.value, to: commit), earlier.commitWitness,
       event.witness(ofCommit: commit))
     let miss = missOfFall(from: earlier.value, to: commit)
-    if isComplete { return refuteCommit(commit, miss) }
+    if process.isExact { return refuteCommit(commit, miss) }
     let request = process.inputs.request { $0.leaderCommit.value == commit || $0.reach == commit }
     if server.hasEveryMessage {
       record(

@@ -61,7 +61,7 @@ extension Step {
   }
 
   private func withTerm(_ end: LogEnd) -> LogEnd {
-    guard isComplete, !end.term.isKnown, let index = end.index.value else { return end }
+    guard process.isExact, !end.term.isKnown, let index = end.index.value else { return end }
     return LogEnd(
       index: end.index,
       term: event.statedEntry(at: index)?.entry.term ?? Observed(carried.log.term(at: index)))
@@ -70,7 +70,7 @@ extension Step {
   private func check(_ logs: ComparedLogs, origin: Witness? = nil, restsOnWriting: Bool = false) {
     let request = logs.candidate
     var own = logs.voter
-    if isComplete, comparesEnds {
+    if process.isExact, comparesEnds {
       own = withTerm(LogEnd(index: own.index.or(state.lastLogIndex), term: own.term.or(state.lastLogTerm)))
     }
     let repeatsVote = own.term.value.map { $0 >= request.term } ?? false

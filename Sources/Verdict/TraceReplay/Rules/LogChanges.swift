@@ -9,7 +9,7 @@ extension Step {
     if batch.entries.last?.index ?? LogIndex(.max) >= server.promises.held?.index ?? .zero {
       process.truncation = nil
     }
-    guard isComplete else { return }
+    guard process.isExact else { return }
     guard let first = batch.entries.first, batch.isWhole else {
       if implied.role == .leader, let count = batch.count.value, let last = process.log.last {
         process.log.append(UInt64(clamping: count), of: implied.term, after: last)
@@ -89,17 +89,17 @@ extension Step {
   func truncate(from index: LogIndex) {
     process.truncation = Cited(index, by: event)
     let isRollback = rollsBack && index > process.commitFloor
-    if isComplete || roleBeforeEffects != nil { tested() }
+    if process.isExact || roleBeforeEffects != nil { tested() }
     if !isRollback, roleBeforeEffects == .leader {
       let miss = missOfRemoval(
-        expected: process.log.last.map { .index($0) }, found: isComplete ? .index(index.previous) : nil)
+        expected: process.log.last.map { .index($0) }, found: process.isExact ? .index(index.previous) : nil)
       reject(
         .truncated(from: index), miss, lacking: MissingStep(.becomeFollower),
         because: [process.lines.role, causeWitness])
-    } else if !isRollback, isComplete, let miss = missOfTruncation(from: index) {
+    } else if !isRollback, process.isExact, let miss = missOfTruncation(from: index) {
       refuteChange(.truncated(from: index), [miss], because: commitLine)
     }
-    guard isComplete else { return }
+    guard process.isExact else { return }
     if process.pending?.mayTruncate(from: index) == true {
       process.pending?.advance(to: index.previous)
     } else if has(.rollsBackAtStepDown) {

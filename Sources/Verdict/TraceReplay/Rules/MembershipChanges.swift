@@ -36,7 +36,7 @@ extension Step {
   /// Passes a line to the record of configurations, and counts the quorums again if the configuration has changed.
   func followMembership() {
     if !server.hasEveryMessage { checkAgainstOwnChange() }
-    guard isComplete || server.hasEveryMessage else { return }
+    guard showsEachPromise else { return }
     let shown = QuorumRecord.Report(event)
     let isNew =
       shown.map { $0.kind == .proposal || !possibleConfigurations.contains($0.configuration) } ?? false

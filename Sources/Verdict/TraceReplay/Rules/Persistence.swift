@@ -96,17 +96,18 @@ extension Step {
 
   /// Begins a process with what its start shows.
   func restart() {
-    if isComplete, !dialect.reusesIdentities { checkAgainstLastStep() }
+    if process.isExact, !dialect.reusesIdentities { checkAgainstLastStep() }
     if !dialect.reusesIdentities { checkPromisedEntry() }
     leaveLeadership()
     var next = ReplayedProcess.blank
+    next.isExact = process.isExact
     next.hasUnknownEffect = false
     let mayLeaveStrays = !shared.namesProcesses && !isComplete
     next.applied = process.applied.afterRestart(
       commit: mayLeaveStrays ? max(server.learnedCommit, server.ownCommit) : .zero)
     if storesAtOnce, !dialect.reusesIdentities { next.entered = process.entered }
     next.entered?.isFromEarlierProcess = true
-    if isComplete { next.log = recoveredLog }
+    if process.isExact { next.log = recoveredLog }
     server.settledCommit = max(answeredCommitBound, state.commitIndex.value ?? .zero)
     server.following.acceptable = Following.Acceptable()
     process = next
@@ -117,14 +118,14 @@ extension Step {
     if let term = state.currentTerm.value {
       enter(term)
       if case .known(let vote) = state.votedFor { implied.cast(Ballot(term: term, candidate: vote)) }
-      if isComplete, term < server.following.term { beginFollowing(term) }
+      if implied.isExact, term < server.following.term { beginFollowing(term) }
     }
     process.lines = ReplayedProcess.Lines(term: line, vote: line, role: line, start: line)
-    implied.assume(state.role.value ?? (isComplete ? nil : .follower))
+    implied.assume(state.role.value ?? (implied.isExact ? nil : .follower))
     process.hasNeverLed = state.role != .known(.leader) && implied.logged.contains(.becomeLeader)
     process.restore(through: max(state.lastApplied.value ?? .zero, state.snapshotIndex.value ?? .zero))
     if let shown = state.configuration.value { use(shown) }
-    guard isComplete else { return }
+    guard process.isExact else { return }
     server.campaigns = []
     process.commitIndex = state.commitIndex.value
     process.commitFloor = state.commitIndex.value ?? .zero

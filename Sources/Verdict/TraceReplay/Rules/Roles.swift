@@ -12,10 +12,10 @@ extension Step {
       leaveLeadership(mayContinue: true)
       return implied.assume(nil)
     }
-    if isComplete, shown != implied.role { return change(to: shown, in: implied.term) }
+    if implied.isExact, shown != implied.role { return change(to: shown, in: implied.term) }
     guard shown != implied.lastRole?.value else {
       implied.assume(shown)
-      guard isComplete, shown == .candidate, let term = implied.term else { return }
+      guard implied.isExact, shown == .candidate, let term = implied.term else { return }
       if isContinued { beginElection(term) }
       return checkYields(in: term)
     }
@@ -31,7 +31,7 @@ extension Step {
 
   /// Takes in the line of a change of role.
   func announce(_ role: Role) {
-    if isComplete {
+    if implied.isExact {
       guard !isAfter, role != implied.role else { return }
       if role != .candidate { return change(to: role, in: implied.term) }
       // A campaign changes the term too, so a new candidate is checked at the next line that shows its term.
@@ -53,7 +53,7 @@ extension Step {
 
   private func change(to role: Role, in term: Term?) {
     var statement = Statement.roleIs(role, Observed(term))
-    if isComplete { tested() }
+    if implied.isExact { tested() }
     switch role {
     case .leader:
       let wins = event.isRoleChange || prior.role != nil
@@ -72,7 +72,7 @@ extension Step {
     case .follower, .learner: break
     }
     // A missing role explains a new term too, so it is tested first.
-    if !isComplete, isAfter { settleTerm() }
+    if !implied.isExact, isAfter { settleTerm() }
     leaveLeadership()
     implied.assume(role)
     process.lines.role = event.witness(statement)
@@ -83,18 +83,18 @@ extension Step {
   /// Notes that a campaign begins here, so that the trace shows all of its votes.
   func beginElection(_ term: Term) {
     guard event.isRoleChange, isAfter else { return }
-    if state.votedFor != .known(nil), !has(.asksItself), !isComplete || !state.votedFor.isKnown {
+    if state.votedFor != .known(nil), !has(.asksItself), !implied.isExact || !state.votedFor.isKnown {
       cast(Ballot(term: term, candidate: event.server), .becameCandidate(term))
     }
-    guard isComplete || implied.logged.contains(.voteResponse) else { return }
-    if !isComplete, !server.hasEveryMessage { server.campaigns = [] }
+    guard implied.isExact || implied.logged.contains(.voteResponse) else { return }
+    if !implied.isExact, !server.hasEveryMessage { server.campaigns = [] }
     process.election = implied.known(term)
     if let k = server.campaign(term) { server.campaigns[k].isWhole = true }
   }
 
   /// Takes in an election timeout, which is all that some programs log when they become a candidate.
   func timeOut() {
-    guard !isComplete else { return }
+    guard !implied.isExact else { return }
     checkIsNoLeader(.roleIs(.candidate, .unknown))
     process.election = nil
     if !implied.logged.contains(.termChange) { implied.assume(nil) }
@@ -116,7 +116,7 @@ extension Step {
     let before = implied.role
     if let role = implied.lastRole, role.rulesOut(.becomeCandidate),
       role.isCurrent || !has(.firstLeaderUnelected),
-      term != nil || !isComplete
+      term != nil || !implied.isExact
     {
       var leadsAgain = false
       if case .becameLeader(let led)? = process.lines.role?.statement, role.value == .leader {
@@ -128,12 +128,12 @@ extension Step {
       }
     }
     process.hasNeverLed = false
-    guard let term, isComplete || process.election?.value == term, let k = server.campaign(term) else {
+    guard let term, implied.isExact || process.election?.value == term, let k = server.campaign(term) else {
       return
     }
     if before != nil { server.campaigns[k].firstCountedIndex = .zero }
     lead(k, shown, winsHere: before != nil || event.isRoleChange || prior.term != nil && kinds.showsRoles)
-    if isComplete { beginLeadership(of: term) }
+    if implied.isExact { beginLeadership(of: term) }
   }
 
   /// An election for a term that the server was already in needs a restart that lost the term.
@@ -143,9 +143,9 @@ extension Step {
 
   func checkSenderIsCandidate(_ message: Message) {
     guard let role = implied.lastRole, role.rulesOut(.becomeCandidate) else { return }
-    if !isComplete { tested() }
+    if !implied.isExact { tested() }
     // A server that voted for itself has campaigned in this term, and may send the request late.
-    let mayBeLate = isComplete && implied.vote == .known(event.server)
+    let mayBeLate = implied.isExact && implied.vote == .known(event.server)
     guard role.isOutsideElection, !mayBeLate else { return }
     let miss = NearMiss(of: .senderIsCandidate, expected: .role(.candidate), found: .role(role.value))
     reject(
@@ -210,7 +210,7 @@ extension Step {
 
   /// Whether a follower passes on a committed snapshot, as some do to relieve the leader; that is a deviation from Raft §7.
   func isRelayedSnapshot(_ message: Message) -> Bool {
-    guard message.body.type == .installSnapshotRequest, server.hasEveryMessage, !isComplete,
+    guard message.body.type == .installSnapshotRequest, server.hasEveryMessage, !implied.isExact,
       let term = message.term.value, let index = message.body.commit,
       mayHaveLearned(index) || index <= server.ownCommit
     else { return false }

@@ -41,7 +41,7 @@ extension Step {
       let miss = missOfUncommitted(snapshot.lastIncludedIndex, commit)
       recordAsWritten(finding(.tookSnapshot(snapshot), miss, because: [commitLine]))
     }
-    guard isComplete else { return }
+    guard process.isExact else { return }
     process.snapshotFloor = max(process.snapshotFloor, snapshot.lastIncludedIndex)
     tested()
     checkOwn(snapshot, .tookSnapshot(snapshot))
@@ -79,7 +79,7 @@ extension Step {
     server.hasOwnLogLines = true
     process.restore(through: index)
     checkOrder(ofSnapshot: index, event.witness(shown))
-    guard isComplete else { return }
+    guard process.isExact else { return }
     tested()
     let sent = process.pendingSnapshot?.lastIncludedIndex
     let floor = max(process.commitFloor, process.snapshotFloor)

@@ -29,7 +29,7 @@ struct EnteredTerm {
 extension Step {
   func settleTerm() {
     guard let shown = state.currentTerm.value else {
-      guard isComplete, !isContinued, !keepsTerm else { return }
+      guard implied.isExact, !isContinued, !keepsTerm else { return }
       leaveLeadership(mayContinue: true)
       return loseTerm()
     }
@@ -72,10 +72,10 @@ extension Step {
     implied.enter(term)
     process.lines.term = event.witness(ofTerm: term)
     if process.commitIndex == nil { process.commitMayBeOld = true }
-    if isComplete { implied.assume(role) }
+    if implied.isExact { implied.assume(role) }
     guard hasNoVote, implied.lastVote?.value.term != term else { return }
     implied.cast(Ballot(term: term))
-    process.lines.vote = isComplete ? nil : process.lines.term
+    process.lines.vote = implied.isExact ? nil : process.lines.term
   }
 
   /// Notes that the term may have risen, and with it changed the role and the vote.
@@ -89,7 +89,7 @@ extension Step {
   /// A term that may have risen has not, so the role has lasted too, unless it can change without a line.
   private func confirm(_ term: Known<Term>) {
     implied.enter(term.value)
-    guard isComplete, !term.isCurrent else { return }
+    guard implied.isExact, !term.isCurrent else { return }
     if process.commitIndex == nil { process.commitMayBeOld = true }
     guard let role = implied.lastRole else { return }
     let hasLasted = role.isCurrent || kinds.showsRoles || role.value.isPassive
@@ -121,7 +121,7 @@ extension Step {
     } else {
       checkRiseIsExplained(from: term, to: shown)
     }
-    let isFirstLine = isComplete ? event.shownRole != nil : implied.term != nil
+    let isFirstLine = implied.isExact ? event.shownRole != nil : implied.term != nil
     enter(shown, hasNoVote: isFirstLine, role: event.shownRole)
   }
 

@@ -25,12 +25,12 @@ extension Step {
       return
     }
     let earlier = implied.lastVote.flatMap { $0.value.term == term ? $0 : nil }
-    if let earlier, earlier.value.candidate == shown, shown != nil || isComplete {
+    if let earlier, earlier.value.candidate == shown, shown != nil || implied.isExact {
       implied.confirmVote()
       return tested()
     }
     var statement = Statement.votedForIs(shown, .known(term))
-    if isComplete { statement = shown.map { .voted(candidate: $0, term) } ?? .votedForNobody(term) }
+    if implied.isExact { statement = shown.map { .voted(candidate: $0, term) } ?? .votedForNobody(term) }
     if let shown, let earlier, earlier.value.candidate == nil, earlier.logged.contains(.vote),
       implied.term != nil,
       !areOne(shown, event.server)
@@ -55,7 +55,7 @@ extension Step {
     }
     guard decision.isGranted else { return }
     let statement = Statement.voted(candidate: decision.candidate, asked)
-    if isComplete, let term = implied.term, asked != term {
+    if implied.isExact, let term = implied.term, asked != term {
       if asked < term {
         refute(statement, missOfTerm(asked, term), because: process.lines.role, causeWitness)
       }
@@ -85,7 +85,7 @@ extension Step {
   private func answerLastRequest(of candidate: ServerID) -> Term? {
     guard let request = process.voteRequest, request.candidate.map({ areOne($0, candidate) }) == true
     else {
-      if implied.lastVote?.value.candidate == nil, !isComplete { implied.cast(nil) }
+      if implied.lastVote?.value.candidate == nil, !implied.isExact { implied.cast(nil) }
       return nil
     }
     checkKept(
@@ -132,7 +132,7 @@ extension Step {
     reject(
       statement, missOfChange(from: given, to: ballot.candidate), lacking: step,
       because: [process.lines.vote, request])
-    if isComplete { server.promises[ballot.term]?.isBroken = true }
+    if implied.isExact { server.promises[ballot.term]?.isBroken = true }
   }
 
   private func missOfChange(from given: ServerID, to other: ServerID?) -> NearMiss {
@@ -178,7 +178,7 @@ extension Step {
     let requests = answered.filter { $0.term == term }
     guard let request = requests.last?.line.receipt else { return }
     // A vote that a step has cast was tested there.
-    let wasTested = implied.vote == .known(candidate) && isComplete
+    let wasTested = implied.vote == .known(candidate) && implied.isExact
     if server.hasEveryMessage, let k = server.campaign(term), case let own = server.campaigns[k],
       own.needsOwnVote, !wasTested
     {

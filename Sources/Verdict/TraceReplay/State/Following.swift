@@ -57,7 +57,7 @@ extension Step {
 
   /// Takes in a leader's request.
   func follow(_ message: Message, correctedTo corrected: Message) {
-    if isComplete { expectEffect(of: corrected) }
+    if process.isExact { expectEffect(of: corrected) }
     guard let term = message.term.value else {
       server.promises.forgetEntries()
       server.following.acceptable = .init(reach: LogIndex(.max), leaderCommit: LogIndex(.max))
@@ -83,7 +83,7 @@ extension Step {
     server.following.reach = max(server.following.reach, reach)
     if commit >= server.following.leaderCommit { server.following.commitRequest = Cited(message, by: event) }
     server.following.leaderCommit = max(server.following.leaderCommit, commit)
-    if isComplete { noteAcceptable(request, reach: reach, commit: commit) }
+    if process.isExact { noteAcceptable(request, reach: reach, commit: commit) }
   }
 
   func beginFollowing(_ term: Term) {

@@ -19,6 +19,8 @@ struct ReplayedProcess {
   /// Its copies share each indirect part until they change it.
   static let blank = ReplayedProcess()
 
+  /// Whether its log, commit index and last applied entry follow each of its steps.
+  var isExact = false
   var lines = Lines()
   /// The roles that it has entered in a line that declares logged steps.
   var declaredRoles: [Role] = []
