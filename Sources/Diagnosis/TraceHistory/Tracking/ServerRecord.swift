@@ -127,8 +127,8 @@ package struct ServerRecord {
     heardLeaders += track.heardLeaders.map { (canonical($0.key.server), $0.key.term, $0.value) }
       .sorted { $0.stamp.position < $1.stamp.position }
     contacts.add(track.contacts, of: server, canonical)
-    for id in track.named.keys.sorted() where named[canonical(id)] == nil {
-      named[canonical(id)] = track.named[id]
+    for (id, line) in track.named where named[canonical(id)] == nil {
+      named[canonical(id)] = line.wrappedValue
     }
   }
 

@@ -215,7 +215,9 @@ extension ServerTrack {
   }
 
   mutating func note(_ other: ServerID, _ stamp: Stamp) {
-    if named[other] == nil { named[other] = stamp }
+    let place = named.partitioningIndex { $0.server >= other }
+    let isKnown = place < named.count && named[place].server == other
+    if !isKnown { named.insert((other, Compact(wrappedValue: stamp)), at: place) }
   }
 
   /// Notes that the server's leader is at work.

@@ -46,8 +46,8 @@ package struct ServerTrack {
   var configuration: ConfigurationID?
   /// The leaders that are known from messages that only a leader sends, in terms in which this server did not follow them.
   var heardLeaders: [Candidacy: Stamp] = [:]
-  /// Servers that any line names, by the line that did so first.
-  package var named: [ServerID: Stamp] = [:]
+  /// The servers that any line names, sorted, each with the first such line; a dictionary would take three times the space.
+  var named: [(server: ServerID, line: Compact)] = []
   /// The sender and term of the previous line's message; `isCandidate` means a vote request or a reply, so not from a leader.
   var heard: (from: ServerID, term: Term, isCandidate: Bool)?
   /// The last reply with a higher term than the server's own.
@@ -107,7 +107,7 @@ package struct ServerTrack {
   }
 
   /// Frees the largest parts, which the analysis of other groups does not need.
-  mutating func releaseHistory() { (segments, milestones, contacts, named) = ([], [], Contacts(), [:]) }
+  mutating func releaseHistory() { (segments, milestones, contacts, named) = ([], [], Contacts(), []) }
 
   /// - Parameter symptom: how a connection failed, if the event reports that.
   mutating func consider(_ event: TraceEvent, symptom: Cause.Effect? = nil) {

@@ -23,13 +23,16 @@ package struct ServerIncarnation {
   /// Nil unless the server has led the latest term that it showed.
   package private(set) var office: Office?
   package private(set) var commitIndex: Cited<LogIndex>?
-  package private(set) var highestCommit: Cited<LogIndex>?
+  /// The highest commit index, if it has fallen since and not passed it again.
+  private var abandonedCommit: Indirect<Cited<LogIndex>>?
   /// The term in which the server is a candidate, until a line suggests another.
   private var candidacy: Cited<Term>?
   /// Whether the latest line has raised the term by one, and shown nothing else.
   private var hasAssignedTerm = false
 
   package init(incarnation: UInt32 = 0) { self.incarnation = incarnation }
+
+  package var highestCommit: Cited<LogIndex>? { abandonedCommit?.wrappedValue ?? commitIndex }
 
   package var term: Term? { shownTerm?.value }
 
@@ -62,8 +65,8 @@ package struct ServerIncarnation {
     hasAssignedTerm = assignsTerm
     followOffice(event, wonTerm: wonTerm, dialect)
     guard let commit = event.shownCommit, commit != commitIndex?.value else { return }
+    abandonedCommit = highestCommit.flatMap { commit > $0.value ? nil : Indirect(wrappedValue: $0) }
     commitIndex = Cited(commit, by: event)
-    if highestCommit.map({ commit > $0.value }) ?? true { highestCommit = commitIndex }
   }
 
   private mutating func followProcess(_ event: TraceEvent) {

@@ -17,8 +17,8 @@ struct LeadershipClaims {
   /// The leaderships of the current incarnation of a server that has not mentioned a peer yet.
   private var lonely = SlotArray<[(Election, PossibleRivals.Claim)]>([])
   private var claims: [Election: [PossibleRivals.Claim]] = [:]
-  /// The last line that showed the server's term.
-  private var termLines = SlotArray<SourcePosition?>(nil)
+  /// The rank of the last line that showed the server's term.
+  private var termLines = SlotArray<UInt64>(.max)
   /// The servers that state both their election and its term in one line.
   private var stated: [Election: Set<ServerID>] = [:]
 
@@ -37,7 +37,7 @@ struct LeadershipClaims {
     }
     if let term = event.electionTerm ?? event.observation.currentTerm.value {
       terms[slot] = term
-      termLines[slot] = event.position
+      termLines[slot] = event.position.rank
     } else if event.beginsCampaign {
       terms[slot] = nil
     }
@@ -48,7 +48,7 @@ struct LeadershipClaims {
     }
     guard event.isElection, let term = terms[slot] else { return }
     let election = Election(group: event.group, term: term)
-    if termLines[slot] == event.position, !event.observation.currentTerm.isKnown {
+    if termLines[slot] == event.position.rank, !event.observation.currentTerm.isKnown {
       stated[election, default: []].insert(event.server)
     }
     guard term >= Self.firstContested else { return }
