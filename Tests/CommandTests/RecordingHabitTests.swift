@@ -54,6 +54,18 @@ struct RecordingHabitTests {
     }
   }
 
+  @Test(arguments: [
+    ("bug-keeps-leading", "VIOLATES ElectionSafety"), ("bug-late-state", "VIOLATES"),
+    ("bug-late-vote", "VIOLATES"),
+    ("bug-header-restart", "a server that restarts must not write one"), ("zero-group", "VIOLATES"),
+    ("ok-entrywise-snap", "CONFORMS"), ("ok-early-each", "CONFORMS"), ("ok-late-oldentry", "CONFORMS"),
+    ("ok-late-apply", "CONFORMS"),
+  ])
+  func joiningKeepsWhatTheLinesProve(name: String, answer: String) throws {
+    let report = try run("raft-trace check \(name).ndjson", in: "joining")
+    #expect(report.contains(answer), "\(report)")
+  }
+
   @Test func aLikelyHabitIsNamedInsteadOfAnAllowance() throws {
     let report = try run("raft-trace check --complete *", in: "complete-commit-beyond-log")
     #expect(

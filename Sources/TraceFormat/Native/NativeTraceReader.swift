@@ -150,7 +150,12 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
       }
       return try beginRun(line)
     }
-    runs.place(&events[events.count - 1], symbols)
+    guard runs.place(&events[events.count - 1], symbols) else {
+      events.removeLast()
+      throw NativeScanner.malformed(
+        "a server that goes on after another header",
+        expected: "its start, because a header begins a new run; a server that restarts must not write one")
+    }
     if parser.process == nil { namesProcesses = false }
     guard processes.accepts(lastOf: events, of: parser.process) else {
       events.removeLast()

@@ -28,7 +28,7 @@ struct LayerChecker {
   private var showsLeader = false
   private var isExcerpt = false
   /// The first line of a program's own trace that appends an entry at index 0.
-  private var entryZero: SourcePosition?
+  private var entryZero: [GroupID: SourcePosition] = [:]
   /// After `findings()`, the violations that further lines could explain.
   private(set) var excuses: [Violation: PossibleExcuse] = [:]
 
@@ -75,7 +75,7 @@ struct LayerChecker {
     events += 1
     if dialect.isExcerpt { isExcerpt = true }
     if dialect.isGuess { guessedFiles.insert(event.position.file) }
-    if dialect.isFromPrints { printedFiles.insert(event.position.file) }
+    if dialect.isFromPrints, !dialect.declaresOneRun(symbols) { printedFiles.insert(event.position.file) }
     if !showsLeader { event.forEachLeadership { _ in showsLeader = true } }
     suspicions.consider(asRead: event)
     switch event.kind {
@@ -103,7 +103,9 @@ struct LayerChecker {
   private mutating func takeStep(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
     let slot = slots.slot(of: event, input: input)
     if !batchNamesProcesses { killedInstances.consider(event, slot: slot, dialect: dialect) }
-    if entryZero == nil, event.appendsEntryZero, !dialect.isFromDeployedSystem { entryZero = event.position }
+    if event.appendsEntryZero, !dialect.isFromDeployedSystem {
+      entryZero[event.group] = entryZero[event.group] ?? event.position
+    }
     separateRuns.consider(event, slot: slot, dialect: dialect)
     guard let lines = preCandidates.lines(for: event, slot: slot, dialect: dialect, input: input) else {
       return join(event, slot: slot, dialect, input)
@@ -229,6 +231,7 @@ struct LayerChecker {
     found.lineOrder = LineOrder(symbols)
     found.reservation = doubtedOperation.map { .unorderedOperations($0) }
     found.writtenReading = reading
+    found.writtenReading.unprovenHabits = joiner.unprovenHabits
     found.doubts = findings.compactMap(\.doubt) + replayed.doubtedSteps.compactMap(reading.doubt)
     found.doubts += steps.suspected.map(Doubt.init)
     found.partlyCheckedGroups = Set(findings.flatMap(\.partlyCheckedGroups))
@@ -242,7 +245,7 @@ struct LayerChecker {
     ruling.mayHideFinding = replayed.mayHideFinding
     ruling.isInOrder = replay.isInOrder
     ruling.object(by: names)
-    if let line = entryZero { ruling.object(toCountingFromZeroAt: line) }
+    ruling.object(toCountingFromZeroAt: entryZero)
     ruling.object(by: replay.outdatedTerms)
     ruling.object(by: killedInstances.found)
     if let files = separateRuns.files(symbols) { ruling.object(toComparing: files) }

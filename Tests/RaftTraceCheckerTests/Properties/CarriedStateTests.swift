@@ -83,9 +83,12 @@ struct CarriedStateTests {
     #expect(try run.check(isComplete: false).verdict == .conforms)
   }
 
-  @Test("An omission at another server leaves a contradiction undecided")
+  @Test("An omission at another server excuses nothing, unless it is a habit")
   func unrelatedOmission() throws {
-    #expect(try TypedRun(Self.committed + "c leads 2; b appends 5 2").check().verdict == .inconclusive)
+    #expect(
+      try TypedRun(Self.committed + "c leads 2; b appends 5 2").check().violated == [.leaderCompleteness])
+    #expect(
+      try TypedRun(Self.committed + "c leads 2; b appends 5 2; a commits 5").check().verdict == .inconclusive)
   }
 
   @Test("A leader's truncation is undecided if a step down without a line would explain it")

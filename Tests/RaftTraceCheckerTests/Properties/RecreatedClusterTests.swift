@@ -36,8 +36,10 @@ struct RecreatedClusterTests {
     var trace = TraceBuilder()
     found(["n1", "n2", "n3"], leader: "n1", &trace)
     found(["n1", "n2", "n3"], leader: "n3", &trace)
-    #expect(trace.check().status(.electionSafety) == .held)
+    #expect(trace.check().verdict == .inconclusive, "a program may also store nothing")
     expectViolations([], trace)
+    trace.symbols.noteServerLogs()
+    #expect(trace.check().status(.electionSafety) == .held)
   }
 
   @Test("If one server keeps its state, the others have forgotten their promises")
@@ -179,6 +181,7 @@ struct RecreatedClusterTests {
   @Test("A host that starts from data that was also restored elsewhere belongs to the new cluster")
   func replacedHost() {
     var trace = TraceBuilder()
+    trace.dialect.mixesClusters = true
     found(["n2", "n3"], leader: "n2", &trace)
     startAll(term: 1, last: (3, 1), &trace)
     trace.role("n3", .leader, term: 2)

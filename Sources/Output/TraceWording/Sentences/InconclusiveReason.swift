@@ -195,8 +195,8 @@ package struct InconclusiveReason {
     let first = restart.restarts.min { $0.position < $1.position } ?? restart.restarts[0]
     let line = symbols.located(first.position)
     let damage = doubt?.claim(by: sentences) ?? "a rule of Raft is broken"
-    let isNative = context.inputs.allSatisfy { $0.format == InputFormat.native.name }
-    let separation = isNative ? "begin each with a header" : "give each a file, and pass --each"
+    let takesHeaders = context.inputs.map(\.format) == [InputFormat.native.name]
+    let separation = takesHeaders ? "begin each with a header" : "check each by itself"
     self.init(
       "undecidedLifetime", "either restarts lost state, or the trace holds several runs",
       at: Place(file: symbols[line.file], line: Int(line.line)),

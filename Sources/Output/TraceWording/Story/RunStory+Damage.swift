@@ -26,7 +26,11 @@ extension PossibleHabit {
     case .applyBeforeCommit:
       "A handler that records applies before their commit leaves the same lines. If yours does, record the commit first."
     case .entriesWithoutLine:
-      "A snapshot or a no-op entry without a line would explain this. If there is one, record it."
+      "A snapshot or a no-op entry without a line would explain this, and so would a late line. Record each entry when it arrives."
+    case .commitForEachEntry:
+      "A handler that records one commit entry by entry may leave the same lines. If yours does, record only the last index."
+    case .roleAfterEntries:
+      "A handler that records its new role last leaves the same lines. If yours does, record the role with the term."
     }
   }
 }

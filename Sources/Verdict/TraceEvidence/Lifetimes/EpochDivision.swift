@@ -205,6 +205,11 @@ extension ServerSpan {
 }
 
 extension SourceDialect {
+  /// Whether printed states are declared to show every step, and so one run.
+  package func declaresOneRun(_ symbols: TraceSymbols) -> Bool {
+    isFromPrints && coverage == .whole && !symbols.hasServerLogs
+  }
+
   /// Whether operators set up, replace and restore the source's servers, which a test of an implementation does not.
   package var isFromDeployedSystem: Bool { mixesClusters || reusesIdentities }
 }

@@ -66,7 +66,7 @@ package struct LifetimeStage<Batch: EventSource> {
   /// A source that is complete or shows only durable state has one lifetime, unless it accompanies server logs.
   package func surveys(_ dialect: SourceDialect) -> Bool {
     (symbols.hasServerLogs || dialect.durability == .onEvidence && !dialect.isComplete)
-      && symbols.run.kind != .model
+      && symbols.run.kind != .model && !dialect.declaresOneRun(symbols)
   }
 
   package var isEmpty: Bool { waiting.isEmpty && ready.isEmpty }

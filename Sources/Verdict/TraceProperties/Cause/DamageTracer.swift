@@ -57,6 +57,7 @@ extension FaultyStep {
     case (.acceptsAfterVote, .countsLaterTerm(_, let helper, _)),
       (.storesForeignEntry, .countsLaterTerm(_, let helper, _)):
       step.server == helper
+    case (.forgetsVote, .fewVotes): step.server == other.step.server && term == other.term
     case (.removesAsLeader, .votesForStaleLog(let candidate, _, _)):
       step.server == candidate && !other.isShown
     default: false

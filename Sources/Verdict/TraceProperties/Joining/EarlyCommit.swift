@@ -2,7 +2,7 @@ import TraceCore
 
 /// A follower that writes the commit of a request before its entries (Raft Figure 2, AppendEntries RPC).
 struct EarlyCommit: HalfStep {
-  private let index: LogIndex
+  private var index: LogIndex
   private let term: Observed<Term>
 
   /// - Parameter isHabit: whether the program has done so before. Only then is a commit within the log held back, because a
@@ -16,9 +16,12 @@ struct EarlyCommit: HalfStep {
     term = event.observation.currentTerm
   }
 
-  func take(_ event: TraceEvent) -> HalfStepProgress {
+  mutating func take(_ event: TraceEvent) -> HalfStepProgress {
     guard event.observation.currentTerm.agrees(with: term) else { return .isAnotherStep }
     switch event.kind {
+    case .committed(let commit) where commit.index == index.next:
+      index = commit.index
+      return .continues
     case .logTruncated(let first) where first <= index: return .continues
     case .snapshotInstalled(let snapshot) where snapshot.lastIncludedIndex == index: return .completes
     case .entriesAppended(let batch):
@@ -31,6 +34,8 @@ struct EarlyCommit: HalfStep {
   }
 
   func joined(_ held: [TraceEvent], last: TraceEvent) -> [TraceEvent] {
-    (held.dropFirst() + [last]).map(\.withoutCommitIndex) + [held[0].withOnlyTermAndRole]
+    let changes = held.filter { $0.kind.name != .committed } + [last]
+    let commits = held.filter { $0.kind.name == .committed }
+    return changes.map(\.withoutCommitIndex) + commits.map(\.withOnlyTermAndRole)
   }
 }

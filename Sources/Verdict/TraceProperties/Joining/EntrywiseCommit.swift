@@ -7,6 +7,7 @@ struct EntrywiseCommit: HalfStep {
   /// The last index with which it was elected; zero if unknown.
   private let lastInherited: LogIndex
   private var reached: LogIndex
+  private(set) var unprovenHabit: PossibleHabit?
 
   /// Nil unless the entry is of an earlier term.
   @inline(__always) init?(_ commit: CommitAdvance, _ event: TraceEvent, _ state: borrowing CarriedState) {
@@ -23,18 +24,20 @@ struct EntrywiseCommit: HalfStep {
     guard event.termAfter ?? term == term else { return .isAnotherStep }
     switch event.kind {
     case .applied(let entry) where entry.index <= reached: return .continues
+    case .observed, .snapshotTaken, .persisted, .clientReturned:
+      return event.shownCommit ?? reached == reached ? .continues : .isAnotherStep
     case .committed(let commit) where commit.index == reached.next:
       reached = commit.index
+      unprovenHabit = .commitForEachEntry
       return isInherited(commit) ? .continues : .completes
     default: return .isAnotherStep
     }
   }
 
   func joined(_ held: [TraceEvent], last: TraceEvent) -> [TraceEvent] {
-    let applies = held.filter { $0.kind.name == .applied }
-    var commit = last
-    if !applies.isEmpty { commit.observation.lastApplied = .unknown }
-    return [commit] + applies.map(\.withoutCommitIndex)
+    let effects = held.filter { $0.kind.name != .committed }
+    let commit = effects.isEmpty ? last : last.withOnlyTermAndRole
+    return [commit] + effects.map(\.withoutCommitIndex)
   }
 
   private func isInherited(_ commit: CommitAdvance) -> Bool {

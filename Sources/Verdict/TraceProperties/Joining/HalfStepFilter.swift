@@ -4,6 +4,7 @@ package import TraceCore
 package struct HalfStepFilter {
   private var joiner = AssignmentJoiner()
   private var slots: ServerSlots
+  private var isMasking = SlotArray(false)
   private var ledTerms = SlotArray<Term?>(nil)
 
   package init(symbols: TraceSymbols) { slots = ServerSlots(symbols: symbols) }
@@ -21,11 +22,17 @@ package struct HalfStepFilter {
     for i in lent.indices {
       guard let role = lent[i].shownRole, let term = lent[i].termAfter else { continue }
       let slot = slots.slot(of: lent[i], input: batch.source)
-      let keepsOffice = role == .leader && term > ledTerms[slot] ?? term && lent[i].kind.name != .observed
-      if keepsOffice, LateStepDown(lent[i], batch.dialect, role: .leader, term: ledTerms[slot]) != nil {
+      let keepsOffice = role == .leader && term > ledTerms[slot] ?? term
+      let mayBeSample = lent[i].kind.name == .observed && !isMasking[slot]
+      let half =
+        keepsOffice && !mayBeSample
+        ? LateStepDown(lent[i], batch.dialect, role: .leader, term: ledTerms[slot]) : nil
+      isMasking[slot] = half?.actsAsLeader == false
+      if isMasking[slot] {
         events[i].observation.role = .unknown
+      } else {
+        ledTerms[slot] = role == .leader ? term : nil
       }
-      ledTerms[slot] = role == .leader ? term : nil
     }
     return events
   }

@@ -3,8 +3,12 @@ import TraceCore
 /// A server that acts as a follower of a new term, and only then writes that term or its role (Raft Figure 2, All Servers).
 struct LateStepDown: HalfStep {
   private let oldTerm: Term
-  /// Nil until a line shows it.
+  /// Nil until a line states it.
   private var newTerm: Term?
+  /// The highest term in the lines; that of an entry is only a lower bound.
+  private var reachedTerm = Term.zero
+  private(set) var actsAsLeader = false
+  private(set) var unprovenHabit: PossibleHabit?
   private let beginsWithVote: Bool
 
   /// - Parameters:
@@ -13,33 +17,55 @@ struct LateStepDown: HalfStep {
   init?(_ event: TraceEvent, _ dialect: SourceDialect, role: Role?, term: Term?) {
     guard let term, event.mayHandleRequest else { return nil }
     oldTerm = term
-    newTerm = event.latestTerm > term ? event.latestTerm : nil
     beginsWithVote = event.kind.name == .voteGranted
+    note(event)
     // Elsewhere, a line without a role may follow a step down that has no line.
     let carriesRole = dialect.isComplete && !dialect.showsMessages
     let keptRole = event.shownRole ?? (carriesRole ? role : nil)
     let keepsOffice = keptRole == .leader && role == .leader
     let keepsCandidacy = keptRole == .candidate && event.kind != .observed
     let keepsTerm = event.termAfter == term
-    let needsStepDown = newTerm != nil || event.kind.name == .logTruncated
+    let needsStepDown = reachedTerm > term || event.kind.name == .logTruncated
     guard needsStepDown, keepsOffice || keepsCandidacy || keepsTerm else { return nil }
   }
 
   mutating func take(_ event: TraceEvent) -> HalfStepProgress {
-    let shown = event.latestTerm > oldTerm ? event.latestTerm : nil
-    guard event.observation.moment == .after, Observed(shown).agrees(with: Observed(newTerm)) else {
+    let stated = event.statedTerm > oldTerm ? event.statedTerm : nil
+    guard event.observation.moment == .after, Observed(stated).agrees(with: Observed(newTerm)) else {
       return .isAnotherStep
     }
-    let showsFollower = event.kind == .observed && shown != nil && event.shownRole ?? .follower == .follower
-    if event.kind == .roleChanged(.follower) || beginsWithVote && showsFollower {
-      return newTerm == nil ? .isAnotherStep : .completes
+    let hasLeftTerm = reachedTerm > oldTerm
+    note(event)
+    let showsFollower = event.kind == .observed && stated != nil && event.shownRole ?? .follower == .follower
+    guard event.kind == .roleChanged(.follower) || beginsWithVote && showsFollower else {
+      return event.mayHandleRequest ? .continues : .isAnotherStep
     }
-    newTerm = newTerm ?? shown
-    return event.mayHandleRequest ? .continues : .isAnotherStep
+    guard hasLeftTerm, newTerm == reachedTerm else { return .isAnotherStep }
+    // A leader that keeps its office leaves the same lines.
+    if actsAsLeader { unprovenHabit = .roleAfterEntries }
+    return actsAsLeader ? .isAnotherStep : .completes
   }
 
   func joined(_ held: [TraceEvent], last: TraceEvent) -> [TraceEvent] {
-    ([last.withOnlyTermAndRole] + held).map { line in
+    var result = last
+    result.kind = .observed
+    return inNewTerm([last.withOnlyTermAndRole] + held) + [result]
+  }
+
+  private mutating func note(_ event: TraceEvent) {
+    if event.statedTerm > oldTerm { newTerm = event.statedTerm }
+    reachedTerm = max(reachedTerm, event.statedTerm)
+    if case .entriesAppended(let batch) = event.kind {
+      reachedTerm = max(reachedTerm, batch.entries.last?.term.value ?? .zero)
+    }
+    let leadsNewTerm = event.shownRole == .leader && event.termAfter ?? .zero > oldTerm
+    if leadsNewTerm, event.kind.name == .entriesAppended || event.kind.name == .committed {
+      actsAsLeader = true
+    }
+  }
+
+  private func inNewTerm(_ lines: [TraceEvent]) -> [TraceEvent] {
+    lines.map { line in
       var line = line
       line.observation.currentTerm = Observed(newTerm)
       line.observation.role = .known(.follower)
@@ -57,19 +83,15 @@ extension TraceEvent {
     switch kind {
     case .voteDecided(let vote): !vote.isPreVote && vote.candidate != server
     case .leaderObserved(let leader): leader != server
-    case .observed, .persisted, .entriesAppended, .logTruncated, .snapshotInstalled, .committed: true
+    case .observed, .persisted, .entriesAppended, .logTruncated, .snapshotInstalled, .committed, .applied:
+      true
     default: false
     }
   }
 
-  /// The highest term that the server has or acts in.
-  fileprivate var latestTerm: Term {
-    let acted: Term? =
-      switch kind {
-      case .voteDecided(let vote) where vote.isGranted: vote.term.value
-      case .entriesAppended(let batch): batch.entries.last?.term.value
-      default: nil
-      }
-    return max(acted ?? .zero, termAfter ?? .zero)
+  /// The term that the server has or votes in.
+  fileprivate var statedTerm: Term {
+    guard case .voteDecided(let vote) = kind, vote.isGranted else { return termAfter ?? .zero }
+    return max(vote.term.value ?? .zero, termAfter ?? .zero)
   }
 }

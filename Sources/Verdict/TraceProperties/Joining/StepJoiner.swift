@@ -19,6 +19,7 @@ struct StepJoiner {
 
   /// A handler may write a line for each entry.
   private static let heldMaximum = 4096
+  private static let habitMaximum = 256
 
   private let symbols: TraceSymbols
   private var assignments = AssignmentJoiner()
@@ -27,6 +28,8 @@ struct StepJoiner {
   /// One server's lines that are still to be examined, and those that are ready for the rules.
   private var pending: ArraySlice<Held> = []
   private var ready: ArraySlice<Held> = []
+  /// By the first line of the step.
+  private(set) var unprovenHabits: [SourcePosition: PossibleHabit] = [:]
   private var groupsWithEarlyCommits: Set<GroupID> = []
 
   init(symbols: TraceSymbols) { self.symbols = symbols }
@@ -80,6 +83,9 @@ struct StepJoiner {
           Held(event: $0, dialect: line.dialect, input: line.input)
         }[...]
     case .continues, .isAnotherStep:
+      if unprovenHabits.count < Self.habitMaximum {
+        unprovenHabits[step.lines[0].event.position] = step.half.unprovenHabit
+      }
       ready = step.lines[...]
       pending = [line] + pending
     }

@@ -5,6 +5,8 @@ package enum PossibleHabit: Sendable {
   case commitBeforeAppend
   case applyBeforeCommit
   case entriesWithoutLine
+  case commitForEachEntry
+  case roleAfterEntries
 }
 
 extension CheckReport {
@@ -12,6 +14,8 @@ extension CheckReport {
   package func possibleHabit(in group: GroupID) -> PossibleHabit? {
     guard writtenReading.habits[group]?.showsMessages == false, !isAboutStates else { return nil }
     let own = violations.filter { $0.group == group }
+    let cited = own.flatMap(\.witnesses).compactMap { writtenReading.unprovenHabits[$0.position] }
+    if let habit = cited.first(where: { $0 != .commitForEachEntry || damage.isEmpty }) { return habit }
     if own.contains(where: \.replacesEntryRightAfterCommit) { return .commitBeforeAppend }
     guard damage.isEmpty else { return nil }
     if own.contains(where: { $0.kind == .commitLeLast }) { return .commitBeforeAppend }

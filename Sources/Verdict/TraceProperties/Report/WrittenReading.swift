@@ -15,6 +15,9 @@ package struct WrittenReading: Sendable {
   /// Those of the groups that record appends.
   var habits: [GroupID: RecordingHabits] = [:]
 
+  /// The lines that may be the first of a step, although they were checked by themselves.
+  var unprovenHabits: [SourcePosition: PossibleHabit] = [:]
+
   package init() {}
 
   package var recordsAppends: Bool { !habits.isEmpty }

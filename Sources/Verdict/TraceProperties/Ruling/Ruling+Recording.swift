@@ -42,13 +42,14 @@ extension Ruling {
   }
 
   /// Index 0 stands for an empty log, so a finding must not rest on the logs of a trace that has an entry there.
-  mutating func object(toCountingFromZeroAt line: SourcePosition) {
-    guard !symbols.hasServerLogs, symbols.run.kind != .model else { return }
+  mutating func object(toCountingFromZeroAt lines: [GroupID: SourcePosition]) {
+    guard let line = lines.values.min(), !symbols.hasServerLogs, symbols.run.kind != .model else { return }
     let unaffected: [PropertyKind] = [.electionSafety, .oneVotePerTerm, .voteDurable, .termMonotonic]
     let need = "entries that are numbered from 1"
     raise(
-      Objection(need: need, coversSort: true), toViolations: { !unaffected.contains($0.kind) },
-      toSteps: { _ in true })
+      Objection(need: need, coversSort: true),
+      toViolations: { lines[$0.group] != nil && !unaffected.contains($0.kind) },
+      toSteps: { lines[$0.group] != nil })
     frame.properties = frame.properties.map {
       unaffected.contains($0.kind) ? $0 : PropertyResult($0.kind, lacking: need)
     }
