@@ -64,6 +64,11 @@ struct WrongStepTests {
     #expect(!report.contains("or replication"), "\(report)")
   }
 
+  @Test func aChosenPropertyClearsNoStep() throws {
+    let report = try run("check --only ElectionSafety trace.ndjson", in: "first-commit-needs-no-quorum")
+    #expect(report.hasPrefix("CONFORMS") && !report.contains("no wrong step"), "\(report)")
+  }
+
   @Test func aLineForEachEntryIsOneCommit() throws {
     #expect(try run("check trace.ndjson", in: "commit-line-per-entry").hasPrefix("CONFORMS"))
   }

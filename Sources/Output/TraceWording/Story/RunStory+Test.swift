@@ -52,7 +52,7 @@ extension RunStory {
       describe(deviation)
       told = blamed.map { Story(of: $0, as: .deviation, report) }
     } else if failed.isEmpty {
-      if report.verdict == .conforms, report.doubts.isEmpty,
+      if report.verdict == .conforms, report.doubts.isEmpty, !report.isRestricted,
         !report.unusedEvidence.contains(where: { $0.reason == .stepsAfterGap })
       {
         opening.append(
