@@ -23,7 +23,7 @@ final class Step {
   var process = ReplayedProcess.blank
   var group = ReplayedGroup()
   var shared: Replay.Shared
-  /// By slot; that of this server is unused. Rules reach them through `withServer`.
+  /// Rules reach them through `withServer`, because the slot of this server is unused.
   private var others = ReplayedServers()
 
   let symbols: TraceSymbols

@@ -41,7 +41,7 @@ package struct Segment {
   var firstMilestone = 0
   /// The last index that the log was shown to hold, and by which line.
   var lastIndex: LogIndex?
-  @OutOfLine var lastIndexAt: Stamp?
+  @CompactOptional var lastIndexAt: Stamp?
   /// Empty or one element, because most segments show no messages.
   private var traffic: [Traffic] = []
 
