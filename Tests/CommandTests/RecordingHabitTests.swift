@@ -60,6 +60,7 @@ struct RecordingHabitTests {
     ("bug-header-restart", "a server that restarts must not write one"), ("zero-group", "VIOLATES"),
     ("ok-entrywise-snap", "CONFORMS"), ("ok-early-each", "CONFORMS"), ("ok-late-oldentry", "CONFORMS"),
     ("ok-late-apply", "CONFORMS"),
+    ("ok-spare-servers", "Possibly, b became leader without the votes of a quorum"),
   ])
   func joiningKeepsWhatTheLinesProve(name: String, answer: String) throws {
     let report = try run("raft-trace check \(name).ndjson", in: "joining")

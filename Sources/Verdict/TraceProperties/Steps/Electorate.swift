@@ -95,6 +95,14 @@ struct Electorate: Sendable {
 }
 
 extension TermRecord {
+  /// Whether a server neither votes nor campaigns until a second leader is elected, as one does that waits to be added.
+  var hasSpareServer: Bool {
+    guard habits.showsVotes, let second = offices.dropFirst().first else { return false }
+    return histories.contains { history in
+      !history.states.contains { $0.term <= second.term && ($0.votedFor != nil || $0.seeksOffice) }
+    }
+  }
+
   /// False if lines show only changes, so that a server may use, or return to, the configuration before them.
   fileprivate var showsInitialConfiguration: Bool {
     histories.contains { history in

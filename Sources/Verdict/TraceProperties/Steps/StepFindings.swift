@@ -12,7 +12,7 @@ package struct SuspectedStep: Sendable {
   package let otherCount: Int
 
   /// Whether lines contradict the step, so that the check is inconclusive; otherwise it lacks support, or may be a habit.
-  package var isContradicted: Bool { faulty.isContradicted }
+  package let isContradicted: Bool
 }
 
 /// What the six rules add to the verdict on one group.
@@ -53,8 +53,12 @@ struct StepFindings {
     }
     proven.sort { $0.precedes($1) }
     open.removeAll { !Self.isWorthCiting($0.step, judge.record.kinds) }
+    let hasSpareServer = !open.isEmpty && judge.record.hasSpareServer
+    func isContradicted(_ step: FaultyStep) -> Bool {
+      step.isContradicted && !(hasSpareServer && step.fitsFewerVoters)
+    }
     open.sort {
-      $0.step.isContradicted == $1.step.isContradicted ? $0.step.precedes($1.step) : $0.step.isContradicted
+      isContradicted($0.step) == isContradicted($1.step) ? $0.step.precedes($1.step) : isContradicted($0.step)
     }
     var rules: Set<RuleTable> = []
     let declaring = judge.assuming(.declarable)
@@ -64,7 +68,8 @@ struct StepFindings {
       }
       suspected.append(
         SuspectedStep(
-          faulty: step, deciding: deciding, voters: judge.electorate.shown, otherCount: open.count - 1))
+          faulty: step, deciding: deciding, voters: judge.electorate.shown, otherCount: open.count - 1,
+          isContradicted: isContradicted(step)))
     }
   }
 
@@ -77,5 +82,13 @@ struct StepFindings {
 }
 
 extension FaultyStep {
+  /// Whether its supporters would be a quorum of a smaller cluster than the servers that are shown.
+  fileprivate var fitsFewerVoters: Bool {
+    switch fault {
+    case .fewVotes(let tally), .fewCopies(_, let tally): needs.contains(.voters) && tally.shown.count > 1
+    default: false
+    }
+  }
+
   fileprivate var isContradicted: Bool { !restsOnAbsence && !needs.contains(.noHabits) }
 }
