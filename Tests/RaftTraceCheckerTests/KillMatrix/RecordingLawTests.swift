@@ -20,7 +20,9 @@ struct RecordingLawTests {
     for seed in TestScale.seeds(quick: 1, full: 6) {
       var walk = WeightedWalk(model, seed: seed, from: steps.last?.after)
       let later = (0..<Self.laterSteps).compactMap { _ in walk.next() }
-      forms["later lines of seed \(seed)"] = ChangeRecording(steps + later, of: model)
+      forms["later lines of seed \(seed)"] = ChangeRecording(steps + later, of: model).rewritten {
+        Self.finished(original.events) + $0.dropFirst(original.events.count)
+      }
     }
     for (law, form) in forms {
       #expect(form.check(isDeclared: isDeclared).verdict == .violates, "\(law):\n\(form.text)")
@@ -59,6 +61,15 @@ struct RecordingLawTests {
       forms["\(type) added"] = ChangeRecording(steps, of: model, messages: [type])
     }
     return forms
+  }
+
+  /// Shows that a final append ends its step, because a step down in the next line could make it a follower's.
+  private static func finished(_ events: [TraceEvent]) -> [TraceEvent] {
+    guard let last = events.last, last.kind.name == .entriesAppended else { return events }
+    let terms = events.filter { $0.server == last.server }.compactMap(\.termAfter)
+    var end = TraceEvent(server: last.server, position: last.position, kind: .observed)
+    end.observation.currentTerm = Observed(terms.last)
+    return events + [end]
   }
 
   /// A healthy group that looks as if it omitted its followers' appends.

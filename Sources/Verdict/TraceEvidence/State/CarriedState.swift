@@ -67,7 +67,7 @@ package struct CarriedState {
     after.advance(past: event, wonTerm: wonCandidacy?.value, dialect)
     followRequests(event)
     guard isWhole else { return }
-    let showsEffect = followersAppend && !dialect.showsMessages && showsEffect(of: event)
+    let showsEffect = !dialect.showsMessages && showsEffect(of: event)
     log.follow(event, dialect: dialect, isWhole: true, showsEffect: showsEffect)
     if !log.isUntouched, let term = ledTerm(after: event) { log.lastInOffice = (term, event.position) }
     if answered != nil, let request = acceptedRequest(by: event) {
@@ -75,11 +75,11 @@ package struct CarriedState {
     }
   }
 
-  /// A trace of appends may still omit snapshots, but a server ignores one of an earlier term.
+  /// A trace of appends may still omit snapshots, but a server ignores any request of an earlier term.
   private func showsEffect(of event: TraceEvent) -> Bool {
     guard case .messageReceived(let message) = event.kind else { return false }
     let isStale = message.term.value ?? Term(.max) < before.term ?? .zero
-    return isStale || message.body.type == .appendEntriesRequest
+    return isStale || followersAppend && message.body.type == .appendEntriesRequest
   }
 
   /// Ends the latest event, so that the state shows no change.

@@ -89,7 +89,7 @@ extension Step {
     // Without commit events, the rise may have happened in the previous term or role.
     let keepsRole = kinds.showsCommits || prior.term == implied.term && prior.role == implied.role
     let hasRisen = ledTerm != nil || keepsRole && (process.commitIndex != nil || process.commitFloor > .zero)
-    let written = isAdvance && showsOnlyChanges && !state.lastLogIndex.isKnown ? carried.writtenEnd : nil
+    let written = isAdvance && isAfter && !state.lastLogIndex.isKnown ? carried.writtenEnd : nil
     let last = (hasRisen ? process.log.last : nil) ?? written
     if let last, commit > last {
       refuteCommit(commit, NearMiss(of: .commitWithinLog, expected: .index(last), found: .index(commit)))
