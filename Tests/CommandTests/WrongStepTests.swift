@@ -89,8 +89,15 @@ struct WrongStepTests {
     }
   }
 
+  @Test func serversThatNeverVoteOnlyRaiseADoubt() throws {
+    let report = try run("check learners-print-as-followers.jsonl", in: "Safe")
+    #expect(
+      report.hasPrefix("CONFORMS – no proven") && report.contains("Possibly, n1 became leader"), "\(report)")
+    #expect(report.contains("--voters 5 --complete"), "\(report)")
+  }
+
   @Test(arguments: [
-    "learners-print-as-followers", "line-order-is-not-causal", "members-change-without-a-declaration",
+    "line-order-is-not-causal", "members-change-without-a-declaration",
   ])
   func assumedVotersAndOrderProveNothing(name: String) throws {
     #expect(try run("check \(name).jsonl", in: "Safe").hasPrefix("INCONCLUSIVE – n1 probably"))
