@@ -44,6 +44,10 @@ class Options:
             "--format",
             "--kind",
             "--mapping",
+            "--line",
+            "--field",
+            "--first-index",
+            "--voters",
             "--dialect",
             "--since",
             "--until",
@@ -60,7 +64,8 @@ class Options:
             if word.partition("=")[0] in ("--output-format", "--json", "--output", "-o", "--follow", "--"):
                 raise SetupError(f"The input 'options' cannot contain {word}.")
         view = [f"{name}={value}" for name, given in vars(values).items() for value in given]
-        return Options(words, view + [word for word in words if word in ("--complete", "--keep-going", "--redact")])
+        flags = ("--complete", "--keep-going", "--redact", "--trust-guess")
+        return Options(words, view + [word for word in words if word in flags])
 
 
 def given(name: str) -> str:

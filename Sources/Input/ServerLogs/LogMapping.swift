@@ -51,7 +51,11 @@ public final class LogMapping: Sendable {
   let statedRules: StatedRules?
   /// Its rules for parts of lines, and the options that they were compiled from.
   let partRules: [PartRule]
-  let linePatterns: [LinePattern]
+  package let linePatterns: [LinePattern]
+  /// What a mapping states about fields; nil if it has no `fields`, so that only its rules read a line.
+  package let records: RecordOptions?
+  /// Whether its logs are printed states.
+  package let readsStates: Bool
   let dispatch: RuleDispatch
   /// The leading parts that consecutive patterns share, and the same for the shapes' prefixes.
   let sharedBeginnings: SharedParts
@@ -91,6 +95,8 @@ public final class LogMapping: Sendable {
     statedRules = parts.statedRules
     partRules = parts.partRules
     linePatterns = parts.linePatterns
+    records = parts.records
+    readsStates = parts.readsStates
     dispatch = RuleDispatch(parts.patterns.map(\.template))
     sharedBeginnings = SharedParts(parts.patterns.map(\.template))
     sharedPrefixes = SharedParts(parts.shapes.map(\.prefix))
@@ -100,7 +106,9 @@ public final class LogMapping: Sendable {
 
   /// A mapping without rules, which only names a format that has a reader of its own.
   package convenience init(standingFor name: String, title: String) {
-    self.init(MappingParts(name: name, title: title), isFromKnownSystem: false)
+    var parts = MappingParts(name: name, title: title)
+    parts.readsStates = name == Self.statesName
+    self.init(parts, isFromKnownSystem: false)
   }
 }
 
@@ -125,6 +133,8 @@ struct MappingParts {
   var statedRules: StatedRules?
   var partRules: [PartRule] = []
   var linePatterns: [LinePattern] = []
+  var records: RecordOptions?
+  var readsStates = false
   var variables: [String] = []
   var errors = ErrorKnowledge()
 
@@ -138,7 +148,9 @@ struct MappingParts {
 
 extension LogMapping {
   /// Whether `GuessingLogReader` reads its logs: it is the guess, has stated lines, or has `lines: auto`.
-  package var findsLayout: Bool { statedRules != nil || !linePatterns.isEmpty || self === LogGuess.format }
+  package var findsLayout: Bool {
+    !readsStates && (statedRules != nil || !linePatterns.isEmpty || self === LogGuess.format)
+  }
 
   /// Whether any line can show that a peer was lost; if not, the absence of errors proves nothing.
   package var mayShowLostPeer: Bool { rules.contains { $0.reports(.peerUnreachable) } }

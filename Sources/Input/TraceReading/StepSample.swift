@@ -11,6 +11,8 @@ package struct StepSample: Hashable, Sendable {
   package let pattern: String?
   /// The sample with the highest rank is shown.
   package let rank: Int
+  /// Whether a guess reads the line as such a step, and only lacked the user's trust.
+  package var isGuessed = false
 
   package init(checked text: String, line: Int) {
     self.line = line

@@ -72,6 +72,10 @@ public struct ReadingTally: Hashable, Sendable {
   package var ignoredDecreaseLine: Int?
   /// The fields of structured lines that were read by their names.
   package var namedFields: [NamedField] = []
+  /// The fields and the records of a program's own that were not read.
+  package var unreadRecords = UnreadRecords()
+  /// What was added to the indices of a guessed log, so that they count from 1.
+  package var indexShift = 0
   /// How the steps that decide a verdict were read from a program's prints.
   package var stepSamples: [StepSample.Kind: StepSample] = [:]
   /// Nil unless the file has printed states.

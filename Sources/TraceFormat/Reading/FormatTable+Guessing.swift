@@ -28,12 +28,14 @@ extension FormatTable {
         return .success(format)
       }
     }
-    let hasStates = zip(readers, isOpen).map { $1 && PrintedStates.recognizes($0) }
+    let hasStates = zip(readers, isOpen).map { $1 && PrintedStates.recognizes($0, records) }
     let others = readers.indices.filter { isOpen[$0] && !hasStates[$0] }
-    if hasStates.contains(true), !others.contains(where: { LogGuess(readers[$0]).isRaftLog }) {
+    if hasStates.contains(true),
+      !others.contains(where: { LogGuess(readers[$0], lexicon: records.lexicon).isRaftLog })
+    {
       return zip(detected, hasStates).map { $1 ? .success(.printedStates) : $0 }
     }
-    let guesses = zip(readers, isOpen).map { $1 ? LogGuess($0) : nil }
+    let guesses = zip(readers, isOpen).map { $1 ? LogGuess($0, lexicon: records.lexicon) : nil }
     let kindsOfRaft = Set(
       zip(readers, guesses).filter { $1?.isRaftLog == true }.map { RotatedName($0.0.name).kind })
     let showsRaft = !kindsOfRaft.isEmpty
@@ -49,6 +51,12 @@ extension FormatTable {
     }
   }
 
+  /// The lines of a source, if it has printed states.
+  package func lines(ofStates source: ByteSource, areStated: Bool) -> LineReader? {
+    let lines = lines(of: source, as: .printedStates)
+    return areStated || PrintedStates.recognizes(lines, records) ? lines : nil
+  }
+
   private func routineLog(_ lines: LineReader) -> RoutineLog? { RoutineLog(lines) { try? reopened(lines) } }
 
   /// The format of other files that the same program wrote, for a log that has no line about Raft.
@@ -62,11 +70,11 @@ extension FormatTable {
     guard !hasOwnMappings else { return [] }
     let states = paths.filter {
       !FileSelection.isDocument($0)
-        && (try? lines(of: ByteSource(path: $0))).map(PrintedStates.recognizes) == true
+        && (try? lines(of: ByteSource(path: $0))).map { PrintedStates.recognizes($0, records) } == true
     }
     let guesses = paths.compactMap { path in
       (try? lines(of: ByteSource(path: path))).map {
-        (path, LogGuess($0), isRoutine: routineLog($0)?.mapping != nil)
+        (path, LogGuess($0, lexicon: records.lexicon), isRoutine: routineLog($0)?.mapping != nil)
       }
     }
     let ofRaft = guesses.filter { $0.1.isRaftLog || states.contains($0.0) }

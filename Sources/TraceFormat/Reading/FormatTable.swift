@@ -8,6 +8,9 @@ public struct FormatTable: Sendable {
     marked + own + builtIn.map { .mapped($0) } + [.printedStates, .mapped(LogGuess.format)]
   }
 
+  /// What the user states about the fields of a program's own records.
+  package var records = RecordOptions()
+
   /// The formats that are recognized by a signature.
   private let marked: [InputFormat]
   /// The user's own mappings; one that matches any line of a file is chosen for it.
@@ -122,7 +125,7 @@ public struct FormatTable: Sendable {
   /// Removes collectors' wrappers, and from a trace also the lines of other programs.
   private func unwrap(_ lines: LineReader, as format: InputFormat?) {
     if format?.isFromDisk == true { return }
-    let traces = format.map { $0.mapping == nil ? [$0] : [] } ?? marked
+    let traces = format.map { $0.mapping == nil && !$0.isPrinted ? [$0] : [] } ?? marked
     let mappings = (own + [format]).compactMap { $0?.mapping }.filter {
       !$0.isFromKnownSystem && !$0.findsLayout
     }

@@ -47,7 +47,14 @@ extension InputDoubts {
     for (kind, cause) in [
       (StepSample.Kind.vote, UnreadElectionLines.Cause.uncheckedVote), (.apply, .uncheckedApply),
     ] {
-      guard let (name, sample) = StepSample.best(kind, in: tallies), !sample.isChecked else { continue }
+      let best = StepSample.best(kind, in: tallies)
+      guard best?.sample.isChecked != true else { continue }
+      for (name, tally) in tallies where file.format.name != LogMapping.statedLinesName {
+        if let line = tally.unreadRecords.firstLine(of: kind) { note(cause, at: line, of: name) }
+      }
+      guard let (name, sample) = best else { continue }
+      // The user has said which lines count, and a mere likeness does not overrule that.
+      guard sample.isGuessed || file.format.name != LogMapping.statedLinesName else { continue }
       note(cause, at: sample.line, of: name)
     }
   }

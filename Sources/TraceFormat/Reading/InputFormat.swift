@@ -63,7 +63,7 @@ public enum InputFormat: Sendable {
   /// The mapping through which a log is read; nil for other formats, including the placeholders.
   var mapping: LogMapping? {
     if case .mapped(let mapping) = self, mapping !== Self.maelstromName, mapping !== Self.testerName,
-      mapping !== Self.printedStatesName
+      !mapping.readsStates
     {
       mapping
     } else {
@@ -72,7 +72,12 @@ public enum InputFormat: Sendable {
   }
 
   /// Whether the file has a program's own prints, whose layout no mapping describes.
-  var isPrinted: Bool { mapping?.findsLayout ?? (name == Self.printedStatesName.name) }
+  var isPrinted: Bool { mapping?.findsLayout ?? (mappingOfStates != nil) }
+
+  /// What is stated about printed states; nil for other formats.
+  var mappingOfStates: LogMapping? {
+    if case .mapped(let mapping) = self, mapping.readsStates { mapping } else { nil }
+  }
 
   /// Whether the file has only the results of tests.
   package var isTesterOutput: Bool { name == Self.testerName.name }
@@ -153,6 +158,7 @@ public enum InputFormat: Sendable {
     case .etcdSnapshot: EtcdSnapshotReader.recognizes(prefix.span) ? Int.max : 0
     case .mapped(let mapping) where mapping === Self.maelstromName:
       MaelstromReader.recognizes(prefix) ? Int.max - 2 : 0
+    case .mapped(let mapping) where mapping.readsStates: mapping === Self.printedStatesName ? 0 : 1
     case .mapped(let mapping): mapping.recognizedLines(in: prefix)
     }
   }
@@ -178,8 +184,8 @@ public enum InputFormat: Sendable {
     case .etcdSnapshot: EtcdSnapshotReader(lines, symbols: symbols, names: aliases)
     case .mapped(let mapping) where mapping === Self.maelstromName: MaelstromReader(lines, symbols: symbols)
     case .mapped(let mapping) where mapping === Self.testerName: TesterReader(lines)
-    case .mapped(let mapping) where mapping === Self.printedStatesName:
-      PrintedStateReader(lines, among: PrintedStates(), names: aliases)
+    case .mapped(let mapping) where mapping.readsStates:
+      PrintedStateReader(lines, among: PrintedStates(mapping, options: RecordOptions()), names: aliases)
     case .mapped(let mapping) where mapping.findsLayout:
       GuessingLogReader(lines, among: UnknownLogs(mapping: mapping), names: aliases)
     case .mapped(let mapping): TextLogReader(lines, mapping: mapping, symbols: symbols, names: aliases)

@@ -14,7 +14,8 @@ extension LineReader {
 
   /// Does the same for a trace that begins only after the lines that `keepSources(ofTraceAmong:)` examines.
   func keepSources(ofLateTrace format: InputFormat) {
-    guard isUnwrapped, format.mapping == nil, format.fit(prefix(Self.probeLength)) == 0 else { return }
+    guard isUnwrapped, format.mapping == nil, !format.isPrinted, format.fit(prefix(Self.probeLength)) == 0
+    else { return }
     keepSources([nil]) { format.fit($0) > 0 }
   }
 

@@ -5,5 +5,6 @@ extension InputFormat {
   package static let printedStates = InputFormat.mapped(printedStatesName)
 
   static let printedStatesName = LogMapping(
-    standingFor: "states", title: "each server's term, role and log under your own names (JSON, logfmt, CSV)")
+    standingFor: LogMapping.statesName,
+    title: "each server's term, role and log under your own names (JSON, logfmt, CSV, structs)")
 }

@@ -42,7 +42,7 @@ public struct TraceInput {
   let aliases: ServerAliases
   /// The logs that are read by a guess or a drafted mapping, by the name of the mapping.
   private var unknownLogs: [String: UnknownLogs] = [:]
-  private let printedStates = PrintedStates()
+  private var printedStates: [String: PrintedStates] = [:]
   /// The number of sources so far: one for each file, and one for each further source of a converted trace.
   private var sourceCount = 0
   /// Nil unless the events go to an analysis whose memory grows with groups and terms.
@@ -215,19 +215,28 @@ public struct TraceInput {
   }
 
   private mutating func reader(of lines: LineReader, _ format: InputFormat) -> any TraceReader {
-    if format.isPrinted, format.mapping == nil {
-      return PrintedStateReader(lines, among: printedStates, names: aliases)
+    let records = options.table.records
+    if let mapping = format.mappingOfStates {
+      let states = printedStates[mapping.name] ?? PrintedStates(mapping, options: records)
+      printedStates[mapping.name] = states
+      return PrintedStateReader(lines, among: states, names: aliases)
+    }
+    if format.name == InputFormat.maelstrom.name, format.mapping == nil {
+      return MaelstromReader(lines, symbols: symbols, options: records)
     }
     guard let mapping = format.mapping, mapping.findsLayout else {
       return format.reader(lines, symbols: symbols, aliases: aliases)
     }
-    let logs = unknownLogs[mapping.name] ?? UnknownLogs(mapping: mapping)
+    let logs = unknownLogs[mapping.name] ?? UnknownLogs(mapping: mapping, options: records)
     unknownLogs[mapping.name] = logs
     return GuessingLogReader(lines, among: logs, names: aliases)
   }
 
   /// The stated lines that no line has matched so far.
-  package var unmatchedPatterns: [LinePattern] { unknownLogs.values.flatMap(\.unmatchedPatterns) }
+  package var unmatchedPatterns: [LinePattern] {
+    unknownLogs.values.flatMap(\.unmatchedPatterns)
+      + (printedStates[LogMapping.statesName]?.unmatchedPatterns ?? [])
+  }
 
   /// Whether the reading stopped at the limit on groups or terms.
   package var exceedsSizeLimit: Bool { sizeWatch?.isExceeded == true }

@@ -132,11 +132,14 @@ struct InputOptions: ParsableArguments {
   func reading(collector: StateCollector? = nil) throws -> ReadingOptions {
     redaction.begin(inputs: files)
     Redaction.learn(paths: mapping)
-    let table = try Self.formatTable(mappings: mapping, collector: collector)
+    let table = try Self.formatTable(mappings: mapping, collector: collector, records: stated.records())
     var options = ReadingOptions(
       table: table, format: try format.map { try Self.format($0, in: table) }, skipsBadLines: keepGoing)
     if !stated.line.isEmpty {
-      guard mapping.isEmpty, format ?? LogGuess.format.name == LogGuess.format.name else {
+      guard mapping.isEmpty,
+        [nil, LogGuess.format.name].contains(format)
+          || format == LogMapping.statesName && stated.describesStates
+      else {
         throw ValidationError("--line cannot be combined with --mapping or --input-format.")
       }
       options.format = .mapped(LogMapping(stating: try stated.patterns(), guessesOthers: trustGuess))
@@ -162,7 +165,9 @@ struct InputOptions: ParsableArguments {
   }
 
   /// The formats, with the user's own mappings.
-  static func formatTable(mappings: [String], collector: StateCollector? = nil) throws -> FormatTable {
+  static func formatTable(
+    mappings: [String], collector: StateCollector? = nil, records: RecordOptions = RecordOptions()
+  ) throws -> FormatTable {
     var logs: [LogMapping] = []
     var states: [SpecMapping] = []
     for path in mappings {
@@ -172,9 +177,11 @@ struct InputOptions: ParsableArguments {
       }
     }
     guard states.count <= 1 else { throw ValidationError("Only one state mapping can be given.") }
-    var names = states.first ?? .standard
+    var names = (states.first ?? .standard).stating(records.lexicon.statements)
     names.collector = collector
-    return FormatTable(mappings: logs, states: names)
+    var table = FormatTable(mappings: logs, states: names)
+    table.records = records
+    return table
   }
 
   static func loadMapping(_ path: String) throws -> MappingFile {

@@ -43,7 +43,7 @@ struct Formats: Subcommand {
 
   mutating func validate() throws {
     if draft, test != nil { throw ValidationError("--draft and --test cannot be combined.") }
-    if !draft, !stated.line.isEmpty { throw ValidationError("--line needs --draft.") }
+    if !draft, let option = stated.arguments.first { throw ValidationError("\(option) needs --draft.") }
     if !draft, log.count > (test == nil ? 0 : 1) {
       throw ValidationError("Use --test MAPPING with exactly one log file, or --draft with one or more.")
     }
@@ -71,17 +71,31 @@ struct Formats: Subcommand {
     if Redaction.isActive, let result = try? TraceChecker.check(sources: files.sources()) {
       Redaction.apply(to: result.symbols)
     }
-    let draft = try MappingDraft(fileCount: log.count, stating: stated.patterns(), judge: { DraftCheck($0) })
-    {
-      number throws(ReadingError) in
-      LineReader(try files.source(number))
-    }
+    let draft = try draft(of: files)
     try LineOptions.reject(unmatched: draft.unmatchedPatterns)
     try Console.write(draft.text)
     for warning in draft.warnings { Console.say(Redaction.quotation(warning)) }
     Console.say(
       "active rules: \(draft.ruleCount); commented out, with a question to answer: \(draft.questionCount)"
     )
+  }
+
+  private func draft(of files: RereadableFiles) throws -> MappingDraft {
+    let patterns = try stated.patterns()
+    let table = try InputOptions.formatTable(mappings: [], records: stated.records())
+    let mayBeStates = patterns.isEmpty || stated.describesStates
+    let states = try log.indices.compactMap { number in
+      mayBeStates ? table.lines(ofStates: try files.source(number), areStated: stated.describesStates) : nil
+    }
+    guard states.count < log.count else {
+      return MappingDraft(statesIn: states, stating: patterns, options: table.records)
+    }
+    return try MappingDraft(
+      fileCount: log.count, stating: patterns, options: table.records, judge: { DraftCheck($0) }
+    ) {
+      number throws(ReadingError) in
+      LineReader(try files.source(number))
+    }
   }
 
   /// The format that is detected for a log without a mapping; nil if none is.
@@ -100,8 +114,8 @@ struct Formats: Subcommand {
 
   private static func logMapping(_ path: String) throws -> LogMapping {
     switch try InputOptions.loadMapping(path) {
-    case .log(let mapping): return mapping
-    case .states:
+    case .log(let mapping) where !mapping.readsStates: return mapping
+    case .log, .states:
       throw ValidationError("--test accepts only log mappings. Use convert to test a state mapping.")
     }
   }

@@ -20,6 +20,14 @@ package struct UnreadElectionLines: Hashable, Sendable {
     case unreadState
     /// A printed log may be compacted, and nothing shows where it begins.
     case unplacedLog
+    /// The log or the commit index of a printed state has a value that is not understood.
+    case unreadField(key: String)
+    /// A printed state has no field that is known to be its server or its term.
+    case missingField(noun: String)
+    /// Two copies of an entry differ in a field that may or may not belong to the command.
+    case disputedField(key: String)
+    /// The line shows a violation if the commit index counts from this number, and none if it counts from the other.
+    case openNumbering(firstIndex: Int)
     /// The line names no server, and repeats the win of a term.
     case mergedServers
     /// A tester reports a violation of safety.

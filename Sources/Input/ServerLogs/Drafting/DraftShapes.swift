@@ -42,7 +42,8 @@ struct DraftShapes {
         guard error.linesBehindAreReadable else { throw error }
       }
       for event in events { consider(event) }
-      for record in reader.records ?? [] where record.rule?.isPart != true {
+      for record in reader.records ?? []
+      where record.rule?.isPart != true && record.rule?.isFromFields != true {
         add(record, place: "\(DraftText.shortName(of: path)):\(reader.lineOfFile)")
       }
     }

@@ -17,7 +17,8 @@ struct DraftText {
 
   /// - Parameter reports: the violations that a check with the mapping finds.
   init(
-    _ shapes: DraftShapes, stating patterns: [LinePattern], style: LogStyle, paths: [String],
+    _ shapes: DraftShapes, stating patterns: [LinePattern], _ options: RecordOptions, style: LogStyle,
+    paths: [String],
     reports: [String]
   ) {
     let names =
@@ -35,19 +36,18 @@ struct DraftText {
     add("mapping: draft", "title: drafted from a log", "")
     add(
       "# Times, fields, tests and the server of each file are found as in a guess.", "lines: auto", "",
-      "rules:")
-    for pattern in patterns {
-      add("", "  - part: \(Self.quoted(pattern.part))")
-      ruleCount += 1
-      if !pattern.rule.events.isEmpty { addEvent(of: pattern.rule) }
-    }
+      "# With this key, messages and entries are read from their fields. Add names as for --field: {index: pos}."
+    )
+    text += Self.text(of: options, patterns)
+    ruleCount += patterns.count
+    add("", "rules:")
     let sorted = shapes.all.sorted { ($0.weight, $1.count) < ($1.weight, $0.count) }
     for shape in sorted where shape.rule?.onlyObserves == false { addRule(shape) }
     // An answered question must precede the rule that reads only the term of its line.
     addQuestions(sorted, style)
     for shape in sorted where shape.rule?.onlyObserves == true { addRule(shape) }
     addLookalikes(sorted.filter { $0.rule == nil })
-    if ruleCount == 0 {
+    if ruleCount == patterns.count {
       add(
         "  # No line was clear enough for a rule. This one only keeps the mapping valid.",
         "  - line: \"no such line\"")
@@ -58,6 +58,20 @@ struct DraftText {
     )
     add(
       "#        raft-trace check --mapping THIS.yaml LOG…   shows the verdict and what could not be checked")
+  }
+
+  /// The keys of a mapping for `--field`, `--first-index` and `--line`.
+  static func text(of options: RecordOptions, _ patterns: [LinePattern]) -> String {
+    let statements = options.lexicon.statements
+    var lines = [statements.isEmpty ? "fields: {}" : "fields:"]
+    for meaning in statements.map(\.meaning).uniqued {
+      let names = statements.filter { $0.meaning == meaning }.map { quoted(Redaction.quotation($0.name)) }
+        .uniqued
+      lines.append("  \(meaning.optionName): \(names.sole ?? "[\(names.joined(separator: ", "))]")")
+    }
+    if let firstIndex = options.firstIndex { lines.append("firstIndex: \(firstIndex)") }
+    if !patterns.isEmpty { lines += ["stated:"] + patterns.map { "  - \(quoted($0.text))" } }
+    return lines.joined(separator: "\n") + "\n"
   }
 
   private mutating func add(_ lines: String...) {

@@ -23,12 +23,13 @@ public struct MappingDraft {
   }
 
   package init(
-    fileCount: Int, stating patterns: [LinePattern], judge: ((TraceSymbols) -> any DraftJudge)?,
+    fileCount: Int, stating patterns: [LinePattern], options: RecordOptions = RecordOptions(),
+    judge: ((TraceSymbols) -> any DraftJudge)?,
     open: @escaping (Int) throws(ReadingError) -> LineReader
   ) throws(ReadingError) {
     let symbols = TraceSymbols()
     let names = ServerAliases(symbols: symbols)
-    let logs = UnknownLogs(mapping: LogMapping(stating: patterns, guessesOthers: true))
+    let logs = UnknownLogs(mapping: LogMapping(stating: patterns, guessesOthers: true), options: options)
     var readers: [(path: String, reader: GuessingLogReader)] = []
     for number in 0..<fileCount {
       let lines = try open(number)
@@ -45,7 +46,7 @@ public struct MappingDraft {
     }
     let reports = Self.reports(judge?.finish() ?? [], symbols)
     let draft = DraftText(
-      shapes, stating: patterns, style: logs.style, paths: readers.map(\.path), reports: reports)
+      shapes, stating: patterns, options, style: logs.style, paths: readers.map(\.path), reports: reports)
     text = draft.text
     unmatchedPatterns = logs.unmatchedPatterns
     ruleCount = draft.ruleCount
@@ -64,6 +65,24 @@ public struct MappingDraft {
     if ruleCount == 0 {
       warnings.append("no line was clear enough for a rule; start with the questions in the draft")
     }
+  }
+
+  /// Drafts the mapping of printed states, with the fields that a check reads.
+  package init(
+    statesIn files: [LineReader], stating patterns: [LinePattern], options: RecordOptions
+  ) {
+    let states = PrintedStates(options, patterns: patterns)
+    for lines in files { states.add(lines) }
+    states.survey()
+    let read = RecordOptions(fields: states.readFields).adding(options)
+    let questions = states.unread.suggestions.map { "# Possibly also: \(ReadingError.escape($0.text))\n" }
+    text =
+      "# Draft mapping: how raft-trace reads these printed states. Correct the fields, and pass it to --mapping.\n"
+      + "mapping: draft\ntitle: drafted from printed states\nlines: states\n"
+      + DraftText.text(of: read, patterns) + questions.joined()
+    ruleCount = read.lexicon.statements.count + patterns.count
+    questionCount = questions.count
+    unmatchedPatterns = states.unmatchedPatterns
   }
 
   /// The first violation of each kind, with up to four of its lines.

@@ -42,7 +42,7 @@ struct ErrorMessage {
 
   private static func keys(of whole: Span<UInt8>, _ line: [UInt8]) -> KeyedLine? {
     if let brace = Platform.firstOffset(of: "{\"", in: line.span), whole.count <= 16 * lengthMaximum,
-      let keyed = KeyedLine(json: whole.extracting(brace...))
+      let keyed = KeyedLine(object: whole.extracting(brace...))
     {
       // A console logger writes its message before the object.
       return keyed

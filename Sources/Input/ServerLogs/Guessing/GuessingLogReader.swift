@@ -31,7 +31,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
   private let file: FileID
   // These two need the samples of all logs, which are complete only when the reading begins.
   private lazy var owners = GuessedOwners(ofLog: number, path: lines.name, logs, names)
-  private lazy var splitter = LineSplitter(names: logs.plainNames)
+  private lazy var splitter = LineSplitter(names: logs.plainNames, lexicon: logs.options.lexicon)
   private var servers: [LineOwner: GuessedServer] = [:]
   /// The servers as the guessed lines show them, if those only tell the runs apart.
   private var guessedServers: [LineOwner: GuessedServer] = [:]
@@ -40,6 +40,8 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
   /// The latest win in a line without a server.
   private var namelessWin: (term: UInt64, shape: Int, group: GroupID)?
   private var sampler = StepSampler()
+  /// The shapes whose fields have been noted.
+  private var notedShapes: Set<Int> = []
   private var hits = RecentShapes<BlockScan.Hit>()
   private var testClusters = SuccessiveClusters()
   /// Whether a lab's test has passed; the next one starts its servers before it prints its name.
@@ -80,6 +82,8 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     if tally.lines == 0 {
       isBetweenTests = owners.authors.beginsBeforeTest
       runs.hasUnevenStarts = owners.authors.hasUnevenRuns
+      tally.unreadRecords.suggestions = logs.habits.suggestions
+      tally.indexShift = logs.habits.indexShift
       if owners.authors.isNewestFirst { symbols.doubtOrder(of: .all, in: file) }
     }
     let (lines, before) = (lines, events.count)
@@ -159,9 +163,10 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
       && TornLine.secondHeader(of: bytes, inLast: bytes.count).map { bytes[$0 - 1].isWordByte } == true
     guard !isTorn else { return tally.noteTornLine(bytes, at: lineOfFile) }
     for line in statements(in: bytes) {
-      let match = logs.rules.match(line)
+      let match = logs.rules.match(line).flatMap(logs.habits.applied)
       var record = Record(line: line, rule: match?.rule)
       tally.note(line, readBy: match?.rule, at: lineOfFile)
+      noteRecord(line, match)
       if logs.mapping.statedRules != nil {
         tally.note(leaderLines.kind(of: bytes), hasRule: match != nil, at: lineOfFile)
       }
@@ -170,7 +175,9 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
       {
         tally.unreadElectionLines.add(.truncated, line: lineOfFile)
       }
-      if let match { read(match, &record, endsInValue: endsInValue, into: &events) }
+      for match in match.map({ [$0] + $0.details.sequel }) ?? [] {
+        read(match, &record, endsInValue: endsInValue, into: &events)
+      }
       sample(record)
       records?.append(record)
     }
@@ -181,6 +188,23 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     guard let joint = TornLine.secondPrint(in: bytes) else { return splitter.split(bytes) }
     let parts = splitter.split(bytes.extracting(first: joint)) + splitter.split(bytes.extracting(joint...))
     return parts.allSatisfy { logs.rules.match($0)?[.event(.server)] != nil } ? parts : splitter.split(bytes)
+  }
+
+  private mutating func noteRecord(_ line: GuessedLine, _ match: RuleMatch?) {
+    if let match, line.record != nil || match.rule.isFromFields,
+      notedShapes.count < RuleBook.shapeCountMaximum,
+      notedShapes.insert(line.shape.digest).inserted
+    {
+      tally.noteFields(of: line, match)
+      if match.rule.events.first?.name == .applied,
+        logs.habits.suggestions.contains(where: { $0.meaning == .command })
+      {
+        tally.unreadRecords.lineWithUnreadCommand = tally.unreadRecords.lineWithUnreadCommand ?? lineOfFile
+      }
+    }
+    guard let record = line.record, match?.rule.onlyObserves != false else { return }
+    tally.unreadRecords.note(
+      record, of: line, isObserved: match != nil, at: lineOfFile, besides: logs.habits.suggestions)
   }
 
   private mutating func sample(_ record: Record) {
@@ -195,7 +219,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
       guard match.rule.events[0].name == .roleChanged, match.rule.role == .leader else { return }
       beginCluster()
     }
-    guard let server = owners.server(of: match, source: lines.origin.source) else {
+    guard !logs.habits.lacksServers, let server = owners.server(of: match, source: lines.origin.source) else {
       record.hasServer = false
       if logs.readsOnlyParts, !match.rule.isPart { return }
       return tally.noteLineWithoutServer(match.rule, at: lineOfFile)
@@ -228,7 +252,8 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
         // A start can only excuse a server.
         guard match.rule.isPart || stated.name == .start else { continue }
       }
-      let appliesEntryZero = stated[.event(.index)] == 0 && stated[.event(.payload)] != nil
+      let appliesEntryZero =
+        stated.name == .applied && stated[.event(.index)] == 0 && stated[.event(.payload)] != nil
       if appliesEntryZero { tally.unreadSteps.note(line: lineOfFile, isAboutVote: false) }
       if stated.name == .voteGranted { context.termOfVote = term(ofVote: stated, by: owner) }
       if match[.event(.server)] == nil { noteNameless(stated, context, of: owner) }
@@ -327,7 +352,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
   }
 
   private func group(of match: RuleMatch) -> GroupID {
-    let named = match[.event(.group)].map { name in
+    let named = (logs.habits.hasOwnSeeds ? nil : match[.event(.group)]).map { name in
       symbols.group(testClusters.latest.map { "\(symbols[$0]) \(name)" } ?? name)
     }
     return named ?? testClusters.latest ?? TraceSymbols.defaultGroup

@@ -34,9 +34,9 @@ struct LogEvidence {
   /// The shapes of the plain prints that show no state.
   private var printedShapes: Set<String> = []
 
-  init(_ texts: [ArraySlice<UInt8>]) {
-    let sample = LogSample(texts, names: PlainNames.all(in: texts))
-    rules = RuleBook(style: StyleSurvey([sample]).style)
+  init(_ texts: [ArraySlice<UInt8>], _ lexicon: Lexicon) {
+    let sample = LogSample(texts, names: PlainNames.all(in: texts), lexicon: lexicon)
+    rules = RuleBook(style: StyleSurvey([sample]).style, lexicon: lexicon)
     isLabOutput = sample.isLabOutput
     for (line, text) in zip(sample.lines, sample.texts) { add(line, text: Array(text.prefix(4096))) }
   }
@@ -56,8 +56,9 @@ struct LogEvidence {
     let hasTerm = rule?.hasTerm == true
     let words = Phrase(line.pieces).words
     let isLikeLog =
-      !Self.isCodeOrRequest(text)
-      && (line.hasTimestamp || line.fields.isRecord || Self.isTerse(line, rule, words, text))
+      rule?.isFromFields == true
+      || !Self.isCodeOrRequest(text)
+        && (line.hasTimestamp || line.fields.isRecord || Self.isTerse(line, rule, words, text))
     if isLikeLog { lines.likeLog += 1 } else if isPrint { lines.prints += 1 }
     if isLikeLog, hasTerm, words.contains("term") { mentionsTerms = true }
     guard let rule else { return }

@@ -18,11 +18,11 @@ package struct LogGuess {
   package let hasErrors: Bool
 
   /// Looks at the first bytes without consuming them, and at more if those show no election.
-  package init(_ lines: LineReader) {
-    var evidence = LogEvidence(LogSample.firstLines(of: lines))
+  package init(_ lines: LineReader, lexicon: Lexicon = Lexicon()) {
+    var evidence = LogEvidence(LogSample.firstLines(of: lines), lexicon)
     var hasErrors = !evidence.showsRaftLog && LogEvidence.hasErrors(lines.prefix(LineReader.probeLength))
     if !evidence.showsRaftLog, let later = LogSample.laterLines(of: lines) {
-      evidence = LogEvidence(later)
+      evidence = LogEvidence(later, lexicon)
       hasErrors = hasErrors || LogEvidence.hasErrors(lines.prefix(LogSample.longLength))
     }
     isRaftLog = evidence.showsRaftLog

@@ -1,7 +1,6 @@
 /// Counts what the reader of an unknown log took from its lines, and what it left.
 extension ReadingTally {
   mutating func note(_ line: GuessedLine, readBy rule: LineRule?, at number: Int) {
-    if let rule { noteFields(of: line, rule) }
     if line.fields.hasInvalidTerm || line.hidesLeader && rule?.role != .leader {
       unreadElectionLines.add(.unparsed, line: number)
     }
@@ -31,20 +30,41 @@ extension ReadingTally {
     if RaftWords.mayShowLeader(line) { unreadElectionLines.add(.truncated, line: number) }
   }
 
-  private mutating func noteFields(of line: GuessedLine, _ rule: LineRule) {
-    guard !line.fields.keys.isEmpty else { return }
-    for name in FieldName.allCases {
-      guard let key = line.fields.keys[name], namedFields.count < FieldName.allCases.count,
-        !namedFields.contains(where: { $0.key == key })
+  /// Notes the fields that a record's rule reads, and the unknown ones beside them.
+  mutating func noteFields(of line: GuessedLine, _ match: RuleMatch) {
+    for name in FieldMeaning.allCases {
+      guard let key = line.fields.keys[name],
+        match.details.fields.isEmpty || name == .event || name == .server || !match.rule.isFromFields
       else { continue }
       let number = line.fields[name].map { place in line.pieces[..<place].count { $0.text == nil } }
-      let slot = number.flatMap { rule.slots.indices.contains($0) ? rule.slots[$0] : .ignored }
-      guard slot != .ignored else { continue }
-      namedFields.append(
-        NamedField(key: key, meaning: (slot == .field(.event(.server)) ? .server : name).rawValue))
+      let slots = match.rule.isPart || match.rule.isFromFields ? [] : match.rule.slots
+      let slot =
+        slots.isEmpty && name == .server
+        ? nil : number.flatMap { slots.indices.contains($0) ? slots[$0] : .ignored }
+      if slot != .ignored {
+        note(NamedField(key: key, meaning: (slot == .field(.event(.server)) ? .server : name).noun))
+      }
     }
-    let entries = line.fields.keyOfEntries.map { NamedField(key: $0, meaning: "entries (not checked)") }
-    if let entries, !namedFields.contains(entries) { namedFields.append(entries) }
+    for field in match.details.fields {
+      // A message has the same fields in every envelope.
+      let key = match.messageType == nil ? field.key.path : field.key.name
+      note(NamedField(key: key, meaning: field.meaning?.noun ?? ""))
+    }
+    for field in line.record?.fields ?? [] where field.key.depth == 1 {
+      if field.key.sense == nil, field.value.brackets == nil { unreadRecords.note(key: field.key.path) }
+      if field.meaning == .log, match.details.entries == nil {
+        if field.value.number == nil {
+          note(NamedField(key: field.key.path, meaning: "entries (not checked)"))
+        }
+      }
+    }
+  }
+
+  private mutating func note(_ field: NamedField) {
+    guard namedFields.count < FieldMeaning.allCases.count,
+      !namedFields.contains(where: { $0.key == field.key })
+    else { return }
+    namedFields.append(field)
   }
 }
 

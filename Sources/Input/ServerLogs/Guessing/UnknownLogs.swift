@@ -6,6 +6,8 @@ package final class UnknownLogs {
   private static let sampleSize = (total: 30_000, minimum: 200)
 
   let mapping: LogMapping
+  let options: RecordOptions
+  var habits: RecordHabits
   private(set) var style = LogStyle()
   /// The names of servers that have no digits.
   private(set) var plainNames: Set<String> = []
@@ -16,16 +18,26 @@ package final class UnknownLogs {
   private var unsampled: [LineReader] = []
   private var authors: [LogAuthors] = []
 
-  package init(mapping: LogMapping) { self.mapping = mapping }
+  package init(mapping: LogMapping, options: RecordOptions = RecordOptions()) {
+    self.mapping = mapping
+    self.options = mapping.records?.adding(options) ?? options
+    habits = RecordHabits(self.options)
+  }
 
   var count: Int { authors.count + unsampled.count }
 
   package var unmatchedPatterns: [LinePattern] {
-    mapping.linePatterns.enumerated().filter { !rules.matchedParts.contains($0.offset) }.map(\.element)
+    guard mapping.statedRules == nil else { return [] }
+    return mapping.linePatterns.enumerated().filter { !rules.matchedParts.contains($0.offset) }.map {
+      number, unmatched in
+      var pattern = unmatched
+      pattern.missingSlot = rules.missingSlots[number]
+      return pattern
+    }
   }
 
   /// Whether only stated lines may give events, so that the verdict rests on no guess.
-  var readsOnlyParts: Bool { !mapping.linePatterns.isEmpty && !mapping.dialect.isGuess }
+  var readsOnlyParts: Bool { mapping.name == LogMapping.statedLinesName && mapping.statedRules == nil }
 
   /// Registers a log before any is read, and returns its number.
   func add(_ log: LineReader) -> Int {
@@ -50,18 +62,19 @@ package final class UnknownLogs {
     let isFirst = authors.isEmpty
     if isFirst { plainNames = PlainNames.all(in: texts.joined()) }
     let samples = zip(unsampled, texts).map { log, text in
-      var sample = LogSample(text, names: plainNames)
+      var sample = LogSample(text, names: plainNames, lexicon: options.lexicon)
       sample.hasSeveralSources = Self.hasSeveralSources(log)
       return sample
     }
     if isFirst {
       haveOnlyErrors =
         mapping.statedRules == nil && mapping.partRules.isEmpty
-        && !unsampled.contains { LogGuess($0).isRaftLog }
+        && !unsampled.contains { LogGuess($0, lexicon: options.lexicon).isRaftLog }
         && unsampled.contains { LogEvidence.hasErrors($0.prefix(LogSample.longLength)) }
       style = StyleSurvey(samples).style
       learnWholeNames(samples)
-      rules = RuleBook(style: style, mapping: mapping)
+      rules = RuleBook(style: style, mapping: mapping, lexicon: options.lexicon)
+      if !haveOnlyErrors { habits.learn(from: samples, &rules) }
     }
     let paths = unsampled.map(\.name)
     for (path, sample) in zip(paths, samples) {

@@ -1,6 +1,6 @@
 /// Loads the rules of a mapping with `lines: auto`, which leaves times, fields, servers and tests to the reader.
 extension MappingLoader {
-  static let autoKeys = ["mapping", "title", "lines", "dialect", "tables", "rules"]
+  static let autoKeys = ["mapping", "title", "lines", "dialect", "tables", "rules"] + recordKeys
   static let autoRuleKeys = ["line", "part", "event", "set", "events"]
 
   private static let advice = "templates under lines instead of auto"
@@ -11,7 +11,7 @@ extension MappingLoader {
       let name = try key.text()
       guard !keys.contains(name) else { continue }
       throw key.error(
-        found: "the key \"\(name)\" with lines: auto",
+        found: "the key \"\(name)\" with lines: \(keys == stateKeys ? "states" : "auto")",
         expected: "one of \(keys.joined(separator: ", ")), or \(advice)")
     }
   }

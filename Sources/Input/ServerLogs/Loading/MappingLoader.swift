@@ -4,7 +4,7 @@ struct MappingLoader {
     [
       "mapping", "title", "tested", "lines", "multiline", "companions", "messages", "servers", "members",
       "dialect", "tables", "rules",
-    ] + ErrorKnowledge.keys
+    ] + recordKeys + ErrorKnowledge.keys
 
   private let root: MappingNode
   private let fields: [String: MappingNode]
@@ -31,11 +31,20 @@ struct MappingLoader {
     if let dialect = fields["dialect"] { parts.dialect = try SourceDialect(dialect) }
     try loadTables()
     try loadMembers()
+    if (try? required("lines").text()) == LogMapping.statesName {
+      try Self.require(Self.stateKeys, in: root)
+      parts.readsStates = true
+      try loadRecordOptions(fields)
+      return parts
+    }
     if (try? required("lines").text()) == "auto" {
+      try loadRecordOptions(fields)
       try Self.require(Self.autoKeys, in: root)
       parts.statedRules = StatedRules()
       parts.dialect.isDrafted = true
       parts.hasOneServerPerFile = true
+    } else if let (key, node) = Self.recordKeys.compactMap({ key in fields[key].map { (key, $0) } }).first {
+      throw node.error(found: "the key \"\(key)\"", expected: "it only with lines: auto or lines: states")
     } else {
       for line in try required("lines").list() { parts.shapes.append(try shape(line)) }
     }

@@ -39,9 +39,9 @@ struct LogPlacement {
   var isOpen: Bool { readings.count > 1 }
 
   mutating func learn(from record: StateRecord, _ log: [Entry], _ numbering: LogNumbering) {
-    guard record[.offset] ?? record[.lastIndex] != nil, log.last?.index == nil else { return }
-    let commit = numbering.index(.commit, of: record) ?? 0
-    let group = record.values[.group]?.text
+    guard record[.logOffset] ?? record[.lastIndex] != nil, log.last?.index == nil else { return }
+    let commit = numbering.index(.commitIndex, of: record) ?? 0
+    let group = record.value(.group)?.text
     let places = log.indices.dropFirst(numbering.hasSentinel ? 1 : 0)
     let compared = Set(places.prefix(Self.comparedCount)).union(places.suffix(Self.comparedCount))
     for k in readings.indices {

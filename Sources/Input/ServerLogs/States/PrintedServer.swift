@@ -4,12 +4,15 @@
 struct PrintedServer {
   private(set) var record = StateRecord()
   private var entries: [EntryLayout.Entry] = []
-  private var digests: [Observed<PayloadHash>] = []
+  /// Whether the indices of those entries are known.
+  private var isPlaced = false
+  /// Whether it prints the role of a candidate, but may only be asking for pre-votes.
+  private var mayPreVote = false
   private var highestCommit = 0
   private var highestApplied = 0
   private var lastIndex = LogIndex.zero
   /// A vote that the program did not clear when its term ended.
-  private var oldVote: PrintedValue?
+  private var oldVote: String?
   private var vote: String?
   /// The number of elections and commits that the file had shown at its latest event.
   var decisionCount = 0
@@ -23,22 +26,30 @@ struct PrintedServer {
     var ignoresDecrease = false
     var ignoresVote = false
     var hasUnplacedLog = false
+    var hasUnreadLog = false
     var hidesCommands = false
+    var mayPreVote = false
+    /// Whether a commit was left out that is wrong only if the index counts from 1.
+    var withholdsCommit = false
   }
 
   func isRepeated(by new: StateRecord) -> Bool {
-    StateField.allCases.allSatisfy { [.time, .event].contains($0) || record.values[$0] == new.values[$0] }
+    record.role == new.role && record.fields.count == new.fields.count
+      && new.fields.allSatisfy {
+        $0.meaning == .time || $0.meaning == .event || record.value($0.meaning) == $0.value
+      }
   }
 
   /// Whether a record shows an election, or a leader's commit.
   func decides(in new: StateRecord) -> Bool {
-    new.role == .leader && (record.role != .leader || new[.commit] != record[.commit])
+    new.role == .leader && (record.role != .leader || new[.commitIndex] != record[.commitIndex])
   }
 
   /// - Parameter campaigns: whether the server of a name is known to be a candidate in the record's term.
   mutating func read(
-    _ new: StateRecord, _ states: PrintedStates, _ names: ServerAliases, campaigns: (String) -> Bool
+    _ printed: StateRecord, _ states: PrintedStates, _ names: ServerAliases, campaigns: (String) -> Bool
   ) -> Reading {
+    var new = printed
     var reading = Reading()
     if new[.term] ?? 0 < record[.term] ?? .min {
       self = PrintedServer()
@@ -46,32 +57,46 @@ struct PrintedServer {
     }
     reading.observation.moment = .after
     reading.observation.currentTerm = Observed(new[.term].map(Term.init(printed:)))
-    reading.observation.role = Observed(new.role)
     readLog(new, states, names.symbols, &reading)
+    mayPreVote = new.role == .candidate && mayBePreVote(new, states)
+    reading.mayPreVote = mayPreVote
+    if mayPreVote { new.role = nil }
+    reading.observation.role = Observed(new.role)
     readCommit(new, states.numbering, &reading)
     readVote(new, states, names, campaigns, &reading)
     lastIndex = reading.observation.lastLogIndex.value ?? .zero
-    record = new
+    record = printed
     return reading
+  }
+
+  /// A candidate raises its term and votes for itself; a server that has not is asking for pre-votes (dissertation §9.6).
+  private func mayBePreVote(_ new: StateRecord, _ states: PrintedStates) -> Bool {
+    func votesForItself(_ record: StateRecord) -> Bool {
+      record.value(.vote)?.serverName.flatMap(states.server) == new.server
+    }
+    let keepsTerm = new[.term] == record[.term]
+    let wasNoCandidate = record.role != .candidate || mayPreVote
+    if new[.term] == 0 || keepsTerm && wasNoCandidate && (votesForItself(record) || !votesForItself(new)) {
+      if record.role != .candidate { states.printsPreVotes = true }
+      return true
+    }
+    let hasLeader = entries.last?.term == new[.term]
+    return !keepsTerm && states.printsPreVotes && (hasLeader || !votesForItself(new))
   }
 
   private mutating func readLog(
     _ new: StateRecord, _ states: PrintedStates, _ symbols: TraceSymbols, _ reading: inout Reading
   ) {
-    guard let log = states.logs.entries(of: new) else {
-      let last = states.numbering.index(.lastIndex, of: new)
+    guard let log = states.logs.entries(of: new, symbols) else {
+      reading.hasUnreadLog = new.has(.log)
+      let last = states.numbering.index(.lastIndex, of: new) ?? new[.logLength]
       reading.observation.lastLogIndex = Observed(last.map(LogIndex.init(printed:)))
       let term = last == 0 ? 0 : new[.lastTerm].flatMap { $0 > 0 ? $0 : nil }
       reading.observation.lastLogTerm = Observed(term.map(Term.init(printed:)))
       return
     }
     let first = firstIndex(of: log, in: new, states)
-    let common = zip(log, entries).prefix { $0 == $1 }.count
-    digests =
-      digests[..<common]
-      + log[common...].map { entry in
-        Observed(entry.command.map { symbols.payloadTexts.digest(command: Array($0.utf8).span) })
-      }
+    isPlaced = first != nil
     reading.hidesCommands = log.last.map { $0.hidesCommand && !$0.mayBeSentinel } ?? false
     entries = log
     guard let first else { return reading.hasUnplacedLog = !log.allSatisfy(\.mayBeSentinel) }
@@ -80,8 +105,9 @@ struct PrintedServer {
     let base = LogIndex(printed: first + skipped - 1)
     let listed = log.indices.dropFirst(skipped).map { i in
       LogEntry(
-        index: LogIndex(printed: first + i), term: Observed(log[i].term.map(Term.init(printed:))),
-        payload: digests[i])
+        index: LogIndex(printed: first + i),
+        term: Observed(log[i].term.flatMap { $0 > 0 ? Term(printed: $0) : nil }),
+        payload: Observed(log[i].command))
     }
     let observed = ObservedLog(
       base: LogEntry(index: base, term: base == .zero ? .known(.zero) : .unknown), entries: listed)
@@ -97,22 +123,25 @@ struct PrintedServer {
       states.placement.learn(from: new, log, numbering)
       states.placement.narrow()
     }
-    let stated = log.drop(while: \.mayBeSentinel).compactMap(\.index)
+    let stated = log.last?.index == nil ? [] : log.drop(while: \.mayBeSentinel).compactMap(\.index)
     guard zip(stated, stated.dropFirst()).allSatisfy({ $0 + 1 == $1 }) else { return nil }
-    if stated.isEmpty, new[.offset] ?? new[.lastIndex] == nil {
-      let commit = numbering.index(.commit, of: new) ?? 0
-      if LogPlacement.mayBeCompacted(log, after: entries, commit: commit) { states.hidesCompaction = true }
+    if stated.isEmpty, new[.logOffset] ?? new[.lastIndex] == nil {
+      let commit = numbering.index(.commitIndex, of: new) ?? 0
+      let mayBeCompacted = LogPlacement.mayBeCompacted(log, after: entries, commit: commit)
+      if mayBeCompacted { states.hidesCompaction = true }
       let own = log.drop(while: \.mayBeSentinel)
       let keepsFirstCommand = own.first?.command != nil && own.first == entries.first { !$0.mayBeSentinel }
-      if states.hidesCompaction || commit > own.count && !keepsFirstCommand { return nil }
+      // Another server's compaction does not move a log that still begins as it did.
+      let staysInPlace = isPlaced && keepsFirstCommand && !mayBeCompacted
+      if states.hidesCompaction && !staysInPlace || commit > own.count && !keepsFirstCommand { return nil }
     }
     return states.placement.firstIndex(of: log, in: new, numbering)
   }
 
   private mutating func readCommit(_ new: StateRecord, _ numbering: LogNumbering, _ reading: inout Reading) {
-    guard let commit = numbering.index(.commit, of: new) else { return }
+    guard let commit = numbering.index(.commitIndex, of: new) else { return }
     let keepsOffice = new.role == .leader && record.role == .leader && new[.term] == record[.term]
-    let fallsInOffice = keepsOffice && numbering.index(.commit, of: record) == highestCommit
+    let fallsInOffice = keepsOffice && numbering.index(.commitIndex, of: record) == highestCommit
     if commit < highestCommit, !fallsInOffice {
       let last = reading.observation.lastLogIndex.value
       // Without a restart, a server keeps its committed entries, and a former leader all of them until its term ends.
@@ -127,15 +156,17 @@ struct PrintedServer {
     }
     highestCommit = commit
     // A leader's next entry may be the one that it has committed.
-    let terms = (reading.log?.entries ?? []).lazy.drop { $0.index < LogIndex(printed: commit) }.prefix(2).map(
-      \.term)
-    let own = reading.observation.currentTerm
-    if numbering.isCommitOpen, new.role == .leader, commit > 0, terms.first != own, terms.contains(own) {
-      return
+    if numbering.isCommitOpen, new.role == .leader, commit > 0 {
+      let terms = (reading.log?.entries ?? []).drop { $0.index < LogIndex(printed: commit) }.prefix(2).map(
+        \.term)
+      let own = reading.observation.currentTerm
+      if terms.first != own, terms.contains(own) {
+        return reading.withholdsCommit = keepsOffice && new[.commitIndex] != record[.commitIndex]
+      }
     }
     reading.observation.commitIndex = .known(LogIndex(printed: commit))
-    guard let applied = numbering.index(.applied, of: new), applied >= highestApplied,
-      numbering.shift(of: .applied) == numbering.shift(of: .commit)
+    guard let applied = numbering.index(.appliedIndex, of: new), applied >= highestApplied,
+      numbering.shift(of: .appliedIndex) == numbering.shift(of: .commitIndex)
     else { return }
     highestApplied = applied
     reading.observation.lastApplied = .known(LogIndex(printed: applied))
@@ -146,29 +177,32 @@ struct PrintedServer {
     _ reading: inout Reading
   ) {
     if new[.term] != record[.term] {
-      oldVote = record.values[.vote]
+      oldVote = record.value(.vote)?.serverName.flatMap(states.server)
       vote = nil
     }
     if new.role == .candidate || new.role == .leader { vote = vote ?? new.server }
-    if vote == nil, let printed = new.values[.vote], printed.isNothing || printed.number == -1 {
+    if vote == nil, let printed = new.value(.vote), printed.serverName == nil || printed.number == -1 {
       reading.observation.votedFor = .known(nil)
-      let dropsVote = new[.term] != record[.term] && oldVote.map { states.servers.contains($0.text) } == true
+      let dropsVote = new[.term] != record[.term] && oldVote != nil
       if dropsVote { states.clearsVotes = true }
     }
-    guard let printed = new.values[.vote] else { return }
+    guard let name = new.value(.vote)?.serverName, let printed = states.server(called: name) else {
+      if new.has(.vote) { oldVote = nil }
+      return
+    }
     let isGivenAgain =
-      states.clearsVotes && new[.term] != record[.term] && vote == nil && campaigns(printed.text)
+      states.clearsVotes && new[.term] != record[.term] && vote == nil && campaigns(printed)
     guard printed != oldVote || isGivenAgain else { return }
     oldVote = nil
-    guard states.servers.contains(printed.text), new[.term] ?? 0 > 0 else { return }
+    guard new[.term] ?? 0 > 0 else { return }
     let electsRival =
-      new[.term].flatMap { states.leaders[$0] }?.isSuperset(of: [vote ?? "", printed.text]) == true
+      new[.term].flatMap { states.leaders[$0] }?.isSuperset(of: [vote ?? "", printed]) == true
     // Some programs keep the name of their leader in this field.
-    guard vote ?? printed.text == printed.text || campaigns(printed.text) || electsRival else {
+    guard vote ?? printed == printed || campaigns(printed) || electsRival else {
       return reading.ignoresVote = true
     }
-    vote = printed.text
-    reading.observation.votedFor = .known(names.server(printed.text))
+    vote = printed
+    reading.observation.votedFor = .known(names.server(printed))
   }
 }
 

@@ -1,11 +1,10 @@
-/// Reads the states that a program prints under its own names, as JSON, logfmt or the rows of a table.
+/// Reads the states that a program prints under its own names, in any notation that `PrintedValue` parses.
 ///
-/// `StateSplitter` finds the records of a line, `PrintedStates` how the program numbers its entries, and `PrintedServer`
+/// `StateFinder` finds the records of a line, `PrintedStates` how the program numbers its entries, and `PrintedServer`
 /// what a record shows. Documentation/PrintedStates.md describes the input.
 package struct PrintedStateReader: TraceReader {
   /// A batch ends after this many bytes, because each event holds a whole log.
   private static let batchLength = 64 << 10
-  private static let namedFieldMaximum = 16
   /// The records that are searched for the next one of each server.
   private static let lookahead = 500
 
@@ -16,8 +15,7 @@ package struct PrintedStateReader: TraceReader {
   private let states: PrintedStates
   private let names: ServerAliases
   private let file: FileID
-  private let nameOfFile: PrintedValue?
-  private var splitter = StateSplitter()
+  private let nameOfFile: String?
   private var servers: [LineOwner: PrintedServer] = [:]
   private var stopped: Set<LineOwner> = []
   /// The term of each server's campaign, as long as it is a candidate.
@@ -27,6 +25,7 @@ package struct PrintedStateReader: TraceReader {
   private var decisionCount = 0
   /// Whether the only server of the file went back to its first term, which the other files may do too.
   private var mayHideRun = false
+  private var notebook = StateNotebook()
   private var symbols: TraceSymbols { names.symbols }
 
   package init(_ lines: LineReader, among states: PrintedStates, names: ServerAliases) {
@@ -34,7 +33,7 @@ package struct PrintedStateReader: TraceReader {
     self.states = states
     self.names = names
     file = names.symbols.file(lines.name)
-    nameOfFile = ServerName.number(ofPath: lines.name).map { PrintedValue(text: $0) }
+    nameOfFile = ServerName.number(ofPath: lines.name).map(String.init)
     dialect.isDrafted = true
     tally.tests = TesterOutput(expectsTests: true)
     tally.printedStates = PrintedStateNotes()
@@ -43,6 +42,7 @@ package struct PrintedStateReader: TraceReader {
 
   package mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
     states.survey()
+    if tally.lines == 0 { notebook.begin(states, of: lines, &tally) }
     defer { dialect.isGuess = states.isGuess || mayHideRun }
     let lines = lines
     var length = 0
@@ -52,7 +52,7 @@ package struct PrintedStateReader: TraceReader {
         let before = events.count
         // Looking ahead moves the buffer.
         let bytes = lines.withBytes(of: line) { $0.copied }
-        try read(bytes.span, line.number, into: &events)
+        try read(PrintedValue(bytes[...]), line, into: &events)
         length += line.count + 1
         tally.lines += 1
         tally.events += events.count - before
@@ -68,33 +68,76 @@ package struct PrintedStateReader: TraceReader {
     return true
   }
 
-  private mutating func read(_ bytes: Span<UInt8>, _ number: Int, into events: inout [TraceEvent])
+  private mutating func read(_ text: PrintedValue, _ line: LineReader.Line, into events: inout [TraceEvent])
     throws(ReadingError)
   {
-    switch tally.tests.consider(bytes, line: number) {
+    let place = lines.unwrapping.line(of: line.number)
+    switch tally.tests.consider(text.bytes.span, line: line.number) {
     case .beginsTest: return tally.tests.currentGroup = tests.begin(tally.tests.currentName, symbols)
     case .tester: return
     case .other: break
     }
-    let records = splitter.records(in: bytes).map { states.completed($0.named(nameOfFile)) }
-    let areWhole = records.allSatisfy {
-      $0.server != nil && ($0[.term] != nil || $0.isDown) && !$0.isTorn
+    var records = states.finder.records(in: text).map {
+      states.completed($0.named(lines.origin, orElse: nameOfFile))
     }
-    guard areWhole, !records.isEmpty || !resemblesRecord(bytes) else {
+    if let record = records.first, let missing = states.unread.suggestions.first(where: record.lacks) {
+      return tally.unreadElectionLines.add(.missingField(noun: missing.meaning.noun), line: place)
+    }
+    if let fault = fault(of: records, in: text) {
       throw ReadingError(
-        file: lines.name, line: number, found: ReadingError.quote(bytes),
-        expected: "a whole record with a server, a role and a number as its term")
+        file: lines.name, line: line.number, found: ReadingError.quote(text.bytes.span), expected: fault)
     }
-    if records.isEmpty, !bytes.byte(0).isOne(of: "#/"), RaftWords.occur(in: bytes) {
-      tally.printedStates?.noteOtherLine(lines.unwrapping.line(of: number))
+    if !line.isTerminated, !records.isEmpty { dropLastValue(of: &records, in: text, at: place) }
+    if records.isEmpty, !text.bytes.span.byte(0).isOne(of: "#/"), RaftWords.occur(in: text.bytes.span) {
+      tally.printedStates?.noteOtherLine(place)
     }
     if beginsRun(records) {
-      tests.begin("from line \(lines.unwrapping.line(of: number))", symbols)
+      tests.begin("from line \(place)", symbols)
       servers = [:]
     }
-    if records.isEmpty, !servers.isEmpty, RepeatedRuns.isHeading(bytes) { followsHeading = true }
-    for record in records { campaigns[owner(of: record)] = record.role == .candidate ? record[.term] : nil }
-    for record in records { read(record, number, into: &events) }
+    if records.isEmpty, !servers.isEmpty, RepeatedRuns.isHeading(text.bytes.span) { followsHeading = true }
+    let owners = records.map(owner)
+    for (record, owner) in zip(records, owners) {
+      campaigns[owner] = record.role == .candidate ? record[.term] : nil
+    }
+    for (record, owner) in zip(records, owners) { read(record, of: owner, line.number, into: &events) }
+  }
+
+  /// What a line with the file's own keys should have had; nil if it can be read.
+  private func fault(of records: [StateRecord], in text: PrintedValue) -> String? {
+    let whole = "a whole record with a server, a role and a number as its term"
+    guard !records.isEmpty else { return resemblesRecord(text) ? whole : nil }
+    for record in records {
+      let isComplete = record.server != nil && (record[.term] != nil || record.isDown || record.namesRestart)
+      if !isComplete || record.isTorn || record.hasCutRole { return whole }
+      if let field = record.unreadable.first(where: {
+        !states.unreadMeanings.contains($0.meaning) && $0.meaning != .log
+      }) {
+        return "a number as its \(field.meaning.noun)"
+      }
+    }
+    return nil
+  }
+
+  /// Whether a line has the key of the roles, or is an object that is cut off.
+  private func resemblesRecord(_ text: PrintedValue) -> Bool {
+    let bytes = text.bytes.span
+    if bytes.byte(0).is("{"), bytes.endOfBrackets(at: 0) == nil { return true }
+    guard let key = notebook.keyOfRole, RaftWords.mayShowLeader(bytes) else { return false }
+    return ["\"\(key)\"", " \(key)="].contains { bytes.contains(phrase: Array($0.utf8)) }
+  }
+
+  /// A last line without a newline may end within a number or a name.
+  private mutating func dropLastValue(of records: inout [StateRecord], in text: PrintedValue, at place: Int) {
+    guard text.bytes.last?.isWordByte == true,
+      let last = records[0].fields.first(where: { $0.value.bytes.endIndex == text.bytes.endIndex }),
+      last.meaning != .role
+    else { return }
+    tally.printedStates?.cutLine = place
+    records[0].remove(last.meaning)
+    guard last.meaning == .term || last.meaning == .server else { return }
+    tally.unreadElectionLines.add(.truncated, line: place)
+    records = []
   }
 
   /// Whether a line is in the first term after a heading, or all servers go back to an earlier term from here on.
@@ -102,11 +145,12 @@ package struct PrintedStateReader: TraceReader {
     guard let first = records.first else { return false }
     defer { followsHeading = false }
     guard let term = first[.term], term <= 1, !first.namesRestart else { return false }
-    if followsHeading, first[.commit] ?? 0 <= 0 { return true }
+    if followsHeading, first[.commitIndex] ?? 0 <= 0 { return true }
     guard term < servers[owner(of: first)]?.record[.term] ?? term else { return false }
     if servers.count == 1 { mayHideRun = true }
     var falls: [LineOwner: Bool] = [:]
-    for record in records + PrintedStates.Sample(lines, recordMaximum: Self.lookahead).records {
+    let later = StateSample(lines, states.finder, recordMaximum: Self.lookahead).records.map(states.completed)
+    for record in records + later {
       let owner = owner(of: record)
       guard falls[owner] == nil, let before = servers[owner]?.record[.term], before > 0 else { continue }
       falls[owner] = record[.term].map { $0 < before }
@@ -114,30 +158,22 @@ package struct PrintedStateReader: TraceReader {
     return falls.count > 1 && falls.values.allSatisfy(\.self)
   }
 
-  /// Whether a line has the key of the roles, or is JSON that is cut off.
-  private func resemblesRecord(_ bytes: Span<UInt8>) -> Bool {
-    if bytes.byte(0).is("{"), KeyedLine(object: bytes) == nil { return true }
-    guard let key = tally.namedFields.first(where: { $0.meaning == StateField.role.rawValue })?.key else {
-      return false
-    }
-    return RaftWords.mayShowLeader(bytes)
-      && ["\"\(key)\"", " \(key)="].contains { bytes.contains(phrase: Array($0.utf8)) }
-  }
-
   private func owner(of record: StateRecord) -> LineOwner {
-    let named = record.values[.group].map { name in
+    let named = record.value(.group).map { name in
       symbols.group(tests.latest.map { "\(symbols[$0]) \(name.text)" } ?? name.text)
     }
     return LineOwner(
       server: names.server(record.server ?? ""), group: named ?? tests.latest ?? TraceSymbols.defaultGroup)
   }
 
-  private mutating func read(_ record: StateRecord, _ number: Int, into events: inout [TraceEvent]) {
-    let owner = owner(of: record)
+  private mutating func read(
+    _ record: StateRecord, of owner: LineOwner, _ number: Int, into events: inout [TraceEvent]
+  ) {
     let position = SourcePosition(file: file, line: UInt32(clamping: number))
     var event = TraceEvent(
       group: owner.group, server: owner.server, position: position, kind: .crash, time: time(of: record))
-    if record.isDown {
+    // A stated start without a term takes effect with the server's next state.
+    if record.isDown || record[.term] == nil {
       if servers[owner] != nil, stopped.insert(owner).inserted { events.append(event) }
       return
     }
@@ -145,13 +181,17 @@ package struct PrintedStateReader: TraceReader {
     var server = servers.removeValue(forKey: owner).flatMap { showsRestart ? nil : $0 } ?? PrintedServer()
     defer { servers[owner] = server }
     // A repetition shows that the server has had no part in a decision since its previous record.
-    if server.isRepeated(by: record), server.decisionCount == decisionCount { return }
+    if server.decisionCount == decisionCount, server.isRepeated(by: record) { return }
     if server.decides(in: record) { decisionCount += 1 }
     server.decisionCount = decisionCount
     let reading = server.read(record, states, names) { [campaigns, names] in
       campaigns[LineOwner(server: names.server($0), group: owner.group)] == record[.term]
     }
-    note(reading, of: record, at: number)
+    if reading.mayPreVote { campaigns[owner] = nil }
+    if reading.needsRestart, tally.assumedStarts.count < ReadingTally.assumedStartMaximum {
+      tally.assumedStarts.append(number)
+    }
+    notebook.note(reading, of: record, in: owner.group, at: lines.unwrapping.line(of: number), states, &tally)
     event.kind = .start
     // A record may follow the start by several steps, so only a stated restart shows the recovered state.
     if reading.needsRestart || showsRestart && !record.namesRestart { events.append(event) }
@@ -162,64 +202,22 @@ package struct PrintedStateReader: TraceReader {
   }
 
   private func time(of record: StateRecord) -> Observed<WallTime> {
-    guard let time = record.values[.time].flatMap({ Timestamp.read($0.bytes.span) }), time.hasSeconds else {
+    guard let time = record.value(.time).flatMap({ Timestamp.read($0.decoded.span) }), time.hasSeconds else {
       return .unknown
     }
     if !time.hasZone { symbols.hasLocalTimes = true }
     return .known(WallTime(nanoseconds: symbols.calendar.nanoseconds(of: time)))
   }
-
-  private mutating func note(_ reading: PrintedServer.Reading, of record: StateRecord, at number: Int) {
-    let line = lines.unwrapping.line(of: number)
-    if reading.needsRestart, tally.assumedStarts.count < ReadingTally.assumedStartMaximum {
-      tally.assumedStarts.append(number)
-    }
-    if reading.ignoresDecrease { tally.ignoredDecreaseLine = tally.ignoredDecreaseLine ?? line }
-    if reading.hasUnplacedLog { tally.unreadElectionLines.add(.unplacedLog, line: line) }
-    noteFields(of: record)
-    guard var notes = tally.printedStates else { return }
-    if reading.hidesCommands { notes.hidesCommands = true }
-    if reading.ignoresVote { notes.changedVoteLine = notes.changedVoteLine ?? line }
-    if case .known(_?) = reading.observation.votedFor { notes.hasVotes = true }
-    notes.leaderCode = states.leaderCode
-    if record.role == nil, states.leaderCode == nil { notes.unknownRoleLine = notes.unknownRoleLine ?? line }
-    if let log = reading.log {
-      if log.base.index > .zero { notes.isCompacted = true }
-      if log.entries.last?.term == .unknown { notes.lacksEntryTerms = true }
-      if record[.commit] ?? 0 > 0, states.numbering.isCommitOpen { notes.isCommitOpen = true }
-    }
-    notes.hasSentinel = states.numbering.hasSentinel
-    notes.indexShift = states.numbering.countsFromZero ? 1 : states.numbering.entryShift
-    tally.printedStates = notes
-  }
-
-  private mutating func noteFields(of record: StateRecord) {
-    let read = StateField.allCases.filter { $0 != .event && $0 != .time }.compactMap { field in
-      record.keys[field].map { NamedField(key: $0, meaning: field.rawValue) }
-    }
-    for field in read
-    where !tally.namedFields.contains(field) && tally.namedFields.count < Self.namedFieldMaximum {
-      tally.namedFields.append(field)
-    }
-    if tally.printedStates?.rival == nil { tally.printedStates?.rival = record.rivals.first }
-    if record.values[.log] == nil || record.values[.commit] == nil, !record.unreadKeys.isEmpty {
-      tally.printedStates?.unreadKeys = Array(record.unreadKeys.prefix(3))
-    }
-  }
 }
 
 extension StateRecord {
-  fileprivate var namesRestart: Bool {
-    role == .follower
-      && ["restart", "restarted", "reboot", "recover", "recovered"].contains(
-        values[.event]?.text.lowercased())
+  /// Whether the line ends within its role.
+  fileprivate var hasCutRole: Bool {
+    role == nil && value(.role).map { "leader".hasPrefix($0.text.lowercased()) } == true
   }
 
-  /// Whether the line ends within its log or its role, or runs into the next record.
-  fileprivate var isTorn: Bool {
-    let hasOpenLog =
-      values[.log].map { $0.bytes.first?.is("[") == true && $0.bytes.last?.is("]") == false } ?? false
-    let hasCutRole = role == nil && "leader".hasPrefix(values[.role]?.text.lowercased() ?? "")
-    return hasOpenLog || hasCutRole || rivals.contains { keys.values.contains($0.key) }
+  /// Whether it cannot be read without a suggested field.
+  fileprivate func lacks(_ field: Lexicon.Statement) -> Bool {
+    field.meaning == .server && server == nil || field.meaning == .term && !has(.term)
   }
 }

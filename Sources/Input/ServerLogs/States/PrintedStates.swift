@@ -1,179 +1,231 @@
 /// What the first records of all files show about a program's printed states; their readers share it.
 package final class PrintedStates {
-  /// The records at the beginning of one file.
-  struct Sample {
-    /// A few records with long logs fit.
-    private static let length = 16 * LineReader.probeLength
-    private static let recordMaximum = 20_000
-
-    private(set) var records: [StateRecord] = []
-    private(set) var testCount = 0
-    /// Whether other lines are about elections.
-    private(set) var hasOtherSteps = false
-
-    init(_ lines: LineReader, recordMaximum: Int = recordMaximum) {
-      var splitter = StateSplitter()
-      var tests = TesterOutput(expectsTests: true)
-      let name = ServerName.number(ofPath: lines.name).map { PrintedValue(text: $0) }
-      for line in Self.lines(of: lines, isBrief: recordMaximum < Self.recordMaximum)
-      where records.count < recordMaximum {
-        let kind = tests.consider(line.span, line: 0)
-        if kind == .beginsTest { testCount += 1 }
-        guard kind == .other else { continue }
-        let found = splitter.records(in: line.span).map { $0.named(name) }.filter { $0.server != nil }
-        if found.isEmpty, line.first?.isOne(of: "#/") == false,
-          RaftWords.mayShowLeader(line.span) || RaftWords.mentionsCheckedStep(line.span)
-        {
-          hasOtherSteps = true
-        }
-        records += found
-      }
-    }
-
-    private static func lines(of log: LineReader, isBrief: Bool) -> [ArraySlice<UInt8>] {
-      let first = LogSample.lines(of: log, length: isBrief ? LineReader.probeLength : length)
-      return first.isEmpty ? LogSample.lines(of: log, length: LineReader.lineLengthMaximumDefault + 2) : first
-    }
-
-    /// A guess reads more of records that describe steps, unless they have logs.
-    var showsStates: Bool {
-      let roleCount = records.count {
-        ($0.role != nil || $0[.role] != nil && $0.values[.log]?.content != nil) && $0[.term] != nil
-          && !$0.vagueFields.contains(.term)
-      }
-      let times = records.compactMap {
-        $0.values[.time].flatMap { Timestamp.read($0.bytes.span)?.nanoseconds }
-      }
-      let steps = zip(times, times.dropFirst())
-      guard roleCount * 2 > records.count, steps.count(where: >) <= steps.count(where: <) else {
-        return false
-      }
-      let hasLogs = records.contains {
-        $0.values[.log]?.content != nil || $0.values[.log]?.bytes.first?.isDigit == true
-          || $0[.lastTerm] != nil
-      }
-      return hasLogs
-        || !hasOtherSteps
-          && !records.contains { $0.describesStep || $0.keys[.server] == nil && $0.values[.event] != nil }
-    }
-  }
-
-  var logs = PrintedLogs(EntryLayout())
-  private(set) var numbering = LogNumbering()
+  let options: RecordOptions
+  private let patterns: [LinePattern]
+  /// For the records after the sample.
+  let finder: StateFinder
+  var logs: PrintedLogs
+  private(set) var numbering: LogNumbering
   var placement = LogPlacement()
+  var openCommits = OpenCommits()
   /// Whether the program seems to compact its logs without printing where they begin.
   var hidesCompaction = false
   /// Whether the program is seen to clear its vote in a new term.
   var clearsVotes = false
+  /// Whether a server is seen to print the role of a candidate before it raises its term.
+  var printsPreVotes = false
   /// The servers that lead each term, if each has a file of its own.
   private(set) var leaders: [Int: Set<String>] = [:]
   /// Whether a field may mean something else, or servers of an earlier test may still print.
   private(set) var isGuess = false
-  /// Whether the field of the log has only one number, which may be its length.
-  private(set) var lacksEntries = false
-  /// Whether logs have no brackets, so that an empty cell is an empty log.
-  private(set) var hasBareLogs = false
   private(set) var servers: Set<String> = []
-  /// The number that stands for the role of leader, if roles are numbers.
-  private(set) var leaderCode: Int?
+  /// The meanings that no record has in a form that can be read.
+  private(set) var unreadMeanings: Set<FieldMeaning> = []
+  private(set) var unread = UnreadRecords()
+  /// The fields that the sample's records are read by.
+  private(set) var readFields: [Lexicon.Statement] = []
+  private var sampledPatterns: Set<Int> = []
+  private(set) var notes = PrintedStateNotes()
+  /// A field that differs between two copies of an entry, with the file and the line of the second.
+  private(set) var dispute: (key: String, file: String, line: Int)?
+  /// Whether logs have no brackets, so that an empty cell is an empty log.
+  private var bareLogKey: FieldKey?
+  private var roleCodes: RoleCodes?
   private var unsampled: [LineReader] = []
 
-  package init() {}
+  /// - Parameter options: those of the command line, which outrank the mapping's.
+  package convenience init(_ mapping: LogMapping, options: RecordOptions) {
+    self.init(mapping.records?.adding(options) ?? options, patterns: mapping.linePatterns)
+  }
 
-  /// Whether a file has records with a server, a term and a role under their usual names.
-  package static func recognizes(_ lines: LineReader) -> Bool {
-    !BinaryContent.begins(lines.prefix(LineReader.probeLength)[...])
-      && Sample(lines, recordMaximum: 500).showsStates
+  init(_ options: RecordOptions, patterns: [LinePattern]) {
+    self.options = options
+    self.patterns = patterns
+    finder = StateFinder(options.lexicon, patterns: patterns)
+    logs = PrintedLogs(EntryLayout(options.lexicon))
+    numbering = LogNumbering(firstIndex: options.firstIndex)
+  }
+
+  /// Whether a file has records with a server, a term and a role.
+  package static func recognizes(_ lines: LineReader, _ options: RecordOptions) -> Bool {
+    guard !BinaryContent.begins(lines.prefix(LineReader.probeLength)[...]) else { return false }
+    let finder = StateFinder(options.lexicon, patterns: [], keepsUnknown: true)
+    return StateSample(lines, finder, recordMaximum: 500).showsStates
+  }
+
+  package var unmatchedPatterns: [LinePattern] {
+    patterns.enumerated().filter { !finder.matchedPatterns.union(sampledPatterns).contains($0.offset) }.map(
+      \.element)
   }
 
   func add(_ lines: LineReader) { unsampled.append(lines) }
 
+  /// The server that a vote names, which may be `1` for `S1`.
+  func server(called name: String) -> String? {
+    if servers.contains(name) { return name }
+    let number = ServerName(name).flatMap { $0.isUsual ? String($0.number) : nil }
+    return servers.filter { $0 == number || ServerName($0)?.number == name[...] }.sole
+  }
+
+  /// The record as the whole sample shows that it is meant.
+  func completed(_ found: StateRecord) -> StateRecord {
+    var record = found
+    record.termShift = logs.termShift
+    for meaning in unreadMeanings { record.remove(meaning) }
+    if let code = record[.role] { record.role = roleCodes?[code] }
+    if let bareLogKey, record[.commitIndex] ?? 1 <= 0, !record.has(.log) {
+      record.fields.append(StateRecord.Field(meaning: .log, key: bareLogKey, value: PrintedValue([])))
+    }
+    return record
+  }
+
   /// Samples the files that were added.
   func survey() {
     guard !unsampled.isEmpty else { return }
-    let samples = unsampled.map { Sample($0) }
+    let finder = StateFinder(options.lexicon, patterns: patterns, keepsUnknown: true)
+    let samples = unsampled.map { StateSample($0, finder) }
+    let places = zip(unsampled, samples).flatMap { file, sample in sample.lines.map { (file.name, $0) } }
     let areTables = unsampled.allSatisfy(\.unwrapping.isTable)
     unsampled = []
-    let records = samples.flatMap(\.records)
-    servers.formUnion(records.compactMap(\.server))
-    for record in records where record.role == .leader && record.values[.group] == nil && samples.count > 1 {
+    let found = samples.flatMap(\.records)
+    servers.formUnion(found.compactMap(\.server))
+    findUnreadFields(in: found, areTables: areTables)
+    if found.contains(where: { $0[.term] == -1 || $0[.term] == 0 && $0.role == .leader }) {
+      logs.termShift = 1
+    }
+    var records = found.map(completed)
+    let entries = learn(from: records, places: places)
+    if roleCodes == nil, samples.count == 1, records.contains(where: { $0[.role] != nil }) {
+      roleCodes = RoleCodes(records, logs: entries)
+      records = found.map(completed)
+      if roleCodes != nil { _ = learn(from: records, places: places) }
+    }
+    for record in records where record.role == .leader && !record.has(.group) && samples.count > 1 {
       if let term = record[.term], let server = record.server { leaders[term, default: []].insert(server) }
     }
-    let mayCountRecords =
-      servers.count == records.count && records.contains { $0.vagueFields.contains(.server) }
-    let mayBeOfMessage = records.contains {
-      ($0.describesStep || $0.values[.event] != nil) && $0.vagueFields.contains(.log)
-    }
-    isGuess =
-      isGuess || mayCountRecords || mayBeOfMessage || records.contains { !$0.rivals.isEmpty }
-      || samples.contains { $0.testCount > 1 }
-    let printed = records.compactMap { $0.values[.log] }
-    lacksEntries = !printed.isEmpty && printed.allSatisfy { $0.number != nil }
-    hasBareLogs = areTables && !printed.isEmpty && !lacksEntries && printed.allSatisfy { $0.content == nil }
-    learn(from: records.map(completed))
-    guard leaderCode == nil, samples.count == 1, records.contains(where: { $0[.role] != nil }) else { return }
-    leaderCode = codeOfCreators(in: records)
-    guard leaderCode != nil else { return }
-    isGuess = true
-    learn(from: records.map(completed))
+    isGuess = isGuess || roleCodes != nil || mayMisread(records) || samples.contains { $0.testCount > 1 }
+    sampledPatterns.formUnion(finder.matchedPatterns)
+    readFields =
+      records.prefix(1000).flatMap(\.fields).filter { !$0.key.path.hasPrefix("{") }.map {
+        Lexicon.Statement($0.meaning, $0.key.path)
+      }.uniqued
+    notes.leaderCode = roleCodes?.leader
+    notes.termShift = logs.termShift
+    notes.hasSentinel = numbering.hasSentinel
+    notes.indexShift = numbering.countsFromZero ? 1 : numbering.entryShift
+    logs.reset()
   }
 
-  /// The role in which most entries first appear, because only a leader creates them.
-  private func codeOfCreators(in records: [StateRecord]) -> Int? {
-    var lengths: [Int: Int] = [:]
-    var counts: [Int: Int] = [:]
-    for record in records {
-      guard let log = logs.entries(of: record), let term = log.last?.term, term > 0, term == record[.term],
-        log.count > lengths[term] ?? 0, let code = record[.role]
+  private func mayMisread(_ records: [StateRecord]) -> Bool {
+    let hasManyNames = servers.count == records.count || servers.count > 4 * LogStyle.serverCountMaximum
+    let mayCountRecords = hasManyNames && records.contains(where: \.hasVagueServer)
+    let mayBeOfMessage = records.contains { ($0.describesStep || $0.has(.event)) && $0.isVague(.log) }
+    return mayCountRecords || mayBeOfMessage || records.contains { !$0.rivals.isEmpty }
+  }
+
+  private func findUnreadFields(in records: [StateRecord], areTables: Bool) {
+    let printed = records.compactMap { $0.field(.log) }
+    logs.usesCommas = printed.contains { PrintedList($0.value)?.hasCommas == true }
+    // A log of one number may be its length.
+    let lacksEntries = printed.allSatisfy { $0.value.number != nil }
+    if lacksEntries, !printed.isEmpty { unreadMeanings.insert(.log) }
+    if areTables, !lacksEntries, !records.contains(where: \.hasList) { bareLogKey = printed.first?.key }
+    let lengths = records.compactMap { record in record[.logLength].map { ($0, record[.commitIndex] ?? 0) } }
+    let isLastIndex = lengths.contains { $0.0 == 0 } && lengths.allSatisfy { $0 >= $1 }
+    if !isLastIndex || records.contains(where: { $0.has(.logOffset) }) { unreadMeanings.insert(.logLength) }
+    let groups = Dictionary(grouping: records.filter { $0.has(.group) }) { $0.value(.group)?.text }
+    if groups.count > 1, groups.values.allSatisfy({ Set($0.map(\.server)).count == 1 }), servers.count > 1 {
+      unreadMeanings.insert(.group)
+      notes.ownSeedKey = records.lazy.compactMap { $0.field(.group)?.key.path }.first
+    }
+    for meaning in Set(records.flatMap { $0.unreadable.map(\.meaning) })
+    where !records.contains(where: { $0.has(meaning) }) {
+      unreadMeanings.insert(meaning)
+    }
+    unread.suggestions = FieldSuggestions(records).all
+    let unused = records.flatMap { record in
+      (record.fields + record.unreadable).filter {
+        unreadMeanings.contains($0.meaning) && $0.meaning != .group
+      }.map(\.key)
+        + record.unknown.map(\.key)
+    }
+    var seen: Set<ObjectIdentifier> = []
+    for key in unused where seen.insert(ObjectIdentifier(key)).inserted { unread.note(key: key.path) }
+  }
+
+  /// Learns the layout and the numbering of the entries, and returns the log of each record.
+  private func learn(from records: [StateRecord], places: [(file: String, line: Int)]) -> [[EntryLayout
+    .Entry]?]
+  {
+    logs.layout = EntryLayout(options.lexicon)
+    logs.lacksSentinel = false
+    let newEntries = learnColumns(from: records)
+    var agreement = EntryAgreement()
+    for (number, place, printed) in newEntries {
+      let fields = logs.layout.unknownFields(of: printed)
+      guard !fields.isEmpty, case let entry = logs.layout.entry(printed),
+        entry.index != nil || records[number][.logOffset] ?? 0 <= 0
       else { continue }
-      lengths[term] = log.count
-      counts[code, default: 0] += 1
+      agreement.add(fields, of: entry, at: place, server: records[number].server, record: number)
     }
-    let total = counts.values.reduce(0, +)
-    return counts.first { 2 * $0.value > total }?.key
+    logs.layout.commandKeys = agreement.commandKeys
+    notes.localKey = agreement.ownKey
+    dispute = agreement.dispute.map { ($0.key, places[$0.record].file, places[$0.record].line) }
+    var entries = entries(of: records)
+    if Self.beginsWithRealEntry(records, entries, termShift: logs.termShift) {
+      logs.lacksSentinel = true
+      entries = self.entries(of: records)
+    }
+    numbering = LogNumbering(firstIndex: options.firstIndex)
+    placement = LogPlacement()
+    for (record, log) in zip(records, entries) { numbering.learn(from: record, log) }
+    for case (let record, let log?) in zip(records, entries) { placement.learn(from: record, log, numbering) }
+    placement.narrow()
+    return entries
   }
 
-  /// The record with the log that its field, or the absence of that, stands for.
-  func completed(_ record: StateRecord) -> StateRecord {
-    var record = record
-    if lacksEntries, let key = record.keys.removeValue(forKey: .log) {
-      record.values[.log] = nil
-      record.unreadKeys.append(key)
-    }
-    if let leaderCode, record[.role] == leaderCode { record.values[.role] = PrintedValue(text: "leader") }
-    if hasBareLogs, record[.commit] ?? 1 <= 0, record.values[.log] == nil {
-      record.values[.log] = PrintedValue([])
-    }
-    return record
+  private func entries(of records: [StateRecord]) -> [[EntryLayout.Entry]?] {
+    logs.reset()
+    return records.map { logs.entries(of: $0) }
   }
 
-  private func learn(from records: [StateRecord]) {
-    var layout = logs.layout
-    var latest: [String?: (record: StateRecord, log: [PrintedEntry])] = [:]
-    for record in records {
-      let before = latest[record.server]
-      guard let log = record.values[.log].map({ PrintedEntry.all(in: $0, after: before?.log ?? []) }) else {
+  /// Returns each entry that its server's previous record does not have.
+  private func learnColumns(from records: [StateRecord]) -> [(record: Int, place: Int, entry: PrintedEntry)] {
+    var latest: [String?: (record: Int, log: LatestLog<PrintedEntry>)] = [:]
+    var newEntries: [(record: Int, place: Int, entry: PrintedEntry)] = []
+    for (number, record) in records.enumerated() {
+      guard let list = record.value(.log).flatMap(PrintedList.init), let term = record[.term] else {
         continue
       }
+      let previous = latest[record.server]?.record ?? number
+      var log = latest.removeValue(forKey: record.server)?.log ?? LatestLog()
+      defer { latest[record.server] = (number, log) }
+      let oldCount = log.elements.count
+      guard let kept = log.update(to: list, usesCommas: logs.usesCommas, { $0 }) else { continue }
+      newEntries += log.elements.indices.dropFirst(kept).map { (number, $0, log.elements[$0]) }
       let keepsOffice =
-        record.role == .leader && before?.record.role == .leader && before?.record[.term] == record[.term]
-      layout.learn(from: log, of: record, hasAppended: keepsOffice && log.count > before?.log.count ?? 0)
-      latest[record.server] = (record, log)
+        previous < number && record.role == .leader && records[previous].role == .leader
+        && records[previous][.term] == term
+      let reach = max(record[.commitIndex] ?? 0, record[.logOffset] ?? 0, 0) + 1
+      let bounds = EntryLayout.Bounds(
+        term: term - logs.termShift, firstIndices: -1...reach,
+        createsLast: keepsOffice && log.elements.count > oldCount)
+      logs.layout.learn(from: log.elements, bounds)
     }
-    logs = PrintedLogs(layout)
-    for record in records { numbering.learn(from: record, logs.entries(of: record)) }
-    for record in records where record[.offset] ?? record[.lastIndex] != nil {
-      if let log = logs.entries(of: record) { placement.learn(from: record, log, numbering) }
-    }
-    placement.narrow()
+    return newEntries
   }
-}
 
-extension StateRecord {
-  /// The record with the server after which its file is named, unless it names one.
-  func named(_ name: PrintedValue?) -> StateRecord {
-    var record = self
-    record.values[.server] = values[.server] ?? name
-    return record
+  /// Whether a first entry of term 0 counts: term 0 has a leader, or a leader commits as many entries as its log has.
+  private static func beginsWithRealEntry(
+    _ records: [StateRecord], _ logs: [[EntryLayout.Entry]?], termShift: Int
+  ) -> Bool {
+    guard logs.contains(where: { $0?.first?.mayBeSentinel == true }) else { return false }
+    if termShift > 0, logs.contains(where: { $0?.isEmpty == true }) { return true }
+    return zip(records, logs).contains { record, log in
+      guard let log, let first = log.first, first.mayBeSentinel, !first.isBlank, first.term == termShift
+      else { return false }
+      let commitsAll = log.count > 1 && record[.commitIndex] == log.count && record[.logOffset] ?? 0 <= 0
+      return termShift > 0 || record.role == .leader && commitsAll
+    }
   }
 }

@@ -31,6 +31,7 @@ enum CommandText {
     for start in text.indices.dropFirst(3) where text[start - 1].is(" ") {
       let isQuoted = text[start].is("\"")
       let followsIndex = text[start - 2].is(":") && text[start - 3].isDigit && text[start].isLetter
+      if text[start - 2].is(":"), let range = range(in: text, beforeIndexFrom: start) { return range }
       guard isQuoted || followsIndex else { continue }
       let words = Phrase(text: String(decoding: text[..<start], as: UTF8.self)).words
       let verbs: Set = ["applied", "applies", "applying", "committed", "commits"]
@@ -41,6 +42,16 @@ enum CommandText {
       return start..<end(in: text, from: start)
     }
     return nil
+  }
+
+  /// The command in `applied to store: x=1 at index 2`.
+  private static func range(in text: [UInt8], beforeIndexFrom start: Int) -> Range<Int>? {
+    let words = Phrase(text: String(decoding: text[..<start], as: UTF8.self)).words.suffix(4)
+    guard words.contains(where: { $0.hasPrefix("appl") }), !resumesMessage(text, at: start) else {
+      return nil
+    }
+    let end = end(in: text, from: start)
+    return end > start && text.span.matches(" at index ", at: end) ? start..<end : nil
   }
 
   /// The range of the command after a word; nil unless the word is a label that introduces a command.

@@ -1,4 +1,4 @@
-/// A JSON or logfmt line, split into keys and values.
+/// A structured line, split into keys and values.
 struct KeyedLine {
   private static let messageKeys = [
     "msg", "message", "@message", "M", "@m", "MESSAGE", "short_message", "text", "event", "body",
@@ -16,85 +16,37 @@ struct KeyedLine {
 
   init(pairs: [(key: String, value: [UInt8])]) { self.pairs = pairs }
 
-  /// Parses a JSON object; nil if the line is not one.
-  init?(json line: Span<UInt8>) {
-    var scanner = JSONScanner(toleratesInvalidUTF8: true)
-    do throws(JSONError) {
-      try addObject(&scanner, line, path: "")
-      try scanner.end(line)
-    } catch {
-      return nil
+  /// The fields of a record, without those that its message quotes; a command has one spelling.
+  init(_ record: PrintedRecord) {
+    for field in record.fields where !field.isWrapper && !record.objects[field.object].isQuoted {
+      let isStructured = field.meaning == .command && !field.value.isQuoted
+      let text =
+        isStructured ? Array((field.value.canonicalText ?? "").utf8) : Array(field.value.unwrapped.decoded)
+      pairs.append((field.key.path, text))
     }
   }
 
-  private mutating func addObject(
-    _ scanner: inout JSONScanner, _ line: Span<UInt8>, path: String
-  ) throws(JSONError) {
-    try scanner.enterObject(line)
-    while let key = try scanner.nextKey(line) {
-      let name = path + key.text(in: line)
-      switch try scanner.kind(line) {
-      case .string: pairs.append((name, try scanner.string(line).utf8(in: line)))
-      case .object:
-        let start = scanner.position
-        let place = pairs.count
-        try addObject(&scanner, line, path: name + ".")
-        pairs.insert((name, line.extracting(start..<scanner.position).copied), at: place)
-      case .array, .number, .boolean, .null:
-        let start = scanner.position
-        try scanner.skipValue(line)
-        pairs.append((name, line.extracting(start..<scanner.position).copied))
-      }
-    }
+  /// Nil if the line is not one object.
+  init?(object line: Span<UInt8>) {
+    guard let members = PrintedValue(line.copied[...]).members else { return nil }
+    add(members, path: "", depth: 0)
   }
 
-  /// The objects in a JSON array.
-  static func elements(of array: Span<UInt8>) throws(JSONError) -> [KeyedLine] {
-    var scanner = JSONScanner(toleratesInvalidUTF8: true)
-    var elements: [KeyedLine] = []
-    try scanner.enterArray(array)
-    while try scanner.nextElement(array) {
-      let start = scanner.position
-      try scanner.skipValue(array)
-      if let element = KeyedLine(json: array.extracting(start..<scanner.position)) {
-        elements.append(element)
-      }
-    }
-    return elements
-  }
-
-  /// Parses a line that consists only of two or more `key=value` pairs; nil otherwise.
+  /// Nil unless the line consists only of two or more `key=value` pairs.
   init?(logfmt line: [UInt8]) {
-    var position = 0
-    while position < line.count {
-      let start = position
-      while position < line.count, line[position].isWordByte || line[position].isJoint { position += 1 }
-      guard position > start, position < line.count, line[position] == UInt8(ascii: "=") else { return nil }
-      let key = String(decoding: line[start..<position], as: UTF8.self)
-      position += 1
-      pairs.append((key, Self.value(line, &position)))
-      while position < line.count, line[position] == UInt8(ascii: " ") { position += 1 }
-    }
-    guard pairs.count > 1 else { return nil }
+    guard let items = PrintedValue(line[...]).assignments, items.count > 1,
+      items.allSatisfy({ $0.key != nil })
+    else { return nil }
+    pairs = items.map { ($0.name ?? "", Array($0.value.decoded)) }
   }
 
-  private static func value(_ line: [UInt8], _ position: inout Int) -> [UInt8] {
-    if line.span.byte(position).is("["), case let end = PrintedValue.end(ofPartAt: position, in: line[...]),
-      line[end - 1].is("]"), line.span.byte(end) <= 0x20
-    {
-      defer { position = end }
-      return Array(line[position..<end])
+  private mutating func add(_ members: [PrintedValue.Item], path: String, depth: Int) {
+    for member in members {
+      let name = path + (member.name ?? "")
+      pairs.append((name, Array(member.value.decoded)))
+      guard depth < Span<UInt8>.bracketDepthMaximum, let inner = member.value.members else { continue }
+      add(inner, path: name + ".", depth: depth + 1)
     }
-    var value: [UInt8] = []
-    let isQuoted = position < line.count && line[position] == UInt8(ascii: "\"")
-    if isQuoted { position += 1 }
-    while position < line.count, line[position] != UInt8(ascii: isQuoted ? "\"" : " ") {
-      if isQuoted, line[position] == UInt8(ascii: "\\"), position + 1 < line.count { position += 1 }
-      value.append(line[position])
-      position += 1
-    }
-    if isQuoted { position += 1 }
-    return value
   }
 
   func value(of key: String) -> [UInt8]? { pairs.first { $0.key == key }?.value }

@@ -25,7 +25,7 @@ struct PrintedMessage {
   private static let requests: Set = [
     "request", "requests", "requesting", "requested", "req", "ask", "asks", "asking",
   ]
-  private static let failures: Set = [
+  static let failures: Set = [
     "fail", "fails", "failed", "failure", "error", "unable", "cannot", "could", "timed", "unreachable",
     "drop",
     "drops", "dropped", "dropping", "lost", "skip", "skipping", "waiting", "stop", "stopping", "missed",
@@ -48,7 +48,7 @@ struct PrintedMessage {
     let sends = verb.flatMap { Self.direction(of: tokens, at: $0) }
     let isRefused = phrase.has(Vocabulary.refusals) || tokens[name.upperBound...].has(["not", "no"])
     answer = known.answer ?? (isRefused ? false : phrase.has(Self.successes) ? true : nil)
-    findEnds(tokens, values, known)
+    (sender, receiver) = Self.ends(in: tokens, values, known)
     let isAnswered = known.answer != nil && sends != false
     let isResponse = subject == .vote || isAnswered || Self.isResponse(tokens, name)
     if sender == nil, receiver == nil, sends != true, !isResponse {
@@ -127,8 +127,11 @@ struct PrintedMessage {
   }
 
   /// Finds the servers after prepositions and beside arrows.
-  private mutating func findEnds(_ tokens: [Phrase.Token], _ values: ShapeValues, _ known: Known) {
-    (sender, receiver) = (known.sender, known.receiver)
+  static func ends(in tokens: [Phrase.Token], _ values: ShapeValues, _ known: Known) -> (
+    sender: Int?, receiver: Int?
+  ) {
+    var sender = known.sender
+    var receiver = known.receiver
     for case (let i, .value(let place)) in tokens.enumerated() where values.mayBeServer(place) {
       guard !tokens[(i + 1)...].prefix(1).has(Self.plurals),
         let mark = tokens[..<i].lastIndex(where: { $0 != .stop && !$0.isOne(of: Vocabulary.serverNouns) })
@@ -144,6 +147,7 @@ struct PrintedMessage {
         sender = sender ?? place
       }
     }
+    return (sender, receiver)
   }
 
   /// The sender that a request names in its own fields: `{Term:3 LeaderId:1}`.

@@ -21,3 +21,12 @@ struct RequestDump {
     sender = start + 2
   }
 }
+
+extension [MessagePiece] {
+  /// Whether a number begins a reply that Go printed without the names of its fields: `{3 true}`.
+  func isTermOfReply(_ place: Int) -> Bool {
+    let rest = place + 1 < count ? self[place + 1].text ?? "" : ""
+    return self[place].isNumber && text(before: place).hasSuffix("{")
+      && (rest.hasPrefix(" true") || rest.hasPrefix(" false"))
+  }
+}

@@ -14,7 +14,7 @@ struct ServerMention {
     /// A number of the size of a port or a process ID, keyed by the punctuation before it.
     case port(after: Character?)
     /// A field that names the server in some programs only, such as `id`.
-    case field(FieldName)
+    case field(FieldMeaning)
   }
 
   /// Words that introduce the logging server anywhere in a line.
@@ -37,7 +37,7 @@ struct ServerMention {
 
   /// All mentions in a line, those in its fields first.
   static func all(in line: GuessedLine, _ phrase: Phrase) -> [ServerMention] {
-    let fields = [FieldName.server, .possibleServer, .peer].compactMap { name in
+    let fields = [FieldMeaning.server, .possibleServer, .peer].compactMap { name in
       line.fields[name].map { place in
         let isCode = name == .possibleServer && mayBeCode(line.pieces[place].value ?? "")
         return ServerMention(place: place, form: name == .server ? .labelled : isCode ? .code : .field(name))

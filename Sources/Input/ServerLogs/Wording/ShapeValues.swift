@@ -26,7 +26,9 @@ struct ShapeValues {
         let changed = ValueMeaning(after: tokens[..<end])
         if changed.isNumbered { (meanings[meanings.count - 1].meaning, meaning) = (.former, changed) }
       }
-      if place == dump?.term { meaning = .messageTerm }
+      if place == dump?.term || pieces.isTermOfReply(place) && phrase.has(Vocabulary.responses) {
+        meaning = .messageTerm
+      }
       if let dump, place == dump.sender { meaning = dump.isForVote ? .candidate : .leader }
       if style.countsTime, phrase.word(before: place) == "t" { meaning = .former }
       if pieces.isNegative(place) { meaning = .nobody }

@@ -31,11 +31,7 @@ struct StateTag {
 extension Role {
   /// The role that a word or its initial stands for.
   init?(word: String) {
-    switch word.lowercased() {
-    case "leader", "l": self = .leader
-    case "follower", "f": self = .follower
-    case "candidate", "c": self = .candidate
-    default: return nil
-    }
+    guard let role = Lexicon.role(word: word) else { return nil }
+    self = role
   }
 }

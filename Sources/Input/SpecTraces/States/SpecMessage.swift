@@ -57,7 +57,7 @@ struct SpecMessage {
 
   private mutating func message(_ type: MessageType, _ path: [ServerID]) -> Message? {
     var draft = MessageDraft()
-    draft.type = isPreVote ? type.preVote : type
+    draft.type = isPreVote ? type.asPreVote : type
     draft.source = end(.source, path, isSource: true)
     draft.destination = end(.destination, path, isSource: false)
     draft.term = term(.term)
@@ -68,8 +68,8 @@ struct SpecMessage {
     draft.prevLogTerm = term(.prevLogTerm)
     draft.leaderCommit = index(.leaderCommit)
     draft.entries = entries(after: draft.prevLogIndex)
-    draft.lastIncludedIndex = index(.lastIncludedIndex)
-    draft.lastIncludedTerm = term(.lastIncludedTerm)
+    draft.lastIncludedIndex = index(.lastIncludedIndex).or(draft.lastLogIndex)
+    draft.lastIncludedTerm = term(.lastIncludedTerm).or(draft.lastLogTerm)
     takeAnswer(&draft)
     return try? draft.finish()
   }
@@ -125,18 +125,5 @@ struct SpecMessage {
       entries.append(reading.entry(element, at: index))
     }
     return EntryBatch(entries.sorted { $0.index < $1.index })
-  }
-}
-
-extension MessageType {
-  /// The pre-vote counterpart of a vote message type.
-  fileprivate var preVote: MessageType {
-    switch self {
-    case .requestVoteRequest: .preVoteRequest
-    case .requestVoteResponse: .preVoteResponse
-    case .preVoteRequest, .preVoteResponse, .appendEntriesRequest, .appendEntriesResponse,
-      .installSnapshotRequest, .installSnapshotResponse, .timeoutNow, .readIndexRequest, .readIndexResponse:
-      self
-    }
   }
 }

@@ -19,7 +19,7 @@ struct SpecVocabulary {
     logFields = mapping.logFields.map { SpecWord($0) }
     entryFields = mapping.entryFields.mapValues { $0.map { SpecWord($0) } }
     let decorated = mapping.roles.filter { $0.word.count > 1 }.flatMap { word, role in
-      ["State", "Role", "Status", "Raft", "S"].flatMap { [($0 + word, role), (word + $0, role)] }
+      (Lexicon.roleAffixes + ["S"]).flatMap { [($0 + word, role), (word + $0, role)] }
     }
     roles = Self.table(mapping.roles.map { ($0.word, $0.role) } + decorated)
     messageTypes = Self.table(mapping.messageTypes.map { ($0.word, $0.type) })
@@ -79,9 +79,7 @@ struct SpecVocabulary {
   /// Whether a field of an entry records its progress, and so changes while the entry stays the same.
   static func recordsProgress(_ field: SpecWord) -> Bool { progressWords.contains { field.contains($0) } }
 
-  private static let progressWords = [
-    "commit", "applied", "acked", "acknowledged", "replicated", "durable", "persisted", "synced", "flushed",
-  ].map { SpecWord($0) }
+  private static let progressWords = Lexicon.progressWords.map { SpecWord($0) }
 
   private static func hasPart(of parts: [SpecWord], _ action: String?) -> Bool {
     guard let action else { return false }

@@ -2,16 +2,16 @@
 struct SpecWord: Hashable, Sendable {
   let bytes: [UInt8]
 
-  /// Keeps only letters and digits, in lower case, and drops any qualifier and Apalache's affixes (`ModelValue_Nil`, `Follower_OF_STATE`).
+  /// Spells the name as the lexicon does, and drops any qualifier and Apalache's affixes (`ModelValue_Nil`, `Follower_OF_STATE`).
   init(_ name: String) {
     var bytes: [UInt8] = []
     var previous: UInt8 = 0
     for byte in Self.withoutType(name).trimmingPrefix("ModelValue_").utf8 {
       if byte == UInt8(ascii: ":"), previous == byte { bytes = [] }
       previous = byte
-      if byte.isAlphanumeric || byte >= 0x80 { bytes.append(byte.lowercased) }
+      bytes.append(byte)
     }
-    self.bytes = bytes
+    self.bytes = Lexicon.reduced(bytes)
   }
 
   private static func withoutType(_ name: String) -> Substring {

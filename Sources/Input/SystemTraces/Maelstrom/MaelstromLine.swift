@@ -9,24 +9,37 @@ struct MaelstromLine {
   let direction: Direction?
   let source: String
   let destination: String
-  let body: MaelstromValue
+  private let typeName: String
+  /// The fields of the body, with what their names mean outside it.
+  private let body: [(key: FieldKey, value: PrintedValue)]
 
   /// Nil unless the line holds such a message.
-  init?(_ bytes: Span<UInt8>) {
-    guard let start = bytes.offset(of: "{"),
-      let value = MaelstromValue(bytes.extracting(start...)), let source = value["src"]?.text,
-      let destination = value["dest"]?.text, let body = value["body"], body["type"]?.text != nil
+  init?(_ bytes: [UInt8], _ parser: RecordParser) {
+    guard let (start, envelope) = Self.object(in: bytes), let source = envelope[named: "src"],
+      let destination = envelope[named: "dest"], let body = envelope[named: "body"]?.members,
+      let type = body[named: "type"]
     else { return nil }
-    (self.source, self.destination, self.body) = (source, destination, body)
-    let prefix = bytes.extracting(first: start).decoded.lowercased().split { !$0.isLetter }
+    self.source = source.text
+    self.destination = destination.text
+    self.body = body.map { (parser.key($0.name ?? ""), $0.value) }
+    typeName = type.text
+    let prefix = String(decoding: bytes[..<start], as: UTF8.self).lowercased().split { !$0.isLetter }
     direction = prefix.reversed().lazy.compactMap { Self.directions[String($0)] }.first
   }
 
-  /// Whether a line has `src` or `dest` and an opening brace (0x7b), but no complete object.
-  static func isDamaged(_ bytes: Span<UInt8>) -> Bool {
-    let words = Set(bytes.decoded.split { !$0.isLetter && $0 != "_" })
-    return (words.contains("src") || words.contains("dest")) && bytes.indices.contains { bytes[$0] == 0x7b }
-      && MaelstromValue(bytes.extracting((bytes.indices.first { bytes[$0] == 0x7b } ?? 0)...)) == nil
+  /// The first object of a line, and its offset.
+  private static func object(in bytes: [UInt8]) -> (start: Int, members: [PrintedValue.Item])? {
+    guard let start = bytes.span.offset(of: "{"), let end = bytes.span.endOfBrackets(at: start) else {
+      return nil
+    }
+    return (start, PrintedValue(bytes[start..<end]).members ?? [])
+  }
+
+  /// Whether a line has `src` or `dest` and an opening brace, but no complete object.
+  static func isDamaged(_ bytes: [UInt8]) -> Bool {
+    let words = Set(bytes.span.decoded.split { !$0.isLetter && $0 != "_" })
+    return (words.contains("src") || words.contains("dest")) && bytes.span.offset(of: "{") != nil
+      && object(in: bytes) == nil
   }
 
   private static let directions: [String: Direction] = [
@@ -34,27 +47,27 @@ struct MaelstromLine {
     "received": .received,
   ]
 
-  var isInit: Bool { body["type"]?.text == "init" }
+  /// The field of the body with the best name for a meaning.
+  subscript(meaning: FieldMeaning) -> PrintedValue? {
+    body.filter { $0.key.meaning == meaning }.min { $0.key.sense?.rank ?? 0 < $1.key.sense?.rank ?? 0 }?.value
+  }
+
+  var isInit: Bool { typeName == "init" }
+  var nodeIDs: [String]? { body.first { $0.key.name == "node_ids" }?.value.items?.map(\.value.text) }
+  var replyTo: PrintedValue? { self[.replyTo].flatMap { $0.isNothing ? nil : $0 } }
+  var leaderCommit: Int? { (self[.leaderCommit] ?? self[.commitIndex])?.number }
+  var entries: [PrintedEntry]? { self[.log].flatMap(PrintedList.init)?.entries() }
 
   /// The type of a Raft message; nil for any other message.
   var type: MessageType? {
-    let name = MaelstromValue.normalized(body["type"]?.text ?? "")
-    let isResponse =
-      body["inreplyto"]?.text != nil
-      || ["res", "resp", "response", "reply", "result", "ok"].contains(where: name.hasSuffix)
-    guard body["term"]?.integer != nil else { return nil }
-    if name.contains("prevote") || body["prevote"]?.boolean == true {
-      return isResponse ? .preVoteResponse : .preVoteRequest
-    }
-    if name.contains("vote") { return isResponse ? .requestVoteResponse : .requestVoteRequest }
-    if name.contains("append") { return isResponse ? .appendEntriesResponse : .appendEntriesRequest }
-    if name.contains("snapshot") { return isResponse ? .installSnapshotResponse : .installSnapshotRequest }
-    return nil
+    guard self[.term]?.number != nil, let type = Lexicon.messageType(in: typeName, isReply: replyTo != nil)
+    else { return nil }
+    return self[.isPreVote]?.boolean == true ? type.asPreVote : type
   }
+}
 
-  var lastLogIndex: Int64? { body["lastlogindex", "lastlogidx", "lastindex"]?.integer }
-  var prevLogIndex: Int64? { body["prevlogindex", "prevlogidx", "previndex", "previouslogindex"]?.integer }
-  var leaderCommit: Int64? {
-    body["leadercommit", "leadercommitindex", "leadercommitidx", "commitindex", "commit"]?.integer
+extension [PrintedValue.Item] {
+  fileprivate subscript(named name: String) -> PrintedValue? {
+    first { $0.key?.elementsEqual(name.utf8) == true }?.value
   }
 }

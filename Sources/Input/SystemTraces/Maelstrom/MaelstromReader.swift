@@ -5,10 +5,10 @@
 package struct MaelstromReader: TraceReader {
   /// What must be added to each kind of index, because some implementations count entries from 0.
   private struct Offsets {
-    var vote: Int64 = 0
-    var append: Int64 = 0
+    var vote: Int = 0
+    var append: Int = 0
     /// Nil if the commit index may be either the last index or the number of entries.
-    var commit: Int64? = 0
+    var commit: Int? = 0
   }
 
   package private(set) var dialect = SourceDialect()
@@ -19,35 +19,52 @@ package struct MaelstromReader: TraceReader {
   private let lines: LineReader
   private let symbols: TraceSymbols
   private let file: FileID
+  private let parser: RecordParser
+  private var layout: EntryLayout
   private var offsets = Offsets()
   private var printed = PrintedMessages()
   /// Whether sending and receiving have separate lines; otherwise one line stands for both.
   private let hasBothDirections: Bool
 
-  package init(_ lines: LineReader, symbols: TraceSymbols) {
+  package init(_ lines: LineReader, symbols: TraceSymbols, options: RecordOptions = RecordOptions()) {
+    parser = RecordParser(options.lexicon)
+    layout = EntryLayout(options.lexicon)
     (self.lines, self.symbols) = (lines, symbols)
     file = symbols.file(lines.name)
     (dialect.showsMessages, dialect.coverage) = (true, .whole)
-    let sample = Self.messages(in: lines.prefix(LineReader.probeLength))
+    let sample = Self.messages(in: lines.prefix(LineReader.probeLength), parser)
     hasBothDirections = Set(sample.compactMap(\.direction)).count == 2
     // An index of -1 stands for an empty log, so the implementation counts that index from 0.
-    if sample.contains(where: { $0.lastLogIndex == -1 }) { offsets.vote = 1 }
-    if sample.contains(where: { $0.prevLogIndex == -1 }) { (offsets.append, offsets.commit) = (1, nil) }
+    if sample.contains(where: { $0[.lastIndex]?.number == -1 }) { offsets.vote = 1 }
+    if sample.contains(where: { $0[.prevIndex]?.number == -1 }) {
+      (offsets.append, offsets.commit) = (1, nil)
+    }
     if sample.contains(where: { $0.leaderCommit == -1 }) { offsets.commit = 1 }
+    if let first = options.firstIndex {
+      offsets = Offsets(vote: 1 - first, append: 1 - first, commit: 1 - first)
+    }
+    for line in sample {
+      guard let term = line[.term]?.number, let entries = line.entries,
+        let previous = line[.prevIndex]?.number
+      else { continue }
+      layout.learn(from: entries, EntryLayout.Bounds(term: term, firstIndices: previous + 1...previous + 1))
+    }
   }
 
   /// Whether the first bytes of a file have a Raft message in this format.
   package static func recognizes(_ prefix: [UInt8]) -> Bool {
-    messages(in: prefix).contains { $0.type != nil }
+    messages(in: prefix, RecordParser()).contains { $0.type != nil }
   }
 
-  private static func messages(in prefix: [UInt8]) -> [MaelstromLine] {
+  private static func messages(in prefix: [UInt8], _ parser: RecordParser) -> [MaelstromLine] {
     // Every file is tested for this format, so most must be ruled out without parsing.
     let keys: [StaticString] = [#""dest""#, ":dest ", ":dest=>", "'dest'", " dest: "]
     guard keys.contains(where: { Platform.firstOffset(of: $0, in: prefix.span) != nil }) else { return [] }
     var printed = PrintedMessages()
     return prefix.split(separator: UInt8(ascii: "\n")).compactMap { line in
-      (printed.add(Array(line), number: 0) ?? printed.completed()).flatMap { MaelstromLine($0.text.span) }
+      (printed.add(Array(line), number: 0) ?? printed.completed(parser)).flatMap {
+        MaelstromLine($0.text, parser)
+      }
     }
   }
 
@@ -60,10 +77,10 @@ package struct MaelstromReader: TraceReader {
       }
       let bytes = lines.withBytes(of: place) { $0.copied }
       let before = events.count
-      if let (text, number) = printed.add(bytes, number: place.number) ?? printed.completed() {
-        if let line = MaelstromLine(text.span) {
+      if let (text, number) = printed.add(bytes, number: place.number) ?? printed.completed(parser) {
+        if let line = MaelstromLine(text, parser) {
           try append(line, number, to: &events)
-        } else if MaelstromLine.isDamaged(text.span) || number != place.number {
+        } else if MaelstromLine.isDamaged(text) || number != place.number {
           throw incomplete(number)
         }
       }
@@ -100,7 +117,7 @@ package struct MaelstromReader: TraceReader {
     let direction = hasBothDirections ? line.direction : nil
     if line.isInit, direction != .sent {
       var start = TraceEvent(server: symbols.server(line.destination), position: position, kind: .start)
-      if let voters = line.body["nodeids"]?.list?.compactMap(\.text), !voters.isEmpty {
+      if let voters = line.nodeIDs, !voters.isEmpty {
         start.observation.configuration = .known(
           symbols.configuration(Configuration(voters: voters.map(symbols.server))))
       }
@@ -108,7 +125,7 @@ package struct MaelstromReader: TraceReader {
     }
     guard let type = line.type else {
       // An unknown message with a term may carry votes or entries.
-      if line.body["term"] != nil { dialect.coverage = .partial }
+      if line[.term] != nil { dialect.coverage = .partial }
       return
     }
     let message: Message
@@ -117,8 +134,8 @@ package struct MaelstromReader: TraceReader {
     } catch {
       throw malformed("\(type.rawValue) without \(error.field)", expected: "this field", number)
     }
-    let rpc = (line.body["inreplyto"]?.text ?? line.body["msgid"]?.text).flatMap { UInt64($0) }
-    let isPaired = line.body["inreplyto"]?.text != nil || type.rawValue.hasSuffix("Request")
+    let rpc = (line.replyTo ?? line[.requestID]).flatMap { UInt64($0.text) }
+    let isPaired = line.replyTo != nil || type.rawValue.hasSuffix("Request")
     func event(_ server: String, _ kind: EventKind) -> TraceEvent {
       var event = TraceEvent(server: symbols.server(server), position: position, kind: kind)
       event.rpc = isPaired ? rpc : nil
@@ -128,45 +145,42 @@ package struct MaelstromReader: TraceReader {
     if direction != .sent { events.append(event(line.destination, .messageReceived(message))) }
   }
 
-  private func draft(_ line: MaelstromLine, _ type: MessageType) -> MessageDraft {
-    func term(_ value: MaelstromValue?) -> Observed<Term> {
-      Observed(value?.integer.map { Term(UInt64(max($0, 0))) })
-    }
-    func index(_ value: Int64?, _ offset: Int64?) -> Observed<LogIndex> {
-      guard let value, let offset, value >= -offset, value < .max else { return .unknown }
+  private mutating func draft(_ line: MaelstromLine, _ type: MessageType) -> MessageDraft {
+    func index(_ value: Int?, _ offset: Int?) -> Observed<LogIndex> {
+      guard let value, let offset, value >= -offset else { return .unknown }
       return .known(LogIndex(UInt64(value + offset)))
     }
-    let body = line.body
     var draft = MessageDraft()
     draft.type = type
     draft.source = .known(symbols.server(line.source))
     draft.destination = .known(symbols.server(line.destination))
-    draft.term = term(body["term"])
-    draft.lastLogIndex = index(line.lastLogIndex, offsets.vote)
-    draft.lastLogTerm = term(body["lastlogterm", "lastterm"])
-    draft.voteGranted = Observed(body["votegranted", "granted", "vote", "success"]?.boolean)
-    draft.prevLogIndex = index(line.prevLogIndex, offsets.append)
-    draft.prevLogTerm = term(body["prevlogterm", "prevterm", "previouslogterm"])
+    draft.term = Self.term(line[.term]?.number)
+    draft.lastLogIndex = index(line[.lastIndex]?.number, offsets.vote)
+    draft.lastLogTerm = Self.term(line[.lastTerm]?.number)
+    draft.voteGranted = Observed((line[.granted] ?? line[.vote] ?? line[.success])?.boolean)
+    draft.prevLogIndex = index(line[.prevIndex]?.number, offsets.append)
+    draft.prevLogTerm = Self.term(line[.prevTerm]?.number)
     draft.leaderCommit = index(line.leaderCommit, offsets.commit)
-    draft.success = Observed(body["success", "ok", "accepted"]?.boolean)
-    if draft.success == .known(true) { draft.matchIndex = index(body["matchindex"]?.integer, offsets.append) }
-    draft.lastIncludedIndex = index(body["lastincludedindex"]?.integer, offsets.append)
-    draft.lastIncludedTerm = term(body["lastincludedterm"])
-    switch (body["entries", "logentries", "log", "logs"], draft.prevLogIndex.value) {
-    case (.null?, _): draft.entries = EntryBatch([])
-    case (.list(let list)?, nil): draft.entries = EntryBatch(count: list.count)
-    case (.list(let list)?, let previous?):
-      draft.entries = EntryBatch(
-        list.enumerated().map { offset, entry in
-          let command = entry["op", "command", "cmd", "operation", "value", "data"].map {
-            Array($0.canonical.utf8)
-          }
-          return LogEntry(
-            index: previous.adding(UInt64(offset + 1)), term: term(entry["term"]),
-            payload: Observed(command.map { symbols.payloadTexts.digest(command: $0.span) }))
-        })
-    default: break
-    }
+    draft.success = Observed(line[.success]?.boolean)
+    if draft.success == .known(true) { draft.matchIndex = index(line[.matchIndex]?.number, offsets.append) }
+    draft.lastIncludedIndex = index(line[.snapshotIndex]?.number, offsets.append)
+    draft.lastIncludedTerm = Self.term(line[.snapshotTerm]?.number)
+    if let entries = line.entries { draft.entries = batch(entries, after: draft.prevLogIndex.value) }
     return draft
+  }
+
+  private mutating func batch(_ entries: [PrintedEntry], after previous: LogIndex?) -> EntryBatch {
+    guard let previous else { return EntryBatch(count: entries.count) }
+    return EntryBatch(
+      entries.enumerated().map { offset, printed in
+        let entry = layout.entry(printed, symbols)
+        return LogEntry(
+          index: previous.adding(UInt64(offset + 1)), term: Self.term(entry.term),
+          payload: Observed(entry.command))
+      })
+  }
+
+  private static func term(_ number: Int?) -> Observed<Term> {
+    Observed(number.map { Term(UInt64(max($0, 0))) })
   }
 }

@@ -25,9 +25,9 @@ struct PrintedMessages {
   }
 
   /// Returns the open message if it is whole.
-  mutating func completed() -> (text: [UInt8], line: Int)? {
+  mutating func completed(_ parser: RecordParser) -> (text: [UInt8], line: Int)? {
     guard let text = open?.text, text.last(where: { $0 > UInt8(ascii: " ") }) == UInt8(ascii: "}"),
-      MaelstromLine(text.span) != nil
+      MaelstromLine(text, parser) != nil
     else { return nil }
     previous = []
     return open.take()

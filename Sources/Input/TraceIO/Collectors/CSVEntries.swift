@@ -56,7 +56,10 @@ final class CSVEntries: EntryReader {
       if prefix.matches("sep=", at: hint), let newline = prefix.offset(of: "\n", from: hint, limit: 10) {
         (separators, start) = ([prefix.byte(hint + 4)], newline + 1)
       }
-      guard !prefix.byte(start).is("{"), let end = prefix.offset(of: "\n", from: start, limit: 1 << 16) else {
+      guard !prefix.byte(start).is("{"), let end = prefix.offset(of: "\n", from: start, limit: 1 << 16),
+        // JSON after a prefix has quoted cells too.
+        Platform.firstOffset(of: "\":", in: prefix.extracting(start..<end)) == nil
+      else {
         return nil
       }
       let line = prefix.extracting(start..<end)

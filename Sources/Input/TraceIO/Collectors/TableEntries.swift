@@ -31,7 +31,7 @@ final class TableEntries: EntryReader {
         $0.utf8.count <= Self.titleLengthMaximum && $0.utf8.first?.isDigit != true && !$0.contains("=")
       }
       guard areTitles else { return nil }
-      let names = Set(titles.compactMap { FieldName.of(key: $0)?.name })
+      let names = Set(titles.compactMap { Lexicon().sense(of: $0)?.meaning })
       hasTerm = names.contains(.term)
       let namesServer = !names.isDisjoint(with: [.server, .sender])
       let namesStep = !names.isDisjoint(with: [.role, .event, .leader])

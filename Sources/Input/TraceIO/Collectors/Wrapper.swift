@@ -8,12 +8,14 @@ enum Wrapper {
   case jsonLines(JSONLines)
   case cloudWatchText
   case prefix(LinePrefix)
+  /// A pretty-printer has spread values over several lines.
+  case indentation
 
-  /// Whether each record is one line of the file.
+  /// Whether each record begins a line of the file.
   var isPerLine: Bool {
     switch self {
     case .document, .table, .csv, .journal: false
-    case .jsonLines, .cloudWatchText, .prefix: true
+    case .jsonLines, .cloudWatchText, .prefix, .indentation: true
     }
   }
 
@@ -36,7 +38,7 @@ enum Wrapper {
     case .document(let layout, _): layout == .envelopes
     case .csv, .cloudWatchText: true
     case .jsonLines(let lines): lines.isSearchResult
-    case .table, .journal, .prefix: false
+    case .table, .journal, .prefix, .indentation: false
     }
   }
 
@@ -49,6 +51,7 @@ enum Wrapper {
     case .journal(let mode): return JournalEntries(input, mode: mode)
     case .jsonLines(let lines): return LineEntries(input, unwrap: lines.unwrap)
     case .cloudWatchText: return LineEntries(input, unwrap: CloudWatchText.unwrap)
+    case .indentation: return IndentedValues(input)
     case .prefix(let prefix):
       var remover = PrefixRemover(prefix)
       return LineEntries(input) { remover.unwrap(&$0) }

@@ -41,7 +41,8 @@ package struct WrapperDetector {
     if let lines = JSONLines(sample: sample), lines.threshold == .certain || !isClaimed(prefix, .described) {
       return .jsonLines(lines)
     }
-    return linePrefix(prefix, sample).map(Wrapper.prefix)
+    if let linePrefix = linePrefix(prefix, sample) { return .prefix(linePrefix) }
+    return IndentedValues.occur(in: prefix) && !isClaimed(prefix, .all) ? .indentation : nil
   }
 
   /// A collector's export has a column with the program's line, and none with a term unless the program is known.

@@ -183,6 +183,9 @@ struct PrivateText {
     let quoted = text.quotedValue(at: start)
     // After a colon and a space, a sentence may go on.
     let isCertain = quoted != nil || separator == .explicit || text.has(oneOf: ":", at: start - 1)
+    if text.has(oneOf: "{[(", at: start), Self.commandFields.contains(field) {
+      return structuredCommand(at: start, &table)
+    }
     if text.has(oneOf: "{[", at: start) { return nil }
     let value = quoted ?? text.bareValue(at: start)
     let bytes = text.bytes[value]
@@ -204,6 +207,16 @@ struct PrivateText {
     return table.value(PayloadHash(of: bytes.span)).map { (value, $0) }
   }
 
+  /// Replaces a command in brackets as a whole, or up to the end of a quotation that was cut within it.
+  private func structuredCommand(at start: Int, _ table: inout PseudonymTable) -> ScannedText.Edit? {
+    guard !text.has("[masked", at: start) else { return nil }
+    let range = start..<(text.bytes.span.endOfBrackets(at: start) ?? text.count)
+    let command = PrintedValue(text.bytes[range])
+    let spelling = Array((command.canonicalText ?? command.text).utf8)
+    let quote = Array((text.has("\\\":", at: start - 3) ? "\\\"" : "\"").utf8)
+    return table.value(PayloadHash(of: spelling.span)).map { (range, quote + $0 + quote) }
+  }
+
   /// A quick test of the last two letters of a word.
   private func mayNameField(_ word: Range<Int>) -> Bool {
     guard let last = word.last(where: { text[$0].isLetter }),
@@ -218,6 +231,8 @@ struct PrivateText {
     "podname", "namespace", "namespacename", "instance", "datacenter", "logstreamname",
   ]
   private static let keyFields: Set<String> = ["key", "rangebegin", "rangeend"]
+  /// The value fields that never wrap the rest of a record, as `data` and `body` may.
+  private static let commandFields: Set<String> = ["value", "val", "command", "cmd"]
   private static let valueFields: Set<String> = [
     "value", "val", "prevvalue", "payload", "command", "cmd", "data", "body",
   ]

@@ -94,6 +94,14 @@ struct PseudonymTable {
     known.add(value: digest, digest: PayloadHash(of: content.span), start: content, length: content.count)
   }
 
+  mutating func learn(partOfCommand part: PrintedValue) {
+    for spelling in [part.decoded, part.quotation.map(part.slice) ?? part.bytes]
+    where Self.isDistinctive(spelling) {
+      let value = PayloadHash(of: part.decoded.span)
+      known.add(value: value, digest: PayloadHash(of: spelling.span), start: spelling, length: spelling.count)
+    }
+  }
+
   /// Whether a key or a value can be recognized in a line without its field.
   private static func isDistinctive(_ text: ArraySlice<UInt8>) -> Bool {
     text.count >= 3 && text.contains { $0.isCapital || $0.isSmallLetter || $0 >= 0x80 }

@@ -67,6 +67,11 @@ package final class Redaction: Pseudonyms, Sendable {
   /// A report shows it without the words around it, by which a host is otherwise recognized.
   package static func learn(peer: String) { withTable { $0.learn(peer: peer) } }
 
+  /// Records the words of a printed command, because a line does not spell it as its digest does.
+  package static func learn(command: PrintedValue) {
+    withTable { table in command.forEachLeaf { table.learn(partOfCommand: $0) } }
+  }
+
   /// Records the names that events use as clients, keys and values.
   package static func learn(_ events: ArraySlice<TraceEvent>, _ symbols: TraceSymbols) {
     withTable { table in for event in events { table.learn(event.kind, symbols) } }

@@ -4,7 +4,7 @@ import TraceFormat
 extension ReportText {
   /// Writes the commands to run next for this verdict.
   func writeNext(to page: inout TextPage) {
-    let commands = commandAfterGuess.map { [$0] } ?? nextCommands
+    let commands = (fullerReading ?? commandAfterGuess).map { [$0] } ?? nextCommands
     page.next { width in commands.flatMap { $0.lines(width: width, fileMaximum: options.fileMaximum) } }
   }
 
@@ -28,10 +28,20 @@ extension ReportText {
   /// The command that decides about a suspected step, and what it declares.
   var decision: (text: String, command: ShellCommand)? {
     guard let suspicion = report.suspicion, let condition = suspicion.condition(by: sentences) else {
-      return nil
+      return fullerReading.map { ("With these options:", $0) }
     }
     let words = ["check"] + suspicion.decidingOptions
     return ("\(condition):", onInput(words).first ?? ShellCommand(["raft-trace"] + words))
+  }
+
+  /// The check with the options that would read the unread fields and records.
+  private var fullerReading: ShellCommand? {
+    let options = report.findsViolation ? [] : InputAccount(report, context: context).suggestedOptions
+    guard !options.isEmpty else { return nil }
+    let files = context.arguments ?? context.inputs.map(\.file)
+    return ShellCommand(
+      ["raft-trace", "check"], options: context.readingOptions + context.allowingOptions + options,
+      files: files)
   }
 
   private var nextCommands: [ShellCommand] {

@@ -6,6 +6,7 @@ extension InputAccount {
   /// The remarks that qualify the verdict.
   package var qualifications: [String] {
     [guessRemark, excerpt, separateRuns, namedFields, unreadSteps].compactMap { $0 } + printedStates
+      + unreadRecords
       + stepSamples
       + exceptions
   }

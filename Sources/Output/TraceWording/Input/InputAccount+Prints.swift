@@ -47,18 +47,28 @@ extension InputAccount {
     return first.indices.compactMap { topic in all.lazy.compactMap { $0[topic] }.first }
   }
 
+  static let shifts = [
+    1: "The program counts entries from 0, so each index here is 1 higher than its own.",
+    -1: "The program's first entry has index 2, so each index here is 1 lower than its own.",
+  ]
+
   private func remarks(_ notes: PrintedStateNotes, of file: String) -> [String?] {
-    func quoted(_ key: String) -> String { "“\(VisibleText.name(Redaction.quotation(key)))”" }
-    let shifts = [
-      1: "The program counts entries from 0, so each index here is 1 higher than its own.",
-      -1: "The program's first entry has index 2, so each index here is 1 lower than its own.",
-    ]
     return [
-      notes.rival.map { "\(quoted($0.key)) could be the \($0.meaning) too, so this is a guess." },
+      notes.rival.map { "\(Self.quoted($0.key)) could be the \($0.meaning) too, so this is a guess." },
       notes.leaderCode.map {
         "Role \($0) is probably leader, because entries first appear in it. Print roles as words."
       },
-      shifts[notes.indexShift],
+      Self.shifts[notes.indexShift],
+      notes.termShift > 0
+        ? "The program's first leader can have term 0, so each term here is 1 higher than its own." : nil,
+      notes.hasPreVotes ? "A candidate that has not raised its term was taken to ask for pre-votes." : nil,
+      notes.ownSeedKey.map {
+        "\(Self.quoted($0)) differs between the servers, so it was not taken for a run."
+      },
+      notes.localKey.map {
+        "The entries' field \(Self.quoted($0)) differs between the servers, and was not compared."
+      },
+      notes.cutLine.map { "\(file):\($0) has no newline and may be cut, so its last value was not read." },
       notes.hasSentinel ? "The first element of each log was taken for a sentinel." : nil,
       notes.isCompacted ? "The logs are compacted." : nil,
       notes.isCommitOpen
@@ -66,8 +76,8 @@ extension InputAccount {
       notes.lacksEntryTerms
         ? "No term was found in the entries, so Log Matching was not checked." : nil,
       notes.hidesCommands
-        ? "The entries' commands were not compared. Print their values under the name “command”." : nil,
-      notes.unreadKeys.isEmpty ? nil : "Not read: \(Numerals.list(notes.unreadKeys.map(quoted), "and")).",
+        ? "The entries' commands were not compared. Print their values, or name their field with --field command=NAME."
+        : nil,
       notes.unknownRoleLine.map { "The role at \(file):\($0) was not understood." },
       notes.changedVoteLine.map {
         "Possibly a second vote: the vote changes within a term at \(file):\($0). The field may also name the leader."

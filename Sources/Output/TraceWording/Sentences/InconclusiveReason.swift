@@ -292,6 +292,10 @@ package struct InconclusiveReason {
     switch cause {
     case .unreadState: "not every state could be read"
     case .unplacedLog: "the indices of some logs are unknown"
+    case .unreadField(let key): "the field \(quoted(key)) could not be read"
+    case .missingField(let noun): "no field is known to be the \(noun)"
+    case .disputedField(let key): "two copies of an entry differ in the field \(quoted(key))"
+    case .openNumbering(let first): "there is a violation if the program's first entry has index \(first)"
     case .mergedServers: "several servers may have been taken for one"
     case .reportedDamage: "the tester saw a violation that the lines do not show"
     case .uncheckedVote: "the log seems to show votes, but none was checked"
@@ -300,11 +304,21 @@ package struct InconclusiveReason {
     }
   }
 
+  private static func quoted(_ key: String) -> String { InputAccount.quoted(key) }
+  private static func option(_ key: String) -> String { InputAccount.argument(key) }
+
   private static func advice(_ cause: UnreadElectionLines.Cause) -> String {
     switch cause {
     case .unreadState: "is malformed or too long. Repair or remove the record."
     case .unplacedLog:
       "has a log that is compacted or damaged. Print lastLogIndex too, or give the entries consecutive indices."
+    case .unreadField(let key):
+      "has a value there that is not understood, or lists only a part. Print the whole value, or add --field ignore=\(option(key))."
+    case .missingField: "is the first such record."
+    case .disputedField(let key):
+      "has the second. If the field belongs to the command, add --field command=\(option(key)); otherwise add --field ignore=\(option(key))."
+    case .openNumbering(let first):
+      "shows it, but the records leave open whether the commit index counts from 0 or 1. Add --first-index \(first) or --first-index \(1 - first)."
     case .mergedServers:
       "repeats the win of a term, and no server's name was found in it. Say where the name is, as in --line 'any=[{server}]'."
     case .reportedDamage: "reports it. Print each server's term, role, log and commit index to find the step."

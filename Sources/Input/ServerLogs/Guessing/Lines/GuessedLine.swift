@@ -11,6 +11,9 @@ struct GuessedLine {
   var fields = RecordFields()
   /// The whole line, with single spaces.
   var text: [UInt8] = []
+  /// The line without its timestamp, if it is no record.
+  var message: [UInt8] = []
+  var record: PrintedRecord?
   /// Whether the line has a time, or a counter in its place.
   var hasTimestamp = false
   var time: Timestamp?
@@ -32,8 +35,9 @@ struct GuessedLine {
 
 /// Splits the lines of one log.
 final class LineSplitter {
-  /// The longest line whose fields are read.
-  private static let recordLengthMaximum = 16 << 10
+  /// The longest line whose fields are read, and the part of it in which a pattern is looked for.
+  private static let recordLengthMaximum = 1 << 20
+  private static let searchedLengthMaximum = 16 << 10
   /// The number of bytes at the start of a line that are searched for a time.
   private static let timeReach = 48
 
@@ -43,28 +47,34 @@ final class LineSplitter {
   private var diagram = MermaidCalls()
   private var records: RecordSplitter
   private var layouts = RecentShapes<MessageLayout?>()
+  private var recordShapes = RecentShapes<Bool>()
+  private let parser: RecordParser
 
-  init(names: Set<String>) {
+  init(names: Set<String>, lexicon: Lexicon = Lexicon()) {
     self.names = names
-    records = RecordSplitter(names: names)
+    parser = RecordParser(lexicon)
+    records = RecordSplitter(names: names, parser)
   }
 
   /// The statements of a line; a diagram or a list of servers may have several.
   func split(_ line: Span<UInt8>) -> [GuessedLine] {
     let text = Self.plain(line.extracting(first: Self.recordLengthMaximum))
     var statements = statements(in: text)
-    if statements.count == 1 { statements[0].text = text }
+    if statements.count == 1 {
+      statements[0].text =
+        text.count > Self.searchedLengthMaximum ? Array(text.prefix(Self.searchedLengthMaximum)) : text
+    }
     return statements
   }
 
   private func statements(in line: [UInt8]) -> [GuessedLine] {
     var text = line
-    if let calls = diagram.records(in: text) { return calls.flatMap { records.split($0, hasOwnKeys: false) } }
-    if let record = Self.record(text) { return records.split(record) }
+    if let calls = diagram.records(in: text) { return calls.map { records.statement($0) } }
+    let beginsWithField = text.first?.is("{") == true || text.first { $0.isOne(of: "= ") }?.is("=") == true
+    if beginsWithField, let lines = statements(ofRecord: text) { return lines }
     let stamp = Self.timestamp(of: text)
     if let stamp { text = Self.plain(Self.removing(stamp.range, from: text).span) }
-    let record = Self.record(text) ?? Self.recordAfterPrefix(text)
-    var lines = record.map { records.split($0) } ?? [statement(of: text)]
+    var lines = statements(ofRecord: text) ?? [statement(of: text)]
     for i in lines.indices {
       if stamp != nil { lines[i].hasTimestamp = true }
       if lines[i].time == nil { lines[i].time = stamp?.time }
@@ -82,6 +92,7 @@ final class LineSplitter {
     var line = GuessedLine()
     line.pieces = found ?? layout?.pieces(of: message) ?? Self.pieces(of: message, names: names)
     line.wording = line.pieces
+    line.message = message
     line.knownShape = layout?.shape ?? MessageShape(line.pieces)
     return line
   }
@@ -129,18 +140,44 @@ final class LineSplitter {
     return !previous.is(" ")
   }
 
-  private static func record(_ text: [UInt8]) -> KeyedLine? {
-    guard text.first == UInt8(ascii: "{") else { return KeyedLine(logfmt: text) }
-    return KeyedLine(json: text.span.extracting(droppingLast: text.last?.isOne(of: ",;") == true ? 1 : 0))
+  /// The statements of a line that is one object, or only fields; any words before them need a field with a message.
+  private func statements(ofRecord text: [UInt8]) -> [GuessedLine]? {
+    guard let mark = text.firstIndex(where: { $0.isOne(of: "={") }) else { return nil }
+    var found: [GuessedLine]?
+    let mayBeRecord = recordShapes.value(for: text.span) {
+      found = statements(ofRecord: text, mark: mark)
+      return found != nil
+    }
+    return mayBeRecord ? found ?? statements(ofRecord: text, mark: mark) : nil
   }
 
-  /// The record in `[n1] event=vote term=2`, with the text before it as a further message.
-  private static func recordAfterPrefix(_ text: [UInt8]) -> KeyedLine? {
-    guard let mark = text.firstIndex(where: { $0.isOne(of: "={") }),
-      let space = text[..<mark].lastIndex(of: UInt8(ascii: " ")),
-      let record = record(Array(text[(space + 1)...])), record.messageKey != nil
+  private func statements(ofRecord text: [UInt8], mark: Int) -> [GuessedLine]? {
+    let end = text.span.skippingBack(from: text.count) { $0.isOne(of: ",;") }
+    let whole = PrintedValue(text[..<end])
+    if let type = whole.brackets?.type, !type.isEmpty || mark == 0, whole.members != nil {
+      return records.split(parser.record(in: whole), after: Array(type))
+    }
+    let start =
+      text[mark].is("{") ? mark : text.span.skippingBack(from: mark) { $0.isWordByte || $0.isOne(of: ".-/@") }
+    guard start < end, case let rest = PrintedValue(text[start..<end]),
+      let items = text[mark].is("{") ? rest.members : rest.assignments
     else { return nil }
-    return KeyedLine(pairs: record.pairs + [("body", Array(text[..<space]))])
+    let keyed = KeyedLine(
+      pairs: items.compactMap { item in item.name.map { ($0, Array(item.value.decoded)) } })
+    let flags = items.filter { $0.key == nil }.map(\.value.bytes)
+    let hasProse = start > 0 || !flags.isEmpty
+    guard keyed.pairs.count > 1, items.first?.key != nil, flags.joined().allSatisfy(\.isWordByte),
+      flags.count <= 2
+    else { return nil }
+    let record = parser.record(in: rest)
+    let describesItself = text[mark].is("{") && record[.event] != nil && record[.server]?.key.depth == 1
+    let hasMessage = keyed.messageKey.flatMap(keyed.value).map {
+      $0.last?.is("}") == false || rest.bytes.span.matches("{\"")
+    }
+    guard !hasProse || hasMessage == true || describesItself else { return nil }
+    let prose = ([PrintedValue(text[..<start]).bytes] + flags).filter { !$0.isEmpty }.joined(separator: [0x20]
+    )
+    return records.split(record, after: Array(prose))
   }
 
   private static func removing(_ range: Range<Int>, from text: [UInt8]) -> [UInt8] {

@@ -10,8 +10,8 @@ struct LogSample {
 
   var lines: some Collection<GuessedLine> { clusters.joined() }
 
-  init(_ lines: [ArraySlice<UInt8>], names: Set<String>) {
-    let splitter = LineSplitter(names: names)
+  init(_ lines: [ArraySlice<UInt8>], names: Set<String>, lexicon: Lexicon = Lexicon()) {
+    let splitter = LineSplitter(names: names, lexicon: lexicon)
     var tests = TesterOutput(expectsTests: true)
     for text in lines {
       switch tests.consider(text.span, line: 0) {
@@ -45,7 +45,7 @@ struct LogSample {
 
   static let longLength = 16 * LineReader.probeLength
 
-  static func lines(of log: LineReader, length: Int) -> [ArraySlice<UInt8>] {
+  private static func lines(of log: LineReader, length: Int) -> [ArraySlice<UInt8>] {
     let text = log.prefix(length)
     let isCut = text.count == length && text.last != UInt8(ascii: "\n")
     return text.split(separator: UInt8(ascii: "\n")).dropLast(isCut ? 1 : 0)

@@ -56,7 +56,7 @@ struct MermaidCalls {
   {
     let name = label.prefix { $0 != "(" }
     var fields = ["from": source, "to": target, "event": String(label)]
-    let answer = Phrase(text: String(label)).words.first { RecordSplitter.answers[$0] != nil }
+    let answer = Phrase(text: String(label)).words.first { Lexicon.answer(word: $0) != nil }
     if isReturn, !RaftWords.mayShowStep(Array(name.utf8).span), let call = calls[[target, source]] {
       fields["event"] = "\(call) reply"
       fields["success"] = answer

@@ -3,51 +3,62 @@ struct RecordFields {
   var isRecord = false
   var role: Role?
   var answer: Bool?
-  /// The key of a list of entries, which is not read.
-  var keyOfEntries: String?
   /// Whether a term is something other than a number.
   var hasInvalidTerm = false
   /// The places of the values among the line's pieces.
-  var places: [FieldName: Int] = [:]
+  var places: [FieldMeaning: Int] = [:]
   /// The key of each meaning, as the log writes it.
-  var keys: [FieldName: String] = [:]
+  var keys: [FieldMeaning: String] = [:]
 
-  subscript(name: FieldName) -> Int? { places[name] }
+  subscript(name: FieldMeaning) -> Int? { places[name] }
 }
 
-/// Turns a record of JSON, logfmt or a table into a line: its wording, and then its other fields by name.
+/// Turns a record into a line: its wording, and then its other fields by name.
 struct RecordSplitter {
-  private typealias Meaning = (name: FieldName, rank: Int)
+  private typealias Meaning = (name: FieldMeaning, rank: Int)
 
   private static let fieldCountMaximum = 40
   private static let cachedKeyMaximum = 10_000
-  static let absences: Set = ["down", "dead", "crashed", "killed", "stopped", "offline"]
   private static let directions = ["in": "received", "out": "sent"]
-  static let answers = [
-    "true": true, "yes": true, "ok": true, "granted": true, "success": true, "1": true,
-    "false": false, "no": false, "denied": false, "rejected": false, "0": false,
+  /// The meanings for which a rule has slots; `FieldSteps` reads the others.
+  private static let slotted: Set<FieldMeaning> = [
+    .server, .term, .role, .event, .sender, .receiver, .candidate, .leader, .vote, .index, .command, .granted,
+    .group, .time, .commitIndex, .appliedIndex, .messageTerm, .possibleServer, .peer,
   ]
 
   private let names: Set<String>
+  private let parser: RecordParser
   private var meanings: [String: Meaning?] = [:]
 
-  init(names: Set<String>) { self.names = names }
+  init(names: Set<String>, _ parser: RecordParser) {
+    self.names = names
+    self.parser = parser
+  }
 
   /// One line, or one for each element of a list of servers.
   ///
-  /// - Parameter hasOwnKeys: whether the log has written the keys.
-  mutating func split(_ record: KeyedLine, hasOwnKeys: Bool = true) -> [GuessedLine] {
-    if meanings.count > Self.cachedKeyMaximum { meanings = [:] }
-    let servers = record.pairs.first { ["nodes", "servers"].contains($0.key.lowercased()) }
-    let elements = servers.flatMap { try? KeyedLine.elements(of: $0.value.span) } ?? []
+  /// - Parameter prose: the words before the record.
+  mutating func split(_ record: PrintedRecord, after prose: [UInt8]) -> [GuessedLine] {
+    let servers = record.fields.first { ["nodes", "servers"].contains($0.key.path.lowercased()) }?.value
+    let objects = servers?.brackets?.isList == true ? servers?.items?.filter { $0.value.members != nil } : nil
+    let elements = (objects ?? []).map { parser.record(in: $0.value) }
     return (elements.isEmpty ? [record] : elements).map { record in
-      var line = line(of: record)
-      if !hasOwnKeys { line.fields.keys = [:] }
+      var line = line(
+        of: KeyedLine(pairs: KeyedLine(record).pairs + (elements.isEmpty ? [("body", prose)] : [])))
+      line.record = record
       return line
     }
   }
 
+  /// The line for fields that the log has not written itself.
+  mutating func statement(_ record: KeyedLine) -> GuessedLine {
+    var line = line(of: record)
+    line.fields.keys = [:]
+    return line
+  }
+
   private mutating func line(of record: KeyedLine) -> GuessedLine {
+    if meanings.count > Self.cachedKeyMaximum { meanings = [:] }
     var line = GuessedLine()
     line.fields.isRecord = true
     let pairs = record.pairs.prefix(Self.fieldCountMaximum).map {
@@ -64,7 +75,6 @@ struct RecordSplitter {
       line.fields.keys[.event] = line.fields.keys[.event] ?? field.key
     }
     line.wording = line.pieces
-    line.fields.keyOfEntries = fields.first { ["log", "logs", "entries"].contains($0.key.lowercased()) }?.key
     for (key, value, meaning) in fields where meaning?.name != .event {
       let name = meaning.flatMap { line.fields.keys[$0.name] == nil ? $0.name : nil }
       if name == .time, let time = Timestamp.read(value.span), time.hasSeconds {
@@ -77,13 +87,12 @@ struct RecordSplitter {
   }
 
   private mutating func meaning(of key: String, _ value: [UInt8]) -> Meaning? {
-    let known = meanings[key] ?? FieldName.of(key: key)
+    let known = meanings[key] ?? Self.meaning(of: key, parser.lexicon)
     meanings[key] = known
     guard let (name, rank) = known else { return nil }
-    let isObject = value.starts(with: "{\"".utf8) || value.starts(with: "{ \"".utf8)
-    if isObject { return name == .command && key != "data" ? known : nil }
+    if name != .command, value.last?.is("}") == true, PrintedValue(value[...]).members != nil { return nil }
     let isRole = value.count > 1 && Role(word: String(decoding: value, as: UTF8.self)) != nil
-    if name == .role, Self.absences.contains(String(decoding: value, as: UTF8.self).lowercased()) {
+    if name == .role, Lexicon.meansDown(String(decoding: value, as: UTF8.self)) {
       return (.event, 0)
     }
     // In `from=Candidate to=Leader`, the two ends are roles.
@@ -93,7 +102,13 @@ struct RecordSplitter {
     return known
   }
 
-  private static func add(_ value: String, key: String, as name: FieldName?, to line: inout GuessedLine) {
+  private static func meaning(of key: String, _ lexicon: Lexicon) -> Meaning? {
+    guard let sense = lexicon.sense(of: key) else { return nil }
+    if sense.meaning == .success { return (.granted, sense.rank + 100) }
+    return slotted.contains(sense.meaning) ? (sense.meaning, sense.rank) : nil
+  }
+
+  private static func add(_ value: String, key: String, as name: FieldMeaning?, to line: inout GuessedLine) {
     line.pieces.add([.text((line.pieces.isEmpty ? "" : ", ") + key.lowercased() + "=")])
     guard let name, let piece = piece(of: value, as: name, &line.fields) else {
       return line.pieces.append(.command(value))
@@ -104,7 +119,7 @@ struct RecordSplitter {
   }
 
   /// Nil if the value does not fit the name.
-  private static func piece(of value: String, as name: FieldName, _ fields: inout RecordFields)
+  private static func piece(of value: String, as name: FieldMeaning, _ fields: inout RecordFields)
     -> MessagePiece?
   {
     // A spreadsheet writes whole numbers with a decimal point if their column has empty cells.
@@ -113,10 +128,10 @@ struct RecordSplitter {
     let isNothing = value.meansNobody
     switch name {
     case .role:
-      fields.role = Role(constant: value)
+      fields.role = Lexicon.role(constant: value)
       return fields.role.map { _ in .text(value.lowercased()) }
-    case .answer:
-      fields.answer = answers[digits.lowercased()]
+    case .granted:
+      fields.answer = Lexicon.answer(word: digits)
       return fields.answer.map { .text("\($0)") }
     case .term, .messageTerm, .index, .commitIndex, .appliedIndex:
       if name == .term, number == nil, !isNothing { fields.hasInvalidTerm = true }
@@ -125,20 +140,8 @@ struct RecordSplitter {
     case .server, .possibleServer, .peer, .sender, .receiver, .candidate, .leader, .vote, .group:
       let isEverybody = ["all", "broadcast", "true", "false"].contains(value.lowercased())
       return isNothing || isEverybody ? nil : number ?? .word(value)
-    case .event, .time: return nil
+    default: return nil
     }
-  }
-}
-
-extension Role {
-  /// The role in `leader`, `StateLeader` or `Role.LEADER`.
-  init?(constant: String) {
-    let words = Role(word: constant) == nil ? Phrase(text: constant).words : [constant]
-    guard
-      let word = words.filter({ !["state", "role", "raft", "node", "mode", "server", "status"].contains($0) })
-        .sole
-    else { return nil }
-    self.init(word: word)
   }
 }
 

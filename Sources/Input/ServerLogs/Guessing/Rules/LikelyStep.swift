@@ -95,7 +95,10 @@ struct LikelyStep {
       assign(
         "command",
         guessed[.field(.event(.payload))]
-          ?? free.last { !counters.contains($0) && !pieces.isChange(from: index ?? 0, to: $0) })
+          ?? free.last {
+            $0 < meaning.line.wording.count && !counters.contains($0)
+              && !pieces.isChange(from: index ?? 0, to: $0)
+          })
     }
   }
 

@@ -40,7 +40,7 @@ extension LineMeaning {
     let hasTwoEnds = fields[.sender] != nil && fields[.receiver] != nil
     guard phrase.has(Vocabulary.votes), !isRefused, !isReceived, !hasTwoEnds, isGranted || !isRequest
     else { return nil }
-    let candidate = [FieldName.candidate, .vote, .receiver, .peer].compactMap { fields[$0] }.first {
+    let candidate = [FieldMeaning.candidate, .vote, .receiver, .peer].compactMap { fields[$0] }.first {
       $0 != server
     }
     return candidate.map { .votes(for: $0) }
@@ -146,7 +146,7 @@ extension LineMeaning {
   }
 
   private mutating func readMessage() {
-    let peer = [FieldName.peer, .candidate, .leader].compactMap { fields[$0] }.first { $0 != server }
+    let peer = [FieldMeaning.peer, .candidate, .leader].compactMap { fields[$0] }.first { $0 != server }
     let known = PrintedMessage.Known(
       server: server, sender: fields[.sender], receiver: fields[.receiver], peer: peer, answer: fields.answer)
     guard let message = PrintedMessage(phrase, values, known) else { return }

@@ -33,11 +33,10 @@ struct LineMeaning {
     readStep()
     readState()
     fill(.event(.server), server)
-    if style.namesGroups {
-      fill(
-        .event(.group), style.tagsGroup ? server.flatMap(line.wording.tag) : fields[.group] ?? values.group)
-    }
+    if style.namesGroups { fill(.event(.group), groupPlace) }
   }
+
+  var groupPlace: Int? { style.tagsGroup ? server.flatMap(line.wording.tag) : fields[.group] ?? values.group }
 
   /// Nil if the line says nothing about Raft, or not about which group.
   var rule: LineRule? {

@@ -1,21 +1,38 @@
 /// What a user says that a line means: `leader=S{server} won term {term}`.
+///
+/// What the pattern has no slot for comes from the line's fields.
 package struct LinePattern: Sendable {
   enum Kind: String, CaseIterable {
-    case leader, candidate, follower, vote, commit, apply, start, term
+    case leader, candidate, follower, vote, append, truncate, commit, apply, start, crash, term, state
+    case voteRequest = "vote-request"
+    case voteReply = "vote-reply"
+    case appendRequest = "append-request"
+    case appendReply = "append-reply"
     /// Only supplies the slots that the other patterns lack.
     case any
   }
 
-  private static let slotNames = ["server", "term", "peer", "index", "command", "_"]
+  private static let slotMeanings: [FieldMeaning] = [
+    .server, .term, .peer, .index, .command, .role, .vote, .log, .commitIndex, .appliedIndex, .entryTerm,
+    .logLength,
+    .sender, .receiver, .lastIndex, .lastTerm, .prevIndex, .prevTerm, .leaderCommit, .granted, .success,
+    .matchIndex,
+  ]
+  /// The slots whose opening alone is an error, because it can hardly be text.
+  private static let usualSlots = ["server", "term", "peer", "index", "command", "_"]
   private static let lengthMaximum = 1000
 
   /// The option's value, as it was given.
   package let text: String
+  /// The slot that its step needs, if lines match the pattern but have no field for it.
+  package var missingSlot: String?
   let kind: Kind
-  /// The pattern as the `part` of a mapping's rule.
-  let part: String
   let template: Template
   let rule: LineRule
+  /// The meaning of each placeholder.
+  private var meanings: [FieldMeaning?] = []
+  /// The pattern, if it is one word, which stands for the whole name of a record.
+  private(set) var recordName: String?
 
   package init(_ text: String) throws(MappingFault) {
     let name = text.prefix { $0 != "=" }
@@ -31,18 +48,37 @@ package struct LinePattern: Sendable {
     var parser = TemplateParser()
     self.text = text
     self.kind = kind
-    part = try Self.part(for: pattern[...], kind)
-    template = try parser.template(part)
+    template = try parser.template(try Self.part(for: pattern[...], kind, &meanings))
     let slots: [LineRule.Slot] = template.placeholders.map {
       if case .field(let field) = $0.target { .field(field) } else { .ignored }
     }
     rule = LineRule(slots: slots, events: kind.event.asList, isPart: true)
+    let mayBeAnyText = [.leader, .candidate, .follower, .start, .any].contains(kind)
+    if !mayBeAnyText, pattern.allSatisfy({ $0.isWordByte || $0.is("-") }) {
+      recordName = pattern.span.decoded
+    }
+  }
+
+  /// Whether a run may well have no such step, as a run without conflicts has no truncation.
+  package var mayBeAbsent: Bool { [.append, .truncate, .crash].contains(kind) || kind.messageType != nil }
+
+  /// The numbers of the placeholders for lists of entries.
+  var lists: Set<Int> { Set(meanings.indices.filter { meanings[$0] == .log }) }
+
+  /// The values of the slots; nil if a line does not have the pattern.
+  func values(in text: [UInt8]) -> [(meaning: FieldMeaning, value: PrintedValue)]? {
+    template.values(within: text, lists: lists).map(meanings(of:))
+  }
+
+  func meanings(of values: [String]) -> [(meaning: FieldMeaning, value: PrintedValue)] {
+    zip(meanings, values).compactMap { meaning, value in meaning.map { ($0, PrintedValue(text: value)) } }
   }
 
   /// Renames the slots, and doubles each brace that opens none.
-  private static func part(for pattern: ArraySlice<UInt8>, _ kind: Kind) throws(MappingFault) -> String {
+  private static func part(for pattern: ArraySlice<UInt8>, _ kind: Kind, _ meanings: inout [FieldMeaning?])
+    throws(MappingFault) -> String
+  {
     var part: [UInt8] = []
-    var used: Set<String> = []
     var rest = pattern
     while let byte = rest.popFirst() {
       part.append(byte)
@@ -50,61 +86,62 @@ package struct LinePattern: Sendable {
       let name = String(decoding: rest.prefix(while: \.isWordByte), as: UTF8.self)
       let next = rest.dropFirst(name.utf8.count).first ?? 0x20
       let isSlot =
-        next.is("}") ? name.first?.isNumber == false : slotNames.contains(name) && !next.isOne(of: ":=")
+        next.is("}") ? name.first?.isNumber == false : usualSlots.contains(name) && !next.isOne(of: ":=")
       guard isSlot else {
         part.append(byte)
         continue
       }
-      guard next.is("}"), slotNames.contains(name), used.insert(name).inserted || name == "_" else {
+      let meaning = name == "entries" ? .log : slotMeanings.first { $0.optionName == name }
+      guard next.is("}"), name == "_" || meaning != nil && !meanings.contains(meaning) else {
+        let names = slotMeanings.map { "{\($0.optionName)}" }.joined(separator: ", ")
         throw MappingFault(
-          found: "{\(name)\(next.is("}") ? "}" : "")",
-          expected: "{server}, {term}, {peer}, {index} and {command} at most once each, or {_}")
+          found: "{\(name)\(next.is("}") ? "}" : "")", expected: "\(names) at most once each, or {_}")
       }
-      part += kind.placeholder(for: name).utf8
+      meanings.append(meaning)
+      part += (meaning.map(kind.placeholder) ?? "_").utf8
       rest = rest.dropFirst(name.utf8.count)
-    }
-    if let needed = kind.neededSlot, !used.contains(needed) {
-      throw MappingFault(found: "no {\(needed)}", expected: "one in a pattern of the kind \(kind.rawValue)")
     }
     return String(decoding: part, as: UTF8.self)
   }
 }
 
 extension LinePattern.Kind {
-  fileprivate var neededSlot: String? {
+  var messageType: MessageType? {
     switch self {
-    case .vote: "peer"
-    case .commit, .apply: "index"
-    case .term: "term"
+    case .voteRequest: .requestVoteRequest
+    case .voteReply: .requestVoteResponse
+    case .appendRequest: .appendEntriesRequest
+    case .appendReply: .appendEntriesResponse
     default: nil
     }
   }
 
-  fileprivate func placeholder(for slot: String) -> String {
+  /// The field of a mapping for a slot; `FieldSteps` decides about those that are `_`.
+  fileprivate func placeholder(for slot: FieldMeaning) -> String {
+    let showsOwnTerm = [.leader, .candidate, .follower, .start, .term, .any].contains(self)
     switch (slot, self) {
-    case ("term", .vote): "term"
-    // The term in such a line may be that of the entry.
-    case ("term", .commit), ("term", .apply): "_:int"
-    case ("term", _): "currentTerm"
-    case ("peer", _): self == .vote ? "candidate" : "_:word"
-    case ("index", _): neededSlot == slot ? slot : "_:int"
-    case ("command", _): self == .apply ? "payload:text" : "_"
-    default: slot
+    case (.server, _): return "server"
+    case (.term, .vote): return "term"
+    case (.term, _) where showsOwnTerm: return "currentTerm"
+    case (.peer, .vote): return "candidate"
+    case (.index, .commit), (.index, .apply): return "index"
+    case (.command, .apply): return "payload:text"
+    case (.command, _), (.log, _): return "_"
+    default: return slot.isNumeric ? "_:int" : "_:word"
     }
   }
 
-  fileprivate var event: EventRule? {
-    func change(to role: Role) -> EventRule {
-      EventRule(
-        name: .roleChanged,
-        settings: [Setting(field: .event(.role), source: .constant(UInt64(role.rawValue)))])
+  var event: EventRule? {
+    if self == .leader || self == .follower {
+      let role = UInt64((self == .leader ? Role.leader : .follower).rawValue)
+      return EventRule(name: .roleChanged, settings: [Setting(field: .event(.role), source: .constant(role))])
     }
     let names: [Self: EventName] = [
-      .candidate: .campaignStarted, .vote: .voteGranted, .commit: .committed, .apply: .applied,
-      .start: .start, .term: .observed,
+      .candidate: .campaignStarted, .vote: .voteGranted, .append: .entriesAppended, .truncate: .logTruncated,
+      .commit: .committed, .apply: .applied, .start: .start, .crash: .crash, .term: .observed,
+      .state: .observed,
     ]
-    return Role(word: rawValue).flatMap { $0 == .candidate ? nil : change(to: $0) }
-      ?? names[self].map { EventRule(name: $0, settings: []) }
+    return (messageType == nil ? names[self] : .messageSent).map { EventRule(name: $0, settings: []) }
   }
 }
 
@@ -127,6 +164,7 @@ extension LineRule {
     if name == .committed { kinds.insert(.commit) }
     if name == .applied { kinds.insert(.apply) }
     if name == .start { kinds.insert(.start) }
+    if name == .crash { kinds.insert(.crash) }
     return kinds
   }
 
@@ -145,17 +183,34 @@ extension LineRule {
 extension LogMapping {
   /// The name of the format that reads only stated lines.
   package static let statedLinesName = "lines"
+  package static let statesName = "states"
 
   /// The format of logs with stated lines.
   ///
   /// - Parameter guessesOthers: whether the other kinds of line are guessed; if not, no verdict rests on a guess.
   package convenience init(stating patterns: [LinePattern], guessesOthers: Bool) {
+    let readsStates = patterns.contains { $0.kind == .state }
     var parts = MappingParts(
-      name: guessesOthers ? LogGuess.format.name : Self.statedLinesName, title: "lines that --line describes")
+      name: readsStates ? Self.statesName : guessesOthers ? LogGuess.format.name : Self.statedLinesName,
+      title: "lines that --line describes")
     parts.dialect.isGuess = guessesOthers
     parts.dialect.isDrafted = !guessesOthers
-    parts.linePatterns = patterns
-    parts.partRules = patterns.map { PartRule(template: $0.template, rule: $0.rule) }
+    parts.readsStates = readsStates
+    parts.add(patterns)
     self.init(parts, isFromKnownSystem: false)
+  }
+}
+
+extension MappingParts {
+  mutating func add(_ patterns: [LinePattern]) {
+    linePatterns += patterns
+    partRules += patterns.map { PartRule(template: $0.template, rule: $0.rule, pattern: $0) }
+  }
+}
+
+extension [LinePattern] {
+  /// The first pattern that cannot be used beside one for states, which show their steps themselves.
+  package var misfitBesideStates: LinePattern? {
+    contains { $0.kind == .state } ? first { ![.state, .start, .crash, .any].contains($0.kind) } : nil
   }
 }

@@ -26,6 +26,8 @@ struct LineRule: Sendable {
   var number: Int?
   /// Whether the user has stated it for a part of a line.
   var isPart = false
+  /// Whether `FieldSteps` has made it from the fields of one line, so that no template could stand for it.
+  var isFromFields = false
 
   /// The constant that the first event gives to a field.
   func constant(_ field: MappingField) -> UInt64? {
@@ -54,8 +56,28 @@ struct LineRule: Sendable {
 
 /// A rule with the values of one line.
 struct RuleMatch {
-  let rule: LineRule
-  let values: [String]
+  /// What a line's fields show that no slot can hold, or whose meaning depends on the program's habits.
+  struct Details {
+    /// The values of a pattern's slots.
+    var stated: [(meaning: FieldMeaning, value: PrintedValue)] = []
+    var entries: [PrintedEntry]?
+    var logLength: Int?
+    /// The term beside an entry, which may be the entry's or the server's.
+    var nearTerm: String?
+    var rpc: UInt64?
+    /// Whether a word says that its message is sent or received.
+    var hasDirection = false
+    /// Whether the index of a truncation may be the last that is kept.
+    var isIndexOpen = false
+    /// The fields that were read.
+    var fields: [PrintedRecord.Field] = []
+    /// The reply that the line shows after its request.
+    var sequel: [RuleMatch] = []
+  }
+
+  var rule: LineRule
+  var values: [String]
+  var details = Details()
 
   subscript(field: MappingField) -> String? { rule.slots.firstIndex(of: .field(field)).map { values[$0] } }
 }
@@ -63,6 +85,17 @@ struct RuleMatch {
 extension MappingField {
   static let ownTerm = MappingField.state(.currentTerm, .after)
   static let shownRole = MappingField.state(.role, .after)
+
+  var isIndex: Bool {
+    switch self {
+    case .event(let field): field == .index || field == .lastLogIndex
+    case .message(let field): [.lastLogIndex, .prevLogIndex, .leaderCommit, .matchIndex].contains(field)
+    case .state(let field, _): [.lastLogIndex, .commitIndex, .lastApplied].contains(field)
+    case .time: false
+    }
+  }
+
+  var describesLog: Bool { isIndex || self == .message(.lastLogTerm) || self == .message(.prevLogTerm) }
 
   var isTerm: Bool {
     [.ownTerm, .state(.currentTerm, .before), .event(.term), .message(.term)].contains(self)

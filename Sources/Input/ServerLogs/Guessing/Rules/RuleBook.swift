@@ -8,12 +8,20 @@ struct RuleBook {
   private var known: [MessageShape: LineRule?] = [:]
 
   private let parts: [PartRule]
+  private let statesFields: Bool
   /// The kinds of line that `--line` has taken from the guess.
   private let statedKinds: Set<LinePattern.Kind>
   /// The places in `parts` of the rules that have matched a line.
   private(set) var matchedParts: Set<Int> = []
 
-  init(style: LogStyle, mapping: LogMapping? = nil) {
+  /// The slot that the lines of a part have lacked.
+  private(set) var missingSlots: [Int: String] = [:]
+  /// Nil for a mapping without `fields`.
+  private var steps: FieldSteps?
+
+  init(style: LogStyle, mapping: LogMapping? = nil, lexicon: Lexicon = Lexicon()) {
+    if mapping?.statedRules == nil || mapping?.records != nil { steps = FieldSteps(style: style, lexicon) }
+    statesFields = !lexicon.statements.isEmpty
     self.style = style
     stated = mapping?.statedRules
     parts = mapping?.partRules ?? []
@@ -22,14 +30,14 @@ struct RuleBook {
 
   /// Whether a line can be skipped without splitting it.
   func ignores(_ line: Span<UInt8>) -> Bool {
-    stated == nil && parts.isEmpty && !style.tagsTerm && !RaftWords.mayShowStep(line)
+    stated == nil && parts.isEmpty && !statesFields && !style.tagsTerm && !RaftWords.mayShowStep(line)
       && !MermaidCalls.begins(line)
   }
 
   /// A rule for a part of the line takes precedence.
   mutating func match(_ line: GuessedLine) -> RuleMatch? {
     guard !parts.isEmpty else { return match(whole: line) }
-    let found = parts.indices.compactMap { k in parts[k].match(line).map { (number: k, match: $0) } }
+    let found = parts.indices.compactMap { k in match(line, part: k).map { (number: k, match: $0) } }
     matchedParts.formUnion(found.map(\.number))
     let steps = found.map(\.match).filter { !$0.rule.events.isEmpty }
     let first = steps.first { !$0.rule.onlyObserves } ?? steps.first
@@ -50,10 +58,26 @@ struct RuleBook {
       .event(.group), group)
   }
 
+  /// Nil also if neither the pattern nor the line's fields have a value that the step needs.
+  private mutating func match(_ line: GuessedLine, part number: Int) -> RuleMatch? {
+    guard let match = parts[number].match(line) else { return nil }
+    guard let pattern = parts[number].pattern, pattern.kind != .any,
+      let completed = steps?.complete(match, of: line, as: pattern)
+    else { return match }
+    guard let slot = completed.missingSlot(for: pattern.kind) else { return completed }
+    missingSlots[number] = slot
+    return nil
+  }
+
+  /// A mapping's rule for the shape outranks the fields, which outrank the wording.
   mutating func match(whole line: GuessedLine) -> RuleMatch? {
-    let found = if let known = known[line.shape] { known } else { learnRule(of: line) }
-    guard let rule = found else { return stated?.match(text: line.pieces.text) }
-    return RuleMatch(rule: rule, values: line.values)
+    let rule = if let known = known[line.shape] { known } else { learnRule(of: line) }
+    let base = rule.map { RuleMatch(rule: $0, values: line.values) }
+    if rule == nil || stated == nil, let step = steps?.step(in: line, after: rule, except: statedKinds) {
+      return step
+    }
+    guard let base else { return stated?.match(text: line.pieces.text) }
+    return steps?.complete(base, of: line) ?? base
   }
 
   private mutating func learnRule(of line: GuessedLine) -> LineRule? {

@@ -19,6 +19,7 @@ struct StepSampler {
         samples[kind] = StepSample(
           unread: LikelyStep.excerpt(of: record.line, kind), line: number, pattern: likely.pattern,
           rank: likely.rank)
+        samples[kind]?.isGuessed = record.rule?.kinds.contains { $0.rawValue == kind.rawValue } == true
       }
     }
   }
@@ -27,7 +28,8 @@ struct StepSampler {
 extension LineRule {
   /// Whether a line with this rule may still be a step of a kind; an election's own lines mention votes and leaders too.
   fileprivate func mayHide(_ kind: StepSample.Kind) -> Bool {
-    switch events.first?.name {
+    guard !isFromFields else { return false }
+    return switch events.first?.name {
     case nil, .campaignStarted, .preVoteGranted, .start: false
     case .roleChanged: kind == .leader && role == .leader
     default: constant(.message(.voteGranted)) != 0
@@ -43,7 +45,7 @@ extension LineEvent {
     let hasOwnTerm = self[.ownTerm] != nil
     switch name {
     case .voteGranted: return self[.event(.term)] != nil && self[.event(.candidate)] != server ? .vote : nil
-    case .applied: return self[.event(.payload)] != nil || isStated ? .apply : nil
+    case .applied: return self[.event(.payload)] ?? self[.event(.term)] != nil || isStated ? .apply : nil
     case .roleChanged: return hasOwnTerm && role(.event(.role)) == .leader ? .leader : nil
     case .leaderObserved: return hasOwnTerm ? .leader : nil
     case .observed:

@@ -64,8 +64,12 @@ final class GuessedOwners {
     var event = LineEvent(rule.name)
     for case (.field(let field), let text) in zip(match.rule.slots, match.values)
     where rule.takes(field) && field != .event(.server) && field != .event(.group) {
-      event[field] = value(text, as: field.kind)
+      event[field] =
+        field.isIndex ? logs.habits.index(text, as: field, of: rule.name) : value(text, as: field.kind)
     }
+    event.rpc = match.details.rpc
+    event.isExact = match.rule.isFromFields
+    if let printed = match.details.entries { event.entries = logs.habits.batch(printed, of: event, symbols) }
     let own = UInt64(server.rawValue)
     for setting in rule.settings {
       if case .constant(let value) = setting.source {
@@ -97,7 +101,9 @@ final class GuessedOwners {
     case .server: return peer(text)
     case .serverOrNobody: return peer(text) ?? FieldKind.nobody
     case .name, .detail: return UInt64(symbols.name(text).rawValue)
-    case .digest: return symbols.payloadTexts.digest(command: Array(text.utf8).span).rawValue
+    case .digest:
+      if Redaction.isActive { Redaction.learn(command: PrintedValue(text: text)) }
+      return symbols.payloadTexts.digest(command: Array(text.utf8).span).rawValue
     case .role where Role(word: text) != nil: return Role(word: text).map { UInt64($0.rawValue) }
     default: return kind.words?.first { $0.word == text }?.value
     }

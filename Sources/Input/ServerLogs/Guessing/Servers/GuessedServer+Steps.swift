@@ -21,9 +21,16 @@ extension GuessedServer {
     case .messageReceived: return received(event, line)
     case .leaderObserved: return event[.ownTerm] ?? 0 > 0 ? event : nil
     case .committed, .applied:
-      let verdict = progress.consider(event, line, showsRestarts: logsStarts)
+      let verdict = progress.consider(
+        event, line, in: max(term, line.highestTerm ?? 0), showsRestarts: logsStarts)
       if verdict == .doubtful { outcome.ignoresDecrease = true }
       return verdict == .new ? event : nil
+    case .entriesAppended:
+      // The term beside a leader's append is both its own and the entry's.
+      guard role == .leader, line.highestTerm == ledTerm, event[.event(.term)] == nil else { return event }
+      var append = event
+      append[.event(.term)] = ledTerm
+      return append
     case .observed:
       let hasMore = event.assignments.contains { $0.field != .ownTerm }
       return hasMore || event[.ownTerm] ?? shownTerm != shownTerm ? event : nil
@@ -38,9 +45,12 @@ extension GuessedServer {
   }
 
   private mutating func sent(_ event: LineEvent, _ line: LineContext) -> LineEvent? {
-    var event = event
+    guard var event = event.isExact ? requests.answering(event) : event else { return nil }
     // A thread may print a request after its server has moved on.
     if let sent = event[.message(.term)], sent == 0 || sent < term { event[.message(.term)] = nil }
+    if event.isExact, event.messageType == .requestVoteRequest, role == .leader {
+      event[.message(.term)] = nil
+    }
     if event.messageType == .requestVoteRequest { electionTerm = event[.message(.term)] ?? electionTerm }
     guard event.messageType == .appendEntriesRequest else { return event }
     if line.mayBeLeftOver, !leadsUnknownTerm {
@@ -64,12 +74,13 @@ extension GuessedServer {
       let isResponseByName = event.messageType == .appendEntriesRequest && role == .leader
       return isResponseByName ? nil : event
     }
+    if event.isExact { requests.add(&event) }
     if event.messageType == .requestVoteRequest { request = (sender, stated) }
     guard event.messageType == .appendEntriesRequest else { return event }
     // The first request of a new leader may be printed with the receiver's old term.
     let hasOtherLeader =
       stated == ledTerm || followed.map { $0.term == stated && $0.leader != sender } == true
-    if hasOtherLeader { event[.message(.term)] = nil } else { followed = (sender, stated) }
+    if hasOtherLeader, !event.isExact { event[.message(.term)] = nil } else { followed = (sender, stated) }
     return event
   }
 }

@@ -20,6 +20,7 @@ struct GuessedServer {
   var request: (candidate: UInt64?, term: UInt64)?
   /// The sender of the latest AppendEntries request.
   var followed: (leader: UInt64?, term: UInt64)?
+  var requests = OpenRequests()
   private(set) var role: Role?
   private(set) var term: UInt64 = 0
   /// The term of the election in progress, if a line has shown it.
@@ -49,7 +50,9 @@ struct GuessedServer {
   /// The last role that a line showed as the server's state.
   private var shownRole: Role?
 
-  mutating func interpret(_ event: LineEvent, _ line: LineContext) -> Outcome {
+  mutating func interpret(_ stated: LineEvent, _ line: LineContext) -> Outcome {
+    var event = stated
+    let logState = event.name == .observed ? [] : event.take(Self.logFields)
     outcome = Outcome()
     latestLine = line.number
     let namesItself = event.name == .leaderObserved && event[.event(.leader)] == line.server
@@ -67,10 +70,31 @@ struct GuessedServer {
     } else {
       observe(event, line)
     }
+    if !logState.isEmpty { show(logState, after: event) }
     if outcome.events.contains(where: { ![.start, .observed].contains($0.name) }), term > 0 {
       hasActed = true
     }
     return outcome
+  }
+
+  private static let logFields: [MappingField] = [
+    .state(.lastLogIndex, .after), .state(.lastLogTerm, .after), .state(.commitIndex, .after),
+  ]
+
+  /// Adds what a record shows of the log to the last event of its step.
+  private mutating func show(_ logState: [LineFacts.Assignment], after step: LineEvent) {
+    // A program may print a start before it has read its state from disk.
+    guard let last = outcome.events.indices.last, step.name != .start || step[.ownTerm] ?? 0 > 0 else {
+      return
+    }
+    for assignment in logState {
+      let isCommit = assignment.field == .state(.commitIndex, .after)
+      if isCommit, !progress.admits(commit: assignment.value) {
+        outcome.ignoresDecrease = true
+      } else {
+        outcome.events[last][assignment.field] = assignment.value
+      }
+    }
   }
 
   /// The term of its campaign that a vote belongs to; nil if the voter may be answering an earlier one.
@@ -128,6 +152,20 @@ struct GuessedServer {
     show(LineEvent(.start))
   }
 
+  /// Records without starts show one where a follower applies its first entry again.
+  private func showsRestart(_ event: LineEvent, _ line: LineContext) -> Bool {
+    line.isRecord && !logsStarts && !line.isInTest && role == .follower
+      && progress.beginsAgain(with: event, line)
+  }
+
+  private mutating func assumeStartInSameTerm() {
+    let earlier = self
+    assumeStart()
+    term = earlier.term
+    votedTerm = earlier.votedTerm
+    ledTerm = earlier.ledTerm
+  }
+
   private mutating func forgetState() {
     let earlier = self
     self = GuessedServer()
@@ -144,6 +182,7 @@ struct GuessedServer {
       if commit == 0, hasCommitted, !logsStarts { assumeStart() }
       hasCommitted = commit > 0
     }
+    if showsRestart(event, line) { assumeStartInSameTerm() }
     if line.isRecord, event.name == .committed || event.name == .applied {
       shownRole = event.role(.shownRole) ?? shownRole
     } else if let shown = event.role(.shownRole) {
@@ -153,7 +192,8 @@ struct GuessedServer {
       if shown == .leader, role == .leader, own != ledTerm { event[.ownTerm] = nil }
     }
     if leadsUnknownTerm, event.name != .leaderObserved, let own { lead(own) }
-    if let own, own < shownTerm, !line.isRecord || event.name == .leaderObserved {
+    let mayBeOfEntry = [.entriesAppended, .logTruncated].contains(event.name) || event.isExact
+    if let own, own < shownTerm, !line.isRecord || event.name == .leaderObserved || mayBeOfEntry {
       outcome.ignoresDecrease = true
       event[.ownTerm] = nil
       event[.state(.votedFor, .after)] = nil

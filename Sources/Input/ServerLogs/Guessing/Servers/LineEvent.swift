@@ -4,6 +4,11 @@ struct LineEvent {
 
   var name: EventName
   private(set) var assignments: [LineFacts.Assignment] = []
+  /// The entries that it appends or sends.
+  var entries: EntryBatch?
+  var rpc: UInt64?
+  /// Whether its values stand in the fields of a message, so that its term is the message's.
+  var isExact = false
 
   init(_ name: EventName, term: UInt64? = nil) {
     self.name = name
@@ -38,17 +43,33 @@ struct LineEvent {
     return (ServerID(UInt32(server)), term)
   }
 
+  /// Removes some fields, and returns their values.
+  mutating func take(_ fields: [MappingField]) -> [LineFacts.Assignment] {
+    defer { assignments.removeAll { fields.contains($0.field) } }
+    return assignments.filter { fields.contains($0.field) }
+  }
+
   /// Nil if a required field is missing.
   func finished(of owner: LineOwner, at position: SourcePosition, time: WallTime?) -> TraceEvent? {
     var draft = EventDraft()
     draft.name = name
-    for assignment in assignments { draft.set(assignment.field, to: assignment.value) }
+    // The contents of a message would be taken for those of its server's present term.
+    let lacksTerm = name.hasMessage && self[.message(.term)] == nil && isExact
+    for assignment in assignments where !lacksTerm || !assignment.field.describesLog {
+      draft.set(assignment.field, to: assignment.value)
+    }
+    if let entries, !lacksTerm {
+      draft.entries = entries
+      draft.message.entries = entries
+    }
     draft.server = .known(owner.server)
     draft.group = owner.group
     draft.time = Observed(time)
     draft.completeMessage()
     draft.settleMoment()
-    return try? draft.finish(at: position)
+    var event = try? draft.finish(at: position)
+    event?.rpc = rpc == OpenRequests.paired ? nil : rpc
+    return event
   }
 }
 

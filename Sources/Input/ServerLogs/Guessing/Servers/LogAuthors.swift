@@ -30,6 +30,7 @@ struct LogAuthors {
     var starts: [String: [String: Int]] = [:]
     var all: Set<String> = []
     var hasNamelessRoles = false
+    var messengers: Set<String> = []
     for line in sample.lines {
       guard let match = rules.match(line) else { continue }
       let name = (match[.event(.server)] ?? match.impliedServer).map(style.name)
@@ -37,6 +38,7 @@ struct LogAuthors {
       if let name, match.rule.events.first?.name == .start {
         starts[name, default: [:]][line.pieces.shape, default: 0] += 1
       }
+      if let name, match.details.hasDirection { messengers.insert(name) }
       if match.rule.role == .leader, match[.ownTerm] == "0" { leadsTermZero = true }
       guard match.rule.showsRole else { continue }
       if let name { withRoles.insert(name) } else { hasNamelessRoles = true }
@@ -50,7 +52,7 @@ struct LogAuthors {
     isNewestFirst = steps.count { $1 < $0 } > steps.count { $1 > $0 }
     beginsBeforeTest =
       sample.clusters.count > 1 && !sample.clusters[0].contains { rules.match($0)?.rule.role == .leader }
-    let acting = withRoles.isEmpty ? starting : withRoles
+    let acting = [withRoles, starting].first { !$0.isEmpty } ?? messengers
     let only = acting.count == 1 ? acting.first : nil
     if sample.isLabOutput || sample.hasSeveralSources {
       kind = sample.isLabOutput ? .several : .sources

@@ -2,6 +2,9 @@
 package struct PrintedStateNotes: Hashable, Sendable {
   /// What was added to the program's indices, so that they count from 1.
   package var indexShift = 0
+  /// What was added to its terms, so that no leader has term 0.
+  package var termShift = 0
+  package var hasPreVotes = false
   package var hasSentinel = false
   package var isCompacted = false
   /// Whether the commit index may count from 0 or from 1.
@@ -16,8 +19,12 @@ package struct PrintedStateNotes: Hashable, Sendable {
   package var leaderCode: Int?
   /// A second key that could have the meaning of one that was read.
   package var rival: NamedField?
-  /// The keys that seem to describe the log or the commit index.
-  package var unreadKeys: [String] = []
+  /// A key of entries whose values differ between the servers, and are not compared.
+  package var localKey: String?
+  /// A key such as `seed` that was not taken for a Raft group, because each server has its own.
+  package var ownSeedKey: String?
+  /// The last line, if it has no newline and its last value was left out.
+  package var cutLine: Int?
   /// The lines about Raft that are no states.
   package private(set) var otherLineCount = 0
   package private(set) var firstOtherLine: Int?

@@ -1,0 +1,187 @@
+/// The request or the reply of an RPC that a line prints with the names of its fields, in any envelope.
+struct PrintedCall {
+  /// The meanings that an envelope may have for its message.
+  private static let ofEnvelope: Set<FieldMeaning> = [.term, .sender, .receiver, .peer, .requestID, .replyTo]
+
+  private let record: PrintedRecord
+  private let line: GuessedLine
+  private let wording: LineWording
+  private let style: LogStyle
+
+  init(_ record: PrintedRecord, _ line: GuessedLine, _ wording: LineWording, _ style: LogStyle) {
+    self.record = record
+    self.line = line
+    self.wording = wording
+    self.style = style
+  }
+
+  private var server: String? { wording.server.flatMap { line.pieces[$0].value } }
+
+  /// Nil unless the fields are those of a message, and the words say nothing else about it.
+  var match: RuleMatch? {
+    let reportsOutcome =
+      wording.isDenied || wording.has(Vocabulary.grants.union(Vocabulary.becomes).union(["voted"]))
+    guard !reportsOutcome, !record.isOpen else { return nil }
+    // The fields of a sentence may be the server's own.
+    let objects = record.objects.indices.dropFirst(line.record == nil ? 1 : 0)
+    let found = objects.compactMap { object in type(of: object).map { (object: object, type: $0) } }
+    let matches = found.compactMap { object, type -> RuleMatch? in
+      var values = FieldValues(record, from: object, inherits: Self.ofEnvelope.contains)
+      let match = match(type, &values, server: server)
+      return isCertain(match, values, of: object, isAlone: found.count == 1) ? match : nil
+    }
+    guard matches.count == found.count else { return nil }
+    if matches.count == 2, found[0].type.isRequest != found[1].type.isRequest {
+      return found[0].type.isRequest ? exchange(matches[0], matches[1]) : exchange(matches[1], matches[0])
+    }
+    return matches.sole
+  }
+
+  private func type(of object: Int) -> MessageType? {
+    var values = FieldValues(record, from: object)
+    let isForVote = wording.hasStem("vote", "prevote", "requestvote", "campaign") || wording.has(["rv"])
+    let isForEntries = wording.hasStem("append", "heartbeat") || wording.has(["ae"])
+    guard !values.has(.role) || line.record != nil, !wording.hasStem("snapshot") else { return nil }
+    if values.has(.prevIndex) || values.has(.prevTerm) && values.has(.logOffset) {
+      return .appendEntriesRequest
+    }
+    if values.first([.granted], \.boolean) != nil { return .requestVoteResponse }
+    if values.has(.lastIndex), values.has(.lastTerm), !values.has(.log),
+      values.has(.candidate) || isForVote && !wording.namesReply
+    {
+      return .requestVoteRequest
+    }
+    let hasAnswer = values.first([.success, .rejected], \.boolean) != nil
+    if isForVote, !isForEntries, hasAnswer || values.first([.vote], { Bool($0.text.lowercased()) }) != nil {
+      return .requestVoteResponse
+    }
+    let hasProgress = values.first([.matchIndex, .conflictIndex], \.number) != nil
+    return isForEntries && (hasAnswer || hasProgress && wording.namesReply) || hasAnswer && hasProgress
+      ? .appendEntriesResponse : nil
+  }
+
+  /// Whether the term is the message's, and the line is about the message itself.
+  private func isCertain(_ match: RuleMatch, _ values: FieldValues, of object: Int, isAlone: Bool) -> Bool {
+    guard let type = match.messageType, match[.message(.term)] != nil else { return false }
+    let isAboutVote = [.requestVoteRequest, .requestVoteResponse].contains(type)
+    if isAboutVote, style.hidesPreVotes, !values.has(.isPreVote) { return false }
+    let termObject = values.used.first { $0.meaning == .term }?.object
+    let isBesideServer =
+      record.fields.contains { $0.meaning == .server && $0.object == termObject }
+      || termObject == 0 && line.record == nil
+    if isBesideServer, wording.sends != true || line.record == nil { return false }
+    guard type.isRequest else {
+      return !isAlone || wording.namesReply || match.details.hasDirection
+        || values.has(.sender) && values.has(.receiver)
+    }
+    // A reply's line may print only the request that it answers.
+    var named = values
+    let author = named.server(type == .appendEntriesRequest ? .leader : .candidate).map(style.name)
+    let isOfAuthor = author == nil || author == match[.message(.from)].map(style.name)
+    return !isAlone || isOfAuthor && !wording.namesReply
+  }
+
+  /// The message of a type.
+  func match(_ type: MessageType, _ values: inout FieldValues, server stated: String?) -> RuleMatch {
+    let isPreVote =
+      values.first([.isPreVote], \.boolean)
+      ?? Phrase(text: wording.words.joined(separator: " ")).isAboutPreVote
+    let number = MessageType.allCases.firstIndex(of: isPreVote ? type.asPreVote : type) ?? 0
+    var match = RuleMatch(rule: LineRule(slots: [], events: [], isFromFields: true), values: [])
+    match.supply(.event(.server), stated)
+    match.supplyOwner(from: line, wording)
+    match.supply(.message(.term), values.number(.messageTerm, .term))
+    let isSent = supplyEnds(of: type, &values, to: &match)
+    var settings = [Setting(field: .message(.type), source: .constant(UInt64(number)))]
+    if let answer = supplyContents(of: type, &values, to: &match) {
+      let field: MappingField = .message(type == .requestVoteResponse ? .voteGranted : .success)
+      settings.append(Setting(field: field, source: .constant(answer ? 1 : 0)))
+    }
+    match.rule.events = [EventRule(name: isSent ? .messageSent : .messageReceived, settings: settings)]
+    match.details.rpc = values.first([type.isRequest ? .requestID : .replyTo], \.number).flatMap {
+      UInt64(exactly: $0)
+    }
+    match.details.fields = values.used
+    return match
+  }
+
+  /// - Returns: whether the line's server sends the message, as far as the line says.
+  private func supplyEnds(of type: MessageType, _ values: inout FieldValues, to match: inout RuleMatch)
+    -> Bool
+  {
+    func named(_ place: Int?) -> String? { place.flatMap { line.pieces[$0].value } }
+    var sender = values.server(.sender) ?? named(wording.sender)
+    var receiver = values.server(.receiver) ?? named(wording.receiver)
+    if wording.sends == true { receiver = receiver ?? values.server(.peer) }
+    if wording.sends == false { sender = sender ?? values.server(.peer) }
+    if type.isRequest {
+      sender = sender ?? values.server(type == .appendEntriesRequest ? .leader : .candidate)
+    }
+    match.supply(.message(.from), sender)
+    match.supply(.message(.to), receiver)
+    match.details.hasDirection = wording.sends != nil
+    return wording.sends ?? (receiver != nil || sender == nil)
+  }
+
+  /// - Returns: whether a reply grants or accepts.
+  private func supplyContents(of type: MessageType, _ values: inout FieldValues, to match: inout RuleMatch)
+    -> Bool?
+  {
+    switch type {
+    case .requestVoteRequest:
+      match.supply(.message(.lastLogIndex), values.number(.lastIndex))
+      match.supply(.message(.lastLogTerm), values.first([.lastTerm], \.number).map { String(max($0, 0)) })
+      return nil
+    case .appendEntriesRequest:
+      match.supply(.message(.prevLogIndex), values.number(.prevIndex, .logOffset))
+      match.supply(
+        .message(.prevLogTerm), values.first([.prevTerm], \.number).flatMap { $0 > 0 ? String($0) : nil })
+      match.supply(.message(.leaderCommit), values.number(.leaderCommit, .commitIndex))
+      match.details.entries = values.entries()
+      return nil
+    default:
+      let stated =
+        values.first([.granted, .success, .vote], \.boolean)
+        ?? values.first([.rejected], \.boolean).map { !$0 }
+      let worded = wording.has(Vocabulary.refusals) ? false : wording.has(Vocabulary.grants) ? true : nil
+      guard type == .appendEntriesResponse, stated != false, let index = values.first([.matchIndex], \.number)
+      else { return stated ?? worded }
+      // Without an answer, a program acknowledges by a positive index.
+      guard stated == true || index > 0 else { return nil }
+      match.supply(.message(.matchIndex), String(index))
+      return true
+    }
+  }
+
+  /// A line with a request and its reply, which either the caller or the handler prints.
+  private func exchange(_ request: RuleMatch, _ reply: RuleMatch) -> RuleMatch? {
+    var values = FieldValues(record)
+    guard let own = server.map(style.name), let author = values.server(.leader, .candidate) else {
+      return nil
+    }
+    func directed(_ match: RuleMatch, _ name: EventName, from sender: String?, to receiver: String?)
+      -> RuleMatch
+    {
+      var message = match
+      message.rule.slots = match.rule.slots.map {
+        [.field(.message(.from)), .field(.message(.to))].contains($0) ? .ignored : $0
+      }
+      message.rule.events = [EventRule(name: name, settings: match.rule.events[0].settings)]
+      return message.supplying(.message(.from), sender).supplying(.message(.to), receiver)
+    }
+    guard style.name(author) == own else {
+      var received = directed(request, .messageReceived, from: author, to: nil)
+      received.details.sequel = [directed(reply, .messageSent, from: nil, to: author)]
+      return received
+    }
+    // The request was sent some time ago, so only its reply is a step of this line.
+    let peer = [reply[.message(.from)], reply[.message(.to)], values.server(.peer)].compactMap { $0 }.first {
+      style.name($0) != own
+    }
+    return peer.map { directed(reply, .messageReceived, from: $0, to: nil) }
+  }
+}
+
+extension MessageType {
+  var isRequest: Bool { [.requestVoteRequest, .preVoteRequest, .appendEntriesRequest].contains(self) }
+}

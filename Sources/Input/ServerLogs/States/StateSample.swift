@@ -1,0 +1,87 @@
+/// The records at the beginning of one file, or at the place that its reader has reached.
+struct StateSample {
+  /// A few records with long logs fit.
+  static let length = 16 * LineReader.probeLength
+  private static let recordMaximum = 20_000
+
+  private(set) var records: [StateRecord] = []
+  /// The line of each record.
+  private(set) var lines: [Int] = []
+  private(set) var testCount = 0
+  /// Whether other lines are about elections.
+  private(set) var hasOtherSteps = false
+
+  /// - Parameter recordMaximum: if given, the sample also ends where format detection does.
+  init(_ log: LineReader, _ finder: StateFinder, recordMaximum: Int? = nil) {
+    for length in [
+      recordMaximum == nil ? Self.length : LineReader.probeLength, LineReader.lineLengthMaximumDefault + 2,
+    ] {
+      if read(log, length: length, finder, recordMaximum: recordMaximum ?? Self.recordMaximum) { return }
+    }
+  }
+
+  /// False if not even one line fits the length.
+  private mutating func read(_ log: LineReader, length: Int, _ finder: StateFinder, recordMaximum: Int)
+    -> Bool
+  {
+    var tests = TesterOutput(expectsTests: true)
+    let name = ServerName.number(ofPath: log.name).map(String.init)
+    let preview = log.preview(length: length)
+    var total = 0
+    while records.count < recordMaximum, let line = try? preview.nextReadable() {
+      guard line.isTerminated || total + line.count < length - 1 else { return total > 0 }
+      total += line.count + 1
+      let bytes = preview.withBytes(of: line) { $0.copied }
+      let kind = tests.consider(bytes.span, line: 0)
+      if kind == .beginsTest { testCount += 1 }
+      guard kind == .other else { continue }
+      let found = finder.records(in: PrintedValue(bytes[...])).filter { !$0.isTorn }
+      if !found.contains(where: \.isState), bytes.first?.isOne(of: "#/") == false,
+        RaftWords.mayShowLeader(bytes.span) || RaftWords.mentionsCheckedStep(bytes.span)
+      {
+        hasOtherSteps = true
+      }
+      records += found.map { $0.named(preview.origin, orElse: name) }
+      lines += found.map { _ in line.number }
+    }
+    return true
+  }
+
+  /// A guess reads more of records that describe steps, unless they have logs.
+  var showsStates: Bool {
+    let named = records.filter { $0.server != nil && $0.isState }
+    let clearCount = named.count { record in
+      let showsRole = record.role != nil || record.hasList && (record[.role] != nil || !record.has(.role))
+      return showsRole && record.has(.term) && !record.isVague(.term)
+    }
+    let times = named.compactMap { $0.value(.time).flatMap { Timestamp.read($0.decoded.span)?.nanoseconds } }
+    let steps = zip(times, times.dropFirst())
+    guard steps.count(where: >) <= steps.count(where: <) else { return false }
+    guard clearCount * 2 > named.count else { return lacksOnlyNames }
+    let hasLogs = named.contains {
+      $0.hasList || $0.value(.log)?.decoded.first?.isDigit == true || $0[.lastTerm] != nil
+    }
+    return hasLogs
+      || !hasOtherSteps && !named.contains { $0.describesStep || !$0.has(.server) && $0.has(.event) }
+  }
+
+  /// Whether the records would be states if the user said which field is their server or their term.
+  private var lacksOnlyNames: Bool {
+    let similar = records.filter { $0.resemblesState && $0.hasList }
+    guard similar.count * 2 > records.count else { return false }
+    let suggested = FieldSuggestions(similar).all.map(\.meaning)
+    let missing = [similar[0].server == nil ? FieldMeaning.server : nil, similar[0].has(.term) ? nil : .term]
+    return !suggested.isEmpty && missing.allSatisfy { $0.map(suggested.contains) ?? true }
+  }
+}
+
+extension StateRecord {
+  /// The record with the server that a collector or its file names, unless it names one itself.
+  func named(_ origin: LineOrigin, orElse name: String?) -> StateRecord {
+    guard server == nil else { return self }
+    var record = self
+    let source = origin.source.flatMap { $0.identifiesServer && !$0.name.isEmpty ? $0.name : nil }
+    record.server = name ?? source.map { String(decoding: $0, as: UTF8.self) }
+    return record
+  }
+}

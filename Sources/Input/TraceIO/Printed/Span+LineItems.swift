@@ -1,0 +1,99 @@
+/// Splits a whole line into items, of which those without a key are prose, a logger's prefix or a value by itself.
+extension Span<UInt8> {
+  /// - Returns: the items, and whether a bracket or a quoted value is left open.
+  func lineItems() -> (items: [ItemPlace], isOpen: Bool) {
+    var items: [ItemPlace] = []
+    var isOpen = false
+    var mark: KeyPlace.Mark?
+    var i = skipping(from: 0, while: \.separatesFields)
+    while i < count {
+      if let key = keyInLine(at: i, after: mark) {
+        let start = key.name.lowerBound
+        if start > i + 1, !self[start - 1].isQuotationMark { items.append(ItemPlace(value: i..<start)) }
+        let value = value(after: key, &isOpen)
+        items.append(ItemPlace(key: key.name, value: value))
+        mark = byte(value.lowerBound).isOpeningBracket && mark == nil ? nil : key.mark
+        i = value.upperBound
+      } else {
+        let end = endOfProse(from: i, &isOpen)
+        items.append(ItemPlace(value: i..<end))
+        i = end
+      }
+      i = skipping(from: i, while: \.separatesFields)
+    }
+    return (items, isOpen)
+  }
+
+  /// The key of a field, which may follow a prefix without a space, as in `DEBUG:root:node=1`.
+  private func keyInLine(at start: Int, after mark: KeyPlace.Mark?) -> KeyPlace? {
+    let key = key(at: start)
+    if let key, key.mark != .colon { return key.mark == .space ? nil : key }
+    if let key, mark == .colon, !isLabel(key, allowsEquals: true) { return key }
+    let sign = skipping(from: start) {
+      !$0.separatesFields && !$0.isOpeningBracket && !$0.isQuotationMark && !$0.is("=")
+    }
+    let name = skippingBack(from: sign, while: \.continuesName)
+    if byte(sign).is("="), name > start, let inner = self.key(at: name) { return inner }
+    return key.flatMap { isLabel($0, allowsEquals: false) ? nil : $0 }
+  }
+
+  /// Whether a word with a colon only introduces what follows, as in `INFO: term=2` and `raft.go:42: …`.
+  private func isLabel(_ label: KeyPlace, allowsEquals: Bool) -> Bool {
+    let start = skipping(from: label.end, while: \.isWhiteSpace)
+    let word = skipping(from: start) { $0.isWordByte }
+    if start == count || byte(start).isDigit && byte(word).is(":") && !byte(word + 1).isDigit { return true }
+    guard let next = key(at: start), !isPort(at: next.end) else { return false }
+    return next.mark == .colon || !allowsEquals
+  }
+
+  private func isPort(at start: Int) -> Bool {
+    byte(start - 1).is(":") && 4...5 ~= skipping(from: start, while: \.isDigit) - start
+  }
+
+  private func value(after key: KeyPlace, _ isOpen: inout Bool) -> Range<Int> {
+    let start = skipping(from: key.end, while: \.isWhiteSpace)
+    let isEmpty = start > key.end && key.mark == .equals && self.key(at: start)?.mark == .equals
+    guard !isEmpty else { return key.end..<key.end }
+    if byte(start).is("\""), endOfQuotation(at: start) == nil { isOpen = true }
+    var i = start
+    while i < count, !endsValue(at: i, from: start) {
+      guard let end = endOfPart(at: i) else {
+        if self[i].isOpeningBracket { isOpen = true }
+        return start..<Swift.max(i, Swift.min(start + 1, count))
+      }
+      i = end
+    }
+    return start..<i
+  }
+
+  /// A number goes on over further numbers and arrows, so that `1 000` and `2 -> 3` are not read as their first part.
+  private func endsValue(at i: Int, from start: Int) -> Bool {
+    guard self[i].separatesFields else { return false }
+    guard self[i].isWhiteSpace else {
+      return byte(i + 1).isWhiteSpace || i + 1 == count || key(at: i + 1)?.end != nil && !byte(i + 1).isDigit
+    }
+    if endsTypeName(at: i, from: start) { return false }
+    let isChange = matches("-> ", at: i + 1) || matches("->", at: i - 2)
+    return !isChange && !(self[start].isDigit && byte(i + 1).isDigit)
+  }
+
+  /// The end of a word, or of a word with the brackets that follow it.
+  private func endOfProse(from start: Int, _ isOpen: inout Bool) -> Int {
+    var i = start
+    while i < count, !self[i].separatesFields {
+      guard let end = endOfPart(at: i) else {
+        if self[i].isOpeningBracket { isOpen = true }
+        return i + 1
+      }
+      // A colon may join a prefix to a value, as in `DEBUG:root:Node(…)`.
+      let endsLabel = self[i].is(":") && !byte(i + 1).is(":") && !byte(i + 1).isDigit && !byte(i + 1).is("/")
+      if end > i + 1 || endsLabel { return end }
+      i = end
+    }
+    return i
+  }
+}
+
+extension UInt8 {
+  @inline(__always) fileprivate var separatesFields: Bool { separatesItems || self.is("|") }
+}

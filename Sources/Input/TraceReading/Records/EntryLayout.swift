@@ -1,0 +1,176 @@
+/// Which fields of an entry are its term, its index and its command: by their names, or else by how their values behave.
+package struct EntryLayout {
+  package struct Entry: Hashable {
+    package var index: Int?
+    package var term: Int?
+    package var command: PayloadHash?
+    /// Whether its command is missing, or a placeholder such as 0.
+    package var isBlank = false
+    /// Whether it can be the entry that some programs keep before the first.
+    package var mayBeSentinel = false
+    /// Whether it has fields besides its term and index, none of which was read as its command.
+    package var hidesCommand = false
+  }
+
+  /// What is known about some entries from the record that lists them.
+  package struct Bounds {
+    /// The term of their server or their message.
+    package let term: Int
+    /// The indices that the first of them may have.
+    package let firstIndices: ClosedRange<Int>
+    /// Whether the server has just created the last of them, as leader.
+    package let createsLast: Bool
+
+    package init(term: Int, firstIndices: ClosedRange<Int>, createsLast: Bool = false) {
+      self.term = term
+      self.firstIndices = firstIndices
+      self.createsLast = createsLast
+    }
+  }
+
+  /// How often something was seen, and how often it did not fit.
+  private struct Count {
+    var all = 0
+    var misfits = 0
+
+    mutating func add(fits: Bool) {
+      all += 1
+      if !fits { misfits += 1 }
+    }
+
+    /// A faulty server may break any rule, so a few records cannot change how the others are read.
+    var mostlyFits: Bool { misfits * 4 <= all }
+  }
+
+  private struct Column {
+    /// Negative from the end, because Go's `{set x 1 3}` has a command of any number of words before its term.
+    let number: Int
+    var asTerm = Count()
+    var asNewTerm = Count()
+    var asIndex = Count()
+
+    var mayBeTerm: Bool { asTerm.mostlyFits && asNewTerm.mostlyFits }
+    var mayBeIndex: Bool { asIndex.all > 0 && asIndex.misfits == 0 }
+  }
+
+  private static let keyCountMaximum = 1000
+
+  private let lexicon: Lexicon
+  private var meanings: [ArraySlice<UInt8>: FieldMeaning?] = [:]
+  private var columns = [0, 1, 2, 3, -1, -2].map { Column(number: $0) }
+  private var termColumn: Int? = 0
+  private var indexColumn: Int?
+  /// The keys without a known meaning that belong to the command.
+  package var commandKeys: Set<String> = []
+
+  package init(_ lexicon: Lexicon) { self.lexicon = lexicon }
+
+  /// Weighs which columns can be the term and the index.
+  package mutating func learn(from log: [PrintedEntry], _ bounds: Bounds) {
+    let entries = log.drop { $0.fields.isEmpty }
+    guard let first = entries.first, !namesTerm(first) else { return }
+    for i in columns.indices {
+      let column = columns[i].number
+      columns[i].asTerm.add(fits: entries.allSatisfy { $0.number(at: column) ?? .max <= max(bounds.term, 0) })
+      if bounds.createsLast {
+        columns[i].asNewTerm.add(fits: entries.last?.number(at: column) == bounds.term)
+      }
+      let start = first.number(at: column) ?? .min
+      let mayStart =
+        bounds.firstIndices.contains(start) && first.fields.count > 1 && first.fields[0].key == nil
+      columns[i].asIndex.add(
+        fits: mayStart && entries.enumerated().allSatisfy { $1.number(at: column) == start + $0 })
+    }
+    chooseColumns()
+  }
+
+  /// A column that could be both is the index only if another can be the term.
+  private mutating func chooseColumns() {
+    let fitting = columns.filter(\.mayBeTerm)
+    let fewest = fitting.map { $0.asTerm.misfits + $0.asNewTerm.misfits }.min()
+    let best = fitting.filter { $0.asTerm.misfits + $0.asNewTerm.misfits == fewest }
+    let term = best.first { !$0.mayBeIndex } ?? best.first
+    termColumn = term?.number
+    indexColumn =
+      columns.first { $0.mayBeIndex && $0.number != termColumn && ($0.number >= 0 || termColumn ?? 0 < 0) }?
+      .number
+  }
+
+  private mutating func namesTerm(_ entry: PrintedEntry) -> Bool {
+    entry.fields.contains { $0.key.flatMap { meaning(of: $0) } == .term }
+  }
+
+  /// - Parameter symbols: where the text of its command is kept for reports.
+  package mutating func entry(_ printed: PrintedEntry, _ symbols: TraceSymbols? = nil) -> Entry {
+    var entry = Entry(hidesCommand: printed.isReference)
+    var command: [PrintedValue.Item] = []
+    for (field, meaning) in zip(printed.fields, meanings(in: printed)) {
+      switch meaning {
+      case .term?: entry.term = field.value.number
+      case .index?: entry.index = field.value.number
+      case .command?: command.append(field)
+      case .ignore?: break
+      default: entry.hidesCommand = true
+      }
+      if Redaction.isActive, meaning != .term, meaning != .index { Redaction.learn(command: field.value) }
+    }
+    let text = Self.text(of: command)
+    if let text, !text.isEmpty {
+      let bytes = Array(text.utf8)
+      entry.command = symbols?.payloadTexts.digest(command: bytes.span) ?? PayloadHash(of: bytes.span)
+    }
+    entry.hidesCommand = text == nil || entry.hidesCommand && command.isEmpty
+    entry.isBlank = ["", "0", "-1", "[]"].contains(text ?? "")
+    entry.mayBeSentinel = entry.term.map { $0 <= 0 } ?? (text == "" && !printed.isReference)
+    return entry
+  }
+
+  /// The fields that have a key without a known meaning, and that the servers could agree on.
+  package mutating func unknownFields(of printed: PrintedEntry) -> [PrintedValue.Item] {
+    zip(printed.fields, meanings(in: printed)).filter { field, meaning in
+      guard let name = field.name?.lowercased(), meaning == nil else { return false }
+      return !field.value.mayBeLocal && !Lexicon.progressWords.contains(where: name.contains)
+    }.map(\.0)
+  }
+
+  /// `.term`, `.index`, `.command` or `.ignore`; nil for a field that is not read.
+  private mutating func meanings(in printed: PrintedEntry) -> [FieldMeaning?] {
+    let term = namesTerm(printed) ? nil : termColumn.map(printed.place)
+    let index = indexColumn.map(printed.place)
+    return printed.fields.enumerated().map { place, field in
+      let named = field.key.flatMap { meaning(of: $0) }
+      if named == .term || named == .index || named == .ignore { return named }
+      if place == term, named == nil, field.value.number != nil { return .term }
+      guard field.key == nil else {
+        return named == .command || commandKeys.contains(field.name ?? "") ? .command : nil
+      }
+      if place == index { return .index }
+      return place < 2 || !field.value.mayBeLocal ? .command : nil
+    }
+  }
+
+  private mutating func meaning(of key: ArraySlice<UInt8>) -> FieldMeaning? {
+    if let known = meanings[key] { return known }
+    let meaning = lexicon.meaning(inEntry: String(decoding: key, as: UTF8.self))
+    if meanings.count < Self.keyCountMaximum { meanings[Array(key)[...]] = meaning }
+    return meaning
+  }
+
+  /// Nil if a part is only a reference, which differs from server to server.
+  private static func text(of command: [PrintedValue.Item]) -> String? {
+    var parts: [(key: String?, text: String)] = []
+    for field in command {
+      guard let text = field.value.canonicalText else { return nil }
+      if !text.isEmpty { parts.append((field.name, text)) }
+    }
+    guard parts.count > 1, parts[0].key != nil else { return parts.map(\.text).joined(separator: " ") }
+    return "{\(parts.map { "\($0.key ?? ""): \($0.text)" }.sorted().joined(separator: ", "))}"
+  }
+}
+
+extension PrintedValue {
+  /// Whether it is a flag or a time, which each server may set for itself.
+  fileprivate var mayBeLocal: Bool {
+    bytes.count < 32 && (Bool(text.lowercased()) != nil || number == nil && Double(text) != nil)
+  }
+}
