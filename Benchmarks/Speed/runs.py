@@ -1,4 +1,4 @@
-"""Writes correct runs of any length: a lab's debug prints, and a recording in which the membership keeps changing."""
+"""Writes correct runs of any length: a lab's debug prints, printed states, and a recording in which the membership keeps changing."""
 
 import json
 import random
@@ -92,6 +92,43 @@ def changing_run(changes: int, *, elects: bool, renames: bool) -> Iterator[Event
             for peer in peers:
                 yield from exchange(leader, peer, term, request, {"type": "AppendEntriesResponse", "success": True, "matchIndex": index})
             yield {"event": "committed", "server": leader, "index": index, "term": term}
+
+
+def state_records(chance: random.Random) -> Iterator[Event]:
+    """Three servers print their state after each step. Each run ends at 50 entries, and has a seed of its own."""
+    for seed in count(1):
+        logs: list[list[Event]] = [[], [], []]
+        commits = [0, 0, 0]
+        term = 0
+        while len(logs[0]) < 50:
+            term += 1
+            leader = chance.randrange(3)
+            followers = [server for server in range(3) if server != leader]
+            steps = [(leader, "candidate", "elect"), *((server, "follower", "elect") for server in followers), (leader, "leader", "elect")]
+            for _ in range(min(chance.randrange(5, 30), 50 - len(logs[0]))):
+                for action in ("append", "commit"):
+                    steps += [(leader, "leader", action), *((server, "follower", action) for server in followers)]
+            for server, role, action in steps:
+                if action == "append":
+                    entry: Event = {"term": term, "command": f"x={chance.randrange(10**6)}"}
+                    logs[server].append(entry if server == leader else logs[leader][-1])
+                if action == "commit":
+                    commits[server] = len(logs[server])
+                state: Event = {"seed": seed, "node": f"n{server}", "term": term, "role": role, "votedFor": f"n{leader}"}
+                yield state | {"log": logs[server], "commitIndex": commits[server]}
+
+
+def printed_states(size: int, folder: Path) -> Path:
+    """Writes about so many bytes of states, as JSON lines."""
+    path = folder / f"states-{size}.jsonl"
+    folder.mkdir(parents=True, exist_ok=True)
+    written = 0
+    with path.open("w") as file:
+        for record in state_records(random.Random(1)):
+            written += file.write(json.dumps(record) + "\n")
+            if written >= size:
+                break
+    return path
 
 
 def membership_changes(changes: int, folder: Path, *, elects: bool, renames: bool) -> Path:

@@ -30,7 +30,7 @@ from inputs import (
     simulation,
 )
 from measure import Command, first_run, measure, ratio
-from runs import lab_prints, membership_changes
+from runs import lab_prints, membership_changes, printed_states
 
 ROOT = Path(__file__).resolve().parents[2]
 STEPS = 200_000
@@ -129,6 +129,14 @@ def prints(setup: Setup) -> Iterator[Row]:
     yield [f"a lab's debug prints, {size([path])}", milliseconds(peer.cpu), f"{ratio(ours.cpu, peer.cpu):.2f}×"]
 
 
+def states(setup: Setup) -> Iterator[Row]:
+    """CPU time beside orjson for printed states."""
+    path = printed_states(32 * MEGABYTE, setup.folder)
+    ours, peer = measure([Command([setup.binary, "check", path]), Command([sys.executable, "-c", PARSE, path])], setup.runs)
+    yield ["input", "orjson", "`check`"]
+    yield [f"states with up to 50 entries each, {size([path])}", milliseconds(peer.cpu), f"{ratio(ours.cpu, peer.cpu):.2f}×"]
+
+
 def scaling(setup: Setup) -> Iterator[Row]:
     """CPU time at ten times the changes of membership, and at ten times the groups."""
 
@@ -218,6 +226,7 @@ TABLES: dict[str, Callable[[Setup], Iterator[Row]]] = {
     "peers": peers,
     "viewer": viewer,
     "prints": prints,
+    "states": states,
     "scaling": scaling,
     "groups": groups,
     "cores": cores,

@@ -71,6 +71,14 @@ def test_the_viewer_is_redacted_with_the_report(action):
     assert "10.77.0.1" not in result.files["1-cluster.html"]
 
 
+def test_the_viewer_reads_the_records_as_the_check_does(action, commands):
+    commands("raft-trace", 'echo "$@"')
+    options = "--trust-guess --field index=pos --line append=LOG_ADD --first-index 0"
+    log = action(path="runs/good run", program="", options=options).log
+    (view,) = (line for line in log.splitlines() if line.startswith("view "))
+    assert view.endswith("viewer.html --line=append=LOG_ADD --field=index=pos --first-index=0 --trust-guess -- runs/good run")
+
+
 def test_the_viewer_gets_the_limits_of_the_check(action, commands):
     commands("raft-trace", 'echo "$@"')
     log = action(path="runs/good run", program="", options="--max-terms 300000 --max-groups=60000 --strict").log

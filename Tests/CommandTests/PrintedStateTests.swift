@@ -103,8 +103,23 @@ struct PrintedStateTests {
   }
 
   @Test func `A commit that is legal if it counts from 0 is not accused`() throws {
-    let outcome = try check(State("a", 2, "leader", [1, 2], 0), State("a", 2, "leader", [1, 2], 1))
-    #expect(outcome.status == 0 && outcome.words.contains("may count from 0 or 1"), "\(outcome)")
+    let lines = [State("a", 2, "leader", [1, 2], 0), State("a", 2, "leader", [1, 2], 1)].map {
+      Self.record($0, as: "terms")
+    }
+    let outcome = try check(lines)
+    #expect(
+      outcome.status == 2 && outcome.words.contains("Add --first-index 1 or --first-index 0"), "\(outcome)")
+    #expect(try check(lines, "check --first-index 0").status == 0)
+    #expect(try check(lines, "check --first-index 1").status == 1)
+  }
+
+  @Test func `An entry that is lost if the commit index counts from 0 is not passed`() throws {
+    let lines = [State("a", 1, "leader", [1, 1], 1), State("b", 2, "leader", [1], 0)].map {
+      Self.record($0, as: "terms")
+    }
+    #expect(try check(lines).status == 2)
+    #expect(try check(lines, "check --first-index 0").status == 1)
+    #expect(try check(lines, "check --first-index 1").status == 0)
   }
 
   @Test func `A commit index may fall in a restart, but not in office`() throws {

@@ -78,7 +78,7 @@ struct FileSelection {
     guard let source = try? ByteSource(path: path) else { return false }
     let lines = table.lines(of: source, as: format)
     let prefix = lines.prefix(FormatTable.prefixLength)
-    return format.fit(prefix) > 0 || format.mapping?.hasLines(in: prefix) ?? false
+    return format.fit(prefix, table.records) > 0 || format.mapping?.hasLines(in: prefix) ?? false
   }
 
   /// Whether an unrecognized file may be a damaged or unknown log, so that the user must see its error.

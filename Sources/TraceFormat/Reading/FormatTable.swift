@@ -49,8 +49,8 @@ public struct FormatTable: Sendable {
   /// - Throws: `emptyInput`, or `unknownFormat` with what the input looks like and what to do.
   public func guess(_ prefix: [UInt8], file: String) throws(ReadingError) -> InputFormat {
     guard !prefix.isEmpty else { throw ReadingError(file: file, kind: .emptyInput) }
-    if !own.isEmpty, let format = Self.best(of: own, for: PageText.plain(prefix)) { return format }
-    if let format = Self.best(of: marked, for: prefix) { return format }
+    if !own.isEmpty, let format = best(of: own, for: PageText.plain(prefix)) { return format }
+    if let format = best(of: marked, for: prefix) { return format }
     if let mapping = MappingDetection.mapping(for: PageText.plain(prefix), excluding: Set(own.map(\.name))) {
       return .mapped(mapping)
     }
@@ -131,8 +131,8 @@ public struct FormatTable: Sendable {
     }
     lines.unwrap(
       WrapperDetector { prefix, claimants in
-        if claimants == .documents { return Self.best(of: traces.filter(\.isDocument), for: prefix) != nil }
-        return Self.best(of: traces, for: prefix) != nil
+        if claimants == .documents { return best(of: traces.filter(\.isDocument), for: prefix) != nil }
+        return best(of: traces, for: prefix) != nil
           || mappings.contains { $0.recognizedLines(in: prefix, searches: 0) > 0 }
           || claimants == .all
             && MappingDetection.recognizesPlainLine(in: prefix, excluding: Set(own.map(\.name)))
@@ -141,10 +141,10 @@ public struct FormatTable: Sendable {
   }
 
   /// Nil if no format fits.
-  private static func best(of formats: [InputFormat], for prefix: [UInt8]) -> InputFormat? {
+  private func best(of formats: [InputFormat], for prefix: [UInt8]) -> InputFormat? {
     var best: (format: InputFormat, fit: Int)?
     for format in formats {
-      let fit = format.fit(prefix)
+      let fit = format.fit(prefix, records)
       if fit == .max { return format }
       if fit > best?.fit ?? 0 { best = (format, fit) }
     }

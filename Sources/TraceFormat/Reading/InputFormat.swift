@@ -138,7 +138,7 @@ public enum InputFormat: Sendable {
   ///
   /// A mapping scores the number of lines that it recognizes. A signature scores almost `Int.max`, and the
   /// small offsets decide between formats whose signatures match the same file.
-  func fit(_ prefix: [UInt8]) -> Int {
+  func fit(_ prefix: [UInt8], _ records: RecordOptions = RecordOptions()) -> Int {
     switch self {
     case .native: NativeTraceReader.recognizes(prefix.span) ? Int.max : 0
     case .etcdRaft: EtcdRaftTraceReader.recognizes(prefix.span) ? Int.max - 1 : 0
@@ -157,7 +157,7 @@ public enum InputFormat: Sendable {
     case .etcdWALDump: EtcdWALDumpReader.recognizes(prefix.span) ? Int.max - 1 : 0
     case .etcdSnapshot: EtcdSnapshotReader.recognizes(prefix.span) ? Int.max : 0
     case .mapped(let mapping) where mapping === Self.maelstromName:
-      MaelstromReader.recognizes(prefix) ? Int.max - 2 : 0
+      MaelstromReader.recognizes(prefix, options: records) ? Int.max - 2 : 0
     case .mapped(let mapping) where mapping.readsStates: mapping === Self.printedStatesName ? 0 : 1
     case .mapped(let mapping): mapping.recognizedLines(in: prefix)
     }

@@ -39,7 +39,7 @@ struct EntryAgreement {
       if first.server == server {
         tally.isChanged = tally.isChanged || first.text != text
       } else if first.text == text {
-        tally.agreements += 1
+        if !field.value.isNothing { tally.agreements += 1 }
       } else {
         tally.differences += 1
         tally.firstDifference = tally.firstDifference ?? record

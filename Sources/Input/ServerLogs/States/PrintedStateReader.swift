@@ -72,14 +72,12 @@ package struct PrintedStateReader: TraceReader {
     throws(ReadingError)
   {
     let place = lines.unwrapping.line(of: line.number)
-    switch tally.tests.consider(text.bytes.span, line: line.number) {
-    case .beginsTest: return tally.tests.currentGroup = tests.begin(tally.tests.currentName, symbols)
-    case .tester: return
-    case .other: break
-    }
+    let kind = tally.tests.consider(text.bytes.span, line: line.number)
+    if kind == .beginsTest { return tally.tests.currentGroup = tests.begin(tally.tests.currentName, symbols) }
     var records = states.finder.records(in: text).map {
       states.completed($0.named(lines.origin, orElse: nameOfFile))
     }
+    if kind == .tester, !records.contains(where: \.isState) { return }
     if let record = records.first, let missing = states.unread.suggestions.first(where: record.lacks) {
       return tally.unreadElectionLines.add(.missingField(noun: missing.meaning.noun), line: place)
     }

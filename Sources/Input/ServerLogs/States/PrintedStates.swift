@@ -133,6 +133,17 @@ package final class PrintedStates {
     let lengths = records.compactMap { record in record[.logLength].map { ($0, record[.commitIndex] ?? 0) } }
     let isLastIndex = lengths.contains { $0.0 == 0 } && lengths.allSatisfy { $0 >= $1 }
     if !isLastIndex || records.contains(where: { $0.has(.logOffset) }) { unreadMeanings.insert(.logLength) }
+    let leads = records.compactMap { record in
+      record[.commitIndex].flatMap { $0 > 0 ? record[.appliedIndex] : nil }.map {
+        $0 - (record[.commitIndex] ?? 0)
+      }
+    }
+    if leads.count(where: { $0 == 1 }) > leads.count(where: { $0 == 0 }), leads.allSatisfy({ $0 <= 1 }),
+      leads.count > 3
+    {
+      unreadMeanings.insert(.appliedIndex)
+      notes.nextAppliedKey = records.lazy.compactMap { $0.field(.appliedIndex)?.key.path }.first
+    }
     let groups = Dictionary(grouping: records.filter { $0.has(.group) }) { $0.value(.group)?.text }
     if groups.count > 1, groups.values.allSatisfy({ Set($0.map(\.server)).count == 1 }), servers.count > 1 {
       unreadMeanings.insert(.group)

@@ -7,7 +7,7 @@ final class StateFinder {
     static let unknownRole = 1000
   }
 
-  private static let stepMeanings: Set<FieldMeaning> = [
+  private static let stepMeanings: [FieldMeaning] = [
     .sender, .receiver, .candidate, .command, .granted, .success, .prevIndex, .leaderCommit,
   ]
   /// The objects whose fields are not the server's own.
@@ -116,7 +116,7 @@ final class StateFinder {
       guard let sense = field.key.sense, let meaning = Self.meaning(inState: sense.meaning),
         sense.isStated || field.key.depth <= depth + 1 || !isForeign(field, depth)
       else {
-        if field.key.depth == depth + 1, field.key.meaning == nil { record.unknown.append(field) }
+        if field.key.meaning == nil { record.unknown.append(field) }
         continue
       }
       var distance =
@@ -127,6 +127,11 @@ final class StateFinder {
         StateRecord.Field(meaning: meaning, key: field.key, value: field.value, distance: distance),
         to: &record)
     }
+    // Of the nested fields, only those beside the log are likely to be Raft's.
+    let objectOfLog =
+      record.unknown.isEmpty
+      ? nil : record.field(.log).flatMap { log in printed.fields.first { $0.key === log.key }?.object }
+    record.unknown.removeAll { $0.key.depth > depth + 1 && $0.object != objectOfLog }
     settle(&record)
     if !keepsUnknown { record.unknown = [] }
     return record
@@ -211,8 +216,8 @@ final class StateFinder {
       if record.value(.isLeader)?.boolean == true { record.role = .leader }
       adoptRole(&record)
     }
-    let word = record.value(.event)?.text.lowercased() ?? ""
-    record.namesRestart = record.role == .follower && Self.restartWords.contains(word)
+    guard record.role == .follower, let event = record.value(.event) else { return }
+    record.namesRestart = Self.restartWords.contains(event.text.lowercased())
   }
 
   /// A field of any name holds the role, if no other has such a value.

@@ -34,8 +34,10 @@ struct StateSample {
       let bytes = preview.withBytes(of: line) { $0.copied }
       let kind = tests.consider(bytes.span, line: 0)
       if kind == .beginsTest { testCount += 1 }
-      guard kind == .other else { continue }
+      guard kind != .beginsTest else { continue }
       let found = finder.records(in: PrintedValue(bytes[...])).filter { !$0.isTorn }
+      // Go's `t.Logf` prints a state as a message of the tester.
+      if kind == .tester, !found.contains(where: \.isState) { continue }
       if !found.contains(where: \.isState), bytes.first?.isOne(of: "#/") == false,
         RaftWords.mayShowLeader(bytes.span) || RaftWords.mentionsCheckedStep(bytes.span)
       {
@@ -51,7 +53,9 @@ struct StateSample {
   var showsStates: Bool {
     let named = records.filter { $0.server != nil && $0.isState }
     let clearCount = named.count { record in
-      let showsRole = record.role != nil || record.hasList && (record[.role] != nil || !record.has(.role))
+      // Among lines about elections, a record without a role shows less than those lines do.
+      let needsNoRole = !record.has(.role) && !hasOtherSteps
+      let showsRole = record.role != nil || record.hasList && (record[.role] != nil || needsNoRole)
       return showsRole && record.has(.term) && !record.isVague(.term)
     }
     let times = named.compactMap { $0.value(.time).flatMap { Timestamp.read($0.decoded.span)?.nanoseconds } }
@@ -65,12 +69,15 @@ struct StateSample {
       || !hasOtherSteps && !named.contains { $0.describesStep || !$0.has(.server) && $0.has(.event) }
   }
 
-  /// Whether the records would be states if the user said which field is their server or their term.
+  /// Whether the records would be states if the user said which field is their server, their term or their log.
   private var lacksOnlyNames: Bool {
-    let similar = records.filter { $0.resemblesState && $0.hasList }
+    let similar = records.filter { $0.resemblesState && ($0.hasList || !hasOtherSteps) }
     guard similar.count * 2 > records.count else { return false }
     let suggested = FieldSuggestions(similar).all.map(\.meaning)
-    let missing = [similar[0].server == nil ? FieldMeaning.server : nil, similar[0].has(.term) ? nil : .term]
+    let missing: [FieldMeaning?] = [
+      similar[0].server == nil ? .server : nil, similar[0].has(.term) ? nil : .term,
+      similar[0].hasList ? nil : .log,
+    ]
     return !suggested.isEmpty && missing.allSatisfy { $0.map(suggested.contains) ?? true }
   }
 }

@@ -23,10 +23,10 @@ struct RequestDump {
 }
 
 extension [MessagePiece] {
-  /// Whether a number begins a reply that Go printed without the names of its fields: `{3 true}`.
+  /// Whether a number begins a reply that Go printed without the names of its fields, after both of its servers: `{3 true}`.
   func isTermOfReply(_ place: Int) -> Bool {
     let rest = place + 1 < count ? self[place + 1].text ?? "" : ""
     return self[place].isNumber && text(before: place).hasSuffix("{")
-      && (rest.hasPrefix(" true") || rest.hasPrefix(" false"))
+      && (rest.hasPrefix(" true") || rest.hasPrefix(" false")) && self[..<place].count { $0.text == nil } > 1
   }
 }

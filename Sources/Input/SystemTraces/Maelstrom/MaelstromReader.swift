@@ -52,8 +52,8 @@ package struct MaelstromReader: TraceReader {
   }
 
   /// Whether the first bytes of a file have a Raft message in this format.
-  package static func recognizes(_ prefix: [UInt8]) -> Bool {
-    messages(in: prefix, RecordParser()).contains { $0.type != nil }
+  package static func recognizes(_ prefix: [UInt8], options: RecordOptions = RecordOptions()) -> Bool {
+    messages(in: prefix, RecordParser(options.lexicon)).contains { $0.type != nil }
   }
 
   private static func messages(in prefix: [UInt8], _ parser: RecordParser) -> [MaelstromLine] {

@@ -40,9 +40,11 @@ extension Lexicon {
       models: "entries"),
     .logLength: Names(records: "logLength logSize"),
     .commitIndex: Names(
-      shared: "commitIndex committedIndex commit highWatermark commitLength committed lastCommitted",
+      shared:
+        "commitIndex committedIndex commit highWatermark commitLength committedLength committed lastCommitted",
       models: "commitIndices commitPoint"),
-    .appliedIndex: Names(shared: "lastApplied appliedIndex lastAppliedIndex applied", models: "applyIndex"),
+    .appliedIndex: Names(
+      shared: "lastApplied appliedIndex lastAppliedIndex appliedLength applied", models: "applyIndex"),
     .lastIndex: Names(shared: "lastLogIndex lastLogOffset"),
     .lastTerm: Names(shared: "lastLogTerm lastLogEpoch"),
     .snapshotIndex: Names(

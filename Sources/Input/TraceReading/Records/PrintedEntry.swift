@@ -7,15 +7,16 @@ package struct PrintedEntry {
   /// - Parameter index: its key, if the log is a map from indices to entries.
   package init(_ source: PrintedValue, index: ArraySlice<UInt8>? = nil) {
     let entry = source.unwrapped
-    isReference =
-      entry.canonicalText == nil
-      && (entry.items?.count ?? 0 < 2 || entry.bytes.first?.is("<") == true && entry.members == nil)
+    let items = entry.items ?? entry.unquoted.members
+    // Python's `<Entry object at 0x7f>` has words, but no fields.
+    let hasFields = items?.first?.key != nil || items?.count ?? 0 > 1 && entry.bytes.first?.is("<") == false
+    isReference = !hasFields && entry.canonicalText == nil
     let stated = index.map { PrintedValue.Item(key: Array("index".utf8)[...], value: PrintedValue($0)) }
-    fields = (isReference || entry.isNothing ? [] : Self.fields(of: entry)) + stated.asList
+    fields = (isReference || entry.isNothing ? [] : items ?? Self.bareFields(of: entry)) + stated.asList
   }
 
-  private static func fields(of entry: PrintedValue) -> [PrintedValue.Item] {
-    if let items = entry.items ?? entry.unquoted.members { return items }
+  /// The fields of `1:a` and of `term=1 cmd=a`.
+  private static func bareFields(of entry: PrintedValue) -> [PrintedValue.Item] {
     if entry.bytes.first?.isLetter == true, let members = entry.bareMembers(), members.count > 1 {
       return members
     }

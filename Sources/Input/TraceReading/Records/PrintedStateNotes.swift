@@ -23,6 +23,8 @@ package struct PrintedStateNotes: Hashable, Sendable {
   package var localKey: String?
   /// A key such as `seed` that was not taken for a Raft group, because each server has its own.
   package var ownSeedKey: String?
+  /// The key of the applied index, if it is mostly one beyond the commit index and so names the next entry to apply.
+  package var nextAppliedKey: String?
   /// The last line, if it has no newline and its last value was left out.
   package var cutLine: Int?
   /// The lines about Raft that are no states.

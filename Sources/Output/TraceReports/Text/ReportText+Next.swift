@@ -30,8 +30,12 @@ extension ReportText {
     guard let suspicion = report.suspicion, let condition = suspicion.condition(by: sentences) else {
       return fullerReading.map { ("With these options:", $0) }
     }
-    let words = ["check"] + suspicion.decidingOptions
-    return ("\(condition):", onInput(words).first ?? ShellCommand(["raft-trace"] + words))
+    let fuller = InputAccount(report, context: context).suggestedOptions.filter {
+      $0 != GuessWords.option || !suspicion.decidingOptions.contains($0)
+    }
+    let words = ["check"] + suspicion.decidingOptions + fuller
+    let text = fuller.isEmpty ? "\(condition):" : "\(condition), with these options:"
+    return (text, onInput(words).first ?? ShellCommand(["raft-trace"] + words))
   }
 
   /// The check with the options that would read the unread fields and records.

@@ -68,6 +68,9 @@ extension InputAccount {
       notes.localKey.map {
         "The entries' field \(Self.quoted($0)) differs between the servers, and was not compared."
       },
+      notes.nextAppliedKey.map {
+        "\(Self.quoted($0)) is mostly 1 above the commit index, so it probably names the next entry to apply."
+      },
       notes.cutLine.map { "\(file):\($0) has no newline and may be cut, so its last value was not read." },
       notes.hasSentinel ? "The first element of each log was taken for a sentinel." : nil,
       notes.isCompacted ? "The logs are compacted." : nil,

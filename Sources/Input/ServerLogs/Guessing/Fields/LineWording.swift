@@ -34,6 +34,9 @@ struct LineWording {
     }.first
   }
 
+  /// Whether it has verbs of both kinds, as in `sendRequestVote to 2 get {…}`.
+  var sendsAndReceives: Bool { has(Vocabulary.sends) && has(Vocabulary.receives) }
+
   var namesReply: Bool { has(Vocabulary.responses) || has(Vocabulary.answers) }
 
   /// Whether the line says that its step has failed, or has not happened yet.

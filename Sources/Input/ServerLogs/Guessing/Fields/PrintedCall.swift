@@ -71,8 +71,10 @@ struct PrintedCall {
       || termObject == 0 && line.record == nil
     if isBesideServer, wording.sends != true || line.record == nil { return false }
     guard type.isRequest else {
-      return !isAlone || wording.namesReply || match.details.hasDirection
-        || values.has(.sender) && values.has(.receiver)
+      if !isAlone || values.has(.sender) && values.has(.receiver) { return true }
+      // The caller of an RPC prints the reply beside the verb of its request.
+      let isDirected = match.details.hasDirection && !match.isAnonymousReply
+      return !wording.sendsAndReceives && (wording.namesReply || isDirected && !mayBeOfCaller)
     }
     // A reply's line may print only the request that it answers.
     var named = values
@@ -80,6 +82,9 @@ struct PrintedCall {
     let isOfAuthor = author == nil || author == match[.message(.from)].map(style.name)
     return !isAlone || isOfAuthor && !wording.namesReply
   }
+
+  /// Whether the line may show what a request has returned, as in `sendRequestVote to 2: {…}`.
+  private var mayBeOfCaller: Bool { line.record == nil && wording.sends == true }
 
   /// The message of a type.
   func match(_ type: MessageType, _ values: inout FieldValues, server stated: String?) -> RuleMatch {
