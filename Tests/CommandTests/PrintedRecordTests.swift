@@ -84,7 +84,49 @@ struct PrintedRecordTests {
     let first = try run("raft-trace check run.log", lines)
     #expect(first.status != 1 && first.words.contains("Fields not read:"), "\(first)")
     let second = try follow(first, lines)
-    #expect(second.words.hasPrefix(Self.lostEntry), "\(first) \(second)")
+    #expect(second.status == 1 && second.words.contains("LeaderCompleteness"), "\(first) \(second)")
+  }
+
+  @Test func `A stated field that no record has prevents an all-clear`() throws {
+    let lines = ["node=a term=1 role=leader log=[1] cidx=1", "node=b term=1 role=follower log=[1] cidx=1"]
+    #expect(try run("raft-trace check --field commit=cidx run.log", lines).status == 0)
+    let outcome = try run("raft-trace check --field commit=cdx run.log", lines)
+    #expect(outcome.status == 2 && outcome.words.contains("“cdx” was not found"), "\(outcome)")
+  }
+
+  @Test(arguments: [
+    (
+      ["node=a term=1 role=leader log=[1 1] commit=2", "node=c term=2 role=leader log=[] commit=2"],
+      "shorter than its commit index"
+    ),
+    (
+      ["id=1 term=1 state=2 log=[] commit=0", "id=2 term=1 state=2 log=[] commit=0"],
+      "Print the roles as words"
+    ),
+  ])
+  func `States that may hide a fault prevent an all-clear`(lines: [String], advice: String) throws {
+    let outcome = try run("raft-trace check run.log", lines)
+    #expect(outcome.status == 2 && outcome.words.contains(advice), "\(outcome)")
+  }
+
+  @Test(arguments: [
+    [
+      "    raft_test.go:42: S1 term=1 role=leader log=[]",
+      "    raft_test.go:42: S2 term=1 role=leader log=[]",
+    ],
+    [1, 2].map { "Node{id=\($0), term=1, role=LEADER, log=[Entry{term=1, command=[B@7f010\($0)a}]}" },
+  ])
+  func `A tester's prefix and the address of an array hide no state`(lines: [String]) throws {
+    let outcome = try run("raft-trace check run.log", lines)
+    #expect(outcome.words.hasPrefix("VIOLATES ElectionSafety"), "\(outcome)")
+  }
+
+  @Test(arguments: [
+    ("reply-keeps-the-arrow", 0), ("pre-vote-only-in-requests", 0), ("reply-without-its-server", 2),
+  ])
+  func `A reply is a vote only of the server that gave it`(name: String, status: Int) throws {
+    let outcome = try run("raft-trace check --trust-guess run.log", on: name)
+    #expect(Int(outcome.status) == status, "\(outcome)")
   }
 
   @Test func `The suggested command reads a kind of record, and a draft saves it`() throws {

@@ -24,6 +24,10 @@ package struct UnreadElectionLines: Hashable, Sendable {
     case unreadField(key: String)
     /// A printed state has no field that is known to be its server or its term.
     case missingField(noun: String)
+    /// None of the first printed states has a field that the user has stated.
+    case absentField(key: String)
+    /// The roles are numbers, and the logs do not show which of them is the leader's.
+    case numberedRoles
     /// Two copies of an entry differ in a field that may or may not belong to the command.
     case disputedField(key: String)
     /// The line shows a violation if the commit index counts from this number, and none if it counts from the other.

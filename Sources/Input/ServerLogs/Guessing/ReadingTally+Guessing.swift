@@ -17,7 +17,8 @@ extension ReadingTally {
 
   mutating func noteLineWithoutServer(_ rule: LineRule, at number: Int) {
     if rule.showsRole { linesWithoutServer += 1 }
-    if rule.role == .leader { unreadElectionLines.add(.noServer, line: number) }
+    let grantsVote = rule.isFromFields && rule.constant(.message(.voteGranted)) == 1
+    if rule.role == .leader || grantsVote { unreadElectionLines.add(.noServer, line: number) }
   }
 
   mutating func noteCutLine(_ rule: LineRule, at number: Int) {

@@ -99,7 +99,10 @@ struct PrintedServer {
     isPlaced = first != nil
     reading.hidesCommands = log.last.map { $0.hidesCommand && !$0.mayBeSentinel } ?? false
     entries = log
-    guard let first else { return reading.hasUnplacedLog = !log.allSatisfy(\.mayBeSentinel) }
+    guard let first else {
+      let lacksCommitted = states.numbering.index(.commitIndex, of: new) ?? 0 > 0 && !new.has(.logOffset)
+      return reading.hasUnplacedLog = lacksCommitted || !log.allSatisfy(\.mayBeSentinel)
+    }
     // After a compaction, the sentinel stands for the snapshot, and need not have its term or its command.
     let skipped = min(first <= 0 ? 1 - first : states.numbering.hasSentinel ? 1 : 0, log.count)
     let base = LogIndex(printed: first + skipped - 1)

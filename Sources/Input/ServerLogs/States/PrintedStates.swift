@@ -31,11 +31,16 @@ package final class PrintedStates {
   /// Whether logs have no brackets, so that an empty cell is an empty log.
   private var bareLogKey: FieldKey?
   private var roleCodes: RoleCodes?
+  /// The fields of the command line; those of a mapping may be absent from a run.
+  private var requiredFields: [Lexicon.Statement] = []
+  /// What the whole sample leaves in doubt, with the place of its first record.
+  private(set) var doubt: (cause: UnreadElectionLines.Cause, file: String, line: Int)?
   private var unsampled: [LineReader] = []
 
   /// - Parameter options: those of the command line, which outrank the mapping's.
   package convenience init(_ mapping: LogMapping, options: RecordOptions) {
     self.init(mapping.records?.adding(options) ?? options, patterns: mapping.linePatterns)
+    requiredFields = options.lexicon.statements
   }
 
   init(_ options: RecordOptions, patterns: [LinePattern]) {
@@ -103,6 +108,9 @@ package final class PrintedStates {
     for record in records where record.role == .leader && !record.has(.group) && samples.count > 1 {
       if let term = record[.term], let server = record.server { leaders[term, default: []].insert(server) }
     }
+    if let (file, line) = places.first, let cause = doubt(about: found, logs: entries) {
+      doubt = (cause, file, line)
+    }
     isGuess = isGuess || roleCodes != nil || mayMisread(records) || samples.contains { $0.testCount > 1 }
     sampledPatterns.formUnion(finder.matchedPatterns)
     readFields =
@@ -114,6 +122,19 @@ package final class PrintedStates {
     notes.hasSentinel = numbering.hasSentinel
     notes.indexShift = numbering.countsFromZero ? 1 : numbering.entryShift
     logs.reset()
+  }
+
+  private func doubt(about records: [StateRecord], logs: [[EntryLayout.Entry]?]) -> UnreadElectionLines.Cause?
+  {
+    let absent = requiredFields.first { field in
+      [.server, .term, .role, .vote, .log, .commitIndex].contains(field.meaning)
+        && !records.contains { $0.hasStated(field) }
+    }
+    requiredFields = []
+    if let absent { return .absentField(key: absent.name) }
+    let hasOnlyNumbers = roleCodes == nil && records.allSatisfy { $0[.role] != nil }
+    let hasEntries = logs.contains { $0?.allSatisfy(\.mayBeSentinel) == false }
+    return hasOnlyNumbers && !hasEntries ? .numberedRoles : nil
   }
 
   private func mayMisread(_ records: [StateRecord]) -> Bool {

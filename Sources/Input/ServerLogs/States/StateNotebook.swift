@@ -16,6 +16,9 @@ struct StateNotebook {
   mutating func begin(_ states: PrintedStates, of lines: LineReader, _ tally: inout ReadingTally) {
     tally.printedStates = states.notes
     tally.unreadRecords = states.unread
+    if let (cause, file, line) = states.doubt, file == lines.name {
+      tally.unreadElectionLines.add(cause, line: lines.unwrapping.line(of: line))
+    }
     guard let (key, file, line) = states.dispute, file == lines.name else { return }
     tally.unreadElectionLines.add(.disputedField(key: key), line: lines.unwrapping.line(of: line))
   }

@@ -44,6 +44,13 @@ struct StateRecord {
     role != nil && !describesStep && [hasList, has(.term), has(.commitIndex), has(.vote)].count { $0 } > 1
   }
 
+  /// Whether the record or the entries of its log have a field that the user has stated.
+  func hasStated(_ field: Lexicon.Statement) -> Bool {
+    let name = field.name.split(separator: ".").last ?? ""
+    return (fields + unreadable).contains { $0.meaning == field.meaning && $0.key.sense?.isStated == true }
+      || value(.log)?.text.contains(name) == true
+  }
+
   var hasList: Bool { value(.log)?.unquoted.unwrapped.brackets != nil }
 
   func has(_ meaning: FieldMeaning) -> Bool { fields.contains { $0.meaning == meaning } }

@@ -34,7 +34,7 @@ extension Span<UInt8> {
       i += 1
       if byte.isQuotationMark {
         i = endOfQuotation(at: i - 1) ?? i
-      } else if byte.isOpeningBracket {
+      } else if byte.isOpeningBracket, !beginsArrayAddress(at: i - 1) {
         guard stack.open(byte) else { return nil }
       } else if byte.isClosingBracket {
         guard stack.close(byte) else { return nil }
@@ -42,6 +42,13 @@ extension Span<UInt8> {
       }
     }
     return i
+  }
+
+  /// Whether a bracket is that of Java's `[B@7f0101a`, which nothing closes.
+  @inline(__always)
+  private func beginsArrayAddress(at start: Int) -> Bool {
+    byte(start + 2).is("@") && self[start].is("[") && byte(start + 1).isOne(of: "BCDFIJSZ")
+      && skipping(from: start + 3, while: \.isHexadecimal) > start + 6
   }
 
   /// The end of Python's `<Role.LEADER: 3>` or Go's `<nil>`; nil if the sign is only text.
@@ -69,7 +76,7 @@ extension Span<UInt8> {
   private func endOfNested(at start: Int) -> Int? {
     let byte = self[start]
     if byte.isQuotationMark { return endOfQuotation(at: start) ?? start + 1 }
-    if byte.isOpeningBracket { return endOfBrackets(at: start) }
+    if byte.isOpeningBracket { return beginsArrayAddress(at: start) ? start + 1 : endOfBrackets(at: start) }
     return byte.isClosingBracket ? nil : start + 1
   }
 }

@@ -294,6 +294,8 @@ package struct InconclusiveReason {
     case .unplacedLog: "the indices of some logs are unknown"
     case .unreadField(let key): "the field \(quoted(key)) could not be read"
     case .missingField(let noun): "no field is known to be the \(noun)"
+    case .absentField(let key): "the stated field \(quoted(key)) was not found"
+    case .numberedRoles: "the roles are numbers whose meaning is unknown"
     case .disputedField(let key): "two copies of an entry differ in the field \(quoted(key))"
     case .openNumbering(let first): "there is a violation if the program's first entry has index \(first)"
     case .mergedServers: "several servers may have been taken for one"
@@ -311,10 +313,12 @@ package struct InconclusiveReason {
     switch cause {
     case .unreadState: "is malformed or too long. Repair or remove the record."
     case .unplacedLog:
-      "has a log that is compacted or damaged. Print lastLogIndex too, or give the entries consecutive indices."
+      "has a log that is compacted, damaged or shorter than its commit index. Print lastLogIndex too, or give the entries consecutive indices."
     case .unreadField(let key):
       "has a value there that is not understood, or lists only a part. Print the whole value, or add --field ignore=\(option(key))."
     case .missingField: "is the first such record."
+    case .absentField: "is the first record. Compare its fields with the name after --field."
+    case .numberedRoles: "is the first such record. Print the roles as words, such as “leader”."
     case .disputedField(let key):
       "has the second. If the field belongs to the command, add --field command=\(option(key)); otherwise add --field ignore=\(option(key))."
     case .openNumbering(let first):

@@ -13,7 +13,17 @@ struct HabitSurvey {
     let term: String
   }
 
+  private struct Call: Hashable {
+    let isForEntries: Bool
+    let term: String?
+    let ends: [String]
+  }
+
   private var servers: [String: Server] = [:]
+  private var calls: Set<Call> = []
+  /// For each reply that fits only one direction of a request, whether that is the request's own.
+  private var keepsDirection: Set<Bool> = []
+  private var types: Set<MessageType> = []
   /// The servers that have shown each entry with a term beside it.
   private var holders: [Entry: Set<String>] = [:]
   /// The entries whose term is below one that their server had shown.
@@ -36,6 +46,8 @@ struct HabitSurvey {
     noteTerm(of: step, event, name, &server)
     noteLog(of: step, event, &server)
     guard step.rule.isFromFields, let type = step.messageType else { return }
+    types.insert(type)
+    noteDirection(of: step, type)
     if type.isRequest, event == .messageReceived {
       server.openRequests.append(
         type == .appendEntriesRequest ? .appendEntriesResponse : .requestVoteResponse)
@@ -43,6 +55,21 @@ struct HabitSurvey {
       let request = server.openRequests.lastIndex(of: type)
       replies[type] = replies[type] != false && request != nil
       if let request { server.openRequests.remove(at: request) }
+    }
+  }
+
+  private mutating func noteDirection(of step: RuleMatch, _ type: MessageType) {
+    guard let sender = step[.message(.from)], let receiver = step[.message(.to)] else { return }
+    func call(_ ends: String...) -> Call {
+      Call(
+        isForEntries: [.appendEntriesRequest, .appendEntriesResponse].contains(type),
+        term: step[.message(.term)], ends: ends)
+    }
+    if type.isRequest {
+      calls.insert(call(sender, receiver))
+    } else if !step.details.hasDirection {
+      let followsRequest = calls.contains(call(sender, receiver))
+      if followsRequest != calls.contains(call(receiver, sender)) { keepsDirection.insert(followsRequest) }
     }
   }
 
@@ -85,6 +112,8 @@ struct HabitSurvey {
   /// The append after a truncation begins at the first index that was removed.
   var truncationShift: Int? { Set(truncationShifts).sole.flatMap { 0...1 ~= $0 ? $0 : nil } }
 
+  var repliesKeepDirection: Bool { keepsDirection == [true] }
+  var hidesPreVoteReplies: Bool { types.contains(.preVoteRequest) && !types.contains(.preVoteResponse) }
   var isLengthLastIndex: Bool { lengths.contains(0) && !commitsBeyondLength }
   var handlersReplies: Set<MessageType> { Set(replies.filter(\.value).keys) }
   var hasOwnSeeds: Bool {

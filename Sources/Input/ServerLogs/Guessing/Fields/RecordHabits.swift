@@ -12,6 +12,10 @@ struct RecordHabits {
   private var isLengthLastIndex = false
   /// The kinds of reply that name no server, and always follow a request that their own server has received.
   private var handlersReplies: Set<MessageType> = []
+  /// Whether a caller prints a reply with the ends of its request, as in `S0 -> S1 RequestVote reply {…}`.
+  private var repliesKeepDirection = false
+  /// Whether only the requests say that they are for a pre-vote.
+  private var hidesPreVoteReplies = false
   /// Whether each server has its own value in a field such as `seed`, which then names no group.
   private(set) var hasOwnSeeds = false
   private(set) var suggestions: [Lexicon.Statement] = []
@@ -53,6 +57,8 @@ struct RecordHabits {
     truncationShift = survey.truncationShift
     isLengthLastIndex = survey.isLengthLastIndex
     handlersReplies = survey.handlersReplies
+    repliesKeepDirection = survey.repliesKeepDirection
+    hidesPreVoteReplies = survey.hidesPreVoteReplies
     hasOwnSeeds = survey.hasOwnSeeds
     if samples.count == 1, !samples[0].hasSeveralSources, !survey.namesServers {
       suggestions = StepSuggestion.server(in: samples[0].lines.compactMap(\.record)).asList
@@ -85,6 +91,18 @@ struct RecordHabits {
       match.supply(.event(.index), String(index + truncationShift), replaces: true)
     }
     guard match.rule.isFromFields, let type = match.messageType else { return match }
+    if type == .requestVoteResponse, hidesPreVoteReplies,
+      !match.details.fields.contains(where: { $0.meaning == .isPreVote })
+    {
+      return nil
+    }
+    if repliesKeepDirection, !type.isRequest, name == .messageSent, !match.details.hasDirection,
+      let caller = match[.message(.from)], let handler = match[.message(.to)]
+    {
+      match.supply(.message(.from), handler, replaces: true)
+      match.supply(.message(.to), caller, replaces: true)
+      match.rule.events = [EventRule(name: .messageReceived, settings: match.rule.events[0].settings)]
+    }
     if name == .messageReceived, type.isRequest, !handlersReplies.isEmpty, match.details.rpc == nil {
       match.details.rpc = OpenRequests.paired
     }
