@@ -114,7 +114,7 @@ struct PrintedRecordTests {
       "    raft_test.go:42: S1 term=1 role=leader log=[]",
       "    raft_test.go:42: S2 term=1 role=leader log=[]",
     ],
-    [1, 2].map { "Node{id=\($0), term=1, role=LEADER, log=[Entry{term=1, command=[B@7f010\($0)a}]}" },
+    [1, 1, 2].map { "Node{id=\($0), term=1, role=LEADER, log=[Entry{term=1, command=[B@7f010\($0)a}]}" },
   ])
   func `A tester's prefix and the address of an array hide no state`(lines: [String]) throws {
     let outcome = try run("raft-trace check run.log", lines)

@@ -13,7 +13,9 @@ extension PrintedValue {
     package var name: String? { key.map { String(decoding: $0, as: UTF8.self) } }
   }
 
-  /// The outer brackets of a value. Whether those within them match is known only once its items are parsed.
+  /// The outer brackets of a value.
+  ///
+  /// Whether those within them match is known only once its items are parsed.
   package struct Brackets {
     /// The name of the type, without Go's `&` or EDN's `#`.
     package let type: ArraySlice<UInt8>
@@ -65,7 +67,9 @@ extension PrintedValue {
     bytes.span.keyedItems(mayBeNumbered: mayBeNumbered)?.map(item)
   }
 
-  /// The items of a line of logfmt; nil if one has another mark than `=`. Those without a key are prose, or a key by itself.
+  /// The items of a line of logfmt; nil if one has another mark than `=`.
+  ///
+  /// Those without a key are prose, or a key by itself.
   package var assignments: [Item]? {
     let (places, isOpen) = bytes.span.lineItems()
     let areAssigned = places.allSatisfy { place in
