@@ -57,6 +57,11 @@ struct PrintedRecordTests {
     }
   }
 
+  @Test func `A draft of states names the violation that it will show`() throws {
+    let outcome = try run("raft-trace formats --draft run.log", on: "go-struct")
+    #expect(outcome.errors.contains("check with this draft reports LeaderCompleteness"), "\(outcome)")
+  }
+
   @Test func `A mere likeness does not overrule stated lines`() throws {
     let options =
       "--line 'leader=unit {server} rules era {term}' --line 'vote=unit {server} backs {peer} in era {term}'"

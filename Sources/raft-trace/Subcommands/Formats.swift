@@ -88,7 +88,7 @@ struct Formats: Subcommand {
       mayBeStates ? table.lines(ofStates: try files.source(number), areStated: stated.describesStates) : nil
     }
     guard states.count < log.count else {
-      return MappingDraft(statesIn: states, stating: patterns, options: table.records)
+      return try MappingDraft(statesIn: states, stating: patterns, options: table.records) { DraftCheck($0) }
     }
     return try MappingDraft(
       fileCount: log.count, stating: patterns, options: table.records, judge: { DraftCheck($0) }

@@ -61,7 +61,7 @@ public struct MappingDraft {
         "a rule for applied entries captures no command, so it cannot show that servers applied different ones"
       )
     }
-    warnings += reports.map { "if the logs are of one run, check with this draft reports \($0)" }
+    warnings += reports.map(Self.warning)
     if ruleCount == 0 {
       warnings.append("no line was clear enough for a rule; start with the questions in the draft")
     }
@@ -69,11 +69,16 @@ public struct MappingDraft {
 
   /// Drafts the mapping of printed states, with the fields that a check reads.
   package init(
-    statesIn files: [LineReader], stating patterns: [LinePattern], options: RecordOptions
-  ) {
+    statesIn files: [LineReader], stating patterns: [LinePattern], options: RecordOptions,
+    judge makeJudge: (TraceSymbols) -> any DraftJudge
+  ) throws(ReadingError) {
     let states = PrintedStates(options, patterns: patterns)
-    for lines in files { states.add(lines) }
-    states.survey()
+    let symbols = TraceSymbols()
+    let names = ServerAliases(symbols: symbols)
+    var readers = files.map { PrintedStateReader($0, among: states, names: names) }
+    var judge = makeJudge(symbols)
+    for file in readers.indices { try Self.read(&readers[file], file: file, into: &judge) }
+    warnings = Self.reports(judge.finish(), symbols).map(Self.warning)
     let read = RecordOptions(fields: states.readFields).adding(options)
     let questions = states.unread.suggestions.map { "# Possibly also: \(ReadingError.escape($0.text))\n" }
     text =
@@ -83,6 +88,26 @@ public struct MappingDraft {
     ruleCount = read.lexicon.statements.count + patterns.count
     questionCount = questions.count
     unmatchedPatterns = states.unmatchedPatterns
+  }
+
+  private static func read(_ reader: inout PrintedStateReader, file: Int, into judge: inout any DraftJudge)
+    throws(ReadingError)
+  {
+    var hasMore = true
+    while hasMore {
+      var events: [TraceEvent] = []
+      do throws(ReadingError) {
+        hasMore = try reader.read(into: &events)
+      } catch {
+        // A malformed record is for the check to report.
+        guard error.line != nil else { throw error }
+      }
+      for event in events { judge.consider(event, dialect: SourceDialect(), file: file) }
+    }
+  }
+
+  private static func warning(about report: String) -> String {
+    "if the logs are of one run, check with this draft reports \(report)"
   }
 
   /// The first violation of each kind, with up to four of its lines.
