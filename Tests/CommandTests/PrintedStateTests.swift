@@ -122,6 +122,12 @@ struct PrintedStateTests {
     #expect(try check(lines, "check --first-index 1").status == 0)
   }
 
+  @Test func `A commit index of 0 beside an empty log speaks for counting from 1`() throws {
+    let start = State("b", 0, "follower", [], 0)
+    let outcome = try check(start, State("a", 1, "leader", [1, 1], 1), State("b", 2, "leader", [1], 0))
+    #expect(outcome.status == 0 && outcome.words.contains("may count from 0 or 1"), "\(outcome)")
+  }
+
   @Test func `A commit index may fall in a restart, but not in office`() throws {
     let first = State("a", 1, "leader", [1], 1)
     #expect(

@@ -15,7 +15,7 @@ struct LogNumbering {
   /// The index that the sentinel states.
   private var sentinelIndex: Int?
   private(set) var hasSentinel = false
-  /// Whether any server's commit index equals the number of its entries.
+  /// Whether any server's commit index equals the number of its entries, as 0 does beside an empty log.
   private(set) var hasFullCommit = false
   /// What the user has stated.
   private let firstIndex: Int?
@@ -28,8 +28,8 @@ struct LogNumbering {
     }
     if record[.lastIndex] == 0, record[.lastTerm] ?? 0 > 0 { hasEntryZero = true }
     if record.field(.commitIndex)?.key.name.lowercased().contains("len") == true { countsCommitted = true }
+    if let log, record[.commitIndex] == log.count { hasFullCommit = true }
     guard let log, let first = log.first else { return }
-    if record[.commitIndex] == log.count { hasFullCommit = true }
     if first.index != nil { hasIndexedEntries = true }
     if first.index == 0, !first.mayBeSentinel { hasEntryZero = true }
     guard record[.logOffset] ?? 0 <= 1, first.index ?? 0 <= 1 else { return }

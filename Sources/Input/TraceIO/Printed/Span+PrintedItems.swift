@@ -126,6 +126,7 @@ extension Span<UInt8> {
   func endsTypeName(at offset: Int, from start: Int) -> Bool {
     matches(" {", at: offset) && self[start].isCapital
       && (byte(offset - 1).isWordByte || byte(offset - 1).is(")"))
+      && !(start..<offset).contains { self[$0].isQuotationMark }
   }
 }
 
