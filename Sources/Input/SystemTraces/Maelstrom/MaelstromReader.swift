@@ -37,7 +37,8 @@ package struct MaelstromReader: TraceReader {
     // An index of -1 stands for an empty log, so the implementation counts that index from 0.
     if sample.contains(where: { $0[.lastIndex]?.number == -1 }) { offsets.vote = 1 }
     if sample.contains(where: { $0[.prevIndex]?.number == -1 }) {
-      (offsets.append, offsets.commit) = (1, nil)
+      offsets.append = 1
+      offsets.commit = nil
     }
     if sample.contains(where: { $0.leaderCommit == -1 }) { offsets.commit = 1 }
     if let first = options.firstIndex {

@@ -112,7 +112,8 @@ extension Lexicon {
 
   static let senses: [String: Sense] = table.reduce(into: [:]) { senses, row in
     // The record of a change has its old value under the shared name.
-    let (shared, own) = (words(of: row.value.shared), words(of: row.value.records))
+    let shared = words(of: row.value.shared)
+    let own = words(of: row.value.records)
     let clear = row.key == .event ? own + shared : own.filter(namesChange) + shared + own
     for (rank, name) in (clear + words(of: row.value.vague)).enumerated().reversed() {
       senses[reduced(name)] = Sense(meaning: row.key, rank: rank, isVague: rank >= clear.count)
