@@ -134,11 +134,12 @@ struct ForeignInput {
 
   /// A line of YAML, TOML, INI or HCL: a key with a short value, a section, an item of a list or a bracket.
   private static func isSetting(_ line: String) -> Bool {
-    let words = line.split(separator: " ")
+    let words = line.split(separator: " ", maxSplits: 3)
     if words.count == 1, line.hasPrefix("[") || ["}", "]", "---"].contains(line) { return true }
     if words.count <= 3, line.hasPrefix("- ") || line.hasSuffix("{") { return true }
     guard let mark = line.firstIndex(where: { $0 == ":" || $0 == "=" }) else { return false }
-    return line[..<mark].split(separator: " ").count == 1 && line[mark...].split(separator: " ").count <= 2
+    return line[..<mark].split(separator: " ").count == 1
+      && line[mark...].split(separator: " ", maxSplits: 2).count <= 2
   }
 
   /// Whether at least a fifth of the lines have a timestamp, as those of a log do.

@@ -80,6 +80,10 @@ struct LogPlacement {
   /// The index of a log's first element, which may be a sentinel; nil if that is open.
   func firstIndex(of log: [Entry], in record: StateRecord, _ numbering: LogNumbering) -> Int? {
     if let last = log.last?.index { return last + numbering.entryShift - log.count + 1 }
+    let statesNoIndex = !record.has(.lastIndex) && !record.has(.logOffset)
+    if statesNoIndex, readings.first?.start == .first {
+      return Self.firstIndex(.first, record, log, numbering)
+    }
     let stated = readings.filter { $0.start == .countedFromLastIndex && record[.lastIndex] != nil }
     let starts = (stated.isEmpty ? readings : stated).map(\.start)
     return Set(starts.compactMap { Self.firstIndex($0, record, log, numbering) }).sole

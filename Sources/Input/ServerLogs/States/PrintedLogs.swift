@@ -14,6 +14,7 @@ struct LatestLog<Element> {
       return 0
     }
     let common = Self.commonLength(list.content.bytes.span, content.bytes.span)
+    if common == content.bytes.count, common == list.content.bytes.count, common > 0 { return elements.count }
     var kept = places.partitioningIndex { $0.upperBound > common }
     // The last kept entry is split off again, which shows whether it still ends where it did.
     var texts = kept > 0 ? list.elements(from: places[kept - 1].lowerBound, usesCommas: usesCommas) : nil
@@ -65,15 +66,16 @@ struct PrintedLogs {
   /// Nil if the record has no log, or one that cannot be read.
   mutating func entries(of record: StateRecord, _ symbols: TraceSymbols? = nil) -> [EntryLayout.Entry]? {
     guard let list = record.value(.log).flatMap(PrintedList.init) else { return nil }
-    var log = latest.removeValue(forKey: record.server) ?? LatestLog()
-    defer { latest[record.server] = log }
-    let kept = log.update(to: list, usesCommas: usesCommas) { printed in
+    var layout = layout
+    defer { self.layout = layout }
+    let kept = latest[record.server, default: LatestLog()].update(to: list, usesCommas: usesCommas) {
+      [lacksSentinel, termShift] printed in
       var entry = layout.entry(printed, symbols)
       if lacksSentinel { entry.mayBeSentinel = entry.term ?? 0 < 0 }
       entry.term = entry.term.map { $0 + termShift }
       return entry
     }
-    return kept == nil ? nil : log.elements
+    return kept == nil ? nil : latest[record.server]?.elements
   }
 
   /// Forgets the entries that were read with another layout.

@@ -35,6 +35,7 @@ struct PrintedServer {
 
   func isRepeated(by new: StateRecord) -> Bool {
     record.role == new.role && record.fields.count == new.fields.count
+      && record[.commitIndex] == new[.commitIndex] && record.value(.log) == new.value(.log)
       && new.fields.allSatisfy {
         $0.meaning == .time || $0.meaning == .event || record.value($0.meaning) == $0.value
       }
@@ -106,7 +107,7 @@ struct PrintedServer {
     // After a compaction, the sentinel stands for the snapshot, and need not have its term or its command.
     let skipped = min(first <= 0 ? 1 - first : states.numbering.hasSentinel ? 1 : 0, log.count)
     let base = LogIndex(printed: first + skipped - 1)
-    let listed = log.indices.dropFirst(skipped).map { i in
+    let listed = (skipped..<log.count).map { i in
       LogEntry(
         index: LogIndex(printed: first + i),
         term: Observed(log[i].term.flatMap { $0 > 0 ? Term(printed: $0) : nil }),

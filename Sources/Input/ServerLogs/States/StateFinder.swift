@@ -163,7 +163,7 @@ final class StateFinder {
       return
     }
     field.distance += penalty
-    guard let place = record.fields.firstIndex(where: { $0.meaning == field.meaning }) else {
+    guard let place = record.place(of: field.meaning) else {
       return record.fields.append(field)
     }
     let other = record.fields[place]
@@ -189,15 +189,16 @@ final class StateFinder {
       return value.brackets == nil ? Penalty.unknownRole : nil
     case .server, .group: return value.serverName == nil ? nil : 0
     case .isLeader: return value.boolean == nil ? nil : 0
-    case .vote: return value.isNothing || value.unwrapped.isNothing || value.serverName != nil ? 0 : nil
+    case .vote: return value.serverName != nil || value.isNothing || value.unwrapped.isNothing ? 0 : nil
     case .event, .time: return value.brackets == nil ? 0 : nil
-    default: return value.number != nil || value.isNothing && field.meaning != .term ? 0 : nil
+    default: return field.number != nil || value.isNothing && field.meaning != .term ? 0 : nil
     }
   }
 
   /// Rust prints the state of a role after its name, as in `Leader { next: … }`.
   private func role(of value: PrintedValue) -> (role: Role?, isDown: Bool) {
     guard value.bytes.last?.isDigit == false else { return (nil, false) }
+    if let known = value.plainWord.flatMap({ roles[$0] }) { return known }
     let inner = value.present
     let word = inner.brackets.map { PrintedValue($0.type).text } ?? inner.text
     if let known = roles[word] { return known }

@@ -71,7 +71,8 @@ struct StateNotebook {
   }
 
   private mutating func noteFields(of record: StateRecord, _ tally: inout ReadingTally) {
-    guard !record.fields.elementsEqual(notedKeys, by: { $0.key === $1 }) else { return }
+    let hasSameCount = record.fields.count == notedKeys.count
+    if hasSameCount, notedKeys.indices.allSatisfy({ record.fields[$0].key === notedKeys[$0] }) { return }
     notedKeys = record.fields.map(\.key)
     keyOfRole = keyOfRole ?? record.field(.role)?.key.name
     for field in Self.listed.compactMap({ record.field($0)?.named })

@@ -5,7 +5,17 @@ struct StateRecord {
     let key: FieldKey
     let value: PrintedValue
     /// Among the fields of one meaning, the one with the lowest distance is read.
-    var distance = 0
+    var distance: Int
+    /// The value of a numeric field or of a role, which is asked for many times.
+    let number: Int?
+
+    init(meaning: FieldMeaning, key: FieldKey, value: PrintedValue, distance: Int = 0) {
+      self.meaning = meaning
+      self.key = key
+      self.value = value
+      self.distance = distance
+      number = [.server, .vote, .log, .group, .event, .time].contains(meaning) ? nil : value.number
+    }
 
     var named: NamedField { NamedField(key: key.path, meaning: meaning.noun) }
   }
@@ -53,17 +63,23 @@ struct StateRecord {
 
   var hasList: Bool { value(.log)?.unquoted.unwrapped.brackets != nil }
 
-  func has(_ meaning: FieldMeaning) -> Bool { fields.contains { $0.meaning == meaning } }
-  func field(_ meaning: FieldMeaning) -> Field? { fields.first { $0.meaning == meaning } }
-  func value(_ meaning: FieldMeaning) -> PrintedValue? { field(meaning)?.value }
-  func isVague(_ meaning: FieldMeaning) -> Bool { field(meaning)?.key.sense?.isVague == true }
+  func has(_ meaning: FieldMeaning) -> Bool { place(of: meaning) != nil }
+  func field(_ meaning: FieldMeaning) -> Field? { place(of: meaning).map { fields[$0] } }
+  func value(_ meaning: FieldMeaning) -> PrintedValue? { place(of: meaning).map { fields[$0].value } }
+  func isVague(_ meaning: FieldMeaning) -> Bool {
+    place(of: meaning).flatMap { fields[$0].key.sense }?.isVague == true
+  }
 
   mutating func remove(_ meaning: FieldMeaning) { fields.removeAll { $0.meaning == meaning } }
 
   subscript(meaning: FieldMeaning) -> Int? {
-    for i in fields.indices where fields[i].meaning == meaning {
-      return fields[i].value.number.map { meaning == .term || meaning == .lastTerm ? $0 + termShift : $0 }
-    }
+    guard let place = place(of: meaning), let number = fields[place].number else { return nil }
+    return meaning == .term || meaning == .lastTerm ? number + termShift : number
+  }
+
+  /// Going by the indices avoids a copy of each field.
+  func place(of meaning: FieldMeaning) -> Int? {
+    for place in fields.indices where fields[place].meaning == meaning { return place }
     return nil
   }
 }
@@ -71,7 +87,7 @@ struct StateRecord {
 extension PrintedValue {
   /// The name of a server, also as `Some(1)` or as a pair of a host and a port; nil for any other value.
   var serverName: String? {
-    if bytes.count < 8, bytes.allSatisfy(\.isWordByte), bytes.last?.isDigit == true { return text }
+    if bytes.count < 10, let word = plainWord, word.utf8.last?.isDigit == true { return word }
     let value = unwrapped
     guard !value.isNothing, !value.isReference || value.bytes.first?.isDigit == false && value.brackets == nil
     else { return nil }

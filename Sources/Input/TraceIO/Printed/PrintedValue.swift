@@ -16,6 +16,19 @@ package struct PrintedValue: Equatable, Sendable {
     self.bytes = bytes[bytes.startIndex + start..<bytes.startIndex + end]
   }
 
+  /// The text of a short word, with or without quotation marks; nil for any other value.
+  ///
+  /// Most names and roles have this form, which needs no parsing.
+  package var plainWord: String? {
+    let span = bytes.span
+    let margin = span.byte(0).is("\"") && span.byte(span.count - 1).is("\"") ? 1 : 0
+    let end = span.count - margin
+    guard end > margin, span.count < 16, span.skipping(from: margin, while: \.isWordByte) == end else {
+      return nil
+    }
+    return span.extracting(margin..<end).decoded
+  }
+
   package init(text: some StringProtocol) { self.init(Array(text.utf8)[...]) }
 
   package static func == (a: PrintedValue, b: PrintedValue) -> Bool {
@@ -49,7 +62,7 @@ package struct PrintedValue: Equatable, Sendable {
     return content.span.offset(of: "\\") == nil ? content : content.span.withoutEscapes()[...]
   }
 
-  package var text: String { String(decoding: decoded, as: UTF8.self) }
+  package var text: String { plainWord ?? String(decoding: decoded, as: UTF8.self) }
 
   /// What a quotation holds, as a value; any other value is itself.
   package var unquoted: PrintedValue { isQuoted ? PrintedValue(decoded) : self }

@@ -27,6 +27,7 @@ extension Span<UInt8> {
   }
 
   /// Goes on until all brackets are closed or the text ends; nil if they do not match, or nest too deeply.
+  @inline(__always)
   func follow(_ stack: inout BracketStack, from start: Int) -> Int? {
     var i = start
     while i < count {

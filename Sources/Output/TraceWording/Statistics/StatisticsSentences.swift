@@ -130,16 +130,19 @@ extension [StatisticsReport.Group] {
   /// The groups with the most serious warnings, then with the most leaders, in their original order.
   package func mostEventful(_ count: Int) -> [StatisticsReport.Group] {
     guard self.count > count else { return self }
-    let ranked = indices.sorted { a, b in
-      guard self[a].history.isReplaced == self[b].history.isReplaced else {
-        return self[b].history.isReplaced
-      }
-      let first = self[a].warnings.first(where: { !$0.isAboutOneElection })?.kind
-      let second = self[b].warnings.first(where: { !$0.isAboutOneElection })?.kind
-      guard first == second else { return first.map { name in second.map { name < $0 } ?? true } ?? false }
-      return (self[a].shownLeaderships.count, self[a].servers.count) > (
-        self[b].shownLeaderships.count, self[b].servers.count
+    // A group is too large to copy for each comparison.
+    let keys = map { group in
+      (
+        isReplaced: group.history.isReplaced, warning: group.warnings.first { !$0.isAboutOneElection }?.kind,
+        size: (group.shownLeaderships.count, group.servers.count)
       )
+    }
+    let ranked = indices.sorted { a, b in
+      guard keys[a].isReplaced == keys[b].isReplaced else { return keys[b].isReplaced }
+      let first = keys[a].warning
+      let second = keys[b].warning
+      guard first == second else { return first.map { name in second.map { name < $0 } ?? true } ?? false }
+      return keys[a].size > keys[b].size
     }
     return ranked.prefix(count).sorted().map { self[$0] }
   }
