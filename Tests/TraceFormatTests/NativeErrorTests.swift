@@ -206,12 +206,12 @@ struct NativeErrorTests {
   func laterVersion() {
     let reading = NativeReading(
       """
-      {"format":"raft-trace","version":9,"dialect":{"clocks":"atomic"},"units":[]}
+      {"format":"raft-trace","version":10,"dialect":{"clocks":"atomic"},"units":[]}
       {"event":"start","server":"n1"}
       """)
     #expect(
       reading.errors.map(\.description) == [
-        "t.ndjson:1: found version 9 of the native format, expected at most version 8; upgrade raft-trace to read this file"
+        "t.ndjson:1: found version 10 of the native format, expected at most version 9; upgrade raft-trace to read this file"
       ])
     #expect(reading.events == [])
     #expect(reading.errors.first?.linesBehindAreReadable == false)

@@ -68,7 +68,7 @@ enum NativeWrongLines {
     "message": #"{"type":"TimeoutNow","from":"n1"}"#, "before": #"{"role":"leader"}"#, "after": "{}",
     "clock": #"{"n1":1}"#, "time": #""2024-04-05T15:35:29Z""#, "at": #""n1.log:1""#,
     "payloadText": #""x…y""#, "valueText": #""x…y""#, "expected": #""w""#, "expectedText": #""x…y""#,
-    "part": "1", "source": "2", "readMethod": #""lease""#,
+    "part": "1", "source": "2", "summarizes": #""steps""#, "readMethod": #""lease""#,
     "volatile": #"{"nextIndex":{"n2":3},"matchIndex":{"n2":2},"transferTarget":null,"votesGranted":["n1"]}"#,
   ]
 

@@ -36,6 +36,7 @@ struct NativeEventParser {
   private var joinedOrigin: SourcePosition?
   private var context = ContextLines()
   private var alwaysLogs = LoggedSteps()
+  private var summarizes: RemovedSteps?
   private var shownState: VolatileState?
   private var shape: NativeEventShape?
   private var batch = NativeBatch()
@@ -68,6 +69,7 @@ struct NativeEventParser {
     do throws(MissingField) {
       var event = try draft.finish(at: position)
       event.rpc = rpc
+      event.summarizes = summarizes
       event.alwaysLogs = alwaysLogs
       if seen.contains(.volatile) { event.volatileState = shownState }
       if let shownLog { event.observedLog = shownLog }
@@ -104,6 +106,7 @@ struct NativeEventParser {
     joinedOrigin = nil
     context = ContextLines()
     alwaysLogs = LoggedSteps()
+    summarizes = nil
     shape = nil
     shownLog = nil
   }
@@ -160,6 +163,7 @@ struct NativeEventParser {
     case .source: source = try scanner.smallNumber(line)
     case .process: process = try scanner.string(line).withUTF8(in: line) { PayloadHash(of: $0) }
     case .caller: caller = try scanner.string(line).withUTF8(in: line) { symbols.detail($0) }
+    case .summarizes: summarizes = try scanner.word(of: NativeVocabularies.removedSteps, line)
     case .rpc: rpc = try scanner.number(line)
     }
   }

@@ -3,7 +3,7 @@ struct NativeHeader: Hashable {
   /// The value of the key `format`.
   static let format: StaticString = "raft-trace"
   /// The latest version that is read.
-  static let version: UInt64 = 8
+  static let version: UInt64 = 9
   /// The version that is written unless the trace needs a later one, so that older programs can read it.
   private static let firstVersion: UInt64 = 1
   /// The offset of the version's digit in a header that `write` made.
@@ -57,6 +57,9 @@ struct NativeHeader: Hashable {
   static func setVersion(_ version: UInt8, in trace: inout [UInt8]) {
     trace[versionOffset] = UInt8(ascii: "0") + version
   }
+
+  /// Whether `coverage` alone says that the trace is an excerpt.
+  var isExcerptOfMessages: Bool { dialect.coverage == .whole && !dialect.isDrafted }
 
   func writeDialect(to json: inout JSONWriter) {
     json.key("dialect")
@@ -122,11 +125,13 @@ struct NativeHeader: Hashable {
       case .isComplete: dialect.isComplete = try scanner.boolean(line)
       case .coverage:
         let stated = try scanner.word(of: Self.coverages, line)
-        dialect.isExcerpt = stated == Self.excerpt
+        if stated == Self.excerpt { dialect.isExcerpt = true }
         dialect.coverage = SourceDialect.Coverage(rawValue: stated) ?? .whole
       case .reusesIdentities: dialect.reusesIdentities = try scanner.boolean(line)
       case .mixesClusters: dialect.mixesClusters = try scanner.boolean(line)
       case .isGuess: dialect.isGuess = try scanner.boolean(line)
+      case .isExcerpt: if try scanner.boolean(line) { dialect.isExcerpt = true }
+      case .isPrinted: dialect.isDrafted = try scanner.boolean(line)
       case .isOrdered: dialect.isOrdered = try scanner.boolean(line)
       case .showsMessages: dialect.showsMessages = try scanner.boolean(line)
       case .divergences: dialect.divergences = try divergenceSet(&scanner, line)
@@ -152,6 +157,8 @@ struct NativeHeader: Hashable {
     if dialect.coverage != .unknown {
       json.member("coverage", verbatim: isExcerpt ? Self.excerpt : dialect.coverage.rawValue)
     }
+    if dialect.isExcerpt, !isExcerpt { json.member("isExcerpt", true) }
+    if dialect.isExcerpt, dialect.isDrafted { json.member("isPrinted", true) }
     if dialect.isOrdered { json.member("isOrdered", true) }
     if dialect.showsMessages { json.member("showsMessages", true) }
     if !dialect.divergences.isEmpty {

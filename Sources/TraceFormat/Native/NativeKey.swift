@@ -20,7 +20,7 @@ enum EventKey: UInt8, NativeKey {
   case trouble, peer, duration, detail
   case message, before, after, volatile
   case clock, time, at, joinedAt, contextLines, part, source, alwaysLogs
-  case process, caller, rpc
+  case process, caller, rpc, summarizes
 
   static var title: String { "a key of an event" }
 }
@@ -116,7 +116,7 @@ enum ActionKey: UInt8, NativeKey {
 /// The keys of the header's dialect.
 enum DialectKey: UInt8, NativeKey {
   case durability, configurationUse, isComplete, reusesIdentities, mixesClusters, isOrdered, showsMessages
-  case divergences, coverage, isGuess
+  case divergences, coverage, isGuess, isExcerpt, isPrinted
 
   static var title: String { "a key of the dialect" }
 }

@@ -18,7 +18,8 @@ struct NativeEventShape: Sendable {
 
   private static func details(_ name: EventName) -> KeySet<EventKey> {
     switch name {
-    case .start, .stop, .crash, .campaignStarted, .observed: []
+    case .start, .stop, .crash, .campaignStarted: []
+    case .observed: [.summarizes]
     case .serverNamed: [.name]
     case .roleChanged: [.role]
     case .voteGranted, .voteRefused, .preVoteGranted, .preVoteRefused:

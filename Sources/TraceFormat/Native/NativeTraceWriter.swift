@@ -55,7 +55,7 @@ public struct NativeTraceWriter {
       require(version: 6)
     }
     if dialect.coverage != .unknown { require(version: 2) }
-    if dialect.isExcerpt { require(version: 8) }
+    if dialect.isExcerpt { require(version: header.isExcerptOfMessages ? 8 : 9) }
   }
 
   /// The number of buffered bytes.
@@ -104,6 +104,10 @@ public struct NativeTraceWriter {
     let group = symbols.loggedGroup(of: event.group)
     if group != TraceSymbols.defaultGroup { write("group", group) }
     writeDetails(of: event.kind)
+    if let removed = event.summarizes {
+      require(version: 9)
+      json.member("summarizes", verbatim: removed.rawValue)
+    }
     if let log = event.observedLog {
       writeObservation(event.observation, with: log)
     } else {

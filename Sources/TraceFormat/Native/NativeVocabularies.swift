@@ -19,6 +19,8 @@ enum NativeVocabularies {
   static let steps = NativeVocabulary("a kind of step", LoggedStep.allCases.map { ($0.rawValue, $0) })
   static let readMethods = NativeVocabulary(
     "a read method", ClientOperation.ReadMethod.allCases.map { ($0.rawValue, $0) })
+  static let removedSteps = NativeVocabulary(
+    "a value of summarizes", RemovedSteps.allCases.map { ($0.rawValue, $0) })
   static let troubles = NativeVocabulary(
     "a trouble name", TroubleReport.Trouble.allCases.map { ($0.word, $0) })
 }

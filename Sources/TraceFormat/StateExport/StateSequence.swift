@@ -33,7 +33,7 @@ struct StateSequence {
     if let arrival = step.arrival { update(arrival) }
     update(event)
     let isFirstStart = event.kind == .start && started.insert(event.server).inserted
-    action = isFirstStart ? "Start" : event.kind.actionInTLA
+    action = isFirstStart ? "Start" : (event.summarizes == .restart ? .start : event.kind).actionInTLA
     server = event.server
     number += 1
   }

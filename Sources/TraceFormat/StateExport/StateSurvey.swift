@@ -61,6 +61,10 @@ public struct StateSurvey {
       pending[event.server]?.removeAll { !uncertain.contains($0) }
     }
     note(event.kind)
+    let listsValues = event.observedLog?.entries.allSatisfy(\.payload.isKnown) ?? false
+    if event.summarizes != nil, !listsValues, event.observation.lastLogIndex != .known(.zero) {
+      entriesHaveValues = false
+    }
   }
 
   var serversByName: [ServerID] { symbols.sortedByName(Array(initial.keys)) }
@@ -71,9 +75,9 @@ public struct StateSurvey {
   func variables(dialect: SourceDialect) -> [StateVariable] {
     StateVariable.allCases.filter { variable in
       switch variable {
-      case .messages: dialect.showsMessages && dialect.isOrdered && messagesAreWhole
+      case .messages: dialect.showsMessages && dialect.isOrdered && messagesAreWhole && !dialect.isExcerpt
       case .action: true
-      case .stepsMayBeMissing: !dialect.isComplete || !dialect.isOrdered
+      case .stepsMayBeMissing: !dialect.isComplete || !dialect.isOrdered || dialect.isExcerpt
       case .currentTerm, .state, .votedFor, .log, .commitIndex: isKnown(variable)
       }
     }

@@ -86,11 +86,27 @@ package struct EventChecker {
   /// Ends the check and draws the conclusions.
   package mutating func finish() -> CheckReport { conclude().report }
 
+  /// The supports of a group's steps; unlike a check, this needs memory for every step.
+  ///
+  /// - Parameter feed: passes all events to the checker.
+  package static func supports(in group: GroupID, symbols: TraceSymbols, feed: (inout EventChecker) -> Void)
+    -> StepSupports
+  {
+    var checker = EventChecker(symbols: symbols, layers: [])
+    checker.joined.keepEveryState()
+    feed(&checker)
+    checker.finishStage()
+    return checker.joined.supports(in: group)
+  }
+
+  private mutating func finishStage() {
+    guard usesStage else { return }
+    stage.finish()
+    checkReleased()
+  }
+
   private mutating func conclude() -> Ruling {
-    if usesStage {
-      stage.finish()
-      checkReleased()
-    }
+    finishStage()
     let lifetimes = usesStage ? stage.lifetimes : symbols.run.lifetimes
     var ruling = joined.findings()
     excuses = joined.excuses

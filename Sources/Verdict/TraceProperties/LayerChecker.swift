@@ -102,6 +102,7 @@ struct LayerChecker {
   /// Takes in a step of a server, allowing for the ways in which implementations record their steps.
   private mutating func takeStep(_ event: TraceEvent, _ dialect: SourceDialect, _ input: Int) {
     let slot = slots.slot(of: event, input: input)
+    if event.summarizes != nil { return takeSummary(event, slot: slot, dialect, input) }
     if !batchNamesProcesses { killedInstances.consider(event, slot: slot, dialect: dialect) }
     if event.appendsEntryZero, !dialect.isFromDeployedSystem {
       entryZero[event.group] = entryZero[event.group] ?? event.position
@@ -111,6 +112,20 @@ struct LayerChecker {
       return join(event, slot: slot, dialect, input)
     }
     for line in lines { join(line.event, slot: slot, line.dialect, line.input) }
+  }
+
+  /// Takes in a state that the server has reached by steps which `minimize` has removed.
+  private mutating func takeSummary(_ event: TraceEvent, slot: Int, _ dialect: SourceDialect, _ input: Int) {
+    isExcerpt = true
+    for line in preCandidates.release(slot) { join(line.event, slot: slot, line.dialect, line.input) }
+    for line in joiner.release(slot) { check(line.event, slot: slot, line.dialect, line.input) }
+    if event.summarizes == .restart {
+      let unseen = SourcePosition(file: event.position.file, line: 0)
+      let start = TraceEvent(group: event.group, server: event.server, position: unseen, kind: .start)
+      let vote = voteTerms.confirmed(by: start, slot)
+      readings.consider(start, vote: vote, slot: slot, dialect: dialect, symbols: symbols) { _ in }
+    }
+    check(event, slot: slot, dialect, input)
   }
 
   private mutating func join(_ event: TraceEvent, slot: Int, _ dialect: SourceDialect, _ input: Int) {
@@ -250,6 +265,13 @@ struct LayerChecker {
     ruling.object(by: killedInstances.found)
     if let files = separateRuns.files(symbols) { ruling.object(toComparing: files) }
     return ruling
+  }
+
+  mutating func keepEveryState() { terms.keepsEveryState = true }
+
+  mutating func supports(in group: GroupID) -> StepSupports {
+    releaseHeldLines()
+    return StepSupports(record(of: group), symbols)
   }
 
   private func checkSteps(beside replayed: inout ReplayResult) -> StepCheck {

@@ -74,6 +74,10 @@ package struct Replay {
       step.giveBack(&servers)
     }
     step.begin(event, dialect: dialect, kinds: latestKinds)
+    if let removed = event.summarizes {
+      step.resume(after: removed)
+      return nil
+    }
     guard isEarlierVote else { return step.run() }
     step.followVotes()
     step.compareLogsAtVote()

@@ -47,6 +47,7 @@ extension SourceDialect {
     isOrdered = dialects.count == 1 && first.isOrdered
     showsMessages = dialects.allSatisfy(\.showsMessages)
     isExcerpt = dialects.contains(where: \.isExcerpt)
+    isDrafted = dialects.allSatisfy(\.isDrafted)
     isGuess = dialects.contains(where: \.isGuess)
     divergences = dialects.reduce([]) { $0.union($1.divergences) }
   }

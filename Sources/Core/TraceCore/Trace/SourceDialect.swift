@@ -40,7 +40,7 @@ public struct SourceDialect: Hashable, Sendable {
   package var leavesCompletenessOpen = false
   /// If `whole`, a step that the program always logs did not happen unless it has a line.
   public var coverage: Coverage = .unknown
-  /// Whether `coverage` describes the trace from which `minimize` took these lines, and which has each of their findings.
+  /// Whether the other parameters describe the trace from which `minimize` took these lines, and which has each of their findings.
   package var isExcerpt = false
   /// Whether an operator may reuse a server's ID with a blank disk; a blank start is then a new server.
   public var reusesIdentities = false
@@ -70,6 +70,9 @@ public struct SourceDialect: Hashable, Sendable {
 
   /// Whether roles, logs and commits are assumed to change only at their lines, unless the trace shows that it omits some.
   package var isReadAsWritten: Bool { leavesCompletenessOpen && coverage != .partial && !isGuess }
+
+  /// Whether summaries stand for the appends that were removed, so that their absence is no habit of the program.
+  package var summarizesAppends: Bool { isExcerpt && !showsMessages && (isComplete || isReadAsWritten) }
 
   /// Whether the events come from a program's prints, which may be of several runs and show little of some servers.
   package var isFromPrints: Bool { isGuess || isDrafted }

@@ -16,6 +16,8 @@ public struct TraceEvent: Hashable, Sendable {
   ///
   /// The declaration belongs to a line because a line reveals the log level and the version of its process.
   public var alwaysLogs = LoggedSteps()
+  /// The removed steps that this observation stands for; nil unless it is a summary in an excerpt.
+  package var summarizes: RemovedSteps?
   private var rpcNumber = UInt32.max
   private var boxedState: Box?
   /// The scope of the event, if lines do not prove that it belongs with the other events of its group.

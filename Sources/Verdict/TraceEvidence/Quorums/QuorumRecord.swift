@@ -76,6 +76,7 @@ package struct QuorumRecord {
     _ event: TraceEvent, slot: Int, dialect: SourceDialect, ledTerm: Term? = nil
   ) -> Report? {
     if event.isStart { servers[slot].restart(at: event, symbols) }
+    if event.summarizes != nil { skipRemovedSteps(slot) }
     if case .snapshotTaken(let snapshot) = event.kind, let shown = snapshot.configuration.value {
       groups[Int(event.group.rawValue)].note(shown, at: event.position, symbols)
     }
@@ -215,6 +216,12 @@ extension QuorumRecord {
   }
 
   package mutating func forgetReports(after position: SourcePosition) { settled[position] = nil }
+
+  /// A summary may come long after a decision, and so is no late report on it.
+  private mutating func skipRemovedSteps(_ slot: Int) {
+    for late in waiting[slot] { settled[late.position] = late }
+    waiting[slot] = []
+  }
 
   private mutating func closeWindows(_ slot: Int) {
     for late in waiting[slot] where !late.isOpen { settled[late.position] = late }

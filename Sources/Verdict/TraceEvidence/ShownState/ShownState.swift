@@ -54,6 +54,7 @@ package struct ShownState: Sendable, BitwiseCopyable {
   ///
   /// - Parameter symbols: the tables of the event; without them, aliases and removals are not recognized.
   package mutating func follow(_ event: TraceEvent, dialect: SourceDialect, symbols: TraceSymbols?) {
+    if event.summarizes != nil { self = ShownState() }
     beginLine(of: event, dialect)
     let wasRemoved = isRemoved
     switch event.observation.moment {

@@ -122,6 +122,7 @@ package struct CarriedLog: Sendable {
     _ event: TraceEvent, dialect: SourceDialect, isWhole: Bool, showsEffect: Bool = false
   ) {
     change = Change()
+    if event.summarizes != nil { forget() }
     guard isWhole else { return shown.follow(event) }
     defer { if event.setsEndOfLog { lastExact = event.position } }
     if event.isStart {

@@ -24,6 +24,19 @@ extension CheckReport {
     faultySteps.first { $0.step.position == line && $0.group == group }
   }
 
+  /// The lines of the steps that are proven wrong, or that the report suspects.
+  package var accusedLines: Set<SourcePosition> {
+    let violating = violations.filter { !$0.isSymptom }.compactMap(\.firstUnexplained)
+    let suspected = doubts.compactMap(\.suspicion?.faulty)
+    return Set(violating + (conformance?.refutations ?? []).map(\.position))
+      .union((faultySteps + suspected).map(\.step.position))
+  }
+
+  /// Those lines, and all others that a story could blame for damage.
+  package var questionableLines: Set<SourcePosition> {
+    accusedLines.union(tracers.values.flatMap(\.wrongLines)).union(violations.compactMap(\.firstUnexplained))
+  }
+
   /// Whether a group's lines were not chosen to record its steps, as those of a server's log.
   package func isFromIncidentalLines(_ group: GroupID) -> Bool { records[group]?.kinds.isDeliberate != true }
 

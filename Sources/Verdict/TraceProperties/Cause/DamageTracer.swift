@@ -21,6 +21,8 @@ struct DamageTracer: Sendable {
     self.steps = steps.sorted { $0.step.precedes($1.step, order) }
   }
 
+  var wrongLines: [SourcePosition] { steps.map(\.step.step.position) }
+
   /// Nil if the violation is no consequence of another step, or if the record shows no such step.
   func cause(of violation: Violation) -> FaultyStep? {
     guard let damage = Dependence(violation, judge) else {

@@ -69,7 +69,7 @@ struct PreCandidates {
     if role == .follower || role == .leader { servers[slot].pollingTerm = nil }
   }
 
-  private mutating func release(_ slot: Int) -> [StepJoiner.Held] {
+  mutating func release(_ slot: Int) -> [StepJoiner.Held] {
     var lines = servers[slot].held
     servers[slot].held = []
     slotsWithHeldLines.remove(slot)

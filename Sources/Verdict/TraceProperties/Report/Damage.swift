@@ -28,7 +28,7 @@ package enum Damage: String, CaseIterable, Sendable {
     }
   }
 
-  init?(_ violation: Violation) {
+  package init?(_ violation: Violation) {
     let isLoss = if case .durableEntriesLost? = violation.wordedClash { true } else { false }
     guard let damage = isLoss ? .lostEntry : Damage(violation.kind) else { return nil }
     self = damage

@@ -68,7 +68,7 @@ struct RecordJudge: Sendable {
 
   /// Nil if the step has no such part.
   func outcome(of aspect: Aspect, at place: Place) -> Outcome? {
-    guard let step = RecordedStep(at: place, by: self) else { return nil }
+    guard let step = RecordedStep(at: place, by: self), !step.after.isSummary else { return nil }
     switch aspect {
     case .promise: return VoteJudge(step).promise
     case .vote: return VoteJudge(step).vote

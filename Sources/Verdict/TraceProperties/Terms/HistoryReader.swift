@@ -35,6 +35,7 @@ struct HistoryReader {
     mayBeAssumedStart = false
     state.begin(at: event.position)
     if event.isStart { restart(&state, event) }
+    if event.summarizes != nil { resume(&state) }
     let showsEarlierState = event.observation.moment == .before && !event.isStart
     if showsEarlierState {
       observe(event, &state)
@@ -84,6 +85,14 @@ struct HistoryReader {
     acknowledged = .zero
   }
 
+  /// Only a bound on the term outlasts the steps that a summary stands for.
+  private mutating func resume(_ state: inout RecordedState) {
+    state = RecordedState(position: state.position, lastRank: state.rank, term: state.term)
+    state.isSummary = true
+    state.followsDropped = true
+    isStopped = false
+  }
+
   private mutating func enter(_ term: Term, _ state: inout RecordedState) {
     mayHaveLostTerm = false
     guard term != state.term else { return }
@@ -118,7 +127,7 @@ struct HistoryReader {
     guard state.deed != .votes, state.deed != .sendsVote else { return }
     if let vote = event.observation.votedFor.value {
       let isOwn = vote == event.server && state.seeksOffice
-      if vote != leftoverVote || vote == nil || isOwn { return cast(vote, &state) }
+      if vote != leftoverVote || vote == nil || isOwn || state.isSummary { return cast(vote, &state) }
     }
     if case .observed = event.kind, !state.seeksOffice { state.hidesVote = true }
   }
@@ -243,6 +252,7 @@ extension RecordedState {
     isTermExact = false
     statesConfiguration = false
     followsDropped = false
+    isSummary = false
     isPinned = false
     followsOwnState = false
   }

@@ -22,6 +22,7 @@ struct RecordedHistory: Sendable {
   private static let shortLength = 512
 
   var server: ServerID
+  var keepsEveryState = false
   private(set) var states: [RecordedState] = []
   private(set) var replies: [Reply] = []
   /// The requests of earlier terms that the server has accepted, by the line of the reply.
@@ -106,7 +107,7 @@ struct RecordedHistory: Sendable {
 
   /// Drops states from the middle of the latest term.
   private mutating func thin() {
-    guard states.count - termStart > 2 * Self.edgeLength else { return }
+    guard !keepsEveryState, states.count - termStart > 2 * Self.edgeLength else { return }
     let middle = termStart + Self.edgeLength..<states.count - Self.edgeLength
     let judged = middle.lowerBound...middle.upperBound
     let unusual = judged.filter { !states[$0].isRoutine(after: states[$0 - 1]) }

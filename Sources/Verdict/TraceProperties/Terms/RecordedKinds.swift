@@ -5,6 +5,7 @@ struct RecordedKinds: Sendable {
   private(set) var isOrdered = true
   private(set) var isReadAsWritten = true
   private(set) var declaresMessages = false
+  private(set) var summarizesAppends = false
   private(set) var divergences: DivergenceSet = []
   /// Whether a program's author has not chosen the lines to record its steps, as in a server's log.
   private(set) var isIncidental = false
@@ -64,6 +65,7 @@ struct RecordedKinds: Sendable {
     declaresEveryEvent = declaresEveryEvent && dialect.isComplete
     declaresEveryLine = declaresEveryLine && dialect.coverage == .whole
     declaresMessages = declaresMessages || dialect.showsMessages
+    if dialect.summarizesAppends { summarizesAppends = true }
     isIncidental = isIncidental || dialect.mixesClusters || dialect.reusesIdentities
     isFromPrints = isFromPrints || dialect.isFromPrints
     divergences.formUnion(dialect.divergences)

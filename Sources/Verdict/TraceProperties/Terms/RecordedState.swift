@@ -59,6 +59,8 @@ struct RecordedState: Sendable {
   var vote: Observed<ServerID?> = .unknown
   /// Whether states before this one were dropped.
   var followsDropped = false
+  /// Whether its line stands for steps that `minimize` has removed, so that it is no step.
+  var isSummary = false
   /// Whether the state shows who had an entry when a server committed it without support.
   var isPinned = false
   /// Whether a state of this term has no vote that could be read, or one that may be left over.
@@ -92,7 +94,7 @@ struct RecordedState: Sendable {
   /// Whether only the log and the commit index have advanced, as they do for every command.
   func isRoutine(after earlier: RecordedState) -> Bool {
     let extendsRun = log.lastKnown.term == earlier.log.lastKnown.term && log.reach >= earlier.log.reach
-    return hasStanding(of: earlier) && extendsRun && !isRestart && deed != .skips
+    return hasStanding(of: earlier) && extendsRun && !isRestart && deed != .skips && !isSummary
   }
 
   private func hasStanding(of other: RecordedState) -> Bool {

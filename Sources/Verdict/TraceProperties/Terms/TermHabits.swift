@@ -34,6 +34,7 @@ struct TermHabits: Sendable {
   init() {}
 
   init(_ record: TermRecord) {
+    followersAppend = record.kinds.summarizesAppends
     for (number, history) in record.histories.enumerated() {
       named.formUnion(history.replies.lazy.map(\.supporter))
       noteBeginning(of: history)
@@ -50,6 +51,7 @@ struct TermHabits: Sendable {
         if state.deed == .wins, !state.isTermExact { hidesTermOfElection = true }
         guard let before else { continue }
         if state.term < before.term { historiesWithFalls.insert(number) }
+        guard !state.isSummary else { continue }
         note(state, after: before)
         if seemsOrdered, !record.kinds.isOrdered { checkOrder(of: state, after: before, record) }
       }
@@ -58,7 +60,7 @@ struct TermHabits: Sendable {
 
   private mutating func noteBeginning(of history: RecordedHistory) {
     guard let first = history.states.first else { return }
-    let isNew = first.deed == .starts && first.term == .zero
+    let isNew = first.deed == .starts && first.term == .zero || first.isSummary
     let shown = history.states.first(where: \.isTermExact)
     let showsRole = shown?.role != nil && shown?.deed == .shows
     let term = shown.map { showsRole ? $0.term : $0.term.next } ?? Term(.max)

@@ -10,6 +10,7 @@ struct TermRecorder {
 
   private var readers = SlotArray(HistoryReader(of: ServerID(0)))
   private var groups: [Group] = []
+  var keepsEveryState = false
 
   var groupCount: Int { groups.count }
 
@@ -19,6 +20,7 @@ struct TermRecorder {
     while groups.count <= context.group { groups.append(Group()) }
     if readers[slot].history.states.isEmpty {
       readers[slot] = HistoryReader(of: event.server, isFromPrints: context.dialect.isFromPrints)
+      readers[slot].history.keepsEveryState = keepsEveryState
       groups[context.group].slots.append(slot)
     }
     groups[context.group].kinds.note(context.dialect)

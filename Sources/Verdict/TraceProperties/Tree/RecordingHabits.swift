@@ -58,6 +58,7 @@ struct RecordingHabits: Sendable {
         event.shownCommit != nil || event.committedEntry != nil || event.message?.body.commit != nil
     }
     guard context.state.isWhole else { return }
+    if context.dialect.summarizesAppends { followersAppend = true }
     firstServer = firstServer ?? event.server
     if event.server != firstServer { hasSeveralServers = true }
     if context.state.log.change.isUnexplained, context.dialect.isReadAsWritten {

@@ -156,7 +156,7 @@ extension Step {
     voter == event.server || server.campaigns[k].isHeld(index, by: voter)
   }
 
-  private func noteMayHaveCommitted(_ index: LogIndex, in term: Term) {
+  func noteMayHaveCommitted(_ index: LogIndex, in term: Term) {
     group[term].commitLimit = max(group[term].commitLimit, index)
     server.ownCommit = max(server.ownCommit, index)
   }

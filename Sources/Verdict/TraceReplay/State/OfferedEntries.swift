@@ -11,6 +11,8 @@ struct OfferedEntries {
   /// Any entry up to this index may have arrived in a snapshot, or in a request that does not list its entries.
   fileprivate var unlistedIndex = LogIndex.zero
   fileprivate var hasUnlistedEntries = false
+  /// The highest index and the highest term in the logs that summaries have shown.
+  fileprivate var summarized = LogPosition.zero
   fileprivate var ledTerms: Set<Term> = []
 
   mutating func noteMayLead(_ term: Term) { ledTerms.insert(term) }
@@ -30,6 +32,12 @@ struct OfferedEntries {
         addUnlisted(through: entry.index)
       }
     }
+  }
+
+  /// Includes every log with this last entry, which may be unknown.
+  mutating func addLog(endingAt index: LogIndex?, term: Term?) {
+    summarized.index = max(summarized.index, index ?? LogIndex(.max))
+    summarized.term = max(summarized.term, term ?? Term(.max))
   }
 
   private mutating func addUnlisted(through index: LogIndex) {
@@ -53,7 +61,10 @@ extension Step {
   func mayHaveHeld(_ entry: LogPosition) -> Bool { server.offered.hasUnlistedEntries || mayHaveListed(entry) }
 
   private func mayHaveListed(_ entry: LogPosition) -> Bool {
-    server.offered.hasSeen(entry) || server.offered.ledTerms.contains(entry.term) || mayPredate(entry.term)
+    let end = server.offered.summarized
+    let isSummarized = end.index > .zero && entry.index <= end.index && entry.term <= end.term
+    return isSummarized || server.offered.hasSeen(entry) || server.offered.ledTerms.contains(entry.term)
+      || mayPredate(entry.term)
   }
 
   /// Whether the server may have got messages of a term before the trace began or resumed.
