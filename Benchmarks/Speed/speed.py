@@ -1,6 +1,7 @@
 """Measures raft-trace beside ripgrep, jq, lnav and orjson on the same files, and prints Markdown tables."""
 
 import argparse
+import json
 import os
 import platform
 import re
@@ -137,6 +138,21 @@ def states(setup: Setup) -> Iterator[Row]:
     yield [f"states with up to 50 entries each, {size([path])}", milliseconds(peer.cpu), f"{ratio(ours.cpu, peer.cpu):.2f}×"]
 
 
+def minimizing(setup: Setup) -> Iterator[Row]:
+    """Wall time of `minimize` on each faulty run of a library, beside `check` of the same run."""
+    folder = ROOT / "Tests/Fixtures/Libraries"
+    setup.folder.mkdir(parents=True, exist_ok=True)
+    yield ["run", "events", "left", "`minimize`", "ratio to `check`"]
+    for name, run in json.loads((folder / "truth.json").read_text()).items():
+        if run["truth"] == "correct":
+            continue
+        words = [*(f"--allow={rule}" for rule in run.get("allow", [])), folder / name]
+        minimize = Command([setup.binary, "minimize", "--json", "-o", setup.folder / "small.ndjson", *words])
+        ours, check = measure([minimize, Command([setup.binary, "check", *words], status=1)], setup.few_runs)
+        sizes = [f"{json.loads(ours.output)[key]['events']:,}" for key in ("before", "after")]
+        yield [name.split(".")[0], *sizes, milliseconds(ours.wall), f"{ratio(ours.wall, check.wall):.1f}×"]
+
+
 def scaling(setup: Setup) -> Iterator[Row]:
     """CPU time at ten times the changes of membership, and at ten times the groups."""
 
@@ -233,6 +249,7 @@ TABLES: dict[str, Callable[[Setup], Iterator[Row]]] = {
     "growth": growth,
     "sizes": sizes,
     "model": model,
+    "minimizing": minimizing,
     "shortening": lambda setup: shortening.rows(setup.binary, setup.models, setup.few_runs),
 }
 

@@ -77,14 +77,31 @@ struct ResultTrace {
   }
 
   func checked(as name: String) throws -> CheckResult {
-    var options = CheckOptions(reading: ReadingOptions(format: .native))
+    var options = CheckOptions(reading: readingOptions)
     options.allowed = symbols.run.allowedNames
-    options.reading.trustsGuess = symbols.run.trustsGuess
-    options.reading.voters = symbols.run.voters
     return try TraceChecker.check(sources: [ByteSource(bytes: native, name: name)], options: options)
   }
 
+  /// Writes the trace in the native format in memory, and reads its events with the symbols of its check.
+  func read(as name: String, symbols: TraceSymbols) throws -> RecordedTrace {
+    var input = try TraceInput(
+      sources: [ByteSource(bytes: native, name: name)], options: readingOptions,
+      symbols: symbols)
+    return RecordedTrace.read(&input).whole
+  }
+
+  private var readingOptions: ReadingOptions {
+    var options = ReadingOptions(format: .native)
+    options.trustsGuess = symbols.run.trustsGuess
+    options.voters = symbols.run.voters
+    return options
+  }
+
   private var native: [UInt8] {
+    // The version in the header depends on the states that are written, and not on the original's.
+    let original = symbols.run.behaviors
+    if !behaviors.isEmpty { symbols.run.behaviors = behaviors }
+    defer { symbols.run.behaviors = original }
     var writer = NativeTraceWriter(
       symbols: symbols, dialect: trace.dialects.first ?? dialect, producer: Self.producer)
     if keepsOriginalServers { writer.writeIdentities(ofServersIn: events) }

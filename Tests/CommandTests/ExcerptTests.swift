@@ -66,13 +66,13 @@ struct ExcerptTests {
     #expect(report.replacing(/\s+/, with: " ").contains(words) == isSaid)
   }
 
-  @Test("A restart is the input of a lost vote, and the change of property is explained")
+  @Test("A restart is the input of a lost vote, and the report names the step as check does")
   func restart() throws {
     let report = try Sandbox().run("raft-trace minimize -o a.ndjson samples/vote-forgotten/trace.ndjson")
       .output
     let text = report.replacing(/\s+/, with: " ")
     #expect(text.contains("Given n3 is a follower in term 1. It has voted for n1."))
     #expect(text.contains("When it restarts (trace.ndjson:11)"))
-    #expect(text.contains("restartKeepsVote") && text.contains("--only ElectionSafety"))
+    #expect(text.contains("VIOLATES Raft – n3 forgot its vote when it restarted"))
   }
 }

@@ -176,8 +176,10 @@ struct LabTests {
     _ = try sandbox.run(
       "\(Self.declareComplete) Tests/Fixtures/Labs/\(name)/trace.ndjson > t.ndjson; raft-trace minimize -o small.ndjson t.ndjson"
     )
-    #expect(try sandbox.text(of: "small.ndjson").split(separator: "\n").count <= 31)
-    #expect(try sandbox.run("raft-trace check small.ndjson").status == 1)
+    #expect(try sandbox.text(of: "small.ndjson").split(separator: "\n").count <= 73)
+    // The damage needs two elections and a commit among five servers, each with its messages.
+    let check = try sandbox.run("raft-trace check small.ndjson")
+    #expect(check.status == 1 && check.output.contains("A committed entry is missing from a log."))
   }
 
   @Test("A simulator's random timers and faults are no missing step", arguments: [12, 24, 36, 48])

@@ -12,6 +12,10 @@ struct MinimizeBehaviorTests {
     // AdvanceCommitIndex asks for no majority.
     ("Tests/Fixtures/Minimizing/minority-commit.out.gz", "AdvanceCommitIndex"),
   ]
+  private static let rules = [
+    "HandleVoteRequest": "VoteUpToDate", "Timeout": "countedVotesArrived",
+    "AdvanceCommitIndex": "CommitQuorum",
+  ]
 
   /// The state and the action in each row of a report's table, and in the marked row.
   private func steps(_ report: String) -> (all: [String], wrong: String?) {
@@ -22,7 +26,8 @@ struct MinimizeBehaviorTests {
   @Test("A short run has the faulty action, and check names the same step", arguments: bugs)
   func run(file: String, action: String) throws {
     let sandbox = try Sandbox()
-    let outcome = try sandbox.run("raft-trace minimize -o small.ndjson \(file)")
+    let only = try #require(Self.rules[action])
+    let outcome = try sandbox.run("raft-trace minimize --only \(only) -o small.ndjson \(file)")
     let (all, wrong) = steps(outcome.output)
     #expect(outcome.output.contains("This is a new run"), "\(outcome.errors)")
     #expect(all.count <= 11)
@@ -45,6 +50,14 @@ struct MinimizeBehaviorTests {
     #expect(steps(outcome.output).wrong == wrong)
     #expect(steps(outcome.output).all.count <= 20)
     #expect(try steps(sandbox.run("raft-trace check small.ndjson").output).wrong == wrong)
+  }
+
+  @Test("By default the run goes on to the damage", arguments: bugs)
+  func damage(file: String, action: String) throws {
+    let report = try Sandbox().run("raft-trace minimize -o small.ndjson \(file)").output
+    #expect(report.contains("This is a new run"))
+    #expect(steps(report).wrong?.hasSuffix(action) == true)
+    #expect(report.contains(/LeaderCompleteness|ElectionSafety|StateMachineSafety/))
   }
 
   @Test("--only continues the run to a later harm")

@@ -15,7 +15,8 @@ struct MinimizeFaithfulnessTests {
       "raft-trace minimize --approach \(approach) -o small.ndjson \(Self.folder)/vote-for-shorter-log.ndjson.gz"
     )
     #expect(outcome.status == 0, "\(outcome.errors)")
-    #expect(outcome.output.contains("\nVIOLATES VoteUpToDate"))
+    #expect(outcome.output.contains(/\nVIOLATES .* voted for a candidate with a less up-to-date/))
+    #expect(outcome.output.contains("VoteUpToDate"))
     let check = try sandbox.run("raft-trace check small.ndjson").output
     let words = check.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     #expect(

@@ -34,14 +34,15 @@ struct MinimizeTests {
     #expect(try sandbox.text(of: "smaller.ndjson") == sandbox.text(of: "small.ndjson"))
   }
 
-  @Test("The first violation that check reports is kept: the first wrong line, not its consequence")
+  @Test("The first violation that check reports is kept: the first wrong line, with its damage")
   func first() throws {
     let sandbox = try Sandbox()
     let found = try sandbox.run("raft-trace check \(Self.trace)")
     #expect(
       found.output.contains("\n> trace.ndjson:11 ") && found.output.contains("Also violated: VoteDurable, "))
     let outcome = try sandbox.run("raft-trace minimize \(Self.trace) -o small.ndjson")
-    #expect(outcome.output.contains("\nVIOLATES VoteDurable"))
+    #expect(outcome.output.contains("\n> trace.ndjson:11 "))
+    #expect(outcome.output.contains("\nDamage: A term has two leaders."))
   }
 
   @Test("Every violated property can be kept", arguments: ["OneVotePerTerm", "VoteDurable", "Conformance"])
@@ -57,9 +58,9 @@ struct MinimizeTests {
     let sandbox = try Sandbox()
     let piped = try sandbox.run("raft-trace minimize \(Self.trace)")
     #expect(piped.output.hasPrefix(#"{"format":"raft-trace""#))
-    #expect(piped.errors.contains("VIOLATES VoteDurable"))
+    #expect(piped.errors.contains("VIOLATES Raft – n3 forgot its vote"))
     let written = try sandbox.run("raft-trace minimize \(Self.trace) -o small.ndjson")
-    #expect(written.output.contains("VIOLATES VoteDurable"))
+    #expect(written.output.contains("VIOLATES Raft – n3 forgot its vote"))
     #expect(!written.errors.contains("VIOLATES"))
   }
 

@@ -25,9 +25,10 @@ struct PathologicalInputTests {
     var lines = try sandbox.text(of: "samples/vote-forgotten/trace.ndjson").split(separator: "\n")
     lines.insert(#"{"event":"entriesAppended","server":"n1","entries":[\#(entries)]}"#, at: 13)
     try sandbox.write(lines.joined(separator: "\n") + "\n", to: "batch.ndjson")
-    let outcome = try sandbox.run("raft-trace minimize --approach rerun -o small.ndjson batch.ndjson")
+    let outcome = try sandbox.run(
+      "raft-trace minimize --approach rerun --only VoteDurable -o small.ndjson batch.ndjson")
     #expect(outcome.status == 0, "\(outcome)")
-    #expect(outcome.output.contains("steps 77 → 3"), "\(outcome)")
+    #expect(outcome.output.contains(/– 3 steps .* left of 77/), "\(outcome)")
   }
 
   @Test func `Both sides of a comparison cannot be standard input`() throws {

@@ -55,7 +55,7 @@ struct ReadmeTests {
   @Test(
     "The commands of the guides print what they show, one after the other", .long,
     arguments: [
-      "Mappings", "Lifetimes", "WrongSteps", "Guides/AddALogFormat", "Guides/DebugARaftLab",
+      "Mappings", "Lifetimes", "WrongSteps", "Minimizing", "Guides/AddALogFormat", "Guides/DebugARaftLab",
       "Guides/ReadACounterexample",
     ])
   func guideToMappings(page: String) throws {

@@ -5,10 +5,22 @@ package struct FailingCase {
   package enum Input {
     case restart(SourcePosition)
     case timeout
+    case call(ClientOperation, SourcePosition)
     /// `request` is the server's own, to which the message replies.
     case message(Message, request: Message?, SourcePosition)
     /// A message that arrives before the server has replied to the previous one.
     case interruption(Message, SourcePosition)
+    /// No line shows the input, but the states imply that it was one of these messages.
+    case impliedRequest([Message])
+    /// No line shows the input, but the states allow only these replies to its requests.
+    case impliedReplies([Message])
+
+    package var isInferred: Bool {
+      switch self {
+      case .impliedRequest, .impliedReplies: true
+      case .restart, .timeout, .call, .message, .interruption: false
+      }
+    }
   }
 
   /// What the server has promised and counted in its latest term.
@@ -24,6 +36,8 @@ package struct FailingCase {
   /// The state before the first input, and the line after which it holds; nil if the server has no earlier line.
   package private(set) var given: (known: KnownState, line: SourcePosition)?
   package private(set) var tally = Tally()
+  /// Nil if the step depends on no other server, or if recorded messages say all that it depends on.
+  package private(set) var peers: StepSituation.Peers?
   package let result: KnownState
   /// The message that the step's line sends.
   package private(set) var sent: Message?
@@ -33,7 +47,9 @@ package struct FailingCase {
   /// Nil unless the story blames one step.
   ///
   /// - Parameter states: for each event, the state of its server after it.
-  package init?(of story: ViolationStory, events: [TraceEvent], states: [KnownState]) {
+  package init?(
+    of story: ViolationStory, events: [TraceEvent], states: [KnownState], situation: StepSituation?
+  ) {
     guard let found = StepInputs(of: story, among: events) else { return nil }
     let own = found.events
     let history = HistoryKey(own[0], input: 0)
@@ -55,6 +71,10 @@ package struct FailingCase {
       return .message(message, request: found.request(answeredAt: place), own[place].position)
     }
     var first = places.first ?? own.firstIndex { $0.position == step.position } ?? 0
+    if let call = found.answeredCall, let operation = own[call].kind.operation {
+      inputs.append(.call(operation, own[call].position))
+      first = call
+    }
     if found.followsTimeout {
       inputs.append(.timeout)
       let campaign = ownStates[...first].lastIndex {
@@ -62,9 +82,21 @@ package struct FailingCase {
       }
       first = min(first, campaign.map { $0 + 1 } ?? 0)
     }
+    if let situation, !places.contains(where: { own[$0].receivedMessage != nil }), !found.followsTimeout {
+      imply(situation)
+    }
     guard let before = Self.clearestState(before: first, own, ownStates) else { return }
     given = (ownStates[before], own[before].position)
     if let term = ownStates[before].state.term.lowerBound { count(found, before: first, in: term) }
+  }
+
+  private mutating func imply(_ situation: StepSituation) {
+    peers = situation.peers
+    switch situation.peers {
+    case .voters, .holders: inputs.append(.impliedReplies(situation.messages))
+    case .candidate, .leader, .unknownVoters:
+      if !situation.messages.isEmpty { inputs.append(.impliedRequest(situation.messages)) }
+    }
   }
 
   /// Sending and stopping change no state, but their lines may show less of it than the line before.

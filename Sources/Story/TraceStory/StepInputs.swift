@@ -12,12 +12,14 @@ package struct StepInputs {
 
   /// Nil unless the story blames one of these events.
   package init?(of story: ViolationStory, among all: some Sequence<TraceEvent>) {
-    guard case .wrongStep(let step) = story.cause else { return nil }
+    guard let step = story.wrongStep else { return nil }
     let own = Array(all.lazy.filter { $0.server == step.server && $0.position.file == step.position.file })
     guard let last = own.lastIndex(where: { $0.position == step.position }) else { return nil }
     events = own[...last].filter { $0.group == own[last].group }
     self.step = step
-    cited = Set(story.steps.map(\.position))
+    // A restart is only the context of a step that the six rules blame for another reason than a lost promise.
+    let ignoresRestarts = story.traced.map { $0.fault.rule != .voteIsKept && !$0.fault.isInRestart } ?? false
+    cited = Set(story.steps.filter { !ignoresRestarts || $0.statement?.isStart != true }.map(\.position))
     trigger = story.subject.refutation?.trigger?.position
     switch (story.traced?.fault, own[last].kind) {
     case (.commitsOutOfOrder?, _), (.appendsAfterSteppingDown?, _), (_, .clientReturned):
@@ -44,6 +46,15 @@ package struct StepInputs {
   var interruption: Int? {
     guard let request = answeredRequest, let term = events[request].message?.term.value else { return nil }
     return (request..<last).first { events[$0].receivedMessage?.term.value ?? term > term }
+  }
+
+  /// The place of the client's call that the step answers.
+  var answeredCall: Int? {
+    guard case .clientReturned(let answer) = events[last].kind else { return nil }
+    return events.lastIndex {
+      guard case .clientCalled(let call) = $0.kind else { return false }
+      return call.client == answer.client && call.request == answer.request
+    }
   }
 
   /// Whether the step belongs to a campaign that the election timer began.
@@ -95,7 +106,9 @@ package struct StepInputs {
   private var latestReceipt: Int? {
     let showsEarlierState = events[last].receivedMessage != nil && events[last].observation.moment == .before
     let earlier = events.dropLast(showsEarlierState ? 1 : 0)
-    guard let place = earlier.lastIndex(where: { $0.receivedMessage != nil || $0.isStart }),
+    guard
+      let place = earlier.lastIndex(where: { $0.receivedMessage != nil || $0.isStart || $0.summarizes != nil }
+      ),
       let type = events[place].message?.body.type
     else { return nil }
     let mayBeginCampaign = type == .timeoutNow || type == .preVoteResponse

@@ -14,7 +14,7 @@ extension ViolationStory.Subject {
     }
   }
 
-  var proof: [Witness] {
+  package var proof: [Witness] {
     switch self {
     case .violation(let violation): violation.witnesses
     case .refutation(let refutation): refutation.causes + [refutation.witness]

@@ -70,7 +70,7 @@ public struct ViolationStory: Sendable {
   package struct Consequence: Sendable {
     let step: Step
     package let clash: Clash
-    let violation: Violation
+    package let violation: Violation
   }
 
   /// Whether the subject is only a consequence of the step that the six rules have found.
@@ -79,6 +79,15 @@ public struct ViolationStory: Sendable {
   private static func isTracedBack(_ step: FaultyStep?, from subject: Subject) -> Bool {
     guard let step, let violation = subject.violation else { return false }
     return step.clash != violation.clash
+  }
+
+  /// The step that is to blame, which may be a restart that loses state.
+  package var wrongStep: Witness? {
+    if case .wrongStep(let step) = cause { return step }
+    guard let restart = steps.first(where: { $0.part == .cause }), let statement = restart.statement else {
+      return nil
+    }
+    return Witness(position: restart.position, server: restart.server, statement: statement)
   }
 
   public var group: GroupID { subject.group }

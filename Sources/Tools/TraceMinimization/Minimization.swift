@@ -63,10 +63,12 @@ public struct Minimization {
   public var report: CheckReport
   /// The number of candidates that were tested.
   public var oracleCalls: Int
-  /// Whether each step or event of the final result was removed in turn and none of them could go.
+  /// Whether no single step can go without losing the failure, its story, or the support of another step.
   ///
   /// False if one can go, or if the search was ended before all were tried.
   public var isOneMinimal: Bool
+  /// The damage that the result shows besides the target.
+  package var damage: ViolationTarget?
   /// The number of steps without which the violation remains but no longer arises as it does in the original trace.
   package var conditionStepCount = 0
   /// The result as a model's states; nil for other inputs.
@@ -75,14 +77,11 @@ public struct Minimization {
   package var contextStates: Set<Int> = []
   /// The wrong step with the values of the original trace; nil unless that is an implementation's.
   @Indirect package var failingCase: FailingCase?
-  /// The properties that only the original violates.
-  package var omittedProperties: [PropertyKind] = []
-  /// The rule by which `check` names the wrong step, if the target is the property that the same step violates.
-  package var replacedRule: ReplayRule?
 
   /// Whether the check of the result as it was written shows the target, and nothing that the result in memory does not.
   package func isConfirmed(by written: CheckReport) -> Bool {
-    target.isShown(by: written) && KeptRules(report).areKept(in: written)
+    target.isShown(by: written) && damage?.isShown(by: written) ?? true
+      && KeptRules(report).areKept(in: written)
   }
 }
 

@@ -39,7 +39,9 @@ extension Minimizer {
     var minimizer = Minimizer(form, symbols: symbols, target: target, report: report)
     minimizer.approach = approach
     minimizer.knowsMutations = knowsMutations
-    guard var minimization = minimizer.search(report, progress) else { return nil }
+    minimizer.keepsDamage = keepsDamage
+    minimizer.writesSummaries = writesSummaries
+    guard var minimization = minimizer.searchLines(report, progress) else { return nil }
     minimization.before = TraceSize(of: trace, symbols, steps: minimization.before.steps)
     if case .untouched = minimization.method { minimization.method = .evidence }
     return minimization

@@ -26,16 +26,37 @@ extension RecordedTrace {
     }
   }
 
-  /// Nil unless the trace is that of an implementation, and one step is to blame.
+  /// Nil unless one step of a server is to blame.
   func failingCase(of target: ViolationTarget, in report: CheckReport, _ symbols: TraceSymbols)
     -> FailingCase?
   {
-    let isOfImplementation = symbols.run.kind != .model && !dialects.contains(where: \.mixesClusters)
-    guard isOfImplementation, !report.isConditional,
-      let story = story(of: target.isLeading(in: report) ? nil : target, in: report, symbols),
-      story.subject.violation?.kind.isAboutClients != true
+    guard var story = story(of: target.isLeading(in: report) ? nil : target, in: report, symbols) else {
+      return nil
+    }
+    if let leading = leadingStory(thatExplains: story, in: report, symbols) { story = leading }
+    guard story.subject.violation?.kind.isAboutClients != true, let step = story.wrongStep else { return nil }
+    // In a cluster, lost state is an operator's doing or a disk's.
+    if case .lostState = story.cause, dialects.contains(where: \.isFromDeployedSystem) { return nil }
+    if let model = Counterexample(self, report: report, symbols: symbols), model.wrongLine != step.position {
+      return nil
+    }
+    return FailingCase(
+      of: story, events: lines.map(\.event), states: states(report, symbols),
+      situation: supports(in: story.group, symbols).situation(of: step))
+  }
+
+  /// The story that `check` tells, if it is that of a wrong step which leads to the damage in another story.
+  ///
+  /// The replay may know the cause better than the six rules do.
+  package func leadingStory(
+    thatExplains other: ViolationStory, in report: CheckReport, _ symbols: TraceSymbols
+  )
+    -> ViolationStory?
+  {
+    guard let harm = other.subject.violation, harm.isHarm, let leading = story(in: report, symbols),
+      leading.subject.violation?.isHarm != true
     else { return nil }
-    return FailingCase(of: story, events: lines.map(\.event), states: states(report, symbols))
+    return leading.consequences.contains { $0.kind == harm.kind } ? leading : nil
   }
 
   private func statistics(_ symbols: TraceSymbols) -> StatisticsReport {

@@ -33,25 +33,20 @@ public struct RecordedTrace {
   {
     var checker = EventChecker(symbols: symbols, layers: layers)
     checker.doubts = doubts
-    for gap in feed(lines.indices, to: &checker) {
+    for gap in feed(&checker) {
       checker.noteGap(dialect: dialects[gap.input], input: gap.input)
     }
     return checker.finishInput()
   }
 
-  /// Checks a subset of the lines, given by ascending indices; an unreadable line keeps its place among them.
-  func checkPart(_ places: [Int], symbols: TraceSymbols, layers: Set<CheckLayer>) -> CheckReport {
-    var checker = EventChecker(symbols: symbols, layers: layers)
-    _ = feed(places, to: &checker)
-    return checker.finish()
+  func supports(in group: GroupID, _ symbols: TraceSymbols) -> StepSupports {
+    EventChecker.supports(in: group, symbols: symbols) { _ = feed(&$0) }
   }
 
   /// Passes lines to a checker, each after the gaps that precede it, and returns the remaining gaps.
-  private func feed(
-    _ places: some Sequence<Int>, to checker: inout EventChecker
-  ) -> ArraySlice<(before: Int, input: Int)> {
+  private func feed(_ checker: inout EventChecker) -> ArraySlice<(before: Int, input: Int)> {
     var gaps = gaps[...]
-    for place in places {
+    for place in lines.indices {
       while let gap = gaps.first, gap.before <= place {
         checker.noteGap(dialect: dialects[gap.input], input: gap.input)
         gaps.removeFirst()

@@ -20,7 +20,6 @@ extension Minimize {
               ?? ""),
           wasReadToEnd ? .nothingToMinimize : .malformedInput)
       }
-      if preferred == nil { say(others: targets, besides: first, report) }
       return first
     }
     let isAskedFor = try Self.named(property, targets, report)
@@ -54,16 +53,6 @@ extension Minimize {
     if rule != nil { return { $0 == requirement.map(ViolationTarget.step) } }
     let violated = targets.isEmpty ? "nothing" : names(targets, report)
     throw ValidationError("Unknown property or requirement '\(name)'. The trace \(verb(report)) \(violated).")
-  }
-
-  /// Prints which violation is kept if the trace has several.
-  private func say(others targets: [ViolationTarget], besides target: ViolationTarget, _ report: CheckReport)
-  {
-    let others = targets.filter { $0.name != target.name }
-    guard !others.isEmpty else { return }
-    Console.say(
-      "raft-trace: minimizing the \(report.isConditional ? "suspected " : "")violation of \(target.name(in: report)); use --only to select another: \(Self.names(others, report))"
-    )
   }
 
   private static func nothingViolated(_ report: CheckReport, _ context: ReportContext) -> String {

@@ -16,7 +16,7 @@ struct Minimize: Subcommand {
         raft-trace minimize --only OneVotePerTerm -o small.ndjson logs/
 
       With --spec, TLC computes a shorter behavior of that specification. If another trace is detailed enough, minimize re-executes it in the Raft model with fewer steps and writes the new \
-      run. Otherwise it keeps a subset of the original lines that proves the violation. The whole trace is held in \
+      run. Otherwise it keeps the wrong step, the first damage, and the steps that support them. The whole trace is held in \
       memory. Ctrl-C stops the search and writes the smallest trace found so far. See Documentation/Minimizing.md.
 
       Exit status: 0 if a result was written, 2 if --approach rerun cannot reproduce the violation, 3 if the trace has \
@@ -35,7 +35,7 @@ struct Minimize: Subcommand {
   @Option(
     name: .customLong("only"),
     help: ArgumentHelp(
-      "The violation to preserve. Name a property, Conformance, or a requirement of the replay. (default: the first violation)",
+      "The violation to preserve. Name a property, Conformance, or a requirement of the replay. (default: the first wrong step and the first damage)",
       valueName: "name"), completion: .names(CheckName.all + ReplayRule.all.map(\.name)))
   var property: String?
 
@@ -131,7 +131,8 @@ struct Minimize: Subcommand {
     }
     var minimizer = Minimizer(trace, symbols: symbols, target: wanted, report: whole)
     minimizer.approach = writesLogs || isGuess ? .evidence : approach
-    minimizer.needsOnlyWrongStep = property == nil
+    minimizer.keepsDamage = property == nil
+    minimizer.writesSummaries = to == .trace(.native)
     let work = MinimizationBudget(seconds: maxSeconds, candidates: maxCandidates)
     guard let minimization = work.run({ minimizer.run(progress: $0) }) else {
       throw Console.fail(
@@ -169,10 +170,14 @@ struct Minimize: Subcommand {
       try OutputFile.write(
         [(counterexample, Redaction.report(try result.bytes(format)))], protecting: input.protected)
     }
-    try writeReport(
-      MinimizationSummary(
-        minimization, symbols: symbols, report: report, context: context, ending: work.ending,
-        seconds: seconds))
+    var summary = MinimizationSummary(
+      minimization, symbols: symbols, report: report, context: context, ending: work.ending, seconds: seconds)
+    summary.printedStates = source.files.lazy.compactMap(\.tally.printedStates).first
+    // The story of a cluster's logs has their times and their order, which a list of all lines would lose.
+    if case .evidence = minimization.method, minimization.counterexample == nil, !symbols.hasServerLogs {
+      summary.writtenExcerpt = try result.read(as: Redaction.path(name), symbols: context.symbols)
+    }
+    try writeReport(summary)
   }
 
   private func possibleOutputs(of input: CommandInput) -> [String] {

@@ -37,24 +37,35 @@ struct EvidenceExpectations {
     #expect(reduced(result, target).lines.map(\.event) == result.lines.map(\.event), "idempotent: \(hint)")
     expectStarts(result, hint)
     try expectReread(result, report, hint)
-    if result.claims.contains(.isComplete) {
-      if target.layer == .facts { expectWholeKinds(result, hint) }
-    } else {
-      #expect(reduction.isOneMinimal, hint)
-      expectOneMinimal(result, target, hint)
+    #expect(reduction.isOneMinimal, hint)
+    Self.expectEachStepIsNeeded(in: result, target, symbols, hint)
+    if result.claims.contains(.isComplete), result.lines.count < trace.lines.count {
+      #expect(result.dialects.allSatisfy { $0.isExcerpt }, hint)
     }
   }
 
-  /// Each line that nothing else needs is left out by itself, and the violation vanishes.
-  private func expectOneMinimal(_ result: RecordedTrace, _ target: ViolationTarget, _ hint: Comment) {
-    let needs = EvidenceNeeds(result, symbols: symbols)
-    let all = Array(result.lines.indices)
-    for place in all {
-      for left in needs.leavings(of: all, without: [place]) {
-        #expect(left.count < all.count, hint)
-        #expect(needs.closure(of: left) == left, "closed: \(hint)")
-        #expect(!target.isShown(by: result.part(left).check(symbols: symbols)), "without \(place): \(hint)")
-      }
+  /// Without a step that neither the story nor another step needs, the failure is lost or a state is false.
+  static func expectEachStepIsNeeded(
+    in result: RecordedTrace, _ target: ViolationTarget, _ symbols: TraceSymbols, _ hint: Comment
+  ) {
+    let report = result.check(symbols: symbols)
+    guard let failure = KeptFailure(target, keepsDamage: false, of: result, report, symbols) else {
+      Issue.record(hint)
+      return
+    }
+    let states = OriginalStates(result, report, symbols)
+    let slice = Slice(of: result, failure, states, report, writesSummaries: false, symbols)
+    let all = result.lines.indices
+    let needed = slice.places.union(
+      all.flatMap { place in slice.supports.needs(of: place).filter { $0 != place } })
+    // A line that changes a state would leave a summary in its place.
+    for place in all
+    where !needed.contains(place) && !states.isChange[place] && result.lines[place].event.isStep {
+      let rest = all.filter { $0 != place }
+      let fewer = result.part(rest)
+      let shown = fewer.check(symbols: symbols)
+      let isTrue = states.confirm(fewer.states(shown, symbols), at: rest)
+      #expect(!isTrue || !failure.isShown(by: fewer, shown, symbols), "without \(place): \(hint)")
     }
   }
 
@@ -71,32 +82,22 @@ struct EvidenceExpectations {
     Dictionary(grouping: lines.map(\.event)) { History($0) }
   }
 
-  /// No start is missing between two lines of a server, nor the one before its first line.
+  /// Each line is one of the trace or a summary, and only the summary of a restart follows a missing start.
   private func expectStarts(_ result: RecordedTrace, _ hint: Comment) {
     let whole = histories(trace.lines)
     for (history, kept) in histories(result.lines) {
       let all = whole[history] ?? []
-      guard let first = all.firstIndex(of: kept[0]), let last = all.lastIndex(of: kept[kept.count - 1]) else {
-        Issue.record("a line is not of the trace: \(hint)")
-        continue
+      for event in kept where event.summarizes == nil {
+        let isQuoted = all.contains {
+          $0.position == event.position && $0.kind == event.kind && $0.observation == event.observation
+        }
+        #expect(isQuoted, hint)
       }
-      let claimsAll = result.claims.contains(.isComplete)
-      let incarnationStart = claimsAll ? first : all[...first].lastIndex { $0.kind == .start } ?? first
-      let starts = all[incarnationStart...last].filter { $0.kind == .start }
-      #expect(kept.filter { $0.kind == .start } == starts, hint)
-    }
-  }
-
-  /// Of a kind that a complete result shows, nothing is missing between two lines of a server.
-  private func expectWholeKinds(_ result: RecordedTrace, _ hint: Comment) {
-    let whole = histories(trace.lines)
-    let kinds = Set(result.lines.map { EvidenceClass($0.event.kind) })
-    for (history, kept) in histories(result.lines) {
-      let all = whole[history] ?? []
-      guard let first = all.firstIndex(of: kept[0]), let last = all.lastIndex(of: kept[kept.count - 1]) else {
-        continue
+      for (earlier, later) in zip(kept, kept.dropFirst()) where later.summarizes != .restart {
+        #expect(
+          !all.contains { $0.isStart && earlier.position < $0.position && $0.position < later.position }, hint
+        )
       }
-      #expect(kept == all[first...last].filter { kinds.contains(EvidenceClass($0.kind)) }, hint)
     }
   }
 

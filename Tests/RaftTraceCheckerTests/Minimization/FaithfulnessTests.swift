@@ -109,7 +109,7 @@ struct FaithfulnessTests {
     trace.dialects[0].durability = .onEvidence
     minimizer = Minimizer(trace, symbols: run.symbols, target: target)
     let lines = try #require(minimizer.run()).result.lines.map(\.event)
-    #expect(lines.allSatisfy(trace.lines.map(\.event).contains))
+    #expect(lines.filter { $0.summarizes == nil }.allSatisfy(trace.lines.map(\.event).contains))
     minimizer.approach = .rerun
     #expect(minimizer.run() == nil)
   }
@@ -125,24 +125,22 @@ struct FaithfulnessTests {
     guard approach == .evidence else {
       return #expect(try !#require(minimizer.run { "\($0.pass)" != "verification" }).isOneMinimal)
     }
-    // If the story has every kept line, no candidate is left to test; the proof alone needs that pass.
     let proof = EvidenceReduction(
       trace: run.trace, symbols: run.symbols, target: ViolationTarget.all(of: run.report)[0])
     #expect(proof.run().isOneMinimal)
-    #expect(!proof.run { "\($0.pass)" != "one by one" }.isOneMinimal)
+    #expect(!proof.run { "\($0.pass)" != "slice" }.isOneMinimal)
   }
 
-  @Test("Lines are not 1-minimal if the violation remains without one of them")
-  func superfluousLine() throws {
+  @Test("The slice needs no budget, but is not called 1-minimal without one")
+  func withoutBudget() throws {
     let run = try #require(Self.run(VoteTwice.model, seed: 1))
     let target = ViolationTarget.all(of: run.report)[0]
     let reduction = EvidenceReduction(trace: run.trace, symbols: run.symbols, target: target)
     let finished = reduction.run()
     #expect(finished.isOneMinimal)
-    let interrupted = (0..<finished.calls).map { budget in reduction.run { $0.oracleCalls < budget } }
-    let longer = interrupted.filter { $0.trace.lines.count > finished.trace.lines.count }
-    #expect(!longer.isEmpty)
-    #expect(!longer.contains { $0.isOneMinimal })
+    let interrupted = reduction.run { _ in false }
+    #expect(interrupted.trace.lines.map(\.event) == finished.trace.lines.map(\.event))
+    #expect(!interrupted.isOneMinimal)
   }
 
   /// Raises one number of a line: the index that it commits or acknowledges, or the term of its message.

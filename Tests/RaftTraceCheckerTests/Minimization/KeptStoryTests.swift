@@ -71,7 +71,8 @@ struct KeptStoryTests {
     for (line, shown) in zip(small.result.lines, small.result.states(small.report, symbols)) {
       let place = try #require(
         trace.lines.firstIndex {
-          $0.event.position == line.event.position && $0.event.kind == line.event.kind
+          $0.event.position == line.event.position
+            && ($0.event.kind == line.event.kind || line.event.summarizes != nil)
         })
       #expect(shown.state.agrees(with: states[place].state), "line \(line.event.position.line)")
       #expect(

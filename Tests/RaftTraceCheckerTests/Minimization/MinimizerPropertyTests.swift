@@ -48,7 +48,8 @@ struct MinimizerPropertyTests {
       return MinimizedRun(mutation.name, mutation.model, seed: seed, allowsRerun: false)
     }
     try expectPromises(run)
-    expectEachLineIsNeeded(run)
+    EvidenceExpectations.expectEachStepIsNeeded(
+      in: run.minimization.result, run.target, run.run.symbols, "\(run.description)")
   }
 
   /// Draws faulty rules until a run shows a violation, because some faults are too rare to appear in short runs.
@@ -64,10 +65,7 @@ struct MinimizerPropertyTests {
     let (trace, symbols) = try run.reread()
     let report = trace.check(symbols: symbols)
     #expect(run.target.isShown(by: report), "\(run.description)")
-    // Of a trace that claims to show everything not every line can be left out by itself.
-    if !minimization.method.isEvidence || !minimization.result.dialects[0].isComplete {
-      #expect(minimization.isOneMinimal, "\(run.description)")
-    }
+    #expect(minimization.isOneMinimal, "\(run.description)")
     #expect(minimization.after.events <= minimization.before.events, "\(run.description)")
     if let before = minimization.before.steps, let after = minimization.after.steps {
       #expect(after <= before, "\(run.description)")
@@ -98,33 +96,6 @@ struct MinimizerPropertyTests {
     #expect(dispensable.count <= run.minimization.conditionStepCount, "\(run.description)")
     rerun.model.rules = Raft(options: rerun.model.rules.options)
     #expect(ViolationTarget.all(of: rerun.report(of: actions)).isEmpty, "\(run.description)")
-  }
-
-  /// Without any line that no other one needs, the violation or its story is not shown, or a state is false.
-  private func expectEachLineIsNeeded(_ run: MinimizedRun) {
-    let result = run.minimization.result
-    guard !result.dialects[0].isComplete else { return }
-    let symbols = run.run.symbols
-    let story = KeptStory(of: nil, result, run.minimization.report, symbols)
-    let states = OriginalStates(result, run.minimization.report, symbols)
-    for place in result.lines.indices where !isNeeded(place, in: result) {
-      var fewer = result
-      fewer.lines.remove(at: place)
-      let report = fewer.check(symbols: symbols)
-      let isTrue = states.confirm(
-        fewer.states(report, symbols), at: result.lines.indices.filter { $0 != place })
-      #expect(
-        !run.target.isShown(by: report) || !isTrue || story?.isTold(by: fewer, report, symbols) == false,
-        "\(run.description), without line \(place)")
-    }
-  }
-
-  /// A start, a name or a sending.
-  private func isNeeded(_ place: Int, in trace: RecordedTrace) -> Bool {
-    switch trace.lines[place].event.kind {
-    case .start, .serverNamed, .messageSent: true
-    default: false
-    }
   }
 }
 

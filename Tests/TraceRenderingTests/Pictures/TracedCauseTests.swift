@@ -36,7 +36,10 @@ struct TracedCauseTests {
     arguments: [
       ("deposed", 11, "Cause: a had stepped down"),
       ("deposed-gap", 21, "Probable cause: a had stepped down"),
-      ("few-votes", 21, "Probable cause: c led term 1 without a quorum. The trace shows only the vote of e"),
+      (
+        "few-votes", 21,
+        "Probable cause: c led term 1 without a quorum. The trace shows at most the vote of e"
+      ),
       ("ack-after-commit", 11, "Probable cause: a committed entry 1 without a quorum"),
       ("mispaired", 11, "Probable cause: a committed entry 1 without a quorum"),
       ("late-reply", 18, "Probable cause: b accepted a request of term 1"),

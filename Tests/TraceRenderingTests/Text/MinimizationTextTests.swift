@@ -9,11 +9,11 @@ import TraceFormat
 
 @Suite("The report of a minimization")
 struct MinimizationTextTests {
-  @Test("of evidence: what is left, the violation with its lines, the statistics, what to run next")
+  @Test("of evidence: what is left, the violation with its lines, what to run next")
   func evidence() {
     #expect(
       MinimizationFixture().text == """
-        MINIMIZED – 4 events on 2 servers are left
+        MINIMIZED – 4 steps on 2 servers are left of 18,204
 
         VIOLATES ElectionSafety – n1 and n3 both acted as leader in term 4
 
@@ -23,11 +23,6 @@ struct MinimizationTextTests {
 
         Rule: At most one leader is elected in a given term (Raft §5.2, Figure 3).
 
-        Method: Kept a subset of the original lines that proves the violation.
-        Size: events 18,204 → 4, servers 5 → 2, terms 12 → 1
-        1-minimal: verified – removing any one of the 4 events (with the events that
-          depend on it) removes the violation or its cause, or shows a false state
-        Search: 1,224 candidates checked
         Next: raft-trace check 'a b/small.ndjson'
               raft-trace render -o small.svg 'a b/small.ndjson'
 
@@ -40,7 +35,7 @@ struct MinimizationTextTests {
     #expect(
       text.hasPrefix(
         """
-        MINIMIZED – 3 steps on 2 servers are left
+        MINIMIZED – 3 steps on 2 servers are left of 467
           The servers were renamed: n1 was node-b.
 
         VIOLATES ElectionSafety
@@ -56,8 +51,7 @@ struct MinimizationTextTests {
         Method: Re-executed with fewer steps in the model of Raft with mutation
           forget-vote-on-restart. 1 step breaks the model's rules and was copied from
           the trace.
-        Size: events 18,204 → 4, steps 467 → 3, servers 5 → 2, terms 12 → 1
-        1-minimal: verified – removing any one of the 3 steps removes the violation
+        Next: raft-trace check 'a b/small.ndjson'
         """))
   }
 
@@ -68,7 +62,7 @@ struct MinimizationTextTests {
     var fixture = MinimizationFixture()
     fixture.isOneMinimal = false
     fixture.ending = ending
-    #expect(fixture.text.contains("\n1-minimal: not proven – "))
+    #expect(fixture.text.contains("\n1-minimal: not proven – ") == (ending != .finished))
     #expect(!fixture.text.contains("verified"))
     #expect(fixture.text.contains("interrupted") == (ending == .interrupted))
   }
@@ -87,14 +81,14 @@ struct MinimizationTextTests {
     var summary = MinimizationFixture.rerun(mutation: nil).summary
     summary.minimization.conditionStepCount = 2
     let words = MinimizationText(summary).text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-    #expect(words.contains("removes the violation or, for 2 steps, changes how it arises"))
+    #expect(!words.contains("removes the violation") && !words.contains("1-minimal"))
   }
 
   @Test("says so where nothing is smaller")
   func unchanged() {
     var fixture = MinimizationFixture()
     fixture.after = fixture.before
-    #expect(fixture.text.hasPrefix("ALREADY MINIMAL – 18,204 events on 5 servers are "))
+    #expect(fixture.text.hasPrefix("ALREADY MINIMAL – 18,204 steps on 5 servers are "))
   }
 
   @Test(
@@ -103,6 +97,7 @@ struct MinimizationTextTests {
   func seconds(_ seconds: Double, _ words: String) {
     var fixture = MinimizationFixture()
     fixture.seconds = seconds
+    fixture.ending = .budget
     #expect(fixture.text.contains("\nSearch: 1,224 candidates checked in \(words)\n"))
   }
 

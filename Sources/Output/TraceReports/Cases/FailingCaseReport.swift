@@ -41,7 +41,10 @@ struct FailingCaseReport {
         write(given.known, to: &writer)
       }
     }
-    writer.objects("when", words.inputs) { write($1.says, at: $1.line, to: &$0) }
+    writer.objects("when", Array(zip(words.inputs, failing.inputs))) { writer, input in
+      write(input.0.says, at: input.0.line, to: &writer)
+      if input.1.isInferred { writer.member("isInferred", true) }
+    }
     writer.object("expected") { writer in
       writer.member("says", words.expected.says)
       writer.member("reference", words.expected.reference)

@@ -4,8 +4,12 @@ import TraceFormat
 /// What Raft requires in place of the wrong step; a rule without a sentence here is stated in general.
 extension FailingCaseWords {
   var expected: (says: String, reference: String) {
-    if failing.story.isTracedBack, let rule = failing.story.traced.map({ ReplayRule(of: $0.fault.rule) }) {
-      return (rule.sentence, rule.reference)
+    if let step = failing.story.traced, let miss = step.refutation.nearMisses.first {
+      let own = instead(of: step.fault) ?? ofElection(miss) ?? ofLog(miss) ?? ofCommit(miss)
+      if own != nil || failing.story.isTracedBack { return (own ?? miss.rule.sentence, miss.rule.reference) }
+    }
+    if case .lostState = failing.story.cause, failing.story.subject.violation?.isSymptom == true {
+      return ("it recovers its term, its vote and its log", ReplayRule(of: .restartKeepsLog).reference)
     }
     switch failing.story.subject {
     case .refutation(let refutation):
@@ -17,6 +21,27 @@ extension FailingCaseWords {
       let property = PropertyDescription(violation.kind)
       return (violation.wordedClash.flatMap(instead) ?? property.sentence, property.reference)
     }
+  }
+
+  private func instead(of fault: RuleFault) -> String? {
+    switch fault {
+    case .lowersTerm(let term, _, _): keeps(term)
+    case .votesTwice(let first, _): keepsVote(for: first)
+    case .winsWithStaleLog(_, let voter, let last):
+      "it is not elected, because \(name(voter)), whose log ends at entry \(last.index) of term \(last.term), denies its vote"
+    case .removesAsLeader(let index): "it keeps entry \(index)"
+    case .removesEntry(let entry, _):
+      "it keeps entry \(entry.index), which conflicts with no entry of its leader"
+    case .keepsConflict(let own, _): resolvesConflict(at: own.index)
+    case .commitsAhead(let entry, _?):
+      resolvesConflict(at: entry.index) + "; it does not commit its own entry"
+    case .commitsAhead(let entry, nil): "it does not commit entry \(entry.index) before its leader does"
+    default: nil
+    }
+  }
+
+  private func resolvesConflict(at index: LogIndex) -> String {
+    "it rejects a request whose previous entry it lacks, and otherwise replaces its conflicting entry \(index)"
   }
 
   private func ofElection(_ miss: NearMiss) -> String? {

@@ -18,9 +18,13 @@ struct FailingCaseWords {
   var server: String { sentences.name(failing.step.server) }
 
   var given: String? {
-    guard let (state, log) = failing.given?.known else { return nil }
+    guard let (state, log) = failing.given?.known else {
+      return failing.peers.flatMap(words).map { $0 + "." }
+    }
     let facts = [vote(in: state), words(for: log, state), commit(in: state), members(in: state)]
-    return String(joining: [standing(in: state)] + facts + [tally(in: state)], with: ". ").map { $0 + "." }
+    return String(
+      joining: [standing(in: state)] + facts + [tally(in: state), failing.peers.flatMap(words)], with: ". "
+    ).map { $0 + "." }
   }
 
   var inputs: [(says: String, line: SourcePosition?)] {
@@ -28,6 +32,9 @@ struct FailingCaseWords {
       switch input {
       case .restart(let line): return ("it restarts", line)
       case .timeout: return ("it starts an election", nil)
+      case .call(let operation, let line): return (sentences.asks(operation), line)
+      case .impliedRequest(let requests): return (implied(requests: requests), nil)
+      case .impliedReplies(let replies): return (implied(replies: replies), nil)
       case .interruption(let message, let line):
         return ("before it replies, it receives \(call(message)) from \(name(message.source))", line)
       case .message(let message, let request, let line):
@@ -47,6 +54,7 @@ struct FailingCaseWords {
       let previous = failing.lastApplied.map { ", after entry \($0)" } ?? ""
       return sentences.sentence(failing.step.statement, of: failing.step.server) + previous
     case .logEnd, .truncated, .appended:
+      if failing.result.state.lastLogIndex.value == .zero { return "its log is empty" }
       if let terms = terms(of: failing.result.log, failing.result.state) {
         return "its log has the terms \(terms)"
       }
@@ -124,7 +132,7 @@ struct FailingCaseWords {
     return range + (term.map { " of term \($0)" } ?? "")
   }
 
-  private func entries(of batch: EntryBatch) -> String? {
+  func entries(of batch: EntryBatch) -> String? {
     guard batch.isWhole, !batch.entries.isEmpty else { return batch.countWords }
     var runs: [(indices: ClosedRange<LogIndex>, term: Term?)] = []
     for entry in batch.entries {
@@ -138,7 +146,7 @@ struct FailingCaseWords {
   }
 
   /// A message with each field that a test has to set.
-  private func call(_ message: Message) -> String {
+  func call(_ message: Message) -> String {
     let fields: [String?] =
       switch message.body {
       case .requestVoteRequest(let request):

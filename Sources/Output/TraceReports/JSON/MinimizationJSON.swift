@@ -19,6 +19,7 @@ public struct MinimizationJSON {
       writer.member("schema", Self.schema)
       if summary.report.isGuess { writer.member("guess", true) }
       writeTarget(to: &writer)
+      writer.member("damage", minimization.damage?.name(in: summary.report))
       Self.write(minimization.before, as: "before", to: &writer)
       Self.write(minimization.after, as: "after", to: &writer)
       writeMethod(to: &writer)
@@ -55,7 +56,9 @@ public struct MinimizationJSON {
 
   private func writeMethod(to writer: inout JSONWriter) {
     switch minimization.method {
-    case .evidence: writer.member("method", "evidence")
+    case .evidence:
+      writer.member("method", "evidence")
+      if summary.summaryCount > 0 { writer.member("summaries", summary.summaryCount) }
     case .untouched: writer.member("method", "untouched")
     case .rerun(let rerun):
       writer.member("method", "rerun")

@@ -22,6 +22,10 @@ public struct MinimizationSummary {
   public var ending: Ending
   /// The running time; nil if it is not reported.
   public var seconds: Double?
+  /// The written excerpt as it is read back, with the symbols of `context`.
+  package var writtenExcerpt: RecordedTrace?
+  /// How the original was read, if it has printed states.
+  package var printedStates: PrintedStateNotes?
 
   public init(
     _ minimization: Minimization, symbols: TraceSymbols, report: CheckReport, context: ReportContext,
@@ -83,8 +87,22 @@ public struct MinimizationSummary {
     }
   }
 
+  var summaryCount: Int { minimization.result.lines.count { $0.event.summarizes != nil } }
+
+  /// Whether `check` of the result leads with the target.
+  var tellsStoryOfCheck: Bool { ViolationTarget.all(of: report).first == minimization.target }
+
+  /// The report whose story is that of the target.
+  var toldReport: CheckReport {
+    if tellsStoryOfCheck { return report }
+    var told = targetReport
+    guard let refutation = told.leadingRefutation else { return told }
+    told.violations = report.consequences(of: refutation).map(\.violation)
+    return told.leadingRefutation == nil ? targetReport : told
+  }
+
   /// The report restricted to the target, without other properties or the other checking layer.
-  var targetReport: CheckReport {
+  private var targetReport: CheckReport {
     var report = report
     switch minimization.target {
     case .property(let name, let kind):

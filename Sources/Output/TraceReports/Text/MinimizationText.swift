@@ -1,7 +1,7 @@
 import RaftTraceChecker
 import TraceFormat
 
-/// The text report of a minimization: what is left and what it shows, and then how it was found.
+/// The text report of a minimization: its size, its steps, and the failing case.
 public struct MinimizationText {
   @Indirect private var summary: MinimizationSummary
   private let file: String?
@@ -45,18 +45,17 @@ public struct MinimizationText {
   private func writeStatistics(_ account: BehaviorAccount?, to page: inout TextPage) {
     if let choice = summary.choice { page.labelled("Input:", choice) }
     if let failure = summary.original?.statedFailure { page.labelled("Original:", failure) }
-    if account == nil, let difference { page.labelled("Original:", difference) }
-    page.labelled("Method:", account.map { method(for: $0.behavior) } ?? method)
+    if let method = account.map({ method(for: $0.behavior) }) ?? method { page.labelled("Method:", method) }
     if let assumption = minimization.report.assumption { page.paragraph(assumption) }
-    page.flow([TextSpan("Size:", .heading)] + TextSpan.list(sizes), hanging: 2)
-    if account == nil || summary.isVerified || summary.ending != .finished { writeProof(to: &page) }
+    for remark in summary.printedStates?.numberingRemarks ?? [] { page.paragraph(remark) }
+    if summary.ending != .finished { writeEarlyEnd(to: &page) }
     if let hint = summary.original?.behavior.specificationHint { page.labelled("Hint:", hint) }
     if let remark = InputAccount(summary.report, context: summary.context).guessRemark {
       page.paragraph(remark, .undecided, hanging: 2)
     }
     let trust = summary.report.guess == .trusted ? [GuessWords.option] : []
     let voters: [String] =
-      switch summary.context.symbols.run.voters {
+      switch summary.symbols.run.voters {
       case .count(let count)?: ["--voters", "\(count)"]
       case .names(let names)?: ["--voters", ShellCommand.quote(names.joined(separator: ","))]
       case nil: []
@@ -78,7 +77,7 @@ public struct MinimizationText {
       return
         "This is a new run with the same wrong step. Each step imitates a step that the original took under the same "
         + "conditions. \(checker) has not checked this run\(unused). "
-        + "It ends at the violation above, where the specification's own invariant may still hold."
+        + "The specification's own invariant may still hold at its end."
     }
   }
 
@@ -86,17 +85,15 @@ public struct MinimizationText {
     let after = minimization.after
     var verdict = isSmaller ? "MINIMIZED" : "NOT MINIMIZED"
     if !isSmaller, summary.isVerified || isIrreducibleExcerpt { verdict = "ALREADY MINIMAL" }
-    let count = after.steps ?? after.events
-    var left = Numerals.count(count, after.steps == nil ? "event" : "step")
+    let count = after.steps ?? after.events - summary.summaryCount
+    let total = after.steps == nil ? minimization.before.events : minimization.before.steps
+    var left = Numerals.count(count, "step")
     if minimization.counterexample == nil, after.servers > 0 {
       left += " on \(Numerals.count(after.servers, "server"))"
     }
-    page.flow(
-      [
-        TextSpan(verdict, isSmaller ? .held : .undecided),
-        TextSpan("– \(left) \(count == 1 ? "is" : "are") left"),
-      ],
-      hanging: 4)
+    left += count == 1 ? " is left" : " are left"
+    if let total, isSmaller { left += " of \(Numerals.grouped(total))" }
+    page.flow([TextSpan(verdict, isSmaller ? .held : .undecided), TextSpan("– \(left)")], hanging: 4)
     guard summary.account == nil, !summary.renamed.isEmpty else { return }
     let names = summary.renamed.map { "\($0.name) was \(VisibleText.name($0.original))" }
     page.paragraph("The servers were renamed: \(names.joined(separator: ", ")).", indent: 2)
@@ -108,33 +105,6 @@ public struct MinimizationText {
     return summary.ending == .finished && minimization.counterexample == nil
   }
 
-  /// How the finding differs from that of `check` on the original; nil if it does not.
-  private var difference: String? {
-    let name = minimization.target.name(in: summary.report)
-    var sentences = minimization.replacedRule.asList.map {
-      "check names this step by its rule, \($0.name); \(name) is the property that it violates."
-    }
-    let omitted = minimization.omittedProperties.map(\.name)
-    if let first = omitted.first {
-      sentences.append(
-        "The whole trace also violates \(Numerals.list(omitted, "and")), which this result leaves out. To keep one, use --only \(first)."
-      )
-    }
-    return sentences.isEmpty ? nil : sentences.joined(separator: " ")
-  }
-
-  private var sizes: [String] {
-    let (before, after) = (minimization.before, minimization.after)
-    var parts = [change("events", before.events, after.events)]
-    if let steps = before.steps, let fewer = after.steps { parts.append(change("steps", steps, fewer)) }
-    parts.append(change("servers", before.servers, after.servers))
-    parts.append(change("terms", before.terms, after.terms))
-    if minimization.counterexample != nil, let steps = before.steps, let fewer = after.steps {
-      parts = [change("steps", steps, fewer)]
-    }
-    return parts
-  }
-
   /// Compares steps where possible, because a re-execution records more events per step than a log does.
   private var isSmaller: Bool {
     let (before, after) = (minimization.before, minimization.after)
@@ -143,22 +113,9 @@ public struct MinimizationText {
     return isShorter || after.servers < before.servers || after.terms < before.terms
   }
 
-  private func change(_ name: String, _ before: Int, _ after: Int) -> String {
-    "\(name) \(Numerals.grouped(before)) → \(Numerals.grouped(after))"
-  }
-
-  private var method: String {
-    switch minimization.method {
-    case .evidence where !isSmaller: "No line was removed."
-    case .evidence where summary.report.isConditional:
-      "Kept a subset of the original lines that shows the suspected violation."
-    case .evidence: "Kept a subset of the original lines that proves the violation."
-    case .untouched where summary.isVerified:
-      "Re-executed in the model. No step could be removed, so the trace is unchanged."
-    case .untouched:
-      "Re-executed in the model. No shorter run with the same fault was found, so the trace is unchanged."
-    case .rerun(let rerun): method(of: rerun)
-    }
+  /// Nil unless the result is a new run, which the reader must not take for the original.
+  private var method: String? {
+    if case .rerun(let rerun) = minimization.method { method(of: rerun) } else { nil }
   }
 
   /// Names the model variant that explains the trace, the others that do too, and the steps that none explains.
@@ -180,13 +137,9 @@ public struct MinimizationText {
     return sentences.joined(separator: " ")
   }
 
-  /// Writes whether the result is 1-minimal, and how many candidates were checked.
-  private func writeProof(to page: inout TextPage) {
-    let proof =
-      summary.isVerified
-      ? [TextSpan("verified", .held), TextSpan("– \(verification)")]
-      : [TextSpan("not proven", .undecided), TextSpan("– \(excuse)")]
-    page.flow([TextSpan("1-minimal:", .heading)] + proof, hanging: 2)
+  private func writeEarlyEnd(to page: inout TextPage) {
+    let excuse = TextSpan("– \(Self.excuse(for: summary.ending))")
+    page.flow([TextSpan("1-minimal:", .heading), TextSpan("not proven", .undecided), excuse], hanging: 2)
     page.labelled("Search:", Self.search(candidates: minimization.oracleCalls, seconds: summary.seconds))
   }
 
@@ -194,34 +147,9 @@ public struct MinimizationText {
     "\(Numerals.count(candidates, "candidate")) checked" + (seconds.map { " in \(Self.seconds($0))" } ?? "")
   }
 
-  private var verification: String {
-    if case .property(let name, _) = minimization.target, name.isAboutClients {
-      return "no operation can be removed without losing the violation or a write that could explain a read"
-    }
-    let steps = minimization.after.steps
-    let count = steps ?? minimization.after.events
-    let (one, rest) = steps == nil ? ("event", " (with the events that depend on it)") : ("step", "")
-    let removal =
-      count == 1
-      ? "removing the only \(one)" : "removing any one of the \(Numerals.count(count, one))\(rest)"
-    if minimization.counterexample != nil { return "\(removal) breaks the run or loses the wrong step" }
-    let others = minimization.conditionStepCount
-    if steps == nil { return "\(removal) removes the violation or its cause, or shows a false state" }
-    guard others > 0 else { return "\(removal) removes the violation" }
-    return "\(removal) removes the violation or, for \(Numerals.count(others, "step")), changes how it arises"
-  }
-
-  /// Why the result is not known to be 1-minimal.
-  private var excuse: String {
-    guard minimization.isConfirmed(by: summary.report) else {
-      return "the check of the written trace does not agree with the result"
-    }
-    return Self.excuse(for: summary.ending)
-  }
-
   static func excuse(for ending: MinimizationSummary.Ending) -> String {
     switch ending {
-    case .finished: "not every part of the result was shown to be necessary for the violation"
+    case .finished: "the search ended early"
     case .budget: "the budget ran out; this is the smallest trace found so far"
     case .interrupted: "interrupted; this is the smallest trace found so far"
     }
@@ -243,24 +171,26 @@ public struct MinimizationText {
 
   /// The story of the target's violation, as the first screen of `check` has it.
   private var violation: [TextPage] {
-    var (report, context) = (summary.targetReport, summary.context)
-    if let refutation = report.leadingRefutation {
-      report.violations = summary.report.consequences(of: refutation).map(\.violation)
-      if report.leadingRefutation == nil { report.violations = [] }
-    }
+    let report = summary.toldReport
+    var context = summary.context
     context.diagnosis = Diagnosis(report, statistics: context.diagnosis?.statistics)
     let frame = ScreenFrame(ReportText(report, context: context, options: options))
     let others = ViolationTarget.all(of: summary.report).map { $0.name(in: summary.report) }
-      .filter { $0 != minimization.target.name(in: summary.report) }
+      .filter { $0 != minimization.target.name(in: summary.report) }.uniqued
     guard frame.diagnosis.story != nil, var story = frame.headline.story else {
       return others.isEmpty
         ? [] : [section { $0.labelled(report.alsoViolatedLabel, others.joined(separator: ", ")) }]
     }
-    story.alsoViolated = others
-    // The shorter run may end before the damage.
-    story.damage = nil
+    if !summary.tellsStoryOfCheck { story.alsoViolated = others }
+    // With --only, the result may end before the damage.
+    if report.damage.isEmpty { story.damage = nil }
     let screen = StoryScreen(frame)
-    return [frame.heading, screen.steps(of: story, .standard), screen.conclusion(of: story, .standard)]
+    let steps = ExcerptSteps(summary, story: story).map { steps in
+      section { steps.write(with: StoryList(rows: frame.rows, symbols: context.symbols), to: &$0) }
+    }
+    return [
+      frame.heading, steps ?? screen.steps(of: story, .standard), screen.conclusion(of: story, .standard),
+    ]
   }
 
   static func next(for file: String?, options: [String] = []) -> [[String]] {

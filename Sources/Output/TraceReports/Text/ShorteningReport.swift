@@ -38,7 +38,8 @@ package struct ShorteningReport {
     func section(_ write: (inout TextPage) -> Void) -> TextPage { TextPage(width: options.width, write) }
     let count = after.steps ?? 0
     let verdict = isShorter ? "MINIMIZED" : shortening.isOneMinimal ? "ALREADY MINIMAL" : "NOT MINIMIZED"
-    let left = TextSpan("– \(Numerals.count(count, "step")) \(count == 1 ? "is" : "are") left")
+    let total = isShorter ? " of \(Numerals.grouped(before.steps ?? 0))" : ""
+    let left = TextSpan("– \(Numerals.count(count, "step")) \(count == 1 ? "is" : "are") left\(total)")
     let sections = [
       section { $0.flow([TextSpan(verdict, isShorter ? .held : .undecided), left], hanging: 4) },
       // Unless Raft is violated, the verdict on it would only cast doubt on a failure that TLC has confirmed.
@@ -57,9 +58,11 @@ package struct ShorteningReport {
             "Not explained:", "The failing conjunct or the name of an action is missing: \(reason).")
         }
         page.labelled("Method:", method)
-        page.labelled("Size:", "steps \(Numerals.grouped(before.steps ?? 0)) → \(Numerals.grouped(count))")
-        page.labelled("1-minimal:", minimality)
-        page.labelled("Search:", MinimizationText.search(candidates: shortening.candidates, seconds: seconds))
+        if !shortening.isOneMinimal {
+          page.labelled("1-minimal:", "not proven – \(MinimizationText.excuse(for: ending))")
+          page.labelled(
+            "Search:", MinimizationText.search(candidates: shortening.candidates, seconds: seconds))
+        }
         page.next(commands: MinimizationText.next(for: file))
       },
     ]
@@ -74,14 +77,6 @@ package struct ShorteningReport {
     return "TLC computed each step from the specification\(failure)."
       + (shortening.keepsWrongStep
         ? " The wrong step is of the same kind and action as in the original." : "")
-  }
-
-  private var minimality: String {
-    if shortening.isOneMinimal {
-      return "verified – without any one step, the others do not lead to such a run"
-    }
-    return "not proven – "
-      + (ending == .finished ? "the search ended early" : MinimizationText.excuse(for: ending))
   }
 
   /// A document of the schema `Documentation/minimization.schema.json`.

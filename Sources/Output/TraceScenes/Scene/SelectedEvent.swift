@@ -162,6 +162,7 @@ extension EventLabels {
     if selected.isRemoval { return "is removed from the cluster" }
     guard selected.event.kind == .observed else { return label(selected.event, term: selected.term) }
     let news = StateColumn.allCases.compactMap { selected.after.news(in: $0, since: selected.before, self) }
+    if selected.event.summarizes != nil { return Numerals.list(["takes further steps"] + news, "and") }
     return news.isEmpty ? "reports no change" : Numerals.list(news, "and")
   }
 }

@@ -48,7 +48,7 @@ extension InputAccount {
 
   private var excerpt: String? {
     report.isExcerpt
-      ? "This is an excerpt by minimize. Only its original shows that no other message arrived." : nil
+      ? "This is an excerpt by minimize. Only its original shows what did not happen." : nil
   }
 
   private var wrappedLogs: String? {

@@ -1,5 +1,5 @@
 import RaftTraceChecker
-import TraceFormat
+package import TraceFormat
 
 /// How a program's own prints were read.
 extension InputAccount {
@@ -59,8 +59,7 @@ extension InputAccount {
         "Role \($0) is probably leader, because entries first appear in it. Print roles as words."
       },
       Self.shifts[notes.indexShift],
-      notes.termShift > 0
-        ? "The program's first leader can have term 0, so each term here is 1 higher than its own." : nil,
+      notes.termRemark,
       notes.hasPreVotes ? "A candidate that has not raised its term was taken to ask for pre-votes." : nil,
       notes.ownSeedKey.map {
         "\(Self.quoted($0)) differs between the servers, so it was not taken for a run."
@@ -94,4 +93,14 @@ extension InputAccount {
 
 extension StepSample.Kind {
   fileprivate var noun: String { self == .apply ? "an applied command" : "a \(rawValue)" }
+}
+
+extension PrintedStateNotes {
+  /// How the numbers of a report differ from the program's own.
+  package var numberingRemarks: [String] { [InputAccount.shifts[indexShift], termRemark].compactMap(\.self) }
+
+  fileprivate var termRemark: String? {
+    termShift > 0
+      ? "The program's first leader can have term 0, so each term here is 1 higher than its own." : nil
+  }
 }

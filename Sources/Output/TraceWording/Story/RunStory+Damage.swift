@@ -8,6 +8,7 @@ extension RunStory {
     if shown.count == 1, let violation = story.subject.violation, Damage(violation.kind) != nil { return nil }
     guard shown.isEmpty else { return shown.map(\.sentence).joined(separator: " ") }
     guard !report.isRestricted, !report.properties.isEmpty else { return nil }
+    guard !report.isExcerpt else { return "None is shown in this excerpt. Check its original." }
     guard !report.partlyCheckedGroups.contains(story.group) else {
       return "Unknown, because the trace shows too little of the logs and commits."
     }

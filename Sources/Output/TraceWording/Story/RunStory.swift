@@ -13,6 +13,12 @@ package struct RunStory {
     package var rank = 0
     /// Whether the story is proven without this step.
     package var isContext = false
+    /// Whether it gives a state in place of steps that `minimize` has removed.
+    package var isSummary = false
+
+    package static func plain(_ sentence: String, at line: SourcePosition) -> Step {
+      Step(line: line, sentence: sentence)
+    }
   }
 
   /// Without the last full stop.

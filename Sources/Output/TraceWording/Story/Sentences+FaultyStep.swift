@@ -173,7 +173,7 @@ private struct FaultWords {
     guard !others.isEmpty else { return "No other voter's \(noun) is shown by then." }
     let countsItself = tally.supporters.contains(faulty.step.server)
     return
-      "The trace shows only the \(others.count == 1 ? noun : plural) of \(sentences.names(others)) by then"
+      "The trace shows at most the \(others.count == 1 ? noun : plural) of \(sentences.names(others)) by then"
       + (countsItself ? ", apart from its own." : "; its own does not count.")
   }
 }

@@ -39,13 +39,24 @@ package struct Counterexample {
     return Self(events, report: events.check(symbols: symbols), symbols: symbols)
   }
 
+  var wrongLine: SourcePosition? { behavior.states.first { $0.number == wrongStep.state }?.position }
+
   var dialect: SourceDialect {
     trace.dialects.count == 1 ? trace.dialects[0] : SourceDialect(common: trace.dialects)
   }
 
   /// The violation that shows the wrong step soonest.
-  package var target: ViolationTarget? {
-    ViolationTarget.all(of: report).compactMap { target in
+  package var target: ViolationTarget? { soonest(of: ViolationTarget.all(of: report)) }
+
+  /// The first damage after the wrong step; logs that only differ count if nothing worse follows.
+  var firstDamage: ViolationTarget? {
+    let violations = report.violations.filter { $0.group == group }
+    return soonest(of: violations.filter { Damage($0) != nil }.map(ViolationTarget.init(_:)))
+      ?? soonest(of: violations.filter(\.isSymptom).map(ViolationTarget.init(_:)))
+  }
+
+  private func soonest(of targets: [ViolationTarget]) -> ViolationTarget? {
+    targets.compactMap { target in
       end(of: target, from: wrongStep.state).map { (target: target, end: $0) }
     }.min { $0.end < $1.end }?.target
   }

@@ -6,6 +6,7 @@ extension Minimizer {
     -> Minimization?
   {
     let count = original.behavior.states.count
+    let damage = keepsDamage ? original.firstDamage : nil
     var calls = 0
     func minimization(_ found: Counterexample, _ method: Minimization.Method, isOneMinimal: Bool)
       -> Minimization
@@ -16,12 +17,13 @@ extension Minimizer {
         target: target.isShown(by: result.report) ? target : result.target ?? target,
         method: isShorter ? method : .untouched, before: original.size(symbols),
         after: result.size(symbols), result: result.trace, report: result.report, oracleCalls: calls,
-        isOneMinimal: isOneMinimal, counterexample: result)
+        isOneMinimal: isOneMinimal, damage: damage, counterexample: result)
     }
     var unfinished: Minimization?
     let learning = MinimizationProgress(pass: "rules", size: count - 1, oracleCalls: 0)
     if approach != .evidence,
-      let search = ShorterBehavior(original, target: target, symbols, mayContinue: { progress(learning) })
+      let search = ShorterBehavior(
+        original, target: damage ?? target, symbols, mayContinue: { progress(learning) })
     {
       search.run(progress: progress)
       calls = search.calls
@@ -40,7 +42,7 @@ extension Minimizer {
     guard original.behavior.origin != .rerun else {
       return minimization(original, .untouched, isOneMinimal: false)
     }
-    let excerpt = BehaviorExcerpt(original, target: needsOnlyWrongStep ? nil : target, symbols).run {
+    let excerpt = BehaviorExcerpt(original, target: keepsDamage ? damage : target, symbols).run {
       [calls] now in
       progress(MinimizationProgress(pass: now.pass, size: now.size, oracleCalls: now.oracleCalls + calls))
     }

@@ -16,7 +16,7 @@ final class Precedent {
   init?(_ step: SpecStep, into state: BehaviorState, similar: [SpecStep]) {
     (printed, self.state, outline) = (step, state, step.outline)
     (messageConditions, outcomeConditions) = (step.messageConditions, step.outcomeConditions)
-    guard step.showsItsCause else { return nil }
+    guard step.showsItsCause, step.showsItsGuard else { return nil }
     for alternatives in Assignments.all(for: step) {
       var fitting = alternatives.filter(step.isExplained)
       for other in similar where fitting.count > 1 {
@@ -43,6 +43,18 @@ extension SpecStep {
     var copy = self
     assign(&copy)
     return copy.after == after && copy.sent == sent
+  }
+
+  /// False if the step's rule compares a field of its message that was not read, so that any value would seem to pass.
+  fileprivate var showsItsGuard: Bool {
+    guard let message, kind != .drop, kind != .duplicate else { return true }
+    guard let term = message.term.number else { return false }
+    if onlyAdoptsTerm || term < before.term { return true }
+    switch message.body {
+    case .requestVoteRequest(let request): return !before.hasLog || request.lastLog.isKnown
+    case .appendEntriesRequest(let request): return !before.hasLog || request.prevLog.isKnown
+    default: return message.agrees != nil
+    }
   }
 
   /// False if the step depends on a message or a variable that was not read.

@@ -7,6 +7,8 @@ extension SpecRerun.Run {
     var state = initial
     (state.number, state.position) = (1, SourcePosition(file: file, line: 1))
     for k in state.events.indices { state.events[k].position = state.position }
+    // The new run computes only Raft's variables, which `servers` holds.
+    state.differences = []
     var states = [state]
     var begun: [ServerID: Message] = [:]
     for (move, step) in zip(moves, steps) {

@@ -70,7 +70,7 @@ struct SpecNode: Equatable {
   var votes: Set<ServerID>?
   var next: [ServerID: Int] = [:]
   var match: [ServerID: Int] = [:]
-  private let hasLog: Bool
+  let hasLog: Bool
   private let isDurable: Bool
 
   /// Nil if the term is unknown, or the log is compacted.

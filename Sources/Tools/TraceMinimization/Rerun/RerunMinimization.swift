@@ -19,6 +19,8 @@ struct RerunMinimization {
   /// The properties and requirements that a run must not violate.
   let keptRules: KeptRules
   let progress: (MinimizationProgress) -> Bool
+  /// The damage that a run must show too.
+  var damage: ViolationTarget?
   /// The mutations that may explain the schedule.
   var mutations = MutationCatalogue.all
   /// The number of candidates that were checked.
@@ -103,7 +105,7 @@ struct RerunMinimization {
       rerun: Rerun(
         rules: hypothesis.rules, initialState: schedule.initialState,
         servers: Array(schedule.initialState.allServers), goesBack: schedule.refusalsHint),
-      symbols: symbols, target: target, shape: shape, comparesMessages: comparesMessages,
+      symbols: symbols, target: target, damage: damage, shape: shape, comparesMessages: comparesMessages,
       keptRules: keptRules)
   }
 
@@ -188,7 +190,7 @@ struct RerunMinimization {
       if !shouldContinue { hasStopped = true }
       return shouldContinue
     }
-    if hypothesis.deviationCount == 0, case .property(let name, _) = target {
+    if hypothesis.deviationCount == 0, case .property(let name, _) = damage ?? target {
       reduction.shorterSearch = ShorterSearch(
         problem.rerun.rules.model.beginning(with: problem.rerun.initialState), invariant: name.rawValue)
     }

@@ -7,6 +7,8 @@ struct RerunProblem: ReductionProblem {
   var rerun: Rerun
   let symbols: TraceSymbols
   let target: ViolationTarget
+  /// The damage that a run must show too.
+  var damage: ViolationTarget?
   /// How the wrong line must depart from Raft; nil if the replay of the original does not reject that line.
   var shape: RefutationShape?
   /// Whether the original trace shows the messages that servers receive.
@@ -47,7 +49,8 @@ struct RerunProblem: ReductionProblem {
   func showsTargetUnrestricted(_ candidate: [ScheduledStep]) -> Bool {
     var unrestricted = rerun
     unrestricted.rules.observedFaults = nil
-    return target.isShown(by: check(unrestricted.run(candidate)).report)
+    let report = check(unrestricted.run(candidate)).report
+    return target.isShown(by: report) && damage?.isShown(by: report) ?? true
   }
 
   private func check(_ executed: [Rerun.Executed]) -> CheckedRun {
@@ -68,9 +71,14 @@ struct RerunProblem: ReductionProblem {
     }
   }
 
-  /// How many steps lead to the end of the first violation that is the target; nil if there is none.
+  /// How many steps lead to the end of the target and of the damage; nil if either is missing.
   private func stepsNeeded(_ run: CheckedRun) -> Int? {
-    target.positions(in: run.report, like: shape, comparesMessages: comparesMessages)
-      .compactMap { $0.map(\.line).max() }.map(run.trace.steps(upTo:)).min()
+    func steps(toFirstOf instances: [[SourcePosition]]) -> Int? {
+      instances.compactMap { $0.map(\.line).max() }.map(run.trace.steps(upTo:)).min()
+    }
+    let instances = target.positions(in: run.report, like: shape, comparesMessages: comparesMessages)
+    guard let count = steps(toFirstOf: instances) else { return nil }
+    guard let damage else { return count }
+    return steps(toFirstOf: damage.positions(in: run.report)).map { max($0, count) }
   }
 }

@@ -32,7 +32,7 @@ struct StoryList {
         date = day
       }
       let cells = [
-        step.isWrong ? TextSpan("> ", .violated) : TextSpan("  "),
+        step.isWrong ? TextSpan("> ", .violated) : TextSpan(step.isSummary ? "~ " : "  "),
         TextSpan((time.map(rows.clock.time) ?? "").padded(to: timeWidth)), rows.place(line),
       ]
       page.row(

@@ -7,9 +7,6 @@ extension RecordedTrace {
   func part(_ places: [Int]) -> RecordedTrace {
     var result = RecordedTrace(dialects: dialects)
     result.lines = places.map { lines[$0] }
-    if isMessageRecording, places.count < lines.count {
-      for i in dialects.indices { result.dialects[i].isExcerpt = true }
-    }
     for gap in gaps {
       let before = places.firstIndex { $0 >= gap.before } ?? places.count
       let hasEarlier = places[..<before].contains { lines[$0].input == gap.input }
@@ -54,21 +51,6 @@ extension RecordedTrace {
 
   /// Whether the source of a line shows every message.
   func showsMessages(of place: Int) -> Bool { dialects[lines[place].input].showsMessages }
-
-  /// Whether the trace is a recording of every message, without the state at each step.
-  ///
-  /// Such a trace without some exchanges is the recording of a run in which they did not take place.
-  var isMessageRecording: Bool {
-    dialects.allSatisfy { $0.showsMessages && $0.coverage == .whole && !$0.isComplete }
-  }
-
-  /// The same lines with the claim to show every message, but not every step; nil unless all sources make both.
-  var asMessageRecording: RecordedTrace? {
-    guard dialects.allSatisfy({ $0.isComplete && $0.showsMessages }) else { return nil }
-    var result = withdrawing(.isComplete)
-    for i in result.dialects.indices { result.dialects[i].coverage = .whole }
-    return result
-  }
 
   /// The claims of completeness that any of the sources makes.
   var claims: TraceClaims {

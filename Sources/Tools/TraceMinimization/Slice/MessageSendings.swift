@@ -23,4 +23,28 @@ struct MessageSendings {
       }
     }
   }
+
+  /// For each response that is sent, the receipt of its request; without `rpc` numbers, that of the peer's latest.
+  static func requests(in trace: RecordedTrace) -> [Int: Int] {
+    struct Call: Hashable {
+      let ends: [ServerID?]
+      let reply: MessageType?
+      let rpc: UInt64?
+    }
+    var latest: [Call: Int] = [:]
+    var requests: [Int: Int] = [:]
+    for (place, event) in trace.lines.lazy.map(\.event).enumerated() {
+      switch event.kind {
+      case .messageReceived(let request) where !request.body.isResponse:
+        latest[Call(ends: [request.source, event.server], reply: request.body.replyType, rpc: event.rpc)] =
+          place
+      case .messageSent(let reply) where reply.body.isResponse:
+        let call = Call(
+          ends: [reply.destination.value, event.server], reply: reply.body.type, rpc: event.rpc)
+        requests[place] = latest[call]
+      default: break
+      }
+    }
+    return requests
+  }
 }

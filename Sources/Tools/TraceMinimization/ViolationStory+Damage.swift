@@ -1,0 +1,34 @@
+import TraceFormat
+
+extension ViolationStory {
+  /// The first damage that the story leads to, or else the first of its group; nil if its subject is that damage.
+  ///
+  /// Logs that only differ count if nothing worse follows.
+  func firstDamage(in report: CheckReport) -> Subject? {
+    let ofGroup = report.violations.filter { $0.group == group }
+    let violations = subject.violation.asList + damage.map(\.violation) + consequences + ofGroup
+    let step = report.conformance?.refutations.first { step in
+      step.group == group && step.nearMisses.first.flatMap { Damage($0.rule) } != nil
+    }
+    let grave = violations.first { Damage($0) != nil }
+    if grave == nil, let step { return .refutation(step) }
+    return (grave ?? violations.first(where: \.isSymptom)).flatMap {
+      $0 == subject.violation ? nil : .violation($0)
+    }
+  }
+}
+
+extension ViolationTarget {
+  init(_ violation: Violation) { self = .property(violation.kind.releasedAs, violation.clash.kind) }
+
+  init?(about subject: ViolationStory.Subject) {
+    let step = subject.refutation?.nearMisses.first.map { ViolationTarget.step($0.requirement) }
+    guard let target = step ?? subject.violation.map(ViolationTarget.init(_:)) else { return nil }
+    self = target
+  }
+}
+
+extension Violation {
+  /// Whether it is what a wrong step leads to.
+  var isHarm: Bool { isSymptom || Damage(kind) != nil }
+}

@@ -1,0 +1,144 @@
+import RaftModel
+import RaftTraceChecker
+import RaftTraceTestSupport
+import Testing
+import TraceFormat
+
+@Suite("An excerpt of a mutant's run is a run that still fails")
+struct SlicePropertyTests {
+  enum Form: CaseIterable {
+    case messages, messagesWithStates, changes, printedStates
+  }
+
+  /// A trace as a user's file gives it.
+  private struct Input {
+    let symbols = TraceSymbols()
+    let trace: RecordedTrace
+    let report: CheckReport
+
+    init(_ text: String, name: String) throws {
+      var input = try TraceInput(
+        sources: [ByteSource(bytes: Array(text.utf8), name: name)], options: ReadingOptions(),
+        symbols: symbols)
+      trace = RecordedTrace.read(&input).whole
+      report = trace.check(symbols: symbols)
+    }
+
+    var wrongLines: [UInt32]? {
+      trace.story(in: report, symbols)?.told.steps.filter { $0.part == .wrongStep }.map(\.position.line)
+    }
+
+    func minimized() throws -> String {
+      let target = try #require(ViolationTarget.all(of: report).first)
+      var minimizer = Minimizer(trace, symbols: symbols, target: target, report: report)
+      minimizer.keepsDamage = true
+      return SlicePropertyTests.text(of: try #require(minimizer.run()).result, symbols)
+    }
+  }
+
+  private static let walkLength = 120
+
+  @Test(
+    "The cause and the damage stay, nothing else becomes wrong, states are true, and a second run changes nothing",
+    arguments: TestScale.sample(MutationCatalogue.all.map { $0.name }, quick: 2))
+  func mutant(name: String) throws {
+    let mutation = try #require(MutationCatalogue.named(name))
+    let model = mutation.model
+    let lines =
+      try ModelOracleTests.known[name] ?? #require(mutation.counterexamples().counterexamples.first).lines
+    let known = try Scenario(lines, in: model).steps
+    var damagedCount = 0
+    for seed in TestScale.seeds(quick: 1, full: 2) {
+      var random = SeededRandom(seed: seed)
+      // Chance alone seldom reaches the damage, so a walk sets out from the known run, or from a part of it.
+      for length in [known.count, Int.random(in: 0...known.count, using: &random)] {
+        var walk = WeightedWalk(model, seed: seed, from: known.prefix(length).last?.after)
+        let steps = known.prefix(length) + (0..<Self.walkLength).compactMap { _ in walk.next() }
+        for form in Form.allCases {
+          let original = try Input(Self.text(of: Array(steps), model, as: form), name: "run.ndjson")
+          guard original.report.verdict == .violates else { continue }
+          damagedCount += 1
+          try expectSameFailure(original, Array(steps), model, "\(form), seed \(seed), from step \(length)")
+        }
+      }
+    }
+    // The kill matrix says which other mutants these recordings do not show.
+    #expect(damagedCount > 0 || ModelOracleTests.known[name] == nil)
+  }
+
+  private func expectSameFailure(_ original: Input, _ steps: [Step], _ model: RaftModel, _ run: String) throws
+  {
+    let text = try original.minimized()
+    let small = try Input(text, name: "small.ndjson")
+    let hint: Comment = "\(run)"
+    #expect(small.report.verdict == .violates, hint)
+    #expect(small.wrongLines == original.wrongLines, hint)
+    #expect(
+      ViolationTarget.all(of: small.report).first == ViolationTarget.all(of: original.report).first, hint)
+    #expect(small.report.damage.isEmpty == original.report.damage.isEmpty, hint)
+    #expect(Set(small.report.damage).isSubset(of: original.report.damage), hint)
+    let accused = Set(small.report.accusedLines.map(\.line))
+    #expect(accused.subtracting(original.report.questionableLines.map(\.line)) == [], hint)
+    #expect(try small.minimized() == text, hint)
+
+    let whole = ChangeRecording(steps, of: model, messages: Set(MessageType.allCases), showsState: true)
+    for summary in small.trace.lines.map(\.event) where summary.summarizes != nil {
+      let own = whole.events.filter { whole.symbols[$0.server] == small.symbols[summary.server] }
+      let shown = summary.observation
+      let hasOccurred = own.map(\.observation).contains { state in
+        let vote = state.votedFor.map { $0.map { whole.symbols[$0] } }
+        return state.currentTerm.isKnown && state.currentTerm.agrees(with: shown.currentTerm)
+          && state.role.agrees(with: shown.role) && state.lastLog.agrees(with: shown.lastLog)
+          && state.commitIndex.agrees(with: shown.commitIndex)
+          && vote.agrees(with: shown.votedFor.map { $0.map { small.symbols[$0] } })
+      }
+      #expect(hasOccurred, "\(run), line \(summary.position.line)")
+    }
+    let states = Array(zip(original.trace.lines, original.trace.states(original.report, original.symbols)))
+    for (line, shown) in zip(small.trace.lines, small.trace.states(small.report, small.symbols)) {
+      let atLine = states.filter { $0.0.event.position.line == line.event.position.line }.map(\.1.state)
+      let isTrue = atLine.contains {
+        $0.term.agrees(with: shown.state.term) && $0.role.agrees(with: shown.state.role)
+          && $0.lastLogIndex.agrees(with: shown.state.lastLogIndex)
+      }
+      #expect(isTrue, "\(run), line \(line.event.position.line)")
+    }
+  }
+
+  private static func text(of steps: [Step], _ model: RaftModel, as form: Form) -> String {
+    switch form {
+    case .changes: return ChangeRecording(steps, of: model).text
+    case .messages, .messagesWithStates:
+      let recording = MessageRecording(steps, of: model, showsState: form != .messages, followsGuide: true)
+      var trace = RecordedTrace(dialects: [recording.dialect])
+      trace.lines = recording.events.map { RecordedTrace.Line($0) }
+      return text(of: trace, recording.symbols)
+    case .printedStates:
+      let first = model.initialState.allServers.map { record(of: $0, model.initialState[$0], event: "step") }
+      let later = steps.compactMap { step in
+        step.action.server.map {
+          record(of: $0, step.after[$0], event: step.action == .restart($0) ? "restart" : "step")
+        }
+      }
+      return (first + later).joined()
+    }
+  }
+
+  private static func record(of server: ServerID, _ state: ServerState, event: String) -> String {
+    let indices = sequence(first: state.log.firstIndex, next: \.next).prefix(state.log.count)
+    let log = indices.compactMap { index in
+      state.log[index].map { #"{"index":\#(index),"term":\#($0.term)}"# }
+    }
+    let vote = state.votedFor.map { #""\#($0.modelName)""# } ?? "null"
+    return
+      #"{"event":"\#(event)","node":"\#(server.modelName)","term":\#(state.currentTerm),"role":"\#(state.role)","#
+      + #""votedFor":\#(vote),"commitIndex":\#(state.commitIndex),"log":[\#(log.joined(separator: ","))],"#
+      + #""snapshotIndex":\#(state.log.snapshot.position.index)}\#n"#
+  }
+
+  private static func text(of trace: RecordedTrace, _ symbols: TraceSymbols) -> String {
+    var writer = NativeTraceWriter(symbols: symbols, dialect: trace.dialects[0])
+    trace.write(to: &writer)
+    return String(decoding: writer.takeBytes(), as: UTF8.self)
+  }
+}
