@@ -224,7 +224,7 @@ struct NativeErrorTests {
       (#"{"format":"raft-trace"}"#, #"t.ndjson:1: found a header without "version", expected this key"#),
       (
         #"{"format":"raft-trace","version":0}"#,
-        "t.ndjson:1: found version 0 of the native format, expected at most version 8; upgrade raft-trace to read this file"
+        "t.ndjson:1: found version 0 of the native format, expected at most version 9; upgrade raft-trace to read this file"
       ),
       (
         #"{"format":"raft-trace","version":1,"dialekt":{}}"#,

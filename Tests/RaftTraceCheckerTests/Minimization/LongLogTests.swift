@@ -122,13 +122,13 @@ struct LongLogTests {
     #expect(requestCount > 0)
   }
 
-  @Test("With no time at all, the result is the lines that the report names")
+  @Test("With no time at all, the result is the slice")
   func noTime() throws {
     let minimization = try #require(
       Minimizer(trace, symbols: symbols, target: twoLeaders).run { _ in false })
     #expect(minimization.method.isEvidence)
     #expect(!minimization.isOneMinimal)
-    #expect(minimization.after.events < 10)
+    #expect(minimization.after.events < 40)
     #expect(twoLeaders.isShown(by: minimization.result.check(symbols: symbols)))
   }
 }

@@ -8,11 +8,10 @@ extension Minimizer {
     // Only server logs must show a survivor, so the excerpt has to say that it is one of them.
     if symbols.hasServerLogs, !symbols.run.lifetimes.survivors.isEmpty { symbols.recordServerLogs() }
     var best = SliceSearch.Found(trace: trace, report: report)
-    let original = KeptFailure(target, keepsDamage: keepsDamage, of: trace, report, symbols)
-    var failure = original
+    var failure = KeptFailure(target, keepsDamage: keepsDamage, of: trace, report, symbols)
     while !effort.isStopped, let kept = failure, let found = slice(of: best, kept, &effort, progress),
       found.trace.lines.count < best.trace.lines.count,
-      original?.isShown(by: found.trace, found.report, symbols) == true
+      report.questionableLines.isSuperset(of: found.report.accusedLines)
     {
       best = found
       failure = KeptFailure(target, keepsDamage: keepsDamage, of: found.trace, found.report, symbols)
@@ -20,7 +19,7 @@ extension Minimizer {
     return Minimization(
       target: target, method: .evidence, before: TraceSize(of: trace, symbols),
       after: TraceSize(of: best.trace, symbols), result: best.trace, report: best.report,
-      oracleCalls: effort.calls, isOneMinimal: !effort.isStopped && original != nil, damage: original?.damage)
+      oracleCalls: effort.calls, isOneMinimal: !effort.isStopped && failure != nil, damage: failure?.damage)
   }
 
   private func slice(

@@ -72,13 +72,20 @@ struct SliceSearch {
   mutating func reduce(mayContinue: (_ size: Int, _ calls: Int) -> Bool) -> Bool {
     var size = extras.count
     while !extras.isEmpty {
+      size = max(1, min(size, extras.count) / 2)
+      // An added line may be there only for the sake of one that it needs.
+      if size == 1 {
+        extras = kept.subtracting(slice.places).sorted().filter {
+          slice.supports.closure(of: [$0]).isSubset(of: kept)
+        }
+      }
       let count = extras.count
-      size = max(1, min(size, count) / 2)
+      let keptCount = kept.count
       for end in stride(from: count, to: 0, by: -size) {
         guard mayContinue(kept.count, calls) else { return false }
         _ = adopt(Array(extras[..<max(0, end - size)] + extras[end...]))
       }
-      if size == 1, extras.count == count { break }
+      if size == 1, kept.count == keptCount { break }
     }
     return mayContinue(kept.count, calls)
   }

@@ -53,7 +53,11 @@ struct Summaries {
     shown.role = shown.role.or(state.role)
     if shown.currentTerm.isKnown { shown.votedFor = shown.votedFor.or(state.votedFor) }
     let carriesLog = reading.carriesLogs(of: summary.group, dialect)
-    if recordsCommits { shown.commitIndex = shown.commitIndex.or(Observed(state.commitIndex.lowerBound)) }
+    // A snapshot may raise the commit index without a line for that.
+    let coversSnapshot = state.commitIndex.lowerBound ?? .zero >= log.snapshotIndex.value ?? .zero
+    if recordsCommits, coversSnapshot {
+      shown.commitIndex = shown.commitIndex.or(Observed(state.commitIndex.lowerBound))
+    }
     if !shown.lastLogIndex.isKnown {
       shown.lastLogIndex = state.lastLogIndex.exact
       shown.lastLogTerm = state.lastLogTerm
