@@ -6,6 +6,11 @@ struct CounterexampleOutput {
   let path: String
   let trace: CounterexampleTrace
 
+  /// Where a command reports: on standard error if standard output is reserved for the trace.
+  static func reportStream(beside path: String?) -> CInt {
+    path == "-" ? Platform.standardError : Platform.standardOutput
+  }
+
   func write(producer: String, protecting protected: ProtectedFiles) throws {
     var events = trace.events
     // Line 0 marks a generated event, for which the writer records no original position.

@@ -96,6 +96,18 @@ public struct BehaviorTrace {
     events[last].volatileState = state
   }
 
+  /// The links in both directions between one side of a partition and the other servers.
+  package func links(cutAround side: ServerSet) -> Set<TestNotes.Link> {
+    var links: Set<TestNotes.Link> = []
+    for i in side {
+      for j in model.initialState.allServers where !side.contains(j) {
+        links.insert(TestNotes.Link(from: words[i], to: words[j]))
+        links.insert(TestNotes.Link(from: words[j], to: words[i]))
+      }
+    }
+    return links
+  }
+
   private mutating func add(_ story: StepStory, _ clock: SimulatedClock?) {
     let time = Observed(clock?.time(at: story.server))
     for (kind, observation) in story.emitted {

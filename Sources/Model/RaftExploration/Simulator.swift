@@ -35,8 +35,8 @@ public struct Simulator {
   private var inFlight: [Packet] = []
   /// The numbers of the invariants that are not broken yet.
   private var unbroken: [Int]
-  /// One side of the partition; empty if there is none.
-  private var side = ServerSet()
+  /// One side of the partition in which the latest step was taken; empty if there was none.
+  package private(set) var side = ServerSet()
 
   public init(_ model: RaftModel, _ options: SimulationOptions) {
     self.model = model

@@ -10,6 +10,7 @@ struct DirectiveRecorder {
   /// The number of `symbols.identityChanges` that were already returned as directives.
   private var recordedChanges = 0
   private var displayNames: [ServerID: NameID] = [:]
+  private var cutLinks: Set<TestNotes.Link> = []
 
   init(symbols: TraceSymbols, headerDialect: SourceDialect) {
     self.symbols = symbols
@@ -83,14 +84,23 @@ struct DirectiveRecorder {
     if case .serverNamed(let name) = event.kind { displayNames[symbols.canonical(event.server)] = name }
   }
 
+  /// The directives after which exactly these links are cut.
+  mutating func directives(cutting links: Set<TestNotes.Link>) -> [NativeDirective] {
+    defer { cutLinks = links }
+    return directives(for: cutLinks.subtracting(links), state: "up")
+      + directives(for: links.subtracting(cutLinks), state: "down")
+  }
+
+  private func directives(for links: Set<TestNotes.Link>, state: String) -> [NativeDirective] {
+    let ends = links.map { (symbols.legibleName($0.source), symbols.legibleName($0.destination)) }
+    return ends.sorted(by: <).map { NativeDirective(.link, [.server: $0.0, .other: $0.1, .state: state]) }
+  }
+
   /// The directives for what a recorder had noted when its test ended.
-  func testDirectives() -> [NativeDirective] {
+  mutating func testDirectives() -> [NativeDirective] {
     let notes = symbols.run.testNotes
-    let links = notes.cutLinks.map { (symbols.legibleName($0.source), symbols.legibleName($0.destination)) }
     var directives = notes.unrecorded.map { NativeDirective(.unrecorded, [.reason: $0]) }
-    for (server, other) in links.sorted(by: <) {
-      directives.append(NativeDirective(.link, [.server: server, .other: other, .state: "down"]))
-    }
+    directives += self.directives(cutting: notes.cutLinks)
     if notes.isUnreliable { directives.append(NativeDirective(.network, [.state: "unreliable"])) }
     if let (name, reason) = notes.failure {
       directives.append(NativeDirective(.testFailed, [.name: name, .reason: reason]))

@@ -170,6 +170,14 @@ public struct NativeTraceWriter {
     }
   }
 
+  /// Records that exactly these links are cut from here on.
+  package mutating func cut(_ links: Set<TestNotes.Link>) {
+    for directive in recorder.directives(cutting: links) { write(directive) }
+  }
+
+  /// Raises the version for links that may be cut after the header has been taken.
+  package mutating func expectCutLinks() { require(version: NativeDirective.Kind.link.version) }
+
   mutating func declare(_ dialect: SourceDialect, ofSource source: Int) {
     if let directive = recorder.directive(for: dialect, ofSource: source) { write(directive) }
   }

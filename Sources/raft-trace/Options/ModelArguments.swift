@@ -17,7 +17,7 @@ struct ModelArguments: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "More features to model, such as pre-vote. Elections and replication are always modeled. Separate the names by commas: \(ModelFeature.allCases.map(\.rawValue).joined(separator: ", ")). (default: none, or what the mutation needs)",
+      "More features to model, such as pre-vote. Elections and replication are always modeled. Separate the names by commas: \(ModelFeature.allCases.map(\.rawValue).joined(separator: ", ")). (default: what the mutation needs; otherwise snapshots for simulate, and none for other commands)",
       valueName: "names"), completion: .names(ModelFeature.allCases.map(\.rawValue), inLists: true))
   var features: String?
 

@@ -69,7 +69,8 @@ struct Explore: Subcommand {
 
   @Option(
     name: [.customShort("o"), .customLong("output")],
-    help: ArgumentHelp("Write the shortest counterexample to this file.", valueName: "file"),
+    help: ArgumentHelp(
+      "Write the shortest counterexample to this file, or - for standard output.", valueName: "file"),
     completion: .file())
   var counterexample: String?
 
@@ -164,11 +165,12 @@ struct Explore: Subcommand {
       }
       try drawn.write(to: graph, protecting: overwrite.protected)
     }
-    let options = colour.textOptions(isDetailed: details)
+    let stream = CounterexampleOutput.reportStream(beside: counterexample)
+    let options = colour.textOptions(isDetailed: details, on: stream)
     var text = ExplorationText(report, next: output?.nextCommands ?? [], options: options)
     text.note = output.flatMap { CounterexampleNote($0.trace) }
-    try Console.write(text.text)
-    if let counterexample, shortest == nil {
+    try Console.write(text.text, to: stream)
+    if let counterexample, counterexample != "-", shortest == nil {
       Console.say(
         "raft-trace: \(ReadingError.escape(counterexample)) was not written, because no violation was found")
     }

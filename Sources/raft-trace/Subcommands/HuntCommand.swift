@@ -42,7 +42,7 @@ struct HuntCommand: Subcommand {
 
   @Option(
     name: [.customShort("o"), .customLong("output")],
-    help: ArgumentHelp("Write the counterexample to this file.", valueName: "file"),
+    help: ArgumentHelp("Write the counterexample to this file, or - for standard output.", valueName: "file"),
     completion: .file())
   var counterexample: String?
 
@@ -79,11 +79,12 @@ struct HuntCommand: Subcommand {
         path: counterexample, trace: CounterexampleTrace(find.behavior, of: model))
     }
     try output?.write(producer: "raft-trace hunt", protecting: overwrite.protected)
+    let stream = CounterexampleOutput.reportStream(beside: counterexample)
     var text = HuntText(
       result, model: try arguments.words(model), seed: seed, next: output?.nextCommands ?? [],
-      options: colour.textOptions())
+      options: colour.textOptions(on: stream))
     text.note = output.flatMap { CounterexampleNote($0.trace) }
-    try Console.write(text.text)
+    try Console.write(text.text, to: stream)
     throw result.find == nil ? ExitStatus.undecided.code : ExitStatus.violates.code
   }
 }

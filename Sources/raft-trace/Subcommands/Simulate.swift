@@ -16,7 +16,8 @@ struct Simulate: Subcommand {
 
       Clients send commands while the network loses, duplicates and reorders messages, partitions form and heal, and \
       servers crash. The same seed and options produce identical output. The model's invariants are checked after \
-      every step.
+      every step. Without --features or --mutation, servers take snapshots, because a modeled log holds only \
+      \(ServerLog.capacity) entries.
 
       Exit status: 0 if no invariant is violated, 1 if one is.
       """)
@@ -65,11 +66,22 @@ struct Simulate: Subcommand {
     options.seed = seed
     options.stepMaximum = steps
     options.stopsAtViolation = !keepGoing
-    var simulator = Simulator(try arguments.model(), options)
+    var simulator = Simulator(try model, options)
     let events = try write(&simulator)
 
     for line in SimulationText(simulator).lines(events: events) { Console.say("raft-trace: \(line)") }
     if !simulator.breaks.isEmpty { throw ExitStatus.violates.code }
+  }
+
+  /// Snapshots are the default, because a leader that cannot compact its log soon stops appending.
+  private var model: RaftModel {
+    get throws {
+      var arguments = arguments
+      if arguments.features == nil, arguments.mutation == nil {
+        arguments.features = ModelFeature.snapshots.rawValue
+      }
+      return try arguments.model()
+    }
   }
 
   /// Runs to the end and writes the trace piece by piece.
@@ -99,12 +111,18 @@ struct Simulate: Subcommand {
       }
       trace.events.removeAll(keepingCapacity: true)
       guard writer.byteCount > partLength else { return }
+      if faults.partition > 0 { writer.expectCutLinks() }
       try file.write(writer.takeBytes())
       partLength = 1 << 16
     }
     trace.begin(simulator.state, clock: clock)
     try write()
+    var side = ServerSet()
     while let step = simulator.next() {
+      if simulator.side != side {
+        side = simulator.side
+        writer.cut(trace.links(cutAround: side))
+      }
       clock.advance()
       trace.record(step, clock: clock)
       try write()
