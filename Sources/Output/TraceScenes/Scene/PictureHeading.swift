@@ -47,9 +47,8 @@ package struct PictureHeading: Sendable {
 
   /// A server's name keeps its spelling.
   package mutating func capitalize(_ sentences: Sentences) {
-    let names = sentences.symbols.servers.flatMap {
-      [sentences.name($0), Sentences(symbols: sentences.symbols).name($0)]
-    }
+    let unshortened = Sentences(symbols: sentences.symbols)
+    let names = sentences.symbols.servers.flatMap { [sentences.name($0), unshortened.name($0)] }
     title =
       names.contains(where: title.hasPrefix)
       ? title.asSentenceStart : title.prefix(1).uppercased() + title.dropFirst()
