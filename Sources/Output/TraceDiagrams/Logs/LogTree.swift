@@ -16,6 +16,10 @@ struct LogTree {
     /// Whether it is the beginning of a log.
     var isFirst = false
     var isContested = false
+    /// Whether other logs have another command at its index and term.
+    var isFork = false
+    /// The command of its only entry, if that is a fork or disputed, and the command is shown.
+    var command: PayloadHash?
     /// The first line which shows that it is committed.
     var commit: Witness?
     var isAbandoned = false
@@ -34,41 +38,60 @@ struct LogTree {
   private(set) var omittedBranchCount = 0
   /// The servers whose logs contradict the path to their last entry, which violates Log Matching.
   private(set) var serversOffPath: Set<ServerID> = []
-  /// The stretch that ends in each position.
+  /// The stretch that ends in each position, before the tree is forked by commands.
   private var numbers: [LogPosition: Int] = [:]
 
   /// - Parameter disputed: the index that the report's violation is about.
   init(_ survey: LogSurvey, disputed: LogIndex?) {
     let (limbs, commits) = survey.tree.finish(survey.group)
-    let forks = limbs.compactMap { $0.parent?.entry }
-    let cuts = Dictionary(
-      grouping: forks + commits.map(\.entry) + survey.ends.values.map(\.entry), by: \.term)
+    let ends = survey.ends.values.sorted { $0.server < $1.server }
+    let paths = ends + survey.earlierPaths
+    let starts = limbs.compactMap { $0.parent?.entry }
+    let cuts = Dictionary(grouping: starts + commits.map(\.entry) + paths.map(\.last), by: \.term)
+    let singled = CommandForks.indices(in: paths).union(disputed.asList)
+    // The term of such an entry is known only from the tree.
+    let commitsWithinPaths = paths.compactMap { path in
+      path.commit.flatMap { $0.index < path.last.index ? $0.index : nil }
+    }
+    let inner = singled.union(singled.map(\.previous)).union(commitsWithinPaths)
     let byTerm = Dictionary(uniqueKeysWithValues: limbs.map { ($0.term, $0) })
     for term in Set(byTerm.keys).union(cuts.keys).union(survey.extents.keys).sorted() where term > .zero {
       let extent = survey.extents[term].map { [$0.lowerBound, $0.upperBound] } ?? []
-      add(term, byTerm[term], cutAt: cuts[term, default: []].map(\.index) + extent, disputed: disputed)
+      add(term, byTerm[term], cutAt: cuts[term, default: []].map(\.index) + extent, andWithinAt: inner)
     }
-    for (server, end) in survey.ends {
-      guard let number = numbers[end.entry] else { continue }
-      stretches[number].servers.append(server)
-      for stretch in sequence(
-        first: stretches[number], next: { [stretches] in $0.parent.map { stretches[$0] } })
-      {
-        let differs = end.runs.contains {
-          stretch.indices?.overlaps($0.indices) == true && $0.term != stretch.terms.lowerBound
-        }
-        if differs { serversOffPath.insert(server) }
-      }
+
+    let forks = CommandForks(
+      stretches, paths: paths, endingIn: paths.map { numbers[$0.last] }, disputed: disputed)
+    stretches = forks.stretches
+    for (entry, line) in commits { commit(numbers[entry].flatMap(forks.sharedNumber), at: line) }
+    for (offset, path) in paths.enumerated() {
+      guard let last = numbers[path.last].flatMap({ forks.number(of: $0, on: offset) }) else { continue }
+      place(path, endingIn: last, isEnd: offset < ends.count)
     }
-    for (entry, line) in commits { commit(numbers[entry], at: line) }
     judgeForks(disputed: disputed)
     prune()
     fold(acrossTerms: false)
     if stretches.count(where: \.isDrawn) > Self.unfoldedMaximum { fold(acrossTerms: true) }
   }
 
+  /// Marks where a server's log ends, or how far a log was committed.
+  private mutating func place(_ path: LogPath, endingIn last: Int, isEnd: Bool) {
+    let all = Array(sequence(first: last, next: { [stretches] in stretches[$0].parent }))
+    let isOffPath = all.contains { number in
+      path.runs.contains {
+        stretches[number].indices?.overlaps($0.indices) == true
+          && $0.term != stretches[number].terms.lowerBound
+      }
+    }
+    if isEnd { stretches[last].servers.append(path.server) }
+    if isEnd, isOffPath { serversOffPath.insert(path.server) }
+    guard let (index, line) = path.commit, !isOffPath else { return }
+    commit(all.first { stretches[$0].indices?.upperBound ?? .zero <= index }, at: line)
+  }
+
+  /// - Parameter inner: further cuts, which count only among the entries that the term is shown to have.
   private mutating func add(
-    _ term: Term, _ limb: TreeSurvey.Limb?, cutAt cuts: [LogIndex], disputed: LogIndex?
+    _ term: Term, _ limb: TreeSurvey.Limb?, cutAt cuts: [LogIndex], andWithinAt inner: Set<LogIndex>
   ) {
     var shown = Set(cuts + [limb?.lowest?.index, limb?.highest].compactMap(\.self)).subtracting([.zero])
     let start = limb?.parent?.index.value.flatMap { $0 < shown.min() ?? $0.next ? $0.next : nil }
@@ -83,7 +106,7 @@ struct LogTree {
       return
     }
 
-    if let disputed { shown.formUnion([disputed.previous, disputed].filter((next...last).contains)) }
+    shown.formUnion(inner.filter((next...last).contains))
     for end in shown.sorted() {
       stretch.indices = next...end
       numbers[LogPosition(term: term, index: end)] = stretches.count
@@ -124,8 +147,9 @@ struct LogTree {
         stretches[number].isAbandoned =
           followsAbandoned || rivals.contains { latestCommitted[$0] > latest[number] }
       }
+      let isContradicted = stretch.isContested || stretch.isFork
       stretches[number].isDisputed =
-        stretch.commit == nil ? isCited && stretch.isContested : isCited || rivals.count > 1
+        stretch.commit == nil ? isCited && isContradicted : isCited || rivals.count > 1
     }
   }
 
@@ -157,8 +181,11 @@ struct LogTree {
       let isAlike = (own.commit == nil) == (above.commit == nil) && own.isAbandoned == above.isAbandoned
       let isSpecial =
         own.isDisputed || above.isDisputed || !above.servers.isEmpty || own.isContested != above.isContested
-      guard isAlike, !isSpecial, acrossTerms || own.terms == above.terms else { continue }
+      guard isAlike, !isSpecial, !own.isFork, !above.isFork, acrossTerms || own.terms == above.terms else {
+        continue
+      }
       own.indices = first...last
+      own.command = nil
       own.terms = above.terms.lowerBound...own.terms.upperBound
       own.lacksLeader = above.lacksLeader || above.leaders.isEmpty || own.leaders.isEmpty
       own.leaders = (above.leaders + own.leaders).uniqued

@@ -3,12 +3,13 @@ import TraceFormat
 
 /// Draws the tree of entries in the DOT language, like the branches of a repository.
 package struct LogTreeGraph {
+  /// In points; Graphviz cannot lay out a box of any width.
+  private static let lineWidth = 400
+
   private let tree: LogTree
-  private let ends: [ServerID: LogSurvey.End]
+  private let ends: [ServerID: LogPath]
   private let heading: PictureHeading
   private let sentences: Sentences
-  /// The entries whose payloads are drawn.
-  private let quoted: [LogEntry]
 
   /// Nil if the trace shows no entry with its term.
   package init?(_ survey: LogSurvey, of result: CheckResult, title: String? = nil) {
@@ -17,7 +18,6 @@ package struct LogTreeGraph {
 
     ends = survey.ends
     sentences = Sentences(forDiagrams: result.symbols)
-    quoted = survey.rivals
     let report = StoryMarks(result, behavior: DrawnBehavior(result, group: survey.group)).heading
     var own = PictureHeading(title: "The logs as a tree", sentence: report.title + ".")
     if let violation = survey.violation, result.verdict == .violates {
@@ -82,7 +82,7 @@ package struct LogTreeGraph {
       NaturalOrder.isBefore(sentences.name($0), sentences.name($1))
     }
     let exact = sorted.filter { ends[$0]?.isExact == true }
-    let others = sorted.filter { !exact.contains($0) }
+    let others = sorted.filter { ends[$0]?.isExact != true }
     let ending =
       exact.count == 1
       ? "\(sentences.names(exact))'s log ends here" : "the logs of \(sentences.names(exact)) end here"
@@ -107,20 +107,19 @@ package struct LogTreeGraph {
       (fate(of: stretch), stretch.isDisputed ? LabelStyle(size: 12, colour: Palette.wrong) : plain),
       (doubt(about: stretch), LabelStyle(size: 10, colour: Palette.darkGrey)),
     ]
-    let rows = lines.compactMap { text, style in
-      text.map { "<TR><TD WIDTH=\"\(style.width(of: $0) + 12)\">\(style.markup($0))</TD></TR>" }
+    let rows = lines.flatMap { text, style -> [String] in
+      style.lines(text ?? "", width: Self.lineWidth, maximum: 3).map {
+        "<TR><TD WIDTH=\"\(style.width(of: $0) + 12)\">\(style.markup($0))</TD></TR>"
+      }
     }
     return "<TABLE BORDER=\"0\" CELLPADDING=\"0\">\(rows.joined())</TABLE>"
   }
 
   private func entries(of stretch: LogTree.Stretch) -> String {
     guard let indices = stretch.indices else { return "no entry is shown" }
-    let own = quoted.filter { $0.index...$0.index == indices && $0.term.value == stretch.terms.lowerBound }
-    let payloads = own.compactMap(\.payload.value).uniqued.map {
-      ClippedText.middle(sentences.phrase($0), limit: 20)
-    }
     let range = Numerals.entries(from: indices.lowerBound, to: indices.upperBound)
-    return range + (payloads.isEmpty ? "" : ": " + Numerals.list(payloads, "or"))
+    guard let command = stretch.command else { return stretch.isFork ? range + ": command not shown" : range }
+    return range + ": " + ClippedText.middle(sentences.phrase(command), limit: 20)
   }
 
   private func fate(of stretch: LogTree.Stretch) -> String? {
