@@ -27,6 +27,8 @@ enum DOTText {
       case ">": result += "&gt;"
       case "\"": result += "&quot;"
       case "\\": result += "&#92;&#92;"
+      // The XML parser holds a `]` back as a possible start of `]]>`, and Graphviz then finds its element empty.
+      case "]": result += "&#93;"
       default: result.unicodeScalars.append(drawable(scalar))
       }
     }
