@@ -34,7 +34,10 @@ extension SequenceScript {
     let linesWithArrows = Set(
       places.filter { ordered.message(at: $0) != nil }.map { ordered.events[$0].event.position })
     let isLog = sentences.symbols.hasServerLogs
-    var leaders: Set<ServerTerm> = []
+    // A beat announces its leader even if its event is not among these.
+    let signs = beats.all.filter { !places.contains($0.place) }
+    var leaders = Set(
+      signs.compactMap { beat in ledTerm(at: beat).map { ServerTerm(server: beat.server, term: $0) } })
     var notes: [Int: Cue] = [:]
     for place in places {
       let selected = ordered.events[place]
