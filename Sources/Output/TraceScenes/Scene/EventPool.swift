@@ -4,7 +4,7 @@ import TraceFormat
 /// Keeps, in bounded memory, the events among which a diagram chooses.
 ///
 /// A short trace is kept whole. From a long trace, the pool keeps both ends, the events around the marked
-/// lines, the events about the story's terms and indices, and the first and last election steps and turns
+/// lines and before a filter's window, the events about the story's terms and indices, and the first and last election steps and turns
 /// (see `SelectedEvent.isTurn`). With each turn it keeps the state of the other servers.
 struct EventPool {
   /// The number of events that are kept before a marked line, and after it.
@@ -26,6 +26,8 @@ struct EventPool {
   /// The other servers' latest events at each turn, and where the filter begins to admit events.
   private var bystanders = EndsBuffer<SelectedEvent>(capacity: 2 * endSize)
   private var wasAdmitted = true
+  /// The files of which the filter has admitted an event.
+  private var admittedFiles: Set<FileID> = []
   /// The events around marked lines; `recent` holds those that may precede the next marked line.
   private var windows: [SelectedEvent] = []
   private var recent: [SelectedEvent] = []
@@ -81,6 +83,10 @@ struct EventPool {
     if selected.isTurn { turns.append(selected) }
     let isOrigin = indices.contains { selected.logBefore[$0].term != selected.logAfter[$0].term }
     if selected.isTurn || isOrigin || (selected.isAdmitted && !wasAdmitted) { addBystanders(of: selected) }
+    if selected.isAdmitted, !wasAdmitted, admittedFiles.insert(selected.event.position.file).inserted {
+      // A message that arrives in the admitted part must not be paired with a later, equal one.
+      windows += recent.suffix(Self.windowSize)
+    }
     wasAdmitted = selected.isAdmitted
     // The story needs its lines, even if the filter hides some.
     guard selected.isAdmitted else { return addToWindow(selected) }

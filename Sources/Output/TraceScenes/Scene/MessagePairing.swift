@@ -56,7 +56,11 @@ package struct MessagePairing {
     arrivals = Array(repeating: nil, count: events.count)
     for (place, event) in events.enumerated() {
       if let message = event.departingMessage { inFlight[message, default: []].append(place) }
-      guard let first = departures[place] else { continue }
+      guard let first = departures[place] else {
+        // An earlier arrival, whose own sending is not among the events, may have taken this one's.
+        join(event.arrivingMessage.flatMap { inFlight[$0]?.popLast() }, place)
+        continue
+      }
       guard let message = events[first].departingMessage, message.destination.isKnown,
         let sendings = inFlight[message], !sendings.isEmpty
       else {
@@ -75,10 +79,21 @@ package struct MessagePairing {
     let sendings = rows.indices.filter { rows[$0].event.departingMessage != nil }
     let places = Dictionary(sendings.map { (rows[$0].ordinal, $0) }) { first, _ in first }
     for (place, row) in rows.enumerated() where row.event.arrivingMessage != nil {
-      guard let sent = row.cue?.sending.flatMap({ places[$0] }), !copies.contains(sent) else { continue }
-      if let other = departures[place], arrivals[other] == place { arrivals[other] = nil }
-      join(sent, place)
+      guard let cue = row.cue else { continue }
+      if let sent = cue.sending.flatMap({ places[$0] }) {
+        guard !copies.contains(sent) else { continue }
+        separate(place)
+        join(sent, place)
+      } else if let other = departures[place], rows[other].displayKey > row.displayKey {
+        // The message was sent before the first row.
+        separate(place)
+      }
     }
+  }
+
+  private mutating func separate(_ arrival: Int) {
+    if let departure = departures[arrival], arrivals[departure] == arrival { arrivals[departure] = nil }
+    departures[arrival] = nil
   }
 
   /// Joins arrivals with sendings: within their round if the content does not show it, and otherwise in the order of sending.
