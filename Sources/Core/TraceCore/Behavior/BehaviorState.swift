@@ -27,6 +27,22 @@ package struct BehaviorState: Equatable, Sendable {
     }
   }
 
+  /// A message between two servers whose type is none of Raft's; diagrams draw it, and no check reads it.
+  package struct NamedMessage: Hashable, Sendable {
+    /// As the specification writes it.
+    package var type: String
+    package var source: ServerID
+    package var destination: ServerID
+    package var term: Term?
+
+    package init(_ type: String, from source: ServerID, to destination: ServerID, term: Term?) {
+      self.type = type
+      self.source = source
+      self.destination = destination
+      self.term = term
+    }
+  }
+
   /// The number that the model checker printed.
   package var number: Int
   /// The position of the state, and of each event of its step.
@@ -37,6 +53,9 @@ package struct BehaviorState: Equatable, Sendable {
   package var globalTerm: Term?
   /// The events of the step, with the messages that it is known to send and receive.
   package var events: [TraceEvent] = []
+  /// The messages of other types that the step sends, and those that it handles; a native trace has none.
+  package var namedSendings: [NamedMessage] = []
+  package var namedArrivals: [NamedMessage] = []
   /// The names of the variables that the step changes.
   package var changedVariables: [String] = []
   /// The leaves that differ from the previous state of the input; empty in a native trace before version 6.

@@ -117,7 +117,8 @@ extension BehaviorState {
   /// Each 256 bytes of a value count as one more difference.
   fileprivate var size: Int {
     let texts = differences.flatMap { [$0.key, $0.old, $0.new] }.reduce(0) { $0 + ($1?.utf8.count ?? 0) }
-    return servers.reduce(1 + events.count + differences.count + texts / 256) {
+    let messages = namedSendings.count + namedArrivals.count
+    return servers.reduce(1 + events.count + messages + differences.count + texts / 256) {
       $0 + 1 + ($1.log?.count ?? 0)
     }
   }

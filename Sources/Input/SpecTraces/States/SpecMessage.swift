@@ -2,6 +2,8 @@
 struct SpecMessage {
   /// Nil if the type is not one of Raft's, or the source is not named.
   private(set) var message: Message?
+  /// Nil unless the type is none of Raft's, and both ends are named.
+  private(set) var named: BehaviorState.NamedMessage?
   /// Whether an acknowledgement gives the follower's last index.
   private(set) var showsLastIndexAsMatch = false
 
@@ -32,7 +34,13 @@ struct SpecMessage {
       if case .function(let inner) = pair.value { gather(inner) }
     }
     guard let type = fields[.type]?.name ?? fields[.type]?.variant?.tag else { return nil }
-    if let known = reading.vocabulary.messageType(SpecWord(type)) { message = message(known, path) }
+    if let known = reading.vocabulary.messageType(SpecWord(type)) {
+      message = message(known, path)
+    } else if let source = end(.source, path, isSource: true).value,
+      let destination = end(.destination, path, isSource: false).value
+    {
+      named = BehaviorState.NamedMessage(type, from: source, to: destination, term: term(.term).value)
+    }
   }
 
   /// Builds a message from fields that are already identified.

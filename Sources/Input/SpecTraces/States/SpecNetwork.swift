@@ -6,6 +6,7 @@ struct SpecNetwork {
   struct Packet {
     /// Nil if the message is not a known Raft message.
     var message: Message?
+    var named: BehaviorState.NamedMessage?
     var isAddressedToItself: Bool
     var count: Int
   }
@@ -51,6 +52,11 @@ struct SpecNetwork {
       }
       return packet.message?.term == term ? packet.message : nil
     }
+  }
+
+  /// The messages of other types than Raft's of which another network has fewer copies, each once.
+  func namedMessages(beyond other: SpecNetwork) -> [BehaviorState.NamedMessage] {
+    order.compactMap { key in count(key) > other.count(key) ? packets[key]?.named : nil }
   }
 
   /// Adds the messages in a value, which is a message or a nested collection of messages.
@@ -117,7 +123,8 @@ struct SpecNetwork {
       order.append(key)
       let isToItself = draft.message.map { .known($0.source) == $0.destination } ?? false
       if isToItself { asksItself = true }
-      packets[key] = Packet(message: draft.message, isAddressedToItself: isToItself, count: 0)
+      packets[key] = Packet(
+        message: draft.message, named: draft.named, isAddressedToItself: isToItself, count: 0)
     }
     packets[key]?.count += count
   }

@@ -124,7 +124,7 @@ public struct StateInterpreter {
     if state.saysThatStepsMayBeMissing { dialect.isComplete = false }
     var kept = compared
     if var last = behavior {
-      kept.events = try advance(&last, to: state, &events)
+      try advance(&last, to: state, &events, kept: &kept)
       keep(last, kept)
     } else {
       let first = events.count
@@ -185,10 +185,10 @@ public struct StateInterpreter {
     }
   }
 
-  /// Appends the events of a step, and returns those that are kept with its state.
-  private mutating func advance(_ last: inout Behavior, to state: SpecState, _ events: inout [TraceEvent])
-    throws(StateError) -> [TraceEvent]
-  {
+  /// Appends the events of a step, and gives its kept state the events and messages that reports show.
+  private mutating func advance(
+    _ last: inout Behavior, to state: SpecState, _ events: inout [TraceEvent], kept: inout BehaviorState
+  ) throws(StateError) {
     try recognizeVariables(&last, state)
     recognizeNetwork(&last, state)
     let action = state.action ?? SpecLayout.action(in: state, vocabulary)
@@ -245,7 +245,8 @@ public struct StateInterpreter {
     last.network = next.network
     for (name, server) in next.servers where last.initial[name] == nil { last.initial[name] = server }
     last.state = state
-    return told.includingOwnMessages(known + commits)
+    kept.events = told.includingOwnMessages(known + commits)
+    told.addNamedMessages(to: &kept)
   }
 
   private func progressChanges(_ last: inout Behavior, _ servers: SpecServers, _ network: SpecNetwork)

@@ -158,6 +158,18 @@ struct StepInterpreter {
     return all
   }
 
+  /// Records the step's messages of other types; one that leaves the network without an effect may have been lost.
+  func addNamedMessages(to state: inout BehaviorState) {
+    let sent = networkAfter.namedMessages(beyond: networkBefore)
+    state.namedSendings = sent
+    state.namedArrivals = networkBefore.namedMessages(beyond: networkAfter).filter { message in
+      let isAnswered = sent.contains { $0.source == message.destination }
+      let hasEffect =
+        !isUnchanged(message.destination) || touchedServers.contains(symbols[message.destination])
+      return (isAnswered || hasEffect) && !vocabulary.restarts(hint)
+    }
+  }
+
   /// Whether a server handles a message that stays in the network.
   var handlesInSteps: Bool {
     after.contains { name, server in

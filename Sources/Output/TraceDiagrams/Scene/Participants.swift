@@ -29,6 +29,9 @@ struct Participants {
         if let destination = message.destination.value { servers.insert(destination) }
       }
     }
+    for arrow in events.flatMap(\.namedArrows) {
+      servers.formUnion([arrow.message.source, arrow.message.destination])
+    }
     let named =
       Self.sorted(servers.sorted().map { (.server($0), sentences.name($0)) })
       + Self.sorted(

@@ -40,7 +40,9 @@ struct SpaceTimeArrows {
     self.pairing = pairing
     self.participants = participants
     self.words = words
+    let named = NamedArrows(events, drawn: order)
     for place in order {
+      for arrow in named.arriving(at: place) + named.open(from: place) { add(arrow) }
       follow(place)
       passed.insert(place)
     }
@@ -100,6 +102,22 @@ struct SpaceTimeArrows {
     }
   }
 
+  private mutating func add(_ named: NamedArrows.Placed) {
+    guard let source = participants.lane(of: named.arrow.message.source),
+      let destination = participants.lane(of: named.arrow.message.destination)
+    else { return }
+    let course: Arrow.Course = named.end == nil ? .onlySent : named.start == nil ? .onlyReceived : .delivered
+    let arrow = Arrow(
+      source: source, destination: destination, label: named.arrow.label, course: course, isResponse: false)
+    append(arrow, from: named.start, to: named.end)
+  }
+
+  private mutating func append(_ arrow: Arrow, from start: Int?, to end: Int?) {
+    if let start { departures[start, default: []].append(arrows.count) }
+    if let end { arrivals[end, default: []].append(arrows.count) }
+    arrows.append(arrow)
+  }
+
   /// Adds an arrow, unless the message does not go from one lane to another.
   @discardableResult
   private mutating func add(_ message: Message, _ course: Arrow.Course, from start: Int?, to end: Int?)
@@ -111,13 +129,11 @@ struct SpaceTimeArrows {
     else { return false }
     var label = words.label(message)
     if let start, case .messageDuplicated = events[start].event.kind { label = "duplicate: " + label }
-    if let start { departures[start, default: []].append(arrows.count) }
-    if let end { arrivals[end, default: []].append(arrows.count) }
     for case let place? in [start, end] where events[place].event.kind.message != nil { shown.insert(place) }
-    arrows.append(
-      Arrow(
-        source: source, destination: destination, label: label, course: course,
-        isResponse: message.body.isResponse, isPrinted: selection.hasPrintedMessages))
+    let arrow = Arrow(
+      source: source, destination: destination, label: label, course: course,
+      isResponse: message.body.isResponse, isPrinted: selection.hasPrintedMessages)
+    append(arrow, from: start, to: end)
     return true
   }
 }

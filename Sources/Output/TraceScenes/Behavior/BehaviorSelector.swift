@@ -171,6 +171,7 @@ struct BehaviorSelector {
   ) {
     var (drawn, background): ([SelectedEvent], [SelectedEvent]) = ([], [])
     var latest: [ServerID: SelectedEvent] = [:]
+    let namedArrows = NamedArrow.byState(of: behavior.source.states)
     func row(_ event: TraceEvent, reaching step: DrawnStep? = nil) -> SelectedEvent {
       let previous = latest[event.server]
       let before = previous?.after ?? ShownState()
@@ -197,6 +198,7 @@ struct BehaviorSelector {
         var note = row(event, reaching: step)
         note.mark = marks.mark(at: event.position)
         note.step = (step.state.number, step.sentence)
+        note.namedArrows = namedArrows[step.state.position] ?? []
         drawn.append(note)
       }
       for server in behavior.servers {

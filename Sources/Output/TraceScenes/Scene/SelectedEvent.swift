@@ -24,6 +24,8 @@ package struct SelectedEvent: Sendable {
   package var mark: StoryMark?
   /// The state's number and the sentence of the step that the event stands for, in a model checker's behavior.
   package var step: (number: Int, sentence: String)?
+  /// The messages of other types than Raft's that this step sends or handles.
+  package var namedArrows: [NamedArrow] = []
   /// Nil unless the event is drawn for a story.
   package var cue: SequenceScript.Cue?
   /// Whether the filter admits the event.
