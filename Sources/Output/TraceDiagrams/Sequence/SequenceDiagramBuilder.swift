@@ -80,6 +80,7 @@ struct SequenceDiagramBuilder {
 
   mutating func build() -> [SequenceDiagram.Element] {
     let endings = selection.marks == nil ? violationEndings() : [:]
+    let named = NamedArrows(events, drawn: order)
     for (step, place) in order.enumerated() {
       self.step = step
       if loop != events[place].cue?.loop { loop = nil }
@@ -88,7 +89,9 @@ struct SequenceDiagramBuilder {
       drawAcross(selected.cue?.skipped)
       drawPartition(cuttingOff: selected.cue?.cutOff ?? [])
       loop = selected.cue?.loop
+      for arrow in named.arriving(at: place) { drawNamed(arrow) }
       draw(place)
+      for arrow in named.open(from: place) { drawNamed(arrow) }
       drawHandlers(at: selected)
       stepOfPlace[place] = step
       if selected.isTurn, let lane = participants.lane(of: selected.event) { lastTurn[lane] = step }
@@ -251,6 +254,18 @@ struct SequenceDiagramBuilder {
           witness: mark)), at: events[place].event.time.value)
     let decision = message.body.isResponse ? sent.flatMap { decisions[$0] } : nil
     stage([decision, sent, place].compactMap(\.self).uniqued)
+  }
+
+  private mutating func drawNamed(_ named: NamedArrows.Placed) {
+    guard let source = participants.lane(of: named.arrow.message.source),
+      let destination = participants.lane(of: named.arrow.message.destination)
+    else { return }
+    let isDelayed = named.end != nil && named.start.map { lastTurn[source] > stepOfPlace[$0] } == true
+    let arrow = Arrow(
+      source: source, destination: destination, label: named.arrow.label,
+      fate: named.end == nil ? .unseen : .arrived, isResponse: false, isDelayed: isDelayed, witness: nil)
+    add(.arrow(arrow), at: nil)
+    stage(named.start.asList + named.end.asList)
   }
 
   /// Returns whether a story has already drawn a message that was sent later between the same lanes.

@@ -155,7 +155,8 @@ package struct SequenceScript {
     let counts = beats.all.count { $0.skipped != nil } + beats.ending.asList.count
     var cues = cues
     let partitions = addPartitions(to: &cues)
-    return arrows + counts + partitions + cues.values.count { !$0.isSilent }
+    let named = NamedArrows(ordered.events, drawn: Array(cues.keys)).count
+    return arrows + named + counts + partitions + cues.values.count { !$0.isSilent }
   }
 
   /// - Returns: how often the drawn partition changes.
