@@ -26,8 +26,8 @@ struct PhaseSweep {
   init(_ group: StatisticsReport.Group, _ ledger: Ledger, open: [ClusterFault], blindness: Phase.Blindness?) {
     (self.group, self.blindness) = (group, blindness)
     let ended = Self.endedFaults(in: group, ledger).map { Self.covering($0, ledger) }
-    faults = (ended + open.flatMap { $0.parts(ledger) }).map { Self.backdated($0, ledger) }.sorted(
-      byTime: \.began)
+    let stated = (ended + open.flatMap { $0.parts(ledger) }).map { Self.backdated($0, ledger) }
+    faults = (stated + Self.stalledLeaders(in: group.group, ledger, besides: stated)).sorted(byTime: \.began)
     commonStops = ledger.all(.allStopped).map(\.during)
     doubts = Self.doubts(in: ledger, between: faults)
     // A picture has all leaderships, but the ledger has the faults of only the latest.
@@ -54,6 +54,26 @@ struct PhaseSweep {
       let isLastAct = claim.kind == .down && group.history.finalState.hasShutDown
       let isOver = !claim.isCurrent || removal != nil || isLastAct
       return isOver ? fault : nil
+    }
+  }
+
+  /// The standstills in which leaders were replaced, which no peer needs to have complained about.
+  private static func stalledLeaders(in group: GroupID, _ ledger: Ledger, besides stated: [ClusterFault])
+    -> [ClusterFault]
+  {
+    ledger.all(.leadershipEnded).compactMap { loss -> ClusterFault? in
+      guard (loss.fact as? ClusterHistory.LeadershipEnd)?.reason == .stalled, let server = loss.subject,
+        let periods = ledger.timelines[server]?.periods,
+        let pause = periods.last(where: { $0.condition == .paused && $0.during.overlaps(loss.during) })
+      else { return nil }
+      let isStated = stated.contains {
+        $0.effect == .takesOut && $0.servers.contains(server) && $0.during.overlaps(pause.during)
+      }
+      guard !isStated else { return nil }
+      var fault = ClusterFault(loss, ledger, in: group)
+      fault.began = pause.during.begin
+      fault.ended = pause.during.end
+      return fault
     }
   }
 
@@ -115,11 +135,12 @@ struct PhaseSweep {
     return earlier
   }
 
-  /// The latest time at which a fault began or ended, a server restarted, or the membership changed.
+  /// The latest time at which a fault began or ended, a server restarted or resumed, or the membership changed.
   var lastChange: WallTime? {
     let restarts = doubts.filter { $0.reason == .possiblyDown }.map(\.during.end).filter(endOfLogs.isAfter)
+    let resumptions = doubts.filter { $0.reason == .paused }.map(\.during.end)
     let changes = group.history.membershipChanges.compactMap(\.lines.latest)
-    return (faults.compactMap { $0.ended ?? $0.began } + restarts + changes).max()
+    return (faults.compactMap { $0.ended ?? $0.began } + restarts + resumptions + changes).max()
   }
 
   /// The phases of a period.

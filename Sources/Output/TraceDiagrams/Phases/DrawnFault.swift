@@ -194,6 +194,11 @@ struct DrawnFaults {
         ledger.derivation(of: explanation.asList).first { $0.says.cause == fault.cause && !$0.lines.isEmpty }?
         .lines.last ?? fault.line
     }
+    // A stalled leader's own line shows the stall; those of its loss of office do not.
+    if claim.kind == .leadershipEnded, let leader = claim.subject {
+      let periods = ledger.timelines[leader]?.periods.overlapping(fault.during) ?? []
+      fault.line = periods.first { $0.condition == .paused }?.line ?? fault.line
+    }
     let error = ledger.derivation(of: [claim]).first { $0.fact is Problem }?.lines.first
     fault.line =
       fault.line ?? (claim.kind == .down && fault.isOpen ? claim.lines.last : claim.lines.first) ?? error
