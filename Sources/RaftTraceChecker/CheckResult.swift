@@ -81,7 +81,7 @@ extension CheckPass {
     // Releasing affects the whole process, so the many small checks of a test suite or a fleet leave it out.
     let isLarge = input.files.reduce(0) { $0 + $1.tally.events } > 10_000
     if isLarge { Allocator.releaseFreeMemory() }
-    let whole = checker.finishInput(isStrict: options.propertyKinds != nil)
+    let whole = checker.finishInput(isStrict: options.propertyKinds != nil, tellsChapters: true)
     // Replacing the checker frees its memory, just before the statistics need the most.
     (excuses, checker) = (checker.excuses, EventChecker(symbols: symbols, layers: []))
     if isLarge { Allocator.releaseFreeMemory() }

@@ -51,7 +51,7 @@ public struct TraceChecker {
   }
 
   /// Ends the check and draws the conclusions.
-  public mutating func finish() -> CheckReport { checker.finishInput() }
+  public mutating func finish() -> CheckReport { checker.finishInput(tellsChapters: true) }
 
   /// Checks files, or folders of files, as one trace, exactly as `raft-trace check` does; `-` is standard input.
   ///

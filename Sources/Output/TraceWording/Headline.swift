@@ -14,6 +14,8 @@ package struct Headline {
   /// Nil unless the report is about the state of a cluster.
   @Indirect package private(set) var cluster: ClusterAccount?
   package private(set) var story: RunStory?
+  /// Nil unless the input may be a cluster's, and shows its state.
+  package private(set) var state: Phase.State?
   @Indirect package private(set) var behavior: BehaviorAccount?
   package let assessment: Assessment
   private var tone = TextTone.undecided
@@ -45,15 +47,13 @@ package struct Headline {
     }
     guard hasHistory else { return }
     if story == nil { cluster = account }
+    if story?.isUndeclaredTest != false { state = account?.state }
     let warning = diagnosis.statistics?.lacksErrorLines == true ? nil : diagnosis.notableWarnings.first
     finding =
       cluster?.sentence ?? story.map { "\($0.headline)." }
       ?? warning?.sentence(StatisticsSentences(context))
       ?? DeviationSentences.summary(of: report).map { "The trace has \($0)." }
   }
-
-  /// Nil unless the report is about a cluster whose logs show its state.
-  package var state: Phase.State? { cluster?.state }
 
   /// What the check found.
   package var sentence: String { finding ?? clause }
@@ -67,18 +67,18 @@ package struct Headline {
   }
 
   /// The sentence after the word of the state, if there is one.
-  package var title: String { state.map { "\($0.word): \(sentence)" } ?? sentence }
+  package var title: String { (cluster?.state).map { "\($0.word): \(sentence)" } ?? sentence }
 
-  /// The story of Raft at work; nil if the report is about a fault, or the run shows no leader.
-  package func correctRun(of group: GroupID, _ result: CheckResult) -> Story? {
+  /// The chapters that a diagram tells; nil if the report is about a finding, or the run shows no leader.
+  package func chapters(of group: GroupID, _ result: CheckResult) -> Chapters? {
+    guard !result.report.findsViolation, behavior == nil, let chapters = result.report.chapters[group]
+    else { return nil }
     let isRoutine =
       story?.warning.map { $0.missingStep == nil && $0.kind.category == .unstableLeader } ?? true
-    let hasFault =
-      story?.told != nil || story?.failures.isEmpty == false || cluster?.current.isEmpty == false
-      || state == .outage
-    guard !result.report.findsViolation, isRoutine, !hasFault, behavior == nil, !result.symbols.hasServerLogs
-    else { return nil }
-    return Story(ofCorrectRun: group, result.report)
+    let hasFinding = story?.told != nil || story?.failures.isEmpty == false
+    let isOwnRun = chapters.recording.isOwnRun && !result.symbols.run.declaresKind
+    let hasIncident = !isOwnRun && (cluster?.current.isEmpty == false || cluster?.state == .outage)
+    return isRoutine && !hasFinding && !hasIncident ? chapters : nil
   }
 
   /// False if the files may be of separate runs or clusters, which have no common state.

@@ -8,11 +8,10 @@ extension Story {
   package init(of behavior: CheckedBehavior, _ found: BehaviorStory, _ report: CheckReport) {
     let wrong = report.verdict == .violates ? found.wrongStep : nil
     let isCorrect = report.verdict == .conforms && behavior.failure == nil && behavior.ending == .finite
-    let highlights = isCorrect ? Story(ofCorrectRun: found.group, report)?.ranked ?? [] : []
+    let lines = isCorrect ? report.chapters[found.group]?.lines ?? [] : []
     let numbers = Dictionary(behavior.states.map { ($0.position, $0.number) }) { first, _ in first }
-    let ranked =
-      highlights.count > 2
-      ? highlights.compactMap { numbers[$0.position] } : Self.rankedStates(of: behavior, found, wrong, report)
+    let told = lines.compactMap { numbers[$0] }.uniqued
+    let ranked = told.count > 2 ? told : Self.rankedStates(of: behavior, found, wrong, report)
     let ranks = Dictionary(zip(ranked, 0...)) { first, _ in first }
     let steps = behavior.states.compactMap { state -> Step? in
       guard let rank = ranks[state.number] else { return nil }

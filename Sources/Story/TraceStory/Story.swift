@@ -43,8 +43,6 @@ package struct Story: Sendable {
     package var isContext = false
     /// The violation that shows at this step.
     package var harm: Clash?
-    /// In a correct run, this counts what lies between two steps.
-    package var progress: KeyStep.Progress?
   }
 
   package let group: GroupID
@@ -52,33 +50,12 @@ package struct Story: Sendable {
   package let blame: Blame
   /// The line that completes the proof.
   package internal(set) var end: SourcePosition?
-  /// How far a correct run gets; nil for any other story.
-  package internal(set) var finalProgress: KeyStep.Progress?
 
   /// The steps, the most important first; of equals, the later.
   package var ranked: [Step] { steps.reversed().sorted { $0.rank < $1.rank } }
 }
 
 extension Story {
-  private static let highlightMaximum = 9
-
-  /// Raft at work in a run without a wrong step; nil if the run shows no leader.
-  package init?(ofCorrectRun group: GroupID, _ report: CheckReport) {
-    let keySteps = report.keySteps.of(group)
-    let chosen = keySteps.highlights.prefix(Self.highlightMaximum)
-    guard let last = keySteps.all.last, !chosen.isEmpty else { return nil }
-    // Counts in the order of reading say nothing about the time between lines of different files.
-    let isOneFile = keySteps.all.allSatisfy { $0.position.file == last.position.file }
-    let steps = chosen.enumerated().map { rank, keyStep in
-      Step(
-        position: keyStep.position, facts: [ViolationStory.Step(keyStep.witness, .context)], rank: rank,
-        progress: isOneFile ? keyStep.progress : nil)
-    }
-    self.init(
-      group: group, steps: steps.sorted { $0.position < $1.position }, blame: .nobody,
-      finalProgress: last.progress)
-  }
-
   /// A step that is no violation: a deviation, or the suspect of a failed test.
   package init(of refutation: Refutation, as blame: Blame, _ report: CheckReport) {
     let lines =

@@ -31,9 +31,23 @@ extension RunKind {
 
   private static let sampleLength = 1 << 13
 
+  /// Whether a file is a native trace whose header names its kind.
+  static func isDeclared(in lines: LineReader, _ format: InputFormat) -> Bool {
+    guard case .native = format else { return false }
+    return header(among: firstLines(of: lines.prefix(sampleLength))).kind != nil
+  }
+
+  private static func firstLines(of prefix: [UInt8]) -> [[UInt8]] {
+    prefix.split(separator: UInt8(ascii: "\n"), maxSplits: 3).prefix(3).map { Array($0) }
+  }
+
+  private static func header(among lines: [[UInt8]]) -> NativeHeader {
+    lines.compactMap { try? NativeHeader($0.span) }.first ?? NativeHeader()
+  }
+
   private init(ofTrace prefix: [UInt8]) {
-    let lines = prefix.split(separator: UInt8(ascii: "\n"), maxSplits: 3).prefix(3).map { Array($0) }
-    let header = lines.compactMap { try? NativeHeader($0.span) }.first ?? NativeHeader()
+    let lines = Self.firstLines(of: prefix)
+    let header = Self.header(among: lines)
     // A behavior that was converted before version 5 begins with the starts of its servers, all from one state.
     let origins = lines.filter { NativeTraceReader.text(of: "event", $0.span) == "start" }
       .compactMap { NativeTraceReader.text(of: "at", $0.span) }

@@ -209,6 +209,9 @@ public struct TraceInput {
     let own = RunKind(of: probe ?? lines, in: format, dialect: reader.dialect)
     kind = own?.joined(with: kind) ?? kind
     symbols.run.kind = options.kind ?? kind ?? .cluster
+    if options.kind != nil || RunKind.isDeclared(in: probe ?? lines, format) {
+      symbols.run.declaresKind = true
+    }
     symbols.run.trustsGuess = options.trustsGuess
     symbols.run.voters = options.voters
     sources.append(Source(lines: lines, reader: reader, kind: own))

@@ -77,10 +77,14 @@ package struct EventChecker {
   }
 
   /// Ends the check of all events of an input, and also draws the conclusions from a model's states.
-  package mutating func finishInput(isStrict: Bool = false) -> CheckReport {
+  ///
+  /// - Parameter tellsChapters: whether the report is for a reader.
+  package mutating func finishInput(isStrict: Bool = false, tellsChapters: Bool = false) -> CheckReport {
     var ruling = conclude()
     ruling.considerBehaviors(isStrict: isStrict)
-    return ruling.report
+    var report = ruling.report
+    if tellsChapters, !report.findsViolation, !symbols.hasServerLogs { report.chapters = joined.chapters() }
+    return report
   }
 
   /// Ends the check and draws the conclusions.

@@ -20,7 +20,6 @@ struct LayerChecker {
   private var serverHistories = ServerHistories()
   private var voteTerms = VoteTerms()
   private var terms = TermRecorder()
-  private var keySteps = KeyStepRecorder()
   private var events = 0
   private var unusedEvidence: [UnusedEvidence] = []
   private var guessedFiles: Set<FileID> = []
@@ -205,7 +204,6 @@ struct LayerChecker {
     readings.consider(event, vote: vote, slot: slot, dialect: dialect, symbols: symbols) { context in
       suspicions.consider(event, context)
       terms.consider(event, context)
-      keySteps.consider(event, context)
     }
   }
 
@@ -239,7 +237,6 @@ struct LayerChecker {
       verdict: .inconclusive, events: events, servers: slots.servers, groups: slots.groupCount,
       properties: findings.map { PropertyResult(testsOf: $0) }, violations: findings.flatMap(\.violations),
       conformance: reportsConformance ? replayed.conformance : nil)
-    found.keySteps = keySteps.finish()
     found.faultySteps = steps.proven
     found.comparesCommits = steps.comparesCommits
 
@@ -272,6 +269,12 @@ struct LayerChecker {
   mutating func supports(in group: GroupID) -> StepSupports {
     releaseHeldLines()
     return StepSupports(record(of: group), symbols)
+  }
+
+  /// The chapters of each group that has them; only after `findings()`.
+  func chapters() -> [GroupID: Chapters] {
+    let all = terms.groupsWithTurns.compactMap { terms.chapters(of: record(of: $0), symbols) }
+    return Dictionary(uniqueKeysWithValues: all.map { ($0.group, $0) })
   }
 
   private func checkSteps(beside replayed: inout ReplayResult) -> StepCheck {

@@ -187,7 +187,7 @@ struct Render: Subcommand {
   {
     guard format.isMermaid else {
       let bytes = try format.bytes(of: SpaceTimeDiagram(selection, symbols: symbols).drawing)
-      return DrawnFile(bytes: bytes, summary: selection.omission.sentence)
+      return DrawnFile(bytes: bytes, summary: selection.summary)
     }
     let diagram = SequenceDiagram(selection, symbols: symbols)
     let text = format == .md ? diagram.markdown() : diagram.signedMermaid()
@@ -223,8 +223,10 @@ struct Render: Subcommand {
 extension CheckResult {
   /// Whether the finding is a cluster's state or a test's lack of progress, and not a wrong step.
   var isBestDrawnOverTime: Bool {
-    !report.findsViolation
-      && (Headline(self).cluster != nil && symbols.hasServerLogs || LoopRecorder(self) != nil)
+    guard !report.findsViolation else { return false }
+    let headline = Headline(self)
+    let hasChapters = report.chapters.keys.contains { headline.chapters(of: $0, self) != nil }
+    return !hasChapters && (headline.cluster != nil && symbols.hasServerLogs || LoopRecorder(self) != nil)
   }
 
   /// Whether there is anything to draw; the behavior of another system has states, but no Raft events.

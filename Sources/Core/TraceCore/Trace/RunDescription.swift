@@ -8,6 +8,8 @@ package final class RunDescription {
 
   /// Nil until an input is opened.
   package var kind: RunKind? { willSet { gate.waitForAnalyses() } }
+  /// Whether the user or the trace states the kind, so that it is not inferred.
+  package var declaresKind = false { willSet { gate.waitForAnalyses() } }
   package var testNotes: TestNotes {
     _read { yield storedTestNotes }
     _modify {

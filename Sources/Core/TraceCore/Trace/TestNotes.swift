@@ -55,6 +55,15 @@ package struct TestNotes: Sendable {
     changes.append(LinkChange(link: link, isCut: isCut, line: line, event: event))
   }
 
+  /// How many changes of links precede a line, given that at least `count` do.
+  package func changeCount(before line: SourcePosition, from count: Int) -> Int {
+    var count = count
+    while count < changes.count, changes[count].event.file == line.file, changes[count].event < line {
+      count += 1
+    }
+    return count
+  }
+
   /// The periods in which the tester had cut a server off from a majority, in order.
   package func partitions(of server: ServerID, among voters: [ServerID]) -> [Partition] {
     var (links, partitions) = (TestNotes(), [Partition]())

@@ -31,7 +31,6 @@ extension StateGraph {
     let told = Dictionary(beats.all.map { ($0.position, $0) }) { _, last in last }
     beats.servers = servers.compactMap { ids[$0] }.filter { !sentences.symbols.areClients($0) }
     beats.variables = []
-    beats.ending = nil
     beats.isWhole = true
     beats.all = nodes.indices.map { beat(ofNode: $0, told: told, ids) }
 

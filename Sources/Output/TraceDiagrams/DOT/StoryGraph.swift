@@ -89,11 +89,6 @@ package struct StoryGraph {
       }
       add("s\(beat.number)", node, by: edge)
     }
-    guard let ending = beats.ending else { return statements }
-    var end = DOTAttributes()
-    end.set("shape", "point")
-    end.set("width", "0.12")
-    add("end", end, by: skippingEdge(ending))
     return statements
   }
 

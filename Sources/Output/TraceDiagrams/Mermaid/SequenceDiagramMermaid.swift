@@ -10,7 +10,7 @@ extension SequenceDiagram {
   /// What the text shows and omits, on one line and without a full stop.
   package var mermaidSummary: String {
     let drawn = SequenceDiagramMermaid(diagram: self).drawn.count
-    guard drawn < elements.count else { return omission.sentence }
+    guard drawn < elements.count else { return summary }
     return
       "showing \(Numerals.grouped(drawn)) of \(Numerals.grouped(elements.count)) arrows and notes; Mermaid holds no more, but an .svg file does"
   }

@@ -81,23 +81,38 @@ public struct SequenceDiagram: Sendable {
   let isBare: Bool
   /// The sentences on what is not drawn.
   let remarks: [String]
+  /// What the diagram shows and omits, on one line and without a full stop.
+  let summary: String
 
   public init(_ selection: EventSelection, symbols: TraceSymbols) {
-    var builder = SequenceDiagramBuilder(selection, symbols: symbols)
-    elements = builder.build()
-    times = builder.times.map { selection.isStoryOfLines ? nil : $0 }
-    stagings = builder.stagings
     clock = ClockWords(symbols)
-    participants = builder.participants.names.map { ClippedText.middle($0, limit: 24) }
+    summary = selection.summary
     furtherViolations = selection.marks == nil ? selection.context.furtherViolations : 0
     omission = selection.omission
     isBare = selection.marks?.isBare == true
     title = isBare ? nil : selection.marks?.heading.title
-    let repeats =
-      builder.skipped > 0 ? ["Repeated notes and messages of a server to itself are not drawn."] : []
+    let sentences = Sentences(forDiagrams: symbols)
     let failure = selection.behavior == nil || selection.isStory ? nil : selection.marks?.heading.sentence
-    let doubts = failure.asList + (selection.marks?.heading.remarks ?? [])
-    remarks =
-      doubts + selection.remarks(Sentences(forDiagrams: symbols)) + (selection.isStory ? [] : repeats)
+    var remarks = failure.asList + (selection.marks?.heading.remarks ?? []) + selection.remarks(sentences)
+    let names: [String]
+    if let script = selection.chapters.map({ ChapterScript($0, sentences) }) {
+      let rows = script.elements(isBare: isBare)
+      elements = rows.map(\.element)
+      times = rows.map { _ in nil }
+      stagings = rows.map(\.staging)
+      names = script.servers.map { sentences.name($0) }
+      remarks += script.remarks
+    } else {
+      var builder = SequenceDiagramBuilder(selection, symbols: symbols)
+      elements = builder.build()
+      times = builder.times.map { selection.isStoryOfLines ? nil : $0 }
+      stagings = builder.stagings
+      names = builder.participants.names
+      if builder.skipped > 0, !selection.isStory {
+        remarks.append("Repeated notes and messages of a server to itself are not drawn.")
+      }
+    }
+    participants = names.map { ClippedText.middle($0, limit: 24) }
+    self.remarks = remarks
   }
 }

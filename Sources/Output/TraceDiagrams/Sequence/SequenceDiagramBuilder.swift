@@ -86,10 +86,10 @@ struct SequenceDiagramBuilder {
       if loop != events[place].cue?.loop { loop = nil }
       drawConditions(before: events[place].ordinal)
       let selected = events[place]
-      drawAcross(selected.cue?.skipped)
       drawPartition(cuttingOff: selected.cue?.cutOff ?? [])
       loop = selected.cue?.loop
       for arrow in named.arriving(at: place) { drawNamed(arrow) }
+      for request in selected.cue?.inferred ?? [] { drawInferred(request) }
       draw(place)
       for arrow in named.open(from: place) { drawNamed(arrow) }
       drawHandlers(at: selected)
@@ -100,7 +100,7 @@ struct SequenceDiagramBuilder {
     loop = nil
     cutOff = []
     drawConditions(before: nil)
-    drawAcross(selection.beats?.ending)
+    if selection.marks?.chapters != nil { drawAcross(selection.marks?.heading.sentence) }
     return elements
   }
 
@@ -135,6 +135,14 @@ struct SequenceDiagramBuilder {
     add(.note(Note(participant: 0, lines: [text], witness: nil, isAcross: true)), at: nil)
   }
 
+  private mutating func drawInferred(_ request: ImpliedRequest) {
+    guard let source = participants.lane(of: request.sender),
+      let destination = participants.lane(of: request.receiver)
+    else { return }
+    let label = ChapterWords.label(of: request, isInferred: true)
+    add(.arrow(Arrow(from: source, to: destination, requesting: label)), at: nil)
+  }
+
   private mutating func drawHandlers(at selected: SelectedEvent) {
     guard let cue = selected.cue, let lane = participants.lane(of: selected.event),
       let last = stagings.indices.last
@@ -153,8 +161,7 @@ struct SequenceDiagramBuilder {
     return !between.contains { other in
       let isInSameTerm = other.term.agrees(with: events[sent].term)
       let isOtherRequest = isReply && other.cue?.isSilent == true && isInSameTerm && !other.isTurn
-      return other.cue?.skipped != nil
-        || other.event.server == events[arrival].event.server && !isOtherRequest
+      return other.event.server == events[arrival].event.server && !isOtherRequest
     }
   }
 

@@ -90,7 +90,9 @@ struct SpaceTimeLayout {
       case .arrival(let number): arrive(number)
       case .band(let lane, let band, let isAtNote): begin(band, of: lane, isAtNote: isAtNote)
       case .pause(let text): if spacing > 1 || i == scene.items.count - 1 { pause(text) }
-      case .count(let text): pause(text)
+      case .count(let text):
+        let width = min(self.width, 860) - 2 * Self.margin
+        for line in TextStyle.remark.lines(of: text, width: width, maximum: 3) { pause(line) }
       case .frame(let kind, let text?):
         let top = freeRow() - 10
         frames.append((kind, text, top, top))

@@ -92,7 +92,7 @@ struct SpaceTimeScene {
     case band(lane: Int, Band, isAtNote: Bool)
     /// The timestamps jump by this much.
     case pause(String)
-    /// What a correct run does between two steps.
+    /// A line of a chapter that is about no single lane.
     case count(String)
     /// An end of the bar that shows a request's handler to be interrupted.
     case handler(lane: Int, begins: Bool)

@@ -109,8 +109,8 @@ struct SpaceTimeSceneBuilder {
       let place = order[row]
       addPause(before: row, change: nil)
       let cue = events[place].cue
-      if let skipped = cue?.skipped { scene.items.append(.count(skipped)) }
       if let cue { addFrames(of: cue) }
+      for request in cue?.inferred ?? [] { addInferred(request) }
       scene.items += (arrows.arrivals[place] ?? []).map { .arrival($0) }
       let hasWords = cue.map { !$0.isSilent } ?? !arrows.shown.contains(place)
       let hasNote =
@@ -181,6 +181,13 @@ struct SpaceTimeSceneBuilder {
       scene.items.append(.frame(.loop, "\(Numerals.grouped(loop.count)) times"))
     }
     latestCue = cue
+  }
+
+  private mutating func addInferred(_ request: ImpliedRequest) {
+    guard let source = participants.lane(of: request.sender),
+      let destination = participants.lane(of: request.receiver)
+    else { return }
+    scene.addRequest(from: source, to: destination, ChapterWords.label(of: request, isInferred: true))
   }
 
   private mutating func addHandler(at selected: SelectedEvent) {

@@ -80,9 +80,7 @@ struct StoryboardCells {
 
   /// The compared indices, and as many of their neighbours as fit.
   private mutating func chooseIndices(top: LogIndex, room: Double) {
-    let fitting = max(Int(room / (Self.width(of: top) + 4)), 1)
-    let unframed = beats.argument.unframedIndices.filter { $0 > .zero && $0 <= top }.uniqued.prefix(fitting)
-    var compared = (beats.argument.indices + unframed).uniqued
+    var compared = beats.argument.indices.uniqued
     if compared.isEmpty, top > .zero {
       let last = beats.all.first { $0.part == .wrongStep } ?? beats.all.last
       compared = [last?.values[last?.server ?? beats.servers[0]]?.log.lastKnownIndex ?? top].map {

@@ -68,6 +68,11 @@ public struct ReportMarkdown {
       return [place(step.line), event + text]
     }
     var blocks = [table(["line", "event"], rows), omission(story.steps.count - steps.count, "more line")]
+    if story.told == nil, let told = story.chapters.map({ ChapterWords($0, sentences) }) {
+      blocks.append(
+        table(["line", "event"], told.steps.map { [place($0.line)] + paragraphs([$0.sentence]) }))
+      blocks += paragraphs([told.conclusion])
+    }
     blocks += paragraphs(story.remarks)
     blocks += story.cause.map { labelled($0.label, $0.text) }.asList
     blocks += story.rule.map { labelled("Rule:", $0) }.asList + paragraphs(story.advice.asList)

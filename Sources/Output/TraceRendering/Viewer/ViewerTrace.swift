@@ -32,7 +32,7 @@ package struct ViewerTrace {
         period: recording.result.diagnosis.statistics?.period,
         conditions: ConditionPlacement(recording.result, group: group), behavior: recording.behaviors[group],
         account: headline.cluster, course: course,
-        story: groups.count == 1 ? headline.correctRun(of: group, recording.result) : nil,
+        chapters: headline.chapters(of: group, recording.result),
         words: StatisticsSentences(forDiagrams: symbols))
     }
     var findings = recording.findings

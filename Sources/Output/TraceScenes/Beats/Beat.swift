@@ -23,7 +23,7 @@ package struct Beat: Sendable {
   var rank = 0
   /// What the caption says; nil for a step of a model or of a cluster.
   package var statement: Statement?
-  /// What a correct run does between the previous beat and this one.
+  /// In a graph of all states, the count of the steps that its edge does not name.
   package var skipped: String?
   /// About eight words.
   package var caption: String
@@ -72,8 +72,6 @@ package struct Beats: Sendable {
   /// Sentences on where the values come from.
   package var sources: [String] = []
   var blame = Story.Blame.nobody
-  /// What a correct run does after the last beat.
-  package var ending: String?
   /// Whether the numbers are those of a model checker's states.
   package var areStates = false
   /// Whether the beats are all states of a stretch, whose captions include their lines.

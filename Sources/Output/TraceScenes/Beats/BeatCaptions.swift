@@ -28,22 +28,6 @@ struct BeatCaptions {
     }
   }
 
-  /// What a correct run does between two steps; nil if it does nothing that is counted.
-  ///
-  /// - Parameter next: the later step, whose own election or commit is not counted.
-  static func skipped(from old: KeyStep.Progress, to new: KeyStep.Progress, before next: Statement?)
-    -> String?
-  {
-    let elections = new.elections - old.elections - (next?.ledTerm == nil ? 0 : 1)
-    let hasCommits = new.commitIndex > old.commitIndex && next?.commitIndex == nil
-    let entries = hasCommits ? Int(clamping: new.commitIndex.rawValue - old.commitIndex.rawValue) : 0
-    let parts = [
-      elections > 0 ? Numerals.count(elections, "other election is", "other elections are") + " won" : nil,
-      entries > 0 ? Numerals.count(entries, "more entry is", "more entries are") + " committed" : nil,
-    ]
-    return parts == [nil, nil] ? nil : parts.compactMap(\.self).joined(separator: ", and ")
-  }
-
   /// What a restart has kept of the state that the argument is about, to follow "restarts".
   func recovery(_ state: Recovered) -> String {
     if state.term == .known(.zero), state.lastLog.index.value ?? .zero == .zero { return " with empty state" }

@@ -45,12 +45,6 @@ struct CitedFinding: Sendable {
     }
   }
 
-  init(ofCorrectRun story: Story, _ words: StatisticsSentences) {
-    var argument = StoryArgument(subject: .logs)
-    argument.unframedIndices = story.ranked.flatMap(\.facts).compactMap { $0.statement?.logIndex }
-    self.init(story, argument, words)
-  }
-
   private init(_ story: Story, _ argument: StoryArgument, _ words: StatisticsSentences) {
     self.story = story
     self.argument = argument

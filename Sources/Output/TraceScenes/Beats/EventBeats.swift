@@ -25,11 +25,6 @@ struct EventBeats {
       sentences)
     addLines(of: finding)
     guard let last = drafts.indices.last else { return nil }
-    if let progress = finding.story.finalProgress {
-      countSkippedSteps(until: progress)
-      finish()
-      return
-    }
     let end = drafts.lastIndex { $0.lines.contains { $0.position == finding.story.end } } ?? last
     let wrong = drafts.lastIndex(where: \.isCause) ?? end
     markParts(wrong: wrong, finding.story.blame)
@@ -192,21 +187,6 @@ struct EventBeats {
     let gravest = drafts.map(\.beat).filter { $0.part == .damage }.min { $0.rank < $1.rank }
     let titleStatesDamage = beats.argument.property != nil || beats.argument.isTraced
     if !titleStatesDamage { beats.damage = gravest?.detail.map { "Later, \($0)." } }
-  }
-
-  private mutating func countSkippedSteps(until end: KeyStep.Progress) {
-    var told = KeyStep.Progress()
-    for i in drafts.indices {
-      guard let progress = drafts[i].lines.last?.step.progress else { return }
-      let continuesRepair =
-        i > 0 && drafts[i - 1].beat.server == drafts[i].beat.server
-        && drafts[i].beat.statement?.isAboutMessage == true
-      if continuesRepair { continue }
-      drafts[i].beat.skipped = BeatCaptions.skipped(
-        from: told, to: progress, before: drafts[i].beat.statement)
-      told = progress
-    }
-    beats.ending = BeatCaptions.skipped(from: told, to: end, before: nil)
   }
 
   private mutating func finish() {

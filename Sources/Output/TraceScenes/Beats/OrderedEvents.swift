@@ -71,6 +71,11 @@ struct OrderedEvents {
       .max { mark.fit(events[$0].event) < mark.fit(events[$1].event) }
   }
 
+  /// A server's events on one line.
+  func places(of server: ServerID, at position: SourcePosition) -> [Int] {
+    events.indices.filter { events[$0].event.position == position && events[$0].event.server == server }
+  }
+
   /// The servers that the tester has cut off from a majority at an event.
   func cutOff(at place: Int) -> [ServerID] {
     servers.filter { partitions[$0]?.contains { $0.contains(events[place].event.position) } == true }

@@ -30,8 +30,6 @@ package struct StoryArgument: Sendable {
   var reason: String?
   /// The report's sentences on the message that led to the step.
   package var trigger: String?
-  /// The indices that a correct run's steps are about, the most important first.
-  package var unframedIndices: [LogIndex] = []
   /// The rule with its reference, as a sentence.
   package var rule: String?
   /// The violated property; nil for a step that no rule explains.

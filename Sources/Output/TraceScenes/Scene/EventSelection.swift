@@ -26,6 +26,10 @@ public struct EventSelection: Sendable {
   var places: [Int] = []
   /// Nil if the run has no story.
   package var beats: Beats?
+  /// Nil unless the diagram shows chapters in place of events.
+  package var chapters: Chapters?
+  /// Whether the trace has no messages, so that each arrow is inferred.
+  package var infersRequests = false
   /// Whether the story has chosen the events, and not the user.
   package var isStory = false
   /// The fields that decide each message of a story.
@@ -57,19 +61,28 @@ extension EventSelection {
 
   package var hasMessages: Bool { events.contains { $0.event.kind.message != nil } }
 
+  /// What a diagram shows and omits, on one line and without a full stop.
+  package var summary: String {
+    guard let chapters else { return omission.sentence }
+    return
+      "showing \(Numerals.count(omission.total, omission.unit)) in \(Numerals.count(chapters.all.count, "chapter"))"
+  }
+
+  /// Whether the run has a finding or chapters.
+  private var hasStory: Bool { marks?.finding != nil || marks?.chapters != nil }
+
   /// The marks of the beats, if these make an argument.
   package var beatMarks: [StoryMark]? { beats != nil && marks?.finding != nil ? marks?.all : nil }
 
   /// The servers that get a lane although no arrow may reach them, so that a reader can count a quorum.
   package var voters: [ServerID] {
     if hasPrintedMessages { return printingServers }
-    let hasStory = marks?.finding != nil || behavior != nil
-    return hasStory && isStory && !isFromLogs ? beats?.servers ?? [] : []
+    return (hasStory || behavior != nil) && isStory && !isFromLogs ? beats?.servers ?? [] : []
   }
 
   /// Whether the events are a story of a test or a model, whose reader looks a line up by its number and not by its time.
   package var isStoryOfLines: Bool {
-    marks?.finding != nil && beats != nil && !isFromLogs && events.areFromOneFile
+    hasStory && beats != nil && !isFromLogs && events.areFromOneFile
   }
 
   mutating func takeWords(of script: SequenceScript) {
@@ -138,8 +151,8 @@ extension EventSelection {
     if missing.count > 3 {
       remarks.append("\(Numerals.count(missing.count - 3, "more marked line")) not drawn.")
     }
-    let group = events.first.flatMap {
-      omission.ofOtherGroups > 0 ? "Group \(sentences.name($0.event.group))." : nil
+    let group = (events.first?.event.group ?? chapters?.group).flatMap {
+      omission.ofOtherGroups > 0 ? "Group \(sentences.name($0))." : nil
     }
     if hasUnseenArrivals { remarks.append("An arrow is a printed message, which may not have arrived.") }
     let extent = [

@@ -54,28 +54,14 @@ package struct PictureHeading: Sendable {
       ? title.asSentenceStart : title.prefix(1).uppercased() + title.dropFirst()
   }
 
-  /// The heading of a correct run: its leaders and commits, and then the verdict.
-  init(ofCorrectRun story: Story, _ report: Headline, _ verdict: Verdict, _ sentences: Sentences) {
-    let leaders = story.steps.flatMap(\.facts).compactMap { fact in
-      fact.statement?.ledTerm.map { ServerTerm(server: fact.server, term: $0) }
-    }
-    let sorted = leaders.sorted { $0.term < $1.term }
-    let hasCommit = story.steps.flatMap(\.facts).contains { $0.statement?.commitIndex != nil }
-    var clauses = sorted.prefix(1).map {
-      "\(sentences.name($0.server)) is elected in term \($0.term)" + (hasCommit ? " and commits" : "")
-    }
-    if sorted.count > 1, let last = sorted.last {
-      let verb = last.server == sorted[sorted.count - 2].server ? "is elected again" : "takes over"
-      clauses.append("\(sentences.name(last.server)) \(verb) in term \(last.term)")
-    }
-    let index = story.finalProgress?.commitIndex ?? .zero
-    let commits = index > .zero ? "The run commits up to entry \(index)." : nil
-    let outcome = verdict == .inconclusive ? nil : report.clause.asSentence
-    let warning = report.story?.warning != nil || report.cluster?.needsMore == true ? report.title : nil
-    self.init(
-      title: clauses.joined(separator: ", and later "),
-      sentence: [commits, outcome, warning].compactMap(\.self).joined(separator: " "))
-    if verdict == .inconclusive { remarks = ["Inconclusive: \(report.clause)."] }
+  /// The heading of a correct run: its faults and its final state; the verdict is a remark.
+  init(_ chapters: Chapters, _ report: Headline, _ verdict: Verdict, _ words: StatisticsSentences) {
+    let told = ChapterWords(chapters, words.sentences)
+    self.init(title: told.title, sentence: told.ending)
+    let outcome = verdict == .inconclusive ? "Inconclusive: \(report.clause)." : report.clause.asSentence
+    let warning = report.story?.warning?.sentence(words)
+    let state = report.cluster?.needsMore == true ? report.title : nil
+    remarks = told.remarks + [outcome] + (warning ?? state).asList
   }
 
   /// A fault that is over is the title, and the state at the end of the logs follows.

@@ -28,6 +28,8 @@ package struct StoryMarks: Sendable {
   package private(set) var focus: Focus?
   /// The wrong step and its lines; nil if no step is blamed.
   private(set) var finding: CitedFinding?
+  /// Nil unless the diagram tells a correct run.
+  package private(set) var chapters: Chapters?
   /// The words around every diagram.
   package private(set) var heading = PictureHeading(title: "")
   /// The broken rule and the other violated properties, for a screen reader.
@@ -236,20 +238,19 @@ package struct StoryMarks: Sendable {
     }
   }
 
-  /// Marks Raft at work in place of the warnings, if the run has such a story.
-  mutating func markCorrectRun(of group: GroupID, _ result: CheckResult) {
-    guard finding == nil, case let report = Headline(result), let story = report.correctRun(of: group, result)
+  /// Tells the run's chapters in place of the warnings, if it has no finding.
+  mutating func tellChapters(of group: GroupID, _ result: CheckResult) {
+    guard finding == nil, case let report = Headline(result),
+      let chapters = report.chapters(of: group, result)
     else { return }
-    let words = StatisticsSentences(forDiagrams: result.symbols)
-    let correct = CitedFinding(ofCorrectRun: story, words)
-    finding = correct
+    self.chapters = chapters
     focus = nil
-    heading = PictureHeading(ofCorrectRun: story, report, result.verdict, words.sentences)
+    heading = PictureHeading(
+      chapters, report, result.verdict, StatisticsSentences(forDiagrams: result.symbols))
     heading.remarks += guessRemark.asList
     heading = heading.titled(userTitle)
     all = []
     places = [:]
-    markLines(of: correct, as: .context, LinePlaces(result.symbols))
   }
 
   /// Marks the further violations that the report lists with their lines.

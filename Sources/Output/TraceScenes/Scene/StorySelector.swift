@@ -37,6 +37,10 @@ package struct StorySelector {
   private var tally = EventTally()
   private var ordinal = 0
   private var hasPrintedMessages = false
+  private var hasMessages = false
+  /// Whether the chapters are drawn whatever the events are, so that these are only counted.
+  private let onlyCounts: Bool
+  @Indirect private var supports: StepSupports?
 
   /// - Parameters:
   ///   - result: a check of the same events; it needs statistics to find the cause and the warnings.
@@ -54,7 +58,7 @@ package struct StorySelector {
     let group =
       filter.group ?? marks.group ?? result.diagnosis.statistics?.groups.mostEventful(1).first?.group
     if extent == .story, reported == nil {
-      marks.markCorrectRun(of: group ?? TraceSymbols.defaultGroup, result)
+      marks.tellChapters(of: group ?? TraceSymbols.defaultGroup, result)
     }
     self.marks = marks
     self.group = group
@@ -68,11 +72,22 @@ package struct StorySelector {
     // A guess misses too many lines to call a server silent.
     let isGuessedTest = result.report.guess != nil && symbols.run.kind == .test
     conditions = isGuessedTest ? ConditionPlacement() : ConditionPlacement(result, group: group)
+    onlyCounts =
+      marks.chapters.map { picture == .stateGraph || !Self.mayDrawEachStep(of: $0, result) } ?? false
+    let mayInfer = picture == .sequenceDiagram && marks.finding != nil && !isFromLogs
+    supports = mayInfer ? group.flatMap { StepSupports(of: $0, in: result.report, result.symbols) } : nil
     var capacity = 0
     if case .upTo(let maximum) = extent { capacity = maximum }
     let endsWithMarks = extent == .story && marks.finding != nil && result.files.count == 1 && !isFromLogs
     pool = EventPool(
       marks: marks, tracker: StateTracker(result), capacity: capacity, endsWithMarks: endsWithMarks)
+  }
+
+  /// Whether a correct run has messages, and is so short that all of them may fit.
+  private static func mayDrawEachStep(of chapters: Chapters, _ result: CheckResult) -> Bool {
+    let recording = chapters.recording
+    return (recording.showsVoteRequests || recording.showsReplication) && !recording.endsWithCleanUp
+      && result.report.events < SequenceScript.pastMaximum
   }
 
   /// The number of events in memory.
@@ -87,6 +102,8 @@ package struct StorySelector {
       tally.ofOtherGroups += 1
       return
     }
+    guard !onlyCounts else { return tally.count(event, isAdmitted: true) }
+    if event.kind.message != nil { hasMessages = true }
     if picture == .sequenceDiagram, event.kind.message != nil, symbols.run.printsSomeMessages(dialect) {
       hasPrintedMessages = true
     }
@@ -100,6 +117,7 @@ package struct StorySelector {
   package func finish() -> EventSelection {
     if let behavior { return selection(of: behavior) }
     let pooled = PooledEvents(pool.events, marks: marks)
+    if let chapters = marks.chapters { return selectionOfEachStep(pooled) ?? selection(of: chapters) }
     let argued = marks.finding.flatMap {
       $0.group == group ? EventBeats($0, in: pooled.markedPool, Sentences(forDiagrams: symbols)) : nil
     }
@@ -109,6 +127,28 @@ package struct StorySelector {
     let story =
       argued.map { SequenceScript($0.beats, in: $0.ordered, Sentences(forDiagrams: symbols)).events } ?? []
     return selection(pooled, pooled.places(upTo: maximum, story: Set(story.map(\.ordinal))), argued)
+  }
+
+  private func selection(of chapters: Chapters) -> EventSelection {
+    var selection = EventSelection(events: [], omission: tally.omission(keeping: []), context: context)
+    selection.marks = marks
+    selection.chapters = chapters
+    selection.isStory = true
+    return selection
+  }
+
+  /// A correct run with all its messages; nil if they do not fit.
+  private func selectionOfEachStep(_ pooled: PooledEvents) -> EventSelection? {
+    guard !onlyCounts, !hasPrintedMessages else { return nil }
+    let sentences = Sentences(forDiagrams: symbols)
+    let ordered = OrderedEvents(pooled.markedPool, appliedAt: [], sentences)
+    let script = SequenceScript(Beats(servers: ordered.servers), in: ordered, sentences)
+    guard let whole = script.withCausalPast() else { return nil }
+    var selection = selection(pooled, drawing: whole)
+    selection.beats = whole.beats
+    selection.isStory = true
+    selection.conditions = ConditionPlacement()
+    return selection
   }
 
   private func selectionWithoutStory(_ pooled: PooledEvents) -> EventSelection {
@@ -165,9 +205,13 @@ package struct StorySelector {
       chosen.beats, in: chosen.ordered, rowMaximum: rowMaximum, Sentences(forDiagrams: symbols))
     if hasPrintedMessages { script.addPrintedMessages(within: rowMaximum) }
     let showsEachStep = picture == .sequenceDiagram && !isFromLogs && !hasPrintedMessages && begin == nil
-    if showsEachStep, let whole = script.withCausalPast() ?? script.withCausalPast(where: \.isOwnStepOrLoss) {
-      script = whole
+    var whole =
+      showsEachStep ? script.withCausalPast() ?? script.withCausalPast(where: \.isOwnStepOrLoss) : nil
+    if !hasMessages, let supports {
+      script.addInferredRequests(supports, within: rowMaximum)
+      whole?.addInferredRequests(supports, within: rowMaximum)
     }
+    if let whole, whole.inferred.count >= script.inferred.count { script = whole }
     var selection = selection(pooled, drawing: script)
     selection.beats = script.beats
     selection.isStory = true
@@ -226,6 +270,7 @@ package struct StorySelector {
     var selection = EventSelection(events: kept, omission: tally.omission(keeping: kept), context: context)
     selection.marks = pooled.marks
     selection.isComplete = isComplete
+    selection.infersRequests = !hasMessages
     if hasPrintedMessages {
       let messages = pooled.events.compactMap(\.event.kind.message)
       let ends = messages.map(\.source) + messages.compactMap(\.destination.value)

@@ -34,6 +34,7 @@ extension SequenceScript {
       else { continue }
       cues[restart] = Cue(lines: ["restarts"])
     }
+    for (place, requests) in inferred { cues[place, default: Cue(lines: [])].inferred = requests }
     return cues
   }
 
@@ -87,7 +88,8 @@ extension SequenceScript {
     let isWrongMessage =
       beat.part == .wrongStep && selected.event.departingMessage != nil && isToldByArrows(beat.place)
     if let term = ledTerm(at: beat) {
-      return isWrongMessage ? ["acts as leader of term \(term)"] : leadership(in: term, at: beat.place)
+      if isWrongMessage { return ["acts as leader of term \(term)"] }
+      return leadership(in: term, at: beat.place) + append(besideElection: beat, in: term).asList
     }
     if isWrongMessage, beats.argument.isAboutCommits, let index = beat.statement?.commitIndex,
       beats.argument.leader != nil
@@ -106,6 +108,18 @@ extension SequenceScript {
       return beats.areStates && selected.stepsDown ? ["steps down"] : []
     }
     return [SequenceWords.withoutSubject(beat.caption, sentences.name(beat.server))]
+  }
+
+  /// The entries that a printed state shows together with its new role; nil if the story is not about logs.
+  private func append(besideElection beat: Beat, in term: Term) -> String? {
+    let places = ordered.places(of: beat.server, at: beat.position)
+    let hasOwnBeat = beats.all.contains { $0.place != beat.place && places.contains($0.place) }
+    guard beats.argument.isAboutLogs, !hasOwnBeat, let first = places.first, let last = places.last,
+      let end = ordered.changes[first].before.log.end.value
+    else { return nil }
+    let log = ordered.changes[last].after.log
+    guard end < log.lastKnownIndex, log[end.next].term == .known(term) else { return nil }
+    return "appends \(Numerals.entries(from: end.next, to: log.lastKnownIndex)) of term \(term)"
   }
 
   func isSentAlone(_ entry: LogEntry, by leader: ServerID) -> Bool {

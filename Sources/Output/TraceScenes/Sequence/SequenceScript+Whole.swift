@@ -4,7 +4,7 @@ import TraceFormat
 /// Scripts that draw every step of a stretch: a causal past, a window, or a whole run.
 extension SequenceScript {
   /// More events than this are not expected to fold into a story's rows.
-  private static let pastMaximum = 1_000
+  static let pastMaximum = 1_000
 
   /// The story with all that its steps depend on, or a correct run as a whole; nil if that does not fit.
   ///

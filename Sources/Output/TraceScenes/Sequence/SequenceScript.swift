@@ -12,8 +12,8 @@ package struct SequenceScript {
     /// The red caption of the wrong step or the damage.
     package var verdict: String?
     package var part = Story.Part.origin
-    /// What a correct run does before the event.
-    package var skipped: String?
+    /// The requests that the event implies, in a trace without messages.
+    package var inferred: [ImpliedRequest] = []
     /// For the arrival of a request whose handler is interrupted, the ordinal of the handler's last event.
     package var handlerEnd: Int?
     /// Whether the event is no part of a story, so that it may share a note with its neighbors.
@@ -52,6 +52,8 @@ package struct SequenceScript {
   private(set) var solicited: Set<ServerTerm> = []
   /// If every step of a stretch is drawn, their cues.
   private(set) var wholeCues: [Int: Cue]?
+  /// The requests that no line shows, by the place of the event that implies them.
+  var inferred: [Int: [ImpliedRequest]] = [:]
   private var repetitions: Repetitions?
 
   /// Draws each of these events, and the beats that are among them; of `signs`, only the beat is drawn.
@@ -62,8 +64,6 @@ package struct SequenceScript {
   ) {
     var beats = story
     beats.all.removeAll { !places.contains($0.place) }
-    for i in beats.all.indices { beats.all[i].skipped = nil }
-    beats.ending = nil
     self.beats = beats
     self.ordered = ordered
     self.sentences = sentences
@@ -139,8 +139,6 @@ package struct SequenceScript {
   }
 
   private mutating func addElection(of leader: ServerTerm, before place: Int) {
-    // A correct run counts the elections that it does not tell.
-    guard beats.all.allSatisfy({ $0.skipped == nil }) else { return }
     let isTold = beats.all.contains { $0.server == leader.server && $0.statement?.ledTerm == leader.term }
     if !isTold, let election = ordered.election(leader, before: place) { elections.insert(election) }
   }
@@ -152,11 +150,11 @@ package struct SequenceScript {
       let hasDrawnSending = ordered.pairing.departures[place].map { ordered.message(at: $0) != nil } == true
       return impliesRequest || event.kind.message != nil && !hasDrawnSending
     }
-    let counts = beats.all.count { $0.skipped != nil } + beats.ending.asList.count
     var cues = cues
     let partitions = addPartitions(to: &cues)
     let named = NamedArrows(ordered.events, drawn: Array(cues.keys)).count
-    return arrows + named + counts + partitions + cues.values.count { !$0.isSilent }
+    let implied = inferred.values.joined().count
+    return arrows + named + implied + partitions + cues.values.count { !$0.isSilent }
   }
 
   /// - Returns: how often the drawn partition changes.
@@ -256,7 +254,6 @@ package struct SequenceScript {
   var events: [SelectedEvent] {
     var cues = cues
     addHandlers(to: &cues)
-    addCounts(to: &cues)
     _ = addPartitions(to: &cues)
     let events = cues.map { place, cue in
       var selected = ordered.events[place]
@@ -287,18 +284,6 @@ package struct SequenceScript {
           || other.becomes(.candidate)
       }
       if isInterrupted { cues[arrival]?.handlerEnd = ordered.events[end].ordinal }
-    }
-  }
-
-  /// Puts each count before the messages that lead to its beat.
-  private func addCounts(to cues: inout [Int: Cue]) {
-    var previous = -1
-    for beat in beats.all {
-      let own = (ownMessages(of: beat).joined() + backings[beat.place, default: []]).filter {
-        $0 > previous && cues[$0] != nil
-      }
-      cues[own.reduce(beat.place, min)]?.skipped = beat.skipped
-      previous = beat.place
     }
   }
 }

@@ -19,11 +19,13 @@ package struct SequenceWords {
   package let labels: EventLabels
   private let chosenFields: [Message: Fields]
   private var usualFields = Fields()
+  private let infersRequests: Bool
   private var sentences: Sentences { labels.sentences }
 
   package init(_ selection: EventSelection, symbols: TraceSymbols) {
     labels = EventLabels(Sentences(forDiagrams: symbols))
     chosenFields = selection.fields
+    infersRequests = selection.infersRequests
     usualFields.replyTerm = selection.marks?.property == "Raft"
     usualFields.logEnd =
       !(selection.marks?.logIndices.isEmpty ?? true)
@@ -70,6 +72,11 @@ package struct SequenceWords {
 
   /// What a message says: "RequestVote(term 4)".
   package func label(_ message: Message) -> String {
+    let isInferred = infersRequests && !message.body.isResponse
+    return content(of: message) + (isInferred ? " (inferred)" : "")
+  }
+
+  private func content(of message: Message) -> String {
     let fields = chosenFields[message] ?? usualFields
     let type = message.body.type
     let term = message.term.value.map { "term \($0)" }

@@ -9,6 +9,10 @@ extension RunStory {
     .timeoutTooShort, .disruptiveServer, .slowServer, .snapshotLoop,
   ]
 
+  private static let signsOfCleanUp: Set<WarningKind> = [
+    .noQuorum, .quorumLost, .serverUnavailable, .leaderless,
+  ]
+
   mutating func describeTest(
     _ report: CheckReport, _ diagnosis: Diagnosis, failed: [ClusterWarning], _ words: StatisticsSentences
   ) {
@@ -31,6 +35,7 @@ extension RunStory {
     warnings.removeAll {
       $0.missingStep == nil && (expected.contains($0.kind) || hasRecovered && $0.facts[0] is LaggingCandidate)
     }
+    warnings.removeAll { $0.missingStep == nil && failed.isEmpty && toldWarnings.contains($0.kind) }
     let outage = warnings.first { $0.kind == .leaderless }
     var opening = failed.count > 1 ? ["\(failed.count) tests failed."] : failed.map { $0.sentence(words) }
     advice = failed.first?.testerMessage.flatMap(TesterMessages.meaning(of:))
@@ -58,9 +63,11 @@ extension RunStory {
         opening.append(
           report.allowed.isEmpty ? "The check found no wrong step." : "The check found no other wrong step.")
       }
-      // The table below the headline shows a single leader at a glance.
-      if opening.isEmpty || groups.flatMap(\.history.leaderships).count > 1 {
-        opening += Self.leaders(of: groups, words).asList
+      // The lines below the headline show a single leader at a glance.
+      let hasTurns = chapters?.turns.isEmpty == false
+      if opening.isEmpty || hasTurns || groups.flatMap(\.history.leaderships).count > 1 {
+        let title = chapters.map { ChapterWords($0, words.sentences).title + "." }
+        opening += (title ?? Self.leaders(of: groups, words)).asList
       }
     }
     if steps.isEmpty, failed.isEmpty, report.guess != nil { steps = Self.latestLeaders(of: groups, words) }
@@ -70,6 +77,13 @@ extension RunStory {
     if warning != nil || !failed.isEmpty, let servers = groups.first(where: \.isFromTest)?.servers {
       testerFaults = Self.testerFaults(among: servers, words)
     }
+  }
+
+  /// What follows from recorded faults or from a test's clean-up, if a server leads in the end; the chapters tell it.
+  private var toldWarnings: Set<WarningKind> {
+    guard let chapters, chapters.finalLeader != nil else { return [] }
+    if chapters.total.faults > 0 { return Self.symptoms.union([.leaderless]) }
+    return chapters.recording.endsWithCleanUp ? Self.signsOfCleanUp : []
   }
 
   private mutating func describe(_ warning: ClusterWarning, namesGroup: Bool, _ words: StatisticsSentences) {

@@ -51,6 +51,11 @@ package struct RunStory {
   /// The warning that the steps show.
   package internal(set) var warning: ClusterWarning?
 
+  /// The chapters of a test with one group and no violation.
+  @Indirect package private(set) var chapters: Chapters?
+  /// Whether only the chapters suggest that the run is a test's.
+  private(set) var isUndeclaredTest = false
+
   /// Nil for a cluster without a violation, and for a test of which there is nothing to say.
   package init?(_ report: CheckReport, context: ReportContext) {
     let (diagnosis, words) = (context.diagnosis(of: report), StatisticsSentences(context))
@@ -73,8 +78,11 @@ package struct RunStory {
       }
     } else if let suspicion = report.suspicion {
       describe(suspicion, in: report, words.sentences)
-    } else if !failed.isEmpty || Self.isTest(report, diagnosis, context) {
-      describeTest(report, diagnosis, failed: failed, words)
+    } else {
+      let group = report.groups == 1 ? report.chapters.keys.first : nil
+      chapters = group.flatMap { report.chaptersOfTest(in: $0, context.symbols) }
+      isUndeclaredTest = failed.isEmpty && !Self.isTest(report, diagnosis, context)
+      if !isUndeclaredTest || chapters != nil { describeTest(report, diagnosis, failed: failed, words) }
     }
     if headline.isEmpty { return nil }
   }

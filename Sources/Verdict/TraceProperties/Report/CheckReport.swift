@@ -60,7 +60,8 @@ public struct CheckReport: Sendable {
   @Indirect package internal(set) var writtenReading = WrittenReading()
   /// The groups whose lines do not show enough of the logs to rule out a lost entry.
   package internal(set) var partlyCheckedGroups: Set<GroupID> = []
-  package internal(set) var keySteps = KeySteps()
+  /// Empty if something is violated, and for server logs.
+  package internal(set) var chapters: [GroupID: Chapters] = [:]
   /// The record of terms of each group in which the check has found something.
   var records: [GroupID: TermRecord] = [:]
   /// For each group with a violation, its wrong steps.

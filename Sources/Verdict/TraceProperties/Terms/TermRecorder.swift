@@ -10,6 +10,7 @@ struct TermRecorder {
 
   private var readers = SlotArray(HistoryReader(of: ServerID(0)))
   private var groups: [Group] = []
+  private var turns = TurnRecorder()
   var keepsEveryState = false
 
   var groupCount: Int { groups.count }
@@ -28,7 +29,12 @@ struct TermRecorder {
     if context.state.isWhole, omitsEntries(before: event, context) {
       groups[context.group].kinds.omitsEntries = true
     }
+    let followsTurns = slot < TurnRecorder.slotMaximum
+    if followsTurns, turns.isTurn(before: event, context) { keepLatestStates(inGroup: context.group) }
     readers[slot].read(event, context)
+    if followsTurns, turns.isTurn(readers[slot].history, at: event.position, inGroup: context.group) {
+      keepLatestStates(inGroup: context.group)
+    }
     if !context.dialect.showsMessages { pinEarlyCommit(at: event.position, context) }
   }
 
@@ -43,6 +49,23 @@ struct TermRecorder {
     var histories = own.slots.map { readers[$0].history }
     for place in histories.indices where symbols.hasUnions { histories[place].rename(symbols.canonical) }
     return TermRecord(of: group, histories, own.kinds) { symbols[$0] }
+  }
+
+  /// The groups whose turns are all kept.
+  var groupsWithTurns: [GroupID] {
+    groups.indices.filter { number in
+      groups[number].slots.max().map { $0 < TurnRecorder.slotMaximum } == true
+    }.map { GroupID(UInt32($0)) }
+  }
+
+  func chapters(of record: TermRecord, _ symbols: TraceSymbols) -> Chapters? {
+    Chapters(record, slots: groups[Int(record.group.rawValue)].slots, turns, symbols)
+  }
+
+  private mutating func keepLatestStates(inGroup group: Int) {
+    for slot in groups[group].slots.prefix(TurnRecorder.slotMaximum) {
+      turns.keepLatestState(of: readers[slot].history, slot: slot)
+    }
   }
 
   private func omitsEntries(before event: TraceEvent, _ context: EventContext) -> Bool {

@@ -35,7 +35,7 @@ struct ViewerRun {
   private(set) var operations: [Operation] = []
   /// The steps at which a server became leader, or at which the history first sees a leader.
   private(set) var elections: [Int] = []
-  /// The elections and faults, and the story of a correct run.
+  /// The elections and faults, and the chapters of a correct run.
   private(set) var outline: [Int] = []
   /// The first and the last step of each period in which the history knows no leader.
   private(set) var outages: [(from: Int, to: Int, isGuess: Bool)] = []
@@ -56,7 +56,7 @@ struct ViewerRun {
   init(
     group: GroupID, records: [Record], total: Int, clusters: [StatisticsReport.Group], period: Period?,
     conditions: ConditionPlacement, behavior: DrawnBehavior? = nil, account: ClusterAccount? = nil,
-    course: ClusterCourse? = nil, story: Story? = nil,
+    course: ClusterCourse? = nil, chapters: Chapters? = nil,
     words: StatisticsSentences
   ) {
     let symbols = words.sentences.symbols
@@ -92,7 +92,7 @@ struct ViewerRun {
       phases = Lane(phasesOf: course).bars
     }
     findOutages()
-    let told = (story?.steps ?? []).compactMap { steps(at: $0.position).last }
+    let told = (chapters?.lines ?? []).compactMap { steps(at: $0).last }
     outline = (told + elections + steps.indices.filter { steps[$0].isFault }).uniqued.sorted()
     pairOperations(symbols)
   }

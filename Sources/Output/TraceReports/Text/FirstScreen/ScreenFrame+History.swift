@@ -13,7 +13,8 @@ extension ScreenFrame {
       }
       writeStatedVerdict(to: &page)
     }
-    let situation = diagnosis.cluster.map {
+    let cluster = headline.story?.chapters == nil ? diagnosis.cluster : nil
+    let situation = cluster.map {
       IncidentSections(group: $0, words: words, rows: rows, limits: .unlimited)
     }
     let parts: [[TextPage]] = [
@@ -73,7 +74,17 @@ extension ScreenFrame {
     }
   }
 
-  /// The leaders of the groups that matter most, and a count of the others.
+  /// The chapters of a test's group, in about two lines for each leader that a table could list.
+  private func chapters(of group: GroupID, _ limits: ScreenLimits) -> TextPage? {
+    guard let whole = report.chaptersOfTest(in: group, context.symbols) else { return nil }
+    let told = ChapterWords(limits.isDetailed ? whole : whole.fitted(toLines: 2 * limits.leaders), sentences)
+    return section { page in
+      StoryList(rows: rows, symbols: context.symbols, hasTimes: false).write(told.steps, to: &page)
+      page.paragraph(told.conclusion)
+    }
+  }
+
+  /// The leaders or the chapters of the groups that matter most, and a count of the others.
   func leaders(_ limits: ScreenLimits) -> [TextPage] {
     // Kinds sort by severity: these groups have a failed test, or suspect leaders, votes or entries.
     let suspects = groups.filter { group in
@@ -84,9 +95,10 @@ extension ScreenFrame {
     let warned = warningList(limits).shownFacts(of: shownWarnings(limits))
     let tables = shown.flatMap { group -> [TextPage] in
       let table = LeaderTable(group: group, words: words, rows: rows, limits: limits)
-      var leaders = section { table.writeLeaders(besides: warned, to: &$0) }
+      let told = headline.cluster == nil ? chapters(of: group.group, limits) : nil
+      var leaders = told ?? section { table.writeLeaders(besides: warned, to: &$0) }
       // A failed test is explained by its warnings, which need the room.
-      let showsNotes = limits.isDetailed || diagnosis.warnings.first?.kind != .testFailed
+      let showsNotes = limits.isDetailed || told == nil && diagnosis.warnings.first?.kind != .testFailed
       let notes = section { if showsNotes { table.writeNotes(withChanges: true, to: &$0) } }
       guard groups.count > 1 else { return [leaders, notes] }
       leaders.append(notes)

@@ -7,10 +7,12 @@ struct StoryList {
 
   let rows: EventRows
   let symbols: TraceSymbols
+  /// False if the steps are a test's, whatever the kind of the run.
+  var hasTimes = true
 
   func write(_ steps: [RunStory.Step], to page: inout TextPage) {
     // An operator looks a line up by its time, and an implementer by its number.
-    let showsTimes = symbols.run.kind != .test && steps.contains { $0.line?.time != nil }
+    let showsTimes = hasTimes && symbols.run.kind != .test && steps.contains { $0.line?.time != nil }
     let timeWidth = showsTimes ? ClockWords.timeWidth + 2 : 0
     let widths = steps.compactMap(\.line).map { timeWidth + rows.place($0).text.count + 4 }
     let column = widths.filter { $0 + EventRows.sentenceWidthMinimum <= page.width }.max() ?? 4

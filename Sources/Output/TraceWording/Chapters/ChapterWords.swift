@@ -1,0 +1,140 @@
+package import RaftTraceChecker
+package import TraceFormat
+
+/// The sentences of a run's chapters, which the report and all diagrams share.
+package struct ChapterWords {
+  /// One line of a chapter, without a full stop.
+  package struct Line {
+    package let text: String
+    /// Nil for a count.
+    package var position: SourcePosition?
+    /// Whether it names the chapter's term.
+    package var isOpening = false
+    package var isSetback = false
+  }
+
+  /// More servers than this are counted, and not named.
+  private static let nameMaximum = 4
+
+  package let chapters: Chapters
+  package let sentences: Sentences
+
+  package init(_ chapters: Chapters, _ sentences: Sentences) {
+    self.chapters = chapters
+    self.sentences = sentences
+  }
+
+  package func lines(of chapter: Chapter) -> [Line] {
+    let facts = chapter.facts.map { fact in
+      Line(
+        text: sentence(fact), position: fact.line, isOpening: fact.electedTerm != nil,
+        isSetback: fact.isSetback)
+    }
+    return facts + counts(of: chapter)
+  }
+
+  /// A fact with its subject.
+  package func sentence(_ fact: ChapterFact) -> String {
+    guard !fact.servers.isEmpty else { return deed(fact) }
+    guard case .isElected(let term, let voters) = fact.kind else {
+      return "\(names(fact.servers)) \(deed(fact))"
+    }
+    return "Term \(term): \(names(fact.servers)) is elected\(support(of: voters))"
+  }
+
+  /// A fact without its subject, for a note on its server's lane.
+  package func deed(_ fact: ChapterFact) -> String {
+    let isOne = fact.servers.count == 1
+    switch fact.kind {
+    case .isElected(let term, let voters): return "is elected in term \(term)\(support(of: voters))"
+    case .startsElection: return "starts an election"
+    case .failsElections(let terms):
+      return "\(isOne ? "campaigns" : "campaign") in \(Self.terms(terms)) without success"
+    case .stepsDown: return "steps down"
+    case .commits(let indices, _) where fact.servers.isEmpty: return Self.commit(of: indices)
+    case .commits(let indices, let holders):
+      return "commits \(Self.entries(indices))" + (holders.isEmpty ? "" : ", with \(names(holders))")
+    case .appendsInVain(let entries): return "appends \(Self.entries(entries.indices)), never committed"
+    case .isRepaired(let repair): return deed(of: repair)
+    case .changesMembers(let old, let new): return change(from: old, to: new)
+    case .suffers(.crash): return isOne ? "crashes" : "crash"
+    case .suffers(.stop): return isOne ? "stops" : "stop"
+    case .suffers(.partition): return isOne ? "is cut off" : "are cut off"
+    case .restarts(let isCertain, let lacking):
+      let loss = lacking.map { " without \(Self.entries($0.indices))" } ?? ""
+      return (isCertain ? "" : "probably ") + (isOne ? "restarts" : "restart") + loss
+    case .isReconnected: return isOne ? "is connected again" : "are connected again"
+    case .starts: return "starts"
+    }
+  }
+
+  /// The words on an arrow.
+  package static func label(of request: ImpliedRequest, isInferred: Bool) -> String {
+    let content =
+      switch request.content {
+      case .vote: "RequestVote(term \(request.term))"
+      case .entries(let indices): entries(indices)
+      case .snapshot(let last): "snapshot up to entry \(last)"
+      }
+    return isInferred ? "\(content) (inferred)" : content
+  }
+
+  /// A server's role, term and faults in a few words.
+  package static func condition(of standing: ServerStanding) -> String {
+    guard !standing.isDown else { return "down" }
+    guard standing.term != nil else { return "no line yet" }
+    let isOutsider = !standing.isMember && standing.role != .leader
+    let role = isOutsider ? "no member" : standing.role?.word
+    let parts = [role, standing.term.map { "term \($0)" }, standing.isCutOff ? "cut off" : nil]
+    return String(joining: parts, with: ", ") ?? ""
+  }
+
+  func names(_ servers: [ServerID]) -> String {
+    guard servers.count <= Self.nameMaximum else { return Numerals.count(servers.count, "server") }
+    return Numerals.list(servers.map { sentences.name($0) }.sorted(by: NaturalOrder.isBefore), "and")
+  }
+
+  static func entries(_ indices: ClosedRange<LogIndex>) -> String {
+    Numerals.entries(from: indices.lowerBound, to: indices.upperBound)
+  }
+
+  static func terms(_ terms: ClosedRange<Term>) -> String {
+    terms.lowerBound == terms.upperBound
+      ? "term \(terms.lowerBound)" : "terms \(terms.lowerBound)–\(terms.upperBound)"
+  }
+
+  static func commit(of indices: ClosedRange<LogIndex>) -> String {
+    "\(entries(indices)) \(indices.lowerBound == indices.upperBound ? "is" : "are") committed"
+  }
+
+  private func support(of voters: [ServerID]) -> String {
+    voters.isEmpty ? "" : ", with the \(voters.count == 1 ? "vote" : "votes") of \(names(voters))"
+  }
+
+  private func deed(of repair: ChapterFact.Repair) -> String {
+    let drop = repair.dropped.map { dropped in
+      "drops \(Self.entries(dropped.indices))" + (dropped.term.map { " of term \($0)" } ?? "")
+    }
+    let gain = repair.gained.map { gained in
+      if repair.isBySnapshot { return "installs a snapshot up to entry \(gained.upperBound)" }
+      return drop == nil
+        ? "catches up to entry \(gained.upperBound)" : "takes the leader's \(Self.entries(gained))"
+    }
+    return String(joining: [drop, gain], with: " and ") ?? ""
+  }
+
+  /// Says who joins or leaves; a leader's change counts once it uses it.
+  private func change(from old: ConfigurationID, to new: ConfigurationID) -> String {
+    let before = sentences.symbols[old]
+    let after = sentences.symbols[new]
+    let added = after.voters.filter { !before.voters.contains($0) }
+    let learners = after.learners.filter { !before.learners.contains($0) }
+    let removed = (before.voters + before.learners).filter { !(after.voters + after.learners).contains($0) }
+    let parts = [
+      added.isEmpty ? nil : "adds \(names(added)) to the voters",
+      learners.isEmpty ? nil : "makes \(names(learners)) \(learners.count == 1 ? "a learner" : "learners")",
+      removed.isEmpty ? nil : "removes \(names(removed)) from the cluster",
+    ]
+    return String(joining: parts, with: " and ") ?? "changes the configuration"
+  }
+}

@@ -1,0 +1,104 @@
+package import TraceCore
+
+/// One line of a chapter.
+package struct ChapterFact: Sendable {
+  package enum Kind: Equatable, Sendable {
+    /// The voters are empty if no vote is shown.
+    case isElected(Term, voters: [ServerID])
+    /// A candidacy that is won, although no line shows a fault of the leader.
+    case startsElection
+    case failsElections(ClosedRange<Term>)
+    case stepsDown
+    /// The fact has no server if the lines do not show which leader commits.
+    case commits(ClosedRange<LogIndex>, holders: [ServerID])
+    /// A leader appends entries that a later commit rules out.
+    case appendsInVain(Entries)
+    case isRepaired(Repair)
+    case changesMembers(from: ConfigurationID, to: ConfigurationID)
+    case suffers(Fault)
+    /// A server runs again, perhaps without entries that it had.
+    case restarts(isCertain: Bool, lacking: Entries?)
+    case isReconnected
+    /// A server starts for the first time, after the first election.
+    case starts
+  }
+
+  package enum Fault: Sendable {
+    case crash
+    case stop
+    /// The test cuts the server off from a majority.
+    case partition
+  }
+
+  package struct Entries: Equatable, Sendable {
+    package let indices: ClosedRange<LogIndex>
+    /// Nil if they have several terms.
+    package let term: Term?
+
+    package var count: Int {
+      Int(clamping: indices.upperBound.rawValue - indices.lowerBound.previous.rawValue)
+    }
+  }
+
+  /// What a follower does to match its leader's log.
+  package struct Repair: Equatable, Sendable {
+    package var dropped: Entries?
+    /// The entries with which it catches up.
+    package var gained: ClosedRange<LogIndex>?
+    package var isBySnapshot = false
+  }
+
+  package var kind: Kind
+  package var servers: [ServerID]
+  /// The line that completes it.
+  package var line: SourcePosition
+  /// The requests that lead to it.
+  package var requests: [ImpliedRequest] = []
+  /// Whether a fault hits the leader.
+  package var hitsLeader = false
+  /// Shared by a fault, the return from it and the repair.
+  var episode: Int?
+  /// The place of its step among all steps of the run.
+  var order: Int
+
+  package var fault: Fault? { if case .suffers(let fault) = kind { fault } else { nil } }
+  package var repair: Repair? { if case .isRepaired(let repair) = kind { repair } else { nil } }
+  package var electedTerm: Term? { if case .isElected(let term, _) = kind { term } else { nil } }
+
+  /// The entries that its server drops, or no longer has after a restart.
+  package var loss: Entries? {
+    if case .restarts(_, let lacking) = kind { lacking } else { repair?.dropped }
+  }
+
+  /// Whether it is a fault or the damage from one, which a diagram shows in amber.
+  package var isSetback: Bool {
+    switch kind {
+    case .suffers, .appendsInVain, .failsElections: true
+    default: loss != nil
+    }
+  }
+
+  /// Whether it ends a fault.
+  package var isReturn: Bool {
+    switch kind {
+    case .restarts, .isReconnected: true
+    default: false
+    }
+  }
+
+  /// One fact for two commits of one leader; nil for any other pair.
+  func joined(with later: ChapterFact) -> ChapterFact? {
+    guard case .commits(let earlier, let earlierHolders) = kind,
+      case .commits(let indices, let holders) = later.kind, servers == later.servers
+    else { return nil }
+    var joined = later
+    let common = holders.filter(earlierHolders.contains)
+    // Different quorums may have stored the two parts.
+    let isQuorum = common.count >= min(holders.count, earlierHolders.count)
+    joined.kind = .commits(earlier.lowerBound...indices.upperBound, holders: isQuorum ? common : [])
+    joined.requests = later.requests.filter { isQuorum && common.contains($0.receiver) }.map { request in
+      requests.first { $0.receiver == request.receiver }?.followed(by: request) ?? request
+    }
+    return joined
+  }
+}

@@ -1,0 +1,120 @@
+import SafetyRules
+import TraceCore
+
+/// The commits, and the followers that drop entries or catch up.
+extension ChapterWriter {
+  /// A follower that is merely last in each round misses one commit at a time.
+  private static let stalledCommits = 2
+
+  /// Takes a state whose server may be the first to commit an entry.
+  mutating func commit(by server: ServerID, in state: RecordedState, after before: RecordedState?) {
+    guard state.commitIndex > committed.index else { return }
+    let earlier = committed
+    let entryTerm = state.log.term(at: state.commitIndex)
+    if let entryTerm { branches.settle(by: state.log, committingTerm: entryTerm, record) }
+    guard let leader, before != nil else {
+      committed = CommittedEntry(index: state.commitIndex, term: entryTerm)
+      return
+    }
+    let wasLeader = before?.leads == true && before?.term == state.term
+    // A follower, or a new leader, may be the first to show an earlier leader's commit.
+    let isOfLeader = state.term == leader.term && entryTerm == leader.term
+    let committers = state.leads && wasLeader ? [server] : isOfLeader ? [leader.server] : []
+    if openCommit?.servers != committers { closeCommit() }
+    var first = earlier.index.next
+    if case .commits(let indices, _)? = openCommit?.kind { first = indices.lowerBound }
+    openCommit = ChapterFact(
+      kind: .commits(first...state.commitIndex, holders: []), servers: committers, line: state.position,
+      order: order)
+    committed = CommittedEntry(index: state.commitIndex, term: entryTerm)
+    outdateNextEnd()
+    for number in courses.indices where courses[number].reach < earlier.index {
+      courses[number].missedCommits += 1
+    }
+  }
+
+  /// Adds the fact about the latest commits, with the servers that have stored them by now.
+  mutating func closeCommit() {
+    guard var fact = openCommit.take(), case .commits(let indices, _) = fact.kind else { return }
+    let others = fact.servers.isEmpty ? [] : servers.filter { $0 != fact.servers[0] }
+    let holders = others.filter { self[$0].mayHold(committed) }
+    fact.kind = .commits(indices, holders: holders)
+    for holder in holders {
+      let request = self[holder].takeRequest(through: indices.upperBound)
+      if let request, request.sender == fact.servers[0] { fact.requests.append(request) }
+    }
+    facts.append(fact)
+  }
+
+  /// Takes a step of a server that does not seek office.
+  mutating func follow(_ server: ServerID, from before: RecordedState, to state: RecordedState) {
+    guard state.isStep, state.log != before.log else { return }
+    let office = record.offices(in: state.term...state.term).first { $0.server != server }
+    if let dropped = Self.droppedEntries(from: before, to: state), isRuledOut(dropped, of: before, by: office)
+    {
+      tell(.isRepaired(.init(dropped: dropped)), of: server, at: state.position)
+      self[server].untold = nil
+      self[server].lag = .init(first: dropped.indices.lowerBound, last: dropped.indices.lowerBound)
+    }
+    let request = office.flatMap { ImpliedRequest(fromLeader: $0, to: server, from: before, to: state) }
+    if self[server].lag == nil, isCatchingUp(server, from: before, to: state) {
+      self[server].lag = .init(first: before.log.reach.next, last: committed.index)
+    }
+    self[server].missedCommits = 0
+    if self[server].lag != nil { closeCommit() }
+    if let request { self[server].untold = self[server].untold?.followed(by: request) ?? request }
+    if let lag = self[server].lag { catchUp(server, after: lag, to: state) }
+  }
+
+  /// Notes which committed entries a server lacks when it returns.
+  mutating func awaitCatchUp(of server: ServerID) {
+    let course = self[server]
+    let lacksEntries = course.reach < committed.index && course.state?.log.end != nil
+    self[server].lag = lacksEntries ? .init(first: course.reach.next, last: committed.index) : nil
+    self[server].missedCommits = 0
+  }
+
+  /// The entries that a log has lost between two states.
+  static func droppedEntries(from before: RecordedState, to state: RecordedState) -> ChapterFact.Entries? {
+    guard !state.mayHideSnapshot, let first = before.log.firstEntry(missingFrom: state.log),
+      first.index > before.commitIndex || state.isRestart
+    else { return nil }
+    let last = before.log.reach
+    return .init(
+      indices: first.index...last, term: before.log.term(at: last) == first.term ? first.term : nil)
+  }
+
+  /// False if the leader has the entries too, so that the follower only writes them again.
+  private func isRuledOut(
+    _ entries: ChapterFact.Entries, of before: RecordedState, by office: TermRecord.Office?
+  ) -> Bool {
+    let index = entries.indices.lowerBound
+    guard let office, let term = before.log.term(at: index) else { return true }
+    return record[office.longestLog].log.holds(LogPosition(term: term, index: index)) != true
+  }
+
+  /// Whether a follower without a recorded fault gets committed entries that it has missed.
+  private func isCatchingUp(_ server: ServerID, from before: RecordedState, to state: RecordedState) -> Bool {
+    let next = before.log.reach.next
+    guard state.log.reach >= next, before.log.end != nil else { return false }
+    if state.deed == .installs { return true }
+    guard next <= committed.index, !state.followsDropped else { return false }
+    let missedTerm = state.log.term(at: next).map { $0 < state.term } == true
+    return missedTerm || self[server].missedCommits >= Self.stalledCommits
+  }
+
+  private mutating func catchUp(_ server: ServerID, after lag: ServerCourse.Lag, to state: RecordedState) {
+    let last = state.log.reach
+    let isBySnapshot = state.deed == .installs
+    guard last >= lag.first, last >= lag.last || isBySnapshot else { return }
+    let requests = self[server].takeRequest(through: last).asList
+    var repair = ChapterFact.Repair(gained: lag.first...last, isBySnapshot: isBySnapshot)
+    if let drop = facts.last, drop.servers == [server], let earlier = drop.repair, earlier.gained == nil {
+      repair.dropped = earlier.dropped
+      facts.removeLast()
+    }
+    tell(.isRepaired(repair), of: server, at: state.position, requests: requests)
+    self[server].lag = nil
+    if !self[server].isCutOff { self[server].episode = nil }
+  }
+}

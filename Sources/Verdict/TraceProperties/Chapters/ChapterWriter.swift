@@ -1,0 +1,183 @@
+import SafetyRules
+import TraceCore
+
+/// Goes through the steps of a run in order, and finds the facts of each chapter.
+struct ChapterWriter {
+  /// The end of a chapter.
+  struct End {
+    /// The order of the first step of the next chapter.
+    let order: Int
+    let servers: [ServerCourse]
+    let committed: CommittedEntry
+    let members: ConfigurationID?
+  }
+
+  let supports: StepSupports
+  let steps: RunSteps
+  /// In the order of `servers`.
+  var courses: [ServerCourse]
+  var facts: [ChapterFact] = []
+  private(set) var ends: [End] = []
+  /// The order of the current step.
+  private(set) var order = 0
+  private(set) var leader: TermRecord.Office?
+  var committed = CommittedEntry()
+  /// The commits since the latest fact.
+  var openCommit: ChapterFact?
+  var branches = LeaderBranches()
+  var episodeCount = 0
+  let servers: [ServerID]
+
+  private let numbers: [ServerID: Int]
+  /// The end of this chapter, once a candidacy has begun that will be won.
+  private var nextEnd: End?
+  /// The place of this chapter's fact about failed elections.
+  private var failure: Int?
+  private var members: ConfigurationID?
+
+  var record: TermRecord { supports.record }
+
+  init(_ supports: StepSupports, _ steps: RunSteps) {
+    self.supports = supports
+    self.steps = steps
+    servers = supports.record.servers
+    numbers = Dictionary(uniqueKeysWithValues: zip(servers, 0...))
+    courses = Array(repeating: ServerCourse(), count: servers.count)
+    for (order, step) in steps.all.enumerated() {
+      self.order = order
+      take(step)
+    }
+    order = steps.all.count
+    closeCommit()
+    if leader != nil { ends.append(currentEnd) }
+    facts += branches.vainAppends
+    facts.sort { $0.order < $1.order }
+  }
+
+  subscript(server: ServerID) -> ServerCourse {
+    _read { yield courses[numbers[server] ?? 0] }
+    _modify { yield &courses[numbers[server] ?? 0] }
+  }
+
+  /// Adds a fact after the commits so far.
+  mutating func tell(
+    _ kind: ChapterFact.Kind, of server: ServerID, at line: SourcePosition, requests: [ImpliedRequest] = []
+  ) {
+    closeCommit()
+    var fact = ChapterFact(kind: kind, servers: [server], line: line, requests: requests, order: order)
+    if fact.fault != nil || fact.isReturn || fact.repair != nil { fact.episode = self[server].episode }
+    facts.append(fact)
+    outdateNextEnd()
+  }
+
+  /// A fact between a candidacy and its success still belongs to the old chapter, whose end must show its effect.
+  mutating func outdateNextEnd() { nextEnd = nil }
+
+  private var currentEnd: End { End(order: order, servers: courses, committed: committed, members: members) }
+
+  private mutating func take(_ step: RunSteps.Step) {
+    switch step.kind {
+    case .stop(let line, let isCrash): stop(step.server, by: isCrash ? .crash : .stop, at: line)
+    case .link(let line, let isCut): changeLinks(of: step.server, isCut: isCut, at: line)
+    case .recorded, .kept:
+      guard let state = steps.state(of: step), state.deed != .skips else { return }
+      take(state, of: step.server)
+    }
+  }
+
+  private mutating func take(_ state: RecordedState, of server: ServerID) {
+    let before = self[server].state
+    if state.isRestart || self[server].isDown {
+      return start(server, in: state)
+    }
+    tellPartition(of: server, at: state.position)
+    let isNewStanding = state.term != before?.term || state.role != before?.role
+    if isNewStanding { changeStanding(of: server, to: state) }
+    if let before, !state.seeksOffice { follow(server, from: before, to: state) }
+    self[server].state = state
+    self[server].commitIndex = max(self[server].commitIndex, state.commitIndex)
+    if state.leads, let office = record.office(of: server, in: state.term) {
+      branches.extend(office, by: state, at: order)
+    }
+    changeMembers(of: server, to: state, wasLeader: !isNewStanding)
+    commit(by: server, in: state, after: before)
+  }
+
+  private mutating func changeStanding(of server: ServerID, to state: RecordedState) {
+    let office = record.office(of: server, in: state.term)
+    if let office, state.leads {
+      if office.term != leader?.term { elect(office, at: state.position) }
+    } else if office != nil, state.seeksOffice {
+      beginWinningCandidacy(of: server, at: state.position)
+    } else if state.seeksOffice, record.offices(in: state.term...state.term).isEmpty {
+      failElection(of: server, in: state)
+    } else if state.role == .follower, server == leader?.server, self[server].state?.leads == true {
+      let isDeposedByWinner = state.term > leader?.term ?? .zero && nextEnd != nil
+      if !isDeposedByWinner { tell(.stepsDown, of: server, at: state.position) }
+    }
+  }
+
+  private mutating func beginWinningCandidacy(of server: ServerID, at line: SourcePosition) {
+    guard let leader, nextEnd == nil else { return }
+    let course = self[leader.server]
+    let showsNoFault = course.state?.leads == true && !course.isDown && !course.isCutOff
+    if showsNoFault, failure == nil { tell(.startsElection, of: server, at: line) }
+    closeCommit()
+    nextEnd = currentEnd
+  }
+
+  private mutating func failElection(of server: ServerID, in state: RecordedState) {
+    guard let failure, case .failsElections(let terms) = facts[failure].kind else {
+      tell(.failsElections(state.term...state.term), of: server, at: state.position)
+      self.failure = facts.count - 1
+      return
+    }
+    facts[failure].kind = .failsElections(
+      min(terms.lowerBound, state.term)...max(terms.upperBound, state.term))
+    if !facts[failure].servers.contains(server) { facts[failure].servers.append(server) }
+  }
+
+  private mutating func elect(_ office: TermRecord.Office, at line: SourcePosition) {
+    closeCommit()
+    if leader != nil {
+      let end = nextEnd ?? currentEnd
+      ends.append(End(order: order, servers: end.servers, committed: end.committed, members: end.members))
+    }
+    leader = office
+    failure = nil
+    let voters = voters(of: office)
+    let requests = voters.map {
+      ImpliedRequest(sender: office.server, receiver: $0, term: office.term, content: .vote)
+    }
+    tell(.isElected(office.term, voters: voters), of: office.server, at: line, requests: requests)
+  }
+
+  /// The other servers whose votes precede an election; all that are shown if those are too few.
+  private func voters(of office: TermRecord.Office) -> [ServerID] {
+    var early: [ServerID] = []
+    var late: [ServerID] = []
+    for voter in servers where voter != office.server {
+      guard let place = record.vote(of: voter, for: office.server, in: office.term) else {
+        if record.hasReply(of: voter, to: office.server, in: office.term) { early.append(voter) }
+        continue
+      }
+      guard ImpliedRequest(forVoteOf: voter, from: supports.state(before: place), to: record[place]) != nil
+      else { continue }
+      let isEarly = !steps.recording.showsOrder || supports.mayPrecede(place, office.election)
+      if isEarly { early.append(voter) } else { late.append(voter) }
+    }
+    let configuration = record[office.election].configuration.flatMap { record.configurations[$0] }
+    let isMajority = 2 * (early.count + 1) > configuration?.voters.count ?? servers.count
+    return isMajority ? early : early + late
+  }
+
+  private mutating func changeMembers(of server: ServerID, to state: RecordedState, wasLeader: Bool) {
+    let former = self[server].members.follow(state)
+    guard state.leads, server == leader?.server, let current = self[server].members.current else { return }
+    members = current
+    guard wasLeader, let former, let old = record.configurations[former],
+      let new = record.configurations[current], old.voters != new.voters || old.learners != new.learners
+    else { return }
+    tell(.changesMembers(from: former, to: current), of: server, at: state.position)
+  }
+}

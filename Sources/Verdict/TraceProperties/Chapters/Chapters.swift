@@ -1,0 +1,72 @@
+package import TraceCore
+
+/// A run without a violation, told term by term from the record of terms.
+///
+/// The report and all diagrams of such a run show these chapters. No verdict or cause depends on them.
+package struct Chapters: Sendable {
+  /// The most chapters, and the most lines of one.
+  package static let maximum = 5
+  package static let lineMaximum = 9
+  /// More turns than a title can name.
+  static let turnMaximum = 10
+
+  package let group: GroupID
+  /// Never empty; neighboring chapters beyond the maximum are folded into one.
+  package internal(set) var all: [Chapter]
+  /// The counts of the whole run.
+  package let total: ChapterCounts
+  /// The first faults, losses and changes of membership, in order.
+  package let turns: [ChapterFact]
+  /// The repair in which a server drops the most entries.
+  package let largestLoss: ChapterFact?
+  package let recording: Recording
+
+  /// What a reader must know about the lines from which the chapters are told.
+  package struct Recording: Sendable {
+    /// Whether a test, a simulator or a model recorded the run, and not a deployed system.
+    package var isOwnRun = true
+    /// Whether the lines of different servers are in the order of their steps.
+    package var showsOrder = true
+    package var showsVoteRequests = false
+    package var showsReplication = false
+    /// Whether all servers stop, or are cut off, after the last chapter.
+    package var endsWithCleanUp = false
+    /// Whether lines are missing, or the run has more faults than are kept.
+    package var isIncomplete = false
+
+    /// Whether no message of a request's type is recorded.
+    package func infers(_ request: ImpliedRequest) -> Bool {
+      request.content == .vote ? !showsVoteRequests : !showsReplication
+    }
+  }
+
+  /// The servers when the run ends.
+  package var finalState: [ServerStanding] { all[all.count - 1].servers }
+
+  /// The running server that leads the latest term with a leader when the run ends.
+  package var finalLeader: ServerStanding? {
+    finalState.first { $0.leads && $0.term == total.terms?.upperBound }
+  }
+
+  package var hasAllTurns: Bool { turns.count < Self.turnMaximum }
+
+  /// The lines of the told facts, in order.
+  package var lines: [SourcePosition] { all.flatMap(\.facts).map(\.line) }
+}
+
+/// What happens from one winning candidacy to the next.
+package struct Chapter: Sendable {
+  /// In order; empty if several chapters are folded into this one.
+  package internal(set) var facts: [ChapterFact]
+  /// What happens besides the facts.
+  package internal(set) var rest = ChapterCounts()
+  /// The servers at its end.
+  package internal(set) var servers: [ServerStanding] = []
+  /// Counted from 0; for a folded chapter, that of its last part.
+  var number: Int
+
+  package var isFolded: Bool { facts.isEmpty }
+
+  /// The counts of its facts and of the rest.
+  var counts: ChapterCounts { facts.reduce(into: rest) { $0.add($1) } }
+}

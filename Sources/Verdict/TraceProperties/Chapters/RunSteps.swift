@@ -1,0 +1,214 @@
+import SafetyRules
+import TraceCore
+
+/// The recorded steps of all servers of a group in one order, without a test's clean-up.
+///
+/// It is the order of the lines if the servers take turns in one file, and otherwise one that terms and indices allow.
+/// Timestamps play no part.
+struct RunSteps {
+  struct Step {
+    enum Kind {
+      case recorded(TermRecord.Place)
+      /// An index into the states that were kept at turns.
+      case kept(Int)
+      case stop(SourcePosition, isCrash: Bool)
+      case link(SourcePosition, isCut: Bool)
+    }
+
+    let server: ServerID
+    let kind: Kind
+    fileprivate var rank: UInt64 = 0
+    fileprivate var moment = Moment()
+
+    var isFault: Bool {
+      switch kind {
+      case .stop, .link(_, isCut: true): true
+      default: false
+      }
+    }
+  }
+
+  private let record: TermRecord
+  private let kept: [TurnRecorder.State]
+  private(set) var all: [Step] = []
+  private(set) var recording: Chapters.Recording
+
+  /// - Parameter slots: that of each history of the record.
+  init(_ supports: StepSupports, slots: [Int], _ turns: TurnRecorder, _ notes: TestNotes) {
+    record = supports.record
+    kept = turns.states
+    recording = turns.recording
+    let beginnings = record.histories.compactMap(\.states.first?.position)
+    let takeTurns = beginnings.allSatisfy { supports.areInOrder($0, beginnings[0]) }
+    recording.showsOrder = takeTurns && record.habits.seemsOrdered || beginnings.count == 1
+    if record.kinds.firstGap != nil { recording.isIncomplete = true }
+
+    let keptBySlot = Dictionary(grouping: kept.indices) { turns.states[$0].slot }
+    let stopsBySlot = Dictionary(grouping: turns.stops, by: \.slot)
+    let lanes = slots.enumerated().map { history, slot in
+      lane(of: history, kept: keptBySlot[slot, default: []][...], stops: stopsBySlot[slot, default: []][...])
+    }
+    let allStop = lanes.allSatisfy { $0.last?.isFault == true }
+    for var lane in lanes {
+      place(&lane, stopsWithAll: allStop)
+      all += lane
+    }
+    if recording.showsOrder, let file = beginnings.first?.file { addLinks(of: notes, in: file) }
+    all.sort { $0.rank != $1.rank ? $0.rank < $1.rank : $0.moment < $1.moment }
+    removeCleanUp()
+  }
+
+  /// Nil for a stop and for a change of links.
+  func state(of step: Step) -> RecordedState? {
+    switch step.kind {
+    case .recorded(let place): return record[place]
+    case .kept(let index):
+      var state = kept[index].state
+      state.followsDropped = true
+      return state
+    case .stop, .link: return nil
+    }
+  }
+
+  /// One history with its stops, and with the kept states that it has dropped.
+  private func lane(of history: Int, kept: ArraySlice<Int>, stops: ArraySlice<TurnRecorder.Stop>) -> [Step] {
+    let server = record.histories[history].server
+    var kept = kept
+    var stops = stops
+    var lane: [Step] = []
+    var latest: UInt64 = 0
+    func addStops(before rank: UInt64) {
+      while let stop = stops.first, stop.line.rank < rank {
+        latest = max(latest, stop.line.rank)
+        lane.append(Step(server: server, kind: .stop(stop.line, isCrash: stop.isCrash), rank: latest))
+        stops.removeFirst()
+      }
+    }
+    func add(_ kind: Step.Kind, rank: UInt64) {
+      addStops(before: rank)
+      latest = max(latest, rank)
+      lane.append(Step(server: server, kind: kind, rank: latest))
+    }
+    for (index, state) in record.histories[history].states.enumerated() {
+      while let next = kept.first, case let rank = self.kept[next].state.rank, rank < state.rank {
+        if state.followsDropped, rank > latest { add(.kept(next), rank: rank) }
+        kept.removeFirst()
+      }
+      add(.recorded(TermRecord.Place(history: history, index: index)), rank: state.rank)
+    }
+    addStops(before: .max)
+    return lane
+  }
+
+  /// Gives a server's steps their moments; a step that no other server depends on waits for the next that one does.
+  private func place(_ lane: inout [Step], stopsWithAll: Bool) {
+    var latest = Moment()
+    var before: RecordedState?
+    var waiting = 0
+    for index in lane.indices {
+      if !recording.showsOrder { lane[index].rank = 0 }
+      var waits = false
+      if let state = state(of: lane[index]) {
+        let own = Moment(of: state, after: before)
+        waits = own == nil && before != nil && !recording.showsOrder
+        latest = max(latest, own ?? Moment(term: state.term, phase: .vote))
+        before = state
+      }
+      for earlier in waiting...index where earlier == index || !lane[index].isFault {
+        lane[earlier].moment = latest
+      }
+      if !waits { waiting = index + 1 }
+    }
+    let isInLastTerm = latest.term >= record.offices.last?.term ?? .zero
+    if stopsWithAll, isInLastTerm { lane[lane.count - 1].moment = .end }
+  }
+
+  private mutating func addLinks(of notes: TestNotes, in file: FileID) {
+    let servers = record.servers
+    for server in servers {
+      for partition in notes.partitions(of: server, among: servers) where partition.begin.file == file {
+        let changes = [(partition.begin, true)] + partition.end.map { ($0, false) }.asList
+        for (line, isCut) in changes {
+          all.append(Step(server: server, kind: .link(line, isCut: isCut), rank: line.rank, moment: .end))
+        }
+      }
+    }
+  }
+
+  /// A test ends by stopping or cutting off all servers, after which none appends or is elected.
+  private mutating func removeCleanUp() {
+    var stopped: Set<ServerID> = []
+    var cutOff: Set<ServerID> = []
+    var latest: [ServerID: RecordedState] = [:]
+    var firstFault: Int?
+    for (index, step) in all.enumerated() {
+      if step.isFault { firstFault = firstFault ?? index }
+      switch step.kind {
+      case .stop: stopped.insert(step.server)
+      case .link(_, isCut: true): cutOff.insert(step.server)
+      case .link(_, isCut: false): cutOff.remove(step.server)
+      case .recorded, .kept:
+        guard let state = state(of: step) else { continue }
+        stopped.remove(step.server)
+        let before = latest.updateValue(state, forKey: step.server)
+        let takesOffice = state.leads && before?.leads != true
+        if state.isRestart || takesOffice || state.log.reach != before?.log.reach { firstFault = nil }
+      }
+    }
+    guard let firstFault, stopped.union(cutOff).count == record.servers.count else { return }
+    all.removeSubrange(firstFault...)
+    recording.endsWithCleanUp = true
+  }
+}
+
+/// The place of a step by Raft's own clock.
+private struct Moment: Comparable {
+  enum Phase: Comparable {
+    case candidacy
+    case vote
+    case election
+    case replication
+  }
+
+  /// What happens to one entry.
+  enum Stage: Comparable {
+    case created
+    case copied
+    case committed
+    case learned
+  }
+
+  static let end = Moment(term: Term(.max), phase: .replication, index: LogIndex(.max), stage: .learned)
+
+  var term = Term.zero
+  var phase = Phase.candidacy
+  var index = LogIndex.zero
+  var stage = Stage.created
+
+  static func < (a: Moment, b: Moment) -> Bool {
+    (a.term, a.phase, a.index, a.stage) < (b.term, b.phase, b.index, b.stage)
+  }
+}
+
+extension Moment {
+  /// Nil if the step may have happened at any time in its term, or after it.
+  init?(of state: RecordedState, after before: RecordedState?) {
+    guard let before, !state.isRestart else { return nil }
+    let changesLog = state.log.reach != before.log.reach || state.log.lastKnown != before.log.lastKnown
+    let isNewStanding = state.term != before.term || state.role != before.role
+    let isNewVote = state.votedFor != nil && (state.vote != before.vote || state.term != before.term)
+    if state.seeksOffice, isNewStanding {
+      self.init(term: state.term, phase: state.leads ? .election : .candidacy)
+    } else if changesLog {
+      let stage: Stage = state.leads ? .created : .copied
+      self.init(term: state.term, phase: .replication, index: state.log.reach, stage: stage)
+    } else if state.commitIndex > before.commitIndex {
+      let stage: Stage = state.leads ? .committed : .learned
+      self.init(term: state.term, phase: .replication, index: state.commitIndex, stage: stage)
+    } else if isNewVote || state.term == before.term && before.leads {
+      self.init(term: state.term, phase: .vote)
+    } else {
+      return nil
+    }
+  }
+}
