@@ -73,8 +73,8 @@ package struct Headline {
   package func chapters(of group: GroupID, _ result: CheckResult) -> Chapters? {
     guard !result.report.findsViolation, behavior == nil, let chapters = result.report.chapters[group]
     else { return nil }
-    let isRoutine =
-      story?.warning.map { $0.missingStep == nil && $0.kind.category == .unstableLeader } ?? true
+    let routine: [WarningKind.Category] = [.unstableLeader] + (chapters.total.faults > 0 ? [.noLeader] : [])
+    let isRoutine = story?.warning.map { $0.missingStep == nil && routine.contains($0.kind.category) } ?? true
     let hasFinding = story?.told != nil || story?.failures.isEmpty == false
     let isOwnRun = chapters.recording.isOwnRun && !result.symbols.run.declaresKind
     let hasIncident = !isOwnRun && (cluster?.current.isEmpty == false || cluster?.state == .outage)

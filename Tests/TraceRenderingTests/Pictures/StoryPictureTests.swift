@@ -24,9 +24,11 @@ struct StoryPictureTests {
 
   @Test("A correct run shows an election, a commit, a change of leader and a repair")
   func correctRun() throws {
-    let pictures = try Pictures("correct.ndjson")
-    try expectGolden(pictures.mermaid, "correct-run.mmd")
-    try expectGolden(pictures.graph, "correct-run.dot")
+    let run = try CheckedRun(at: "Tests/Fixtures/Backings/correct.ndjson")
+    let selection = run.selection()
+    let graph = try #require(ChapterGraph(selection, symbols: run.result.symbols))
+    try expectGolden(SequenceDiagram(selection, symbols: run.result.symbols).mermaid(), "correct-run.mmd")
+    try expectGolden(graph.drawing.dot, "correct-run.dot")
   }
 
   @Test("A picture keeps the report's hedge")

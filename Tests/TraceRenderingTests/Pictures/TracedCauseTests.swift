@@ -68,12 +68,12 @@ struct TracedCauseTests {
     #expect(!account.lines.joined().contains(/started an election|both elected/), "\(account.lines)")
   }
 
-  @Test("The key steps of a long term stay few, and include its last commit")
+  @Test("The chapter of a long term stays short, and includes its last commit")
   func bounded() throws {
     let commits = (1...500).map { #"{"event":"committed","server":"n1","index":\#($0)}"# }
-    let steps = try CheckedRun.native([CheckedRun.role("n1", "leader", 1)] + commits).result.report.keySteps
-      .all
-    #expect(steps.count < 100)
-    #expect(steps.last?.commitIndex == LogIndex(500))
+    let run = try CheckedRun.native([CheckedRun.role("n1", "leader", 1)] + commits)
+    let facts = try #require(run.result.report.chapters.values.first).all.flatMap(\.facts)
+    #expect(facts.count == 2)
+    #expect(facts.last?.kind == .commits(LogIndex(1)...LogIndex(500), holders: []))
   }
 }

@@ -3,7 +3,7 @@ package import TraceFormat
 
 /// The state graph of a correct run: each chapter is one edge, and one box with the servers at its end.
 package struct ChapterGraph {
-  private static let captionWidth = 340.0
+  private static let captionWidth = 420.0
   private static let columnMaximum = 12
 
   private let words: ChapterWords
@@ -57,10 +57,9 @@ package struct ChapterGraph {
       let colour = line.isSetback ? Palette.warning : Palette.text
       let style = TextStyle(isBold: line.isOpening)
       let font = LabelStyle(size: Int(style.size), isBold: line.isOpening, colour: colour)
-      return style.lines(of: line.text, width: captionWidth, maximum: 5).enumerated().map { number, part in
-        let text = String(repeating: "\u{A0}", count: number == 0 ? 1 : 4) + part
+      return style.lines(of: line.text, width: captionWidth, maximum: 5).map { text in
         let width = Int(style.width(of: text).rounded(.up))
-        return "<TD ALIGN=\"LEFT\" WIDTH=\"\(width)\">\(font.markup(text))</TD>"
+        return "<TD WIDTH=\"6\"></TD><TD ALIGN=\"LEFT\" WIDTH=\"\(width)\">\(font.markup(text))</TD>"
       }
     }
     return table(of: rows, "CELLPADDING=\"0\" CELLSPACING=\"1\"")
@@ -74,7 +73,7 @@ package struct ChapterGraph {
       let condition = LabelStyle(colour: row.ink).markup(ChapterWords.condition(of: row.standing))
       let remark = numbers.isEmpty ? nil : row.remark.map { Self.note($0, "LEFT", span: numbers.count) }
       return "<TD ALIGN=\"LEFT\">\(DOTText.html(name))</TD>"
-        + "<TD WIDTH=\"112\" BGCOLOR=\"\(row.fill)\">\(condition)</TD>"
+        + "<TD WIDTH=\"136\" BGCOLOR=\"\(row.fill)\">\(condition)</TD>"
         + (remark ?? row.cells.map(Self.markup).joined())
     }
     let rest = table.remark.map { Self.note($0, "LEFT", span: 2) }

@@ -5,7 +5,7 @@ extension ChapterTable.Row {
   /// The background of the role.
   var fill: String {
     if hasFault { return Palette.paleOrange }
-    if standing.term == nil { return Palette.faintGrey }
+    if standing.term == nil || !standing.isMember && !standing.leads { return Palette.faintGrey }
     let role = standing.role
     return role == .leader || role == .candidate ? Palette.colour(of: role) : Palette.idle
   }

@@ -98,6 +98,9 @@ package struct ChapterScript {
     case .isElected: stage.leader = fact.servers[0]
     case .stepsDown: stage.leader = nil
     case .suffers(.partition): stage.cutOff.formUnion(fact.servers)
+    case .suffers where fact.isUndone:
+      stage.cutOff.subtract(fact.servers)
+      endOffice(of: fact.servers)
     case .suffers:
       stage.down.formUnion(fact.servers)
       stage.cutOff.subtract(fact.servers)
@@ -125,13 +128,10 @@ package struct ChapterScript {
   }
 
   private mutating func end(_ chapter: Chapter) {
-    let counts = words.counts(of: chapter).map(\.text)
-    guard !counts.isEmpty else { return }
-    let leaders = chapter.servers.filter(\.leads)
+    guard let counts = words.joinedCounts(of: chapter) else { return }
     stage = Stage(
-      leader: leaders.max { $0.term ?? .zero < $1.term ?? .zero }?.server,
-      down: Set(chapter.servers.filter(\.isDown).map(\.server)),
+      leader: nil, down: Set(chapter.servers.filter(\.isDown).map(\.server)),
       cutOff: Set(chapter.servers.filter(\.isCutOff).map(\.server)))
-    rows.append(Row(content: .across, text: counts.joined(separator: "; "), stage: stage))
+    rows.append(Row(content: .across, text: counts, stage: stage))
   }
 }

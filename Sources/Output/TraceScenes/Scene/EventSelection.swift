@@ -19,8 +19,9 @@ public struct EventSelection: Sendable {
   package var begin = Int64.max
   /// The time up to which faults after the last drawn event are shown, in nanoseconds.
   var end = Int64.max
-  /// Whether the trace has server logs.
+  /// Whether the trace has server logs or printed states, and whether it has the former.
   package var isFromLogs = false
+  var hasServerLogs = false
   /// The model checker's behavior that is drawn, and the places of its chosen steps, the most important first.
   @Indirect package var behavior: DrawnBehavior?
   var places: [Int] = []
@@ -77,7 +78,7 @@ extension EventSelection {
   /// The servers that get a lane although no arrow may reach them, so that a reader can count a quorum.
   package var voters: [ServerID] {
     if hasPrintedMessages { return printingServers }
-    return (hasStory || behavior != nil) && isStory && !isFromLogs ? beats?.servers ?? [] : []
+    return (hasStory || behavior != nil) && isStory && !hasServerLogs ? beats?.servers ?? [] : []
   }
 
   /// Whether the events are a story of a test or a model, whose reader looks a line up by its number and not by its time.

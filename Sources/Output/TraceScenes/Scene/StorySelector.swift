@@ -74,7 +74,7 @@ package struct StorySelector {
     conditions = isGuessedTest ? ConditionPlacement() : ConditionPlacement(result, group: group)
     onlyCounts =
       marks.chapters.map { picture == .stateGraph || !Self.mayDrawEachStep(of: $0, result) } ?? false
-    let mayInfer = picture == .sequenceDiagram && marks.finding != nil && !isFromLogs
+    let mayInfer = picture == .sequenceDiagram && marks.finding != nil && !result.symbols.hasServerLogs
     supports = mayInfer ? group.flatMap { StepSupports(of: $0, in: result.report, result.symbols) } : nil
     var capacity = 0
     if case .upTo(let maximum) = extent { capacity = maximum }
@@ -271,6 +271,7 @@ package struct StorySelector {
     selection.marks = pooled.marks
     selection.isComplete = isComplete
     selection.infersRequests = !hasMessages
+    selection.hasServerLogs = isFromLogs && symbols.hasServerLogs
     if hasPrintedMessages {
       let messages = pooled.events.compactMap(\.event.kind.message)
       let ends = messages.map(\.source) + messages.compactMap(\.destination.value)

@@ -114,12 +114,13 @@ extension SequenceScript {
   private func append(besideElection beat: Beat, in term: Term) -> String? {
     let places = ordered.places(of: beat.server, at: beat.position)
     let hasOwnBeat = beats.all.contains { $0.place != beat.place && places.contains($0.place) }
-    guard beats.argument.isAboutLogs, !hasOwnBeat, let first = places.first, let last = places.last,
-      let end = ordered.changes[first].before.log.end.value
+    guard beats.argument.isAboutLogs, !hasOwnBeat, let first = places.first, let last = places.last
     else { return nil }
+    let before = ordered.changes[first].before.log
     let log = ordered.changes[last].after.log
-    guard end < log.lastKnownIndex, log[end.next].term == .known(term) else { return nil }
-    return "appends \(Numerals.entries(from: end.next, to: log.lastKnownIndex)) of term \(term)"
+    let start = before.end.value?.next ?? log.lastKnownIndex
+    guard log[start].term == .known(term), before[start].term != .known(term) else { return nil }
+    return "appends \(Numerals.entries(from: start, to: log.lastKnownIndex)) of term \(term)"
   }
 
   func isSentAlone(_ entry: LogEntry, by leader: ServerID) -> Bool {

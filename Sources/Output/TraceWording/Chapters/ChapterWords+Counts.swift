@@ -4,10 +4,10 @@ import TraceFormat
 /// What there is no room to tell.
 extension ChapterWords {
   /// The lines of a folded chapter, or the one that follows the facts of a shortened chapter.
-  package func counts(of chapter: Chapter) -> [Line] {
+  func counts(of chapter: Chapter) -> [Line] {
     let counts = chapter.rest
     let others = Numerals.list(Self.faults(in: counts) + Self.repairs(in: counts), "and")
-    guard chapter.isFolded else { return others.isEmpty ? [] : [Line(text: "also in this time: \(others)")] }
+    guard chapter.isFolded else { return others.isEmpty ? [] : [Line(text: "Also in this time: \(others)")] }
     let elections = counts.terms.map { terms in
       let won = "\(Numerals.count(counts.elections, "election")), won by \(names(counts.leaders))"
       return Line(text: "\(Self.terms(terms).withCapital): \(won)", isOpening: true)
@@ -16,6 +16,11 @@ extension ChapterWords {
     let hasSetback = counts.faults + counts.losses > 0
     return elections.asList + commits.asList
       + (others.isEmpty ? [] : [Line(text: others, isSetback: hasSetback)])
+  }
+
+  /// The same counts as one line; nil if there are none.
+  package func joinedCounts(of chapter: Chapter) -> String? {
+    String(joining: counts(of: chapter).map(\.text), with: "; ")
   }
 
   static func faults(in counts: ChapterCounts) -> [String] {

@@ -4,8 +4,12 @@ package import TraceFormat
 extension ChapterWords {
   /// The chapters as the steps of a report.
   package var steps: [RunStory.Step] {
-    chapters.all.flatMap(lines).map {
-      RunStory.Step(line: $0.position, sentence: $0.text.asSentenceStart + ".")
+    chapters.all.flatMap { chapter in
+      let facts = chapter.facts.map { fact in
+        let text = fact.servers.isEmpty ? sentence(fact).withCapital : sentence(fact).asSentenceStart
+        return RunStory.Step.plain(text + ".", at: fact.line)
+      }
+      return facts + joinedCounts(of: chapter).map { RunStory.Step(sentence: $0 + ".") }.asList
     }
   }
 

@@ -75,9 +75,7 @@ extension ChapterWords {
     let restarts = hasOnlyRestarts ? [Numerals.count(total.restarts, "restart")] : []
     let counts = Self.faults(in: total) + restarts + [Numerals.count(total.elections, "election")]
     let largest = chapters.largestLoss.flatMap { fact in
-      loss(in: fact).map {
-        "; \(names(fact.servers)) \($0)" + (total.losses > 1 ? " in the largest loss" : "")
-      }
+      loss(in: fact).map { "; \(total.losses > 1 ? "at worst, " : "")\(names(fact.servers)) \($0)" }
     }
     return Numerals.list(counts, "and") + (largest ?? "")
   }

@@ -56,7 +56,9 @@ package struct ChapterWords {
       return "commits \(Self.entries(indices))" + (holders.isEmpty ? "" : ", with \(names(holders))")
     case .appendsInVain(let entries): return "appends \(Self.entries(entries.indices)), never committed"
     case .isRepaired(let repair): return deed(of: repair)
-    case .changesMembers(let old, let new): return change(from: old, to: new)
+    case .changesMembers(let old, let new): return change(from: old, to: new, by: fact.servers[0])
+    case .suffers(let fault) where fact.isUndone:
+      return "\(fault == .crash ? "crashes" : "stops") and restarts"
     case .suffers(.crash): return isOne ? "crashes" : "crash"
     case .suffers(.stop): return isOne ? "stops" : "stop"
     case .suffers(.partition): return isOne ? "is cut off" : "are cut off"
@@ -123,17 +125,18 @@ package struct ChapterWords {
     return String(joining: [drop, gain], with: " and ") ?? ""
   }
 
-  /// Says who joins or leaves; a leader's change counts once it uses it.
-  private func change(from old: ConfigurationID, to new: ConfigurationID) -> String {
+  /// Says who joins or leaves.
+  private func change(from old: ConfigurationID, to new: ConfigurationID, by leader: ServerID) -> String {
     let before = sentences.symbols[old]
     let after = sentences.symbols[new]
     let added = after.voters.filter { !before.voters.contains($0) }
     let learners = after.learners.filter { !before.learners.contains($0) }
     let removed = (before.voters + before.learners).filter { !(after.voters + after.learners).contains($0) }
+    let leavers = removed.sole.map { sentences.name($0, from: leader) } ?? names(removed)
     let parts = [
       added.isEmpty ? nil : "adds \(names(added)) to the voters",
       learners.isEmpty ? nil : "makes \(names(learners)) \(learners.count == 1 ? "a learner" : "learners")",
-      removed.isEmpty ? nil : "removes \(names(removed)) from the cluster",
+      removed.isEmpty ? nil : "removes \(leavers) from the cluster",
     ]
     return String(joining: parts, with: " and ") ?? "changes the configuration"
   }

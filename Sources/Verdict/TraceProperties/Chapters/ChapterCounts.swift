@@ -23,6 +23,7 @@ package struct ChapterCounts: Equatable, Sendable {
   package var isEmpty: Bool { self == ChapterCounts() }
 
   mutating func add(_ fact: ChapterFact) {
+    if fact.isUndone { restarts += 1 }
     switch fact.kind {
     case .isElected(let term, _):
       elections += 1

@@ -56,6 +56,8 @@ package struct ChapterFact: Sendable {
   package var requests: [ImpliedRequest] = []
   /// Whether a fault hits the leader.
   package var hitsLeader = false
+  /// Whether a server that crashes or stops restarts before the next fact.
+  package var isUndone = false
   /// Shared by a fault, the return from it and the repair.
   var episode: Int?
   /// The place of its step among all steps of the run.
@@ -63,6 +65,7 @@ package struct ChapterFact: Sendable {
 
   package var fault: Fault? { if case .suffers(let fault) = kind { fault } else { nil } }
   package var repair: Repair? { if case .isRepaired(let repair) = kind { repair } else { nil } }
+  var isCommit: Bool { if case .commits = kind { true } else { false } }
   package var electedTerm: Term? { if case .isElected(let term, _) = kind { term } else { nil } }
 
   /// The entries that its server drops, or no longer has after a restart.

@@ -66,6 +66,10 @@ extension ChapterWriter {
   }
 
   private mutating func tellReturn(_ kind: ChapterFact.Kind, of server: ServerID, at line: SourcePosition) {
+    if kind == .restarts(isCertain: true, lacking: nil), hasJustStopped(server) {
+      facts[facts.count - 1].isUndone = true
+      return outdateNextEnd()
+    }
     guard isRepeated(kind, by: server), facts[facts.count - 1].episode == self[server].episode else {
       return tell(kind, of: server, at: line)
     }
@@ -73,13 +77,18 @@ extension ChapterWriter {
     outdateNextEnd()
   }
 
+  private func hasJustStopped(_ server: ServerID) -> Bool {
+    guard self[server].isDown, openCommit == nil, let last = facts.last else { return false }
+    return last.servers == [server] && last.fault != nil && last.fault != .partition && !last.isUndone
+  }
+
   /// Whether the latest fact says the same of other servers.
   private func isRepeated(_ kind: ChapterFact.Kind, by server: ServerID) -> Bool {
     guard openCommit == nil, let last = facts.last, last.order > branches.latestAppend else { return false }
-    return last.kind == kind && !last.servers.contains(server)
+    return last.kind == kind && !last.servers.contains(server) && !last.isUndone
   }
 
-  private mutating func newEpisode() -> Int {
+  mutating func newEpisode() -> Int {
     episodeCount += 1
     return episodeCount
   }

@@ -50,11 +50,11 @@ extension ChapterWriter {
   mutating func follow(_ server: ServerID, from before: RecordedState, to state: RecordedState) {
     guard state.isStep, state.log != before.log else { return }
     let office = record.offices(in: state.term...state.term).first { $0.server != server }
-    if let dropped = Self.droppedEntries(from: before, to: state), isRuledOut(dropped, of: before, by: office)
-    {
-      tell(.isRepaired(.init(dropped: dropped)), of: server, at: state.position)
-      self[server].untold = nil
-      self[server].lag = .init(first: dropped.indices.lowerBound, last: dropped.indices.lowerBound)
+    let shown = Self.droppedEntries(from: before, to: state).flatMap {
+      isRuledOut($0, of: before, by: office) ? $0 : nil
+    }
+    if let dropped = vainEntries(of: before, replacedIn: state) ?? shown {
+      drop(dropped, from: server, at: state.position)
     }
     let request = office.flatMap { ImpliedRequest(fromLeader: $0, to: server, from: before, to: state) }
     if self[server].lag == nil, isCatchingUp(server, from: before, to: state) {
@@ -84,6 +84,34 @@ extension ChapterWriter {
       indices: first.index...last, term: before.log.term(at: last) == first.term ? first.term : nil)
   }
 
+  /// Tells a truncation, or extends the one that it continues.
+  private mutating func drop(_ entries: ChapterFact.Entries, from server: ServerID, at line: SourcePosition) {
+    let first = entries.indices.lowerBound
+    if let place = self[server].lag?.drop, let earlier = facts[place].loss,
+      earlier.indices.lowerBound == entries.indices.upperBound.next
+    {
+      let term = earlier.term == entries.term ? entries.term : nil
+      let dropped = ChapterFact.Entries(indices: first...earlier.indices.upperBound, term: term)
+      facts[place].kind = .isRepaired(.init(dropped: dropped))
+      self[server].lag = .init(first: first, last: first, drop: place)
+    } else {
+      if self[server].episode == nil { self[server].episode = newEpisode() }
+      tell(.isRepaired(.init(dropped: entries)), of: server, at: line)
+      self[server].lag = .init(first: first, last: first, drop: facts.count - 1)
+    }
+    self[server].untold = nil
+  }
+
+  /// The entries at the end of a log that are never committed, if a snapshot replaces them and so hides their loss.
+  private func vainEntries(of before: RecordedState, replacedIn state: RecordedState) -> ChapterFact.Entries?
+  {
+    let last = before.log.lastKnown
+    guard state.deed == .installs, state.log.lastKnown.term > last.term,
+      let first = branches.firstInVain(of: last.term), first <= last.index
+    else { return nil }
+    return .init(indices: first...last.index, term: last.term)
+  }
+
   /// False if the leader has the entries too, so that the follower only writes them again.
   private func isRuledOut(
     _ entries: ChapterFact.Entries, of before: RecordedState, by office: TermRecord.Office?
@@ -109,8 +137,8 @@ extension ChapterWriter {
     guard last >= lag.first, last >= lag.last || isBySnapshot else { return }
     let requests = self[server].takeRequest(through: last).asList
     var repair = ChapterFact.Repair(gained: lag.first...last, isBySnapshot: isBySnapshot)
-    if let drop = facts.last, drop.servers == [server], let earlier = drop.repair, earlier.gained == nil {
-      repair.dropped = earlier.dropped
+    if let place = lag.drop, place == facts.count - 1 {
+      repair.dropped = facts[place].loss
       facts.removeLast()
     }
     tell(.isRepaired(repair), of: server, at: state.position, requests: requests)

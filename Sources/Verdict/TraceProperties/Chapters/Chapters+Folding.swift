@@ -78,32 +78,44 @@ extension Chapter {
     let ranked = episodes.map { (weight: weight(of: $0), places: $0) }.sorted {
       ($0.weight, $0.places[0]) > ($1.weight, $1.places[0])
     }
-    var omitted = Set(optional)
-    var shortest = omitting(omitted)
-    for episode in ranked.prefix(2 * limit) {
-      let longer = omitting(omitted.subtracting(episode.places))
-      guard longer.lineCount <= limit else { continue }
-      omitted.subtract(episode.places)
-      shortest = longer
+    func fill(joinsAllCommits: Bool) -> (chapter: Chapter, weight: Int) {
+      var omitted = Set(optional)
+      var told = 0
+      for episode in ranked.prefix(2 * limit) {
+        let fewer = omitted.subtracting(episode.places)
+        guard omitting(fewer, joinsAllCommits: joinsAllCommits).lineCount <= limit else { continue }
+        omitted = fewer
+        told += episode.weight - 1
+      }
+      return (omitting(omitted, joinsAllCommits: joinsAllCommits), told)
     }
-    return shortest
+    let apart = fill(joinsAllCommits: false)
+    let joined = fill(joinsAllCommits: true)
+    return joined.weight > apart.weight ? joined.chapter : apart.chapter
   }
 
   /// An episode that begins in an earlier chapter, or ends in a later one, explains a difference between their states.
   private func weight(of episode: [Int]) -> Int {
     let own = episode.map { facts[$0] }
-    let crossesChapters = own.contains { $0.fault != nil } != own.contains(where: \.isReturn)
+    let crossesChapters = own.contains { $0.fault != nil && !$0.isUndone } != own.contains(where: \.isReturn)
     return (own.compactMap(\.weight).max() ?? 0) + (crossesChapters ? 2 : 0)
   }
 
-  private func omitting(_ omitted: Set<Int>) -> Chapter {
+  /// - Parameter joinsAllCommits: whether commits are joined across other facts, at the place of the last.
+  private func omitting(_ omitted: Set<Int>, joinsAllCommits: Bool) -> Chapter {
     var shorter = self
     shorter.facts = []
     for (place, fact) in facts.enumerated() {
-      if omitted.contains(place) {
+      guard !omitted.contains(place) else {
         shorter.rest.add(fact)
-      } else if let joined = shorter.facts.last?.joined(with: fact) {
-        shorter.facts[shorter.facts.count - 1] = joined
+        continue
+      }
+      let previous = joinsAllCommits ? shorter.facts.lastIndex(where: \.isCommit) : shorter.facts.indices.last
+      if let previous, var joined = shorter.facts[previous].joined(with: fact) {
+        // The earlier requests do not belong below the facts in between.
+        if previous < shorter.facts.count - 1 { joined.requests = fact.requests }
+        shorter.facts.remove(at: previous)
+        shorter.facts.append(joined)
       } else {
         shorter.facts.append(fact)
       }

@@ -24,6 +24,8 @@ struct ServerCourse {
   struct Lag {
     let first: LogIndex
     let last: LogIndex
+    /// The place among the facts of the truncation that has removed them.
+    var drop: Int?
   }
 
   /// The highest index that its log or its snapshot is known to have.

@@ -79,7 +79,7 @@ extension ScreenFrame {
     guard let whole = report.chaptersOfTest(in: group, context.symbols) else { return nil }
     let told = ChapterWords(limits.isDetailed ? whole : whole.fitted(toLines: 2 * limits.leaders), sentences)
     return section { page in
-      StoryList(rows: rows, symbols: context.symbols, hasTimes: false).write(told.steps, to: &page)
+      StoryList(rows: rows, symbols: context.symbols, hasChapters: true).write(told.steps, to: &page)
       page.paragraph(told.conclusion)
     }
   }

@@ -7,12 +7,12 @@ struct StoryList {
 
   let rows: EventRows
   let symbols: TraceSymbols
-  /// False if the steps are a test's, whatever the kind of the run.
-  var hasTimes = true
+  /// Whether the steps are chapters, which have no times, and in which a count stands below the other sentences.
+  var hasChapters = false
 
   func write(_ steps: [RunStory.Step], to page: inout TextPage) {
     // An operator looks a line up by its time, and an implementer by its number.
-    let showsTimes = hasTimes && symbols.run.kind != .test && steps.contains { $0.line?.time != nil }
+    let showsTimes = !hasChapters && symbols.run.kind != .test && steps.contains { $0.line?.time != nil }
     let timeWidth = showsTimes ? ClockWords.timeWidth + 2 : 0
     let widths = steps.compactMap(\.line).map { timeWidth + rows.place($0).text.count + 4 }
     let column = widths.filter { $0 + EventRows.sentenceWidthMinimum <= page.width }.max() ?? 4
@@ -25,7 +25,7 @@ struct StoryList {
     var date: String?
     for (step, caller) in zip(steps, callers) {
       guard let line = step.line else {
-        page.paragraph(step.sentence, indent: 2, hanging: 4)
+        page.paragraph(step.sentence, indent: hasChapters ? column : 2, hanging: hasChapters ? column : 4)
         continue
       }
       let time = showsTimes ? line.time : nil

@@ -1,0 +1,91 @@
+import RaftTraceTestSupport
+import Testing
+
+@Suite("A correct run is told in chapters")
+struct ChapterTests {
+  private static let folder = "Tests/Fixtures/Chapters"
+  private static let sample = "samples/partition-and-crash/trace.ndjson"
+  private static let outputs = [
+    "check", "check --output-format markdown", "render --as svg -o -", "render --as dot -o -",
+    "render --as mmd -o -", "render --view sequence --as svg -o -",
+  ]
+
+  /// The output without the markup between the lines of a sentence.
+  private func text(_ command: String) throws -> String {
+    let outcome = try Sandbox().run(command)
+    #expect(outcome.status == 0, "\(outcome)")
+    return outcome.output.replacing(/<[^<>\n]*>/, with: " ").replacing(/\s+/, with: " ")
+  }
+
+  @Test("Each output has the faults, the loss, the recovery and the end", arguments: outputs)
+  func wholeRun(output: String) throws {
+    let text = try text("raft-trace \(output) \(Self.sample)")
+    let expected = [
+      "ash is cut off and loses 2 uncommitted entries, then elm crashes", "appends entries 2–3, never",
+      "is connected again", "drops entries 2–3 of term 1", "restarts", "catches up to entry 4",
+      "At the end oak leads term 3, and all have the 4 committed entries",
+    ]
+    for phrase in expected { #expect(text.contains(phrase), "\(phrase) is not in \(text)") }
+  }
+
+  @Test("Timestamps change no picture", arguments: ["svg", "dot", "mmd"])
+  func timestamps(format: String) throws {
+    let file = "\(Self.folder)/timestamps.ndjson"
+    let timed = try text("cat \(file) | raft-trace render --as \(format) -o - -")
+    let untimed = try text(#"sed 's/,"time":[0-9.]*//' \#(file) | raft-trace render --as \#(format) -o - -"#)
+    #expect(timed == untimed)
+    #expect(timed.contains("elm and oak have the 2 committed entries") && !timed.contains("DEGRADED"))
+  }
+
+  @Test("A simulator's run gets no operator's advice, unless it is declared to be a cluster's")
+  func noAdvice() throws {
+    let file = "\(Self.folder)/timestamps.ndjson"
+    let report = try text("raft-trace check \(file)")
+    #expect(report.contains("ash crashes") && !report.contains(/heartbeat|memory|DEGRADED/), "\(report)")
+    #expect(try text("raft-trace check --kind cluster \(file)").contains("DEGRADED"))
+    #expect(try Sandbox().run("raft-trace check --fail-on degraded \(file)").status == 1)
+  }
+
+  @Test("A test's clean-up is no outage", arguments: outputs)
+  func cleanUp(output: String) throws {
+    let text = try text("raft-trace \(output) \(Self.folder)/clean-up.ndjson")
+    #expect(text.contains("At the end ash leads term 1") && text.contains("because the test ends"), "\(text)")
+    #expect(!text.contains("crashes"), "\(text)")
+  }
+
+  @Test("Printed states get all lanes and inferred arrows")
+  func printedStates() throws {
+    let text = try Sandbox().run("raft-trace render --as mmd -o - \(Self.folder)/printed-states.jsonl").output
+    #expect(text.contains("participant oak") && text.contains("drops entries 2–3"), "\(text)")
+    #expect(text.contains("elm->>oak: RequestVote(term 2) (inferred)"), "\(text)")
+    #expect(text.contains("elm->>ash: entry 2 (inferred)"), "\(text)")
+    #expect(!text.contains("cut off"), "No line shows a partition.")
+  }
+
+  @Test("A violation without messages gets the appends, and the arrows of its quorum")
+  func violation() throws {
+    let text = try Sandbox().run("raft-trace render --as mmd -o - \(Self.folder)/figure-8-states.jsonl")
+      .output
+    #expect(text.contains("Note over s1: leader in term 2<br/>appends entry 2 of term 2"), "\(text)")
+    #expect(text.contains("Note over s5: leader in term 3<br/>appends entry 2 of term 3"), "\(text)")
+    #expect(text.contains("s1->>s2: entry 2 (inferred)") && text.contains("participant s4"), "\(text)")
+  }
+
+  @Test(
+    "A log that is truncated in several steps has one loss, which stays open in a long run",
+    arguments: outputs)
+  func longRun(output: String) throws {
+    let text = try text("raft-trace \(output) Tests/Fixtures/Libraries/noraft-base-fixed-01.ndjson.xz")
+    #expect(
+      text.contains("n2 loses 12 uncommitted entries") && text.contains("drops entries 45–56"), "\(text)")
+  }
+
+  @Test("A long run has at most five boxes and 25 rows")
+  func size() throws {
+    let simulate = "raft-trace simulate --seed 2 --max-steps 2000 --servers 5 -o - | raft-trace render -o -"
+    let graph = try Sandbox().run("\(simulate) --as dot -").output
+    #expect((2...5).contains(graph.matches(of: /s\d+ -> s\d+/).count), "\(graph)")
+    let sequence = try Sandbox().run("\(simulate) --as mmd -").output
+    #expect((10...25).contains(sequence.matches(of: /(?m)^ *(Note over|n\d->>)/).count), "\(sequence)")
+  }
+}
