@@ -45,7 +45,7 @@ struct PictureTruthTests {
   @Test("A frozen leader does not count as working")
   func frozenLeader() throws {
     let svg = try Sandbox().run("raft-trace render --as svg -o - \(Self.folder)/frozen-leader").output
-    #expect(svg.contains("2 of 3 work") && svg.contains("ash.log:13"))
+    #expect(svg.contains("2 of 3 work") && svg.contains("ash.log:14"))
   }
 
   @Test("A name of closing brackets stays text in a state graph", arguments: ["]", "]]"])
