@@ -73,11 +73,45 @@ struct ChapterTests {
 
   @Test(
     "A log that is truncated in several steps has one loss, which stays open in a long run",
-    arguments: outputs)
+    arguments: ["check --details"] + outputs.dropFirst())
   func longRun(output: String) throws {
     let text = try text("raft-trace \(output) Tests/Fixtures/Libraries/noraft-base-fixed-01.ndjson.xz")
     #expect(
       text.contains("n2 loses 12 uncommitted entries") && text.contains("drops entries 45–56"), "\(text)")
+  }
+
+  @Test(
+    "The chapters say what the lines show",
+    arguments: [
+      ("commit-before-clean-up.ndjson", ["c crashes", "a and b have the 2 committed entries", "c is down"]),
+      ("stuck-before-clean-up.ndjson", ["a crashes", "At the end no server leads"]),
+      ("learners-in-minority.ndjson", ["c, d and e are cut off"]),
+      ("split-with-one-down.ndjson", ["a, b, c and d are cut off"]),
+      ("etcd-leader-cut-off.ndjson.gz", ["loses 3 uncommitted entries", ":116 Server 1 is cut off"]),
+      ("etcd-snapshots.ndjson.gz", ["Server 3 installs a snapshot up to entry 15"]),
+      ("file-per-server", ["catches up to entry 14, probably by a snapshot", "no common order"]),
+      ("guessed-states.jsonl", ["drops entries 4–5", "were guessed"]),
+    ])
+  func truth(file: String, phrases: [String]) throws {
+    let report = try Sandbox().run("raft-trace check --details \(Self.folder)/\(file)").output
+    let text = report.replacing(/\s+/, with: " ")
+    for phrase in phrases { #expect(text.contains(phrase), "\(phrase) is not in \(report)") }
+  }
+
+  @Test(
+    "A fault hides no warning that it does not explain",
+    arguments: [
+      ("stuck-beside-old-leader.ndjson", "Votes were split"),
+      ("churn-after-one-crash.ndjson", "kept changing"),
+    ])
+  func warnings(file: String, phrase: String) throws {
+    #expect(try text("raft-trace check \(Self.folder)/\(file)").contains(phrase))
+  }
+
+  @Test("A converted trace keeps its partitions")
+  func conversion() throws {
+    let text = try text("raft-trace convert -o - \(Self.sample) | raft-trace check -")
+    #expect(text.contains("ash is cut off.") && text.contains("ash is connected again."), "\(text)")
   }
 
   @Test("A long run has at most five boxes and 25 rows")

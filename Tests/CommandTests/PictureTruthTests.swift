@@ -19,8 +19,10 @@ struct PictureTruthTests {
 
   @Test("A leader that only its messages show is announced once")
   func oneAnnouncement() throws {
-    let text = try mermaid("\(Self.folder)/leader-without-role.ndjson")
-    #expect(text.ranges(of: "Note over ash: leader in term 1").count == 1, "\(text)")
+    for options in ["", "--all"] {
+      let text = try mermaid("\(options) \(Self.folder)/leader-without-role.ndjson")
+      #expect(text.matches(of: /Note over ash: (leader|is elected) in term 1/).count == 1, "\(text)")
+    }
   }
 
   @Test("A model's message of an unknown type keeps its arrow and its name")

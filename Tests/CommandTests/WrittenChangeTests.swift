@@ -62,7 +62,9 @@ struct WrittenChangeTests {
 
   @Test func theHistorySaysWhatTheLinesShow() throws {
     #expect(try !report("joint-new-only").contains("removed"))
-    #expect(try report("joint").contains("b and c were removed"))
-    #expect(try report("snapshot-bare-restart").contains("b crashed"))
+    #expect(try report("joint", "--kind cluster").contains("b and c were removed"))
+    #expect(try report("joint").contains("removes b and c from the cluster"))
+    #expect(try report("snapshot-bare-restart", "--kind cluster").contains("b crashed"))
+    #expect(try report("snapshot-bare-restart").contains("b crashes and restarts"))
   }
 }

@@ -73,7 +73,10 @@ package struct Headline {
   package func chapters(of group: GroupID, _ result: CheckResult) -> Chapters? {
     guard !result.report.findsViolation, behavior == nil, let chapters = result.report.chapters[group]
     else { return nil }
-    let routine: [WarningKind.Category] = [.unstableLeader] + (chapters.total.faults > 0 ? [.noLeader] : [])
+    // A run may end in the middle of an election.
+    let explainsOutage =
+      chapters.endsWithWorkingLeader || story?.warning?.kind == .leaderless && chapters.total.faults > 0
+    let routine: [WarningKind.Category] = [.unstableLeader] + (explainsOutage ? [.noLeader] : [])
     let isRoutine = story?.warning.map { $0.missingStep == nil && routine.contains($0.kind.category) } ?? true
     let hasFinding = story?.told != nil || story?.failures.isEmpty == false
     let isOwnRun = chapters.recording.isOwnRun && !result.symbols.run.declaresKind

@@ -11,6 +11,8 @@ struct DirectiveRecorder {
   private var recordedChanges = 0
   private var displayNames: [ServerID: NameID] = [:]
   private var cutLinks: Set<TestNotes.Link> = []
+  /// The number of the test's changes of links that were already returned as directives.
+  private var recordedLinkChanges = 0
 
   init(symbols: TraceSymbols, headerDialect: SourceDialect) {
     self.symbols = symbols
@@ -82,6 +84,16 @@ struct DirectiveRecorder {
   /// Notes the display name that a reader takes from an event.
   mutating func note(_ event: TraceEvent) {
     if case .serverNamed(let name) = event.kind { displayNames[symbols.canonical(event.server)] = name }
+  }
+
+  /// The directives for the links that the test has changed before an event.
+  mutating func linkDirectives(before event: TraceEvent) -> [NativeDirective] {
+    let count = symbols.run.testNotes.changeCount(before: event.position, from: recordedLinkChanges)
+    guard count > recordedLinkChanges else { return [] }
+    var links = cutLinks
+    symbols.run.testNotes.apply(changes: recordedLinkChanges..<count, to: &links)
+    recordedLinkChanges = count
+    return directives(cutting: links)
   }
 
   /// The directives after which exactly these links are cut.

@@ -150,7 +150,14 @@ public struct NativeTraceWriter {
   ) {
     source = recorder.number(ofSource: input)
     declare(dialect, ofSource: source)
-    write(events)
+    let writesLinks =
+      expectsBatches && symbols.run.testNotes.hasLinkChanges
+      && admits(version: NativeDirective.Kind.link.version)
+    guard writesLinks else { return write(events) }
+    for event in events {
+      for directive in recorder.linkDirectives(before: event) { write(directive) }
+      write(event)
+    }
   }
 
   package mutating func write(_ note: ReadingNote, ofSource input: Int) {

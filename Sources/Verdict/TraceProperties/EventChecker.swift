@@ -83,7 +83,11 @@ package struct EventChecker {
     var ruling = conclude()
     ruling.considerBehaviors(isStrict: isStrict)
     var report = ruling.report
-    if tellsChapters, !report.findsViolation, !symbols.hasServerLogs { report.chapters = joined.chapters() }
+    guard tellsChapters, !report.findsViolation, !symbols.hasServerLogs || report.isGuess else {
+      return report
+    }
+    // Guessed prose shows too little; a guess that shows every server's log is of printed states.
+    report.chapters = joined.chapters().filter { !symbols.hasServerLogs || $0.value.showsEveryLog }
     return report
   }
 

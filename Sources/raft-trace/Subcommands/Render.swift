@@ -130,7 +130,7 @@ struct Render: Subcommand {
     // Guessed lines show too little state for boxes.
     let isPlainGuess =
       isPicture && result.report.guess != nil && result.symbols.run.kind == .test
-      && !result.report.findsViolation
+      && !result.report.findsViolation && result.report.chapters.isEmpty
     let prefersSequence = format.isMermaid || isHistory || isPlainGuess
     let asked = view ?? (marks != nil ? .timeline : prefersSequence ? .sequence : nil)
     let choosesEvents = all || max != nil || filter.from != nil || filter.to != nil || filter.key != nil

@@ -26,7 +26,9 @@ struct StoryPictureTests {
   func correctRun() throws {
     let run = try CheckedRun(at: "Tests/Fixtures/Backings/correct.ndjson")
     let selection = run.selection()
-    let graph = try #require(ChapterGraph(selection, symbols: run.result.symbols))
+    let states = EventSelection(
+      of: run.events, dialect: run.dialect, checkedAs: run.result, for: .stateGraph, extent: .story)
+    let graph = try #require(ChapterGraph(states, symbols: run.result.symbols))
     try expectGolden(SequenceDiagram(selection, symbols: run.result.symbols).mermaid(), "correct-run.mmd")
     try expectGolden(graph.drawing.dot, "correct-run.dot")
   }

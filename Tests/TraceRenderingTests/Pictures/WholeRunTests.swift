@@ -32,10 +32,10 @@ struct WholeRunTests {
   @Test("A partition is one band, and a window keeps its leader and the fields of a rejection")
   func partition() throws {
     let run = try CheckedRun(at: "Tests/Fixtures/Pictures/partition.ndjson")
-    for extent in [StorySelector.Extent.story, .all] {
-      #expect(diagram(run, extent).mermaid().matches(of: /rect .*\n.*cut off ash/).count == 1)
-      #expect(run.diagram(extent).layout.frames.count { $0.kind == .partition } == 1)
-    }
+    #expect(diagram(run, .all).mermaid().matches(of: /rect .*\n.*cut off ash/).count == 1)
+    #expect(run.diagram(.all).layout.frames.count { $0.kind == .partition } == 1)
+    #expect(diagram(run, .story).mermaid().matches(of: /rect .*\n.*\n.*ash: is cut off/).count == 1)
+    #expect(run.diagram(.story).layout.bands.joined().count { $0.band.condition?.state == .cutOff } == 1)
     let window = diagram(run, .all, from: 39).mermaid()
     #expect(window.contains("Note over elm: leader in term 2") && window.contains("after entry 2"))
   }
@@ -81,8 +81,14 @@ struct WholeRunTests {
   @Test("A graph names no request that the reply may not answer")
   func uncertainRequest() throws {
     let run = try CheckedRun(at: "Tests/Fixtures/Pictures/overtaking-heartbeat.ndjson")
-    let dot = try #require(StoryGraph(run.selection(), symbols: run.result.symbols)).drawing.dot
-    #expect(dot.contains("rejects") && !dot.contains(/rejects[^"]*AppendEntries/))
+    let selection = run.selection(.all)
+    let sentences = Sentences(forDiagrams: run.result.symbols)
+    let rejections = selection.events.filter { $0.event.departingMessage?.body.isPositive == false }
+    let chosen = EventBeats(of: rejections.map(\.ordinal), in: selection.events, sentences)
+    let script = SequenceScript(chosen.beats, in: chosen.ordered, sentences)
+    let asides = script.asides(SequenceWords(selection, symbols: run.result.symbols))
+    #expect(chosen.beats.all.contains { $0.caption.contains("reject") })
+    #expect(!asides.values.contains { $0.contains("AppendEntries") }, "\(asides)")
   }
 
   @Test("The tree of Figure 8 has a committed entry that a later leader lacks")

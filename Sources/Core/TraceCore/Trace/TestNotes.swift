@@ -64,6 +64,24 @@ package struct TestNotes: Sendable {
     return count
   }
 
+  /// Applies some of the changes, counted from 0, to a set of cut links.
+  package func apply(changes numbers: Range<Int>, to links: inout Set<Link>) {
+    for change in changes[numbers] {
+      if change.isCut { links.insert(change.link) } else { links.remove(change.link) }
+    }
+  }
+
+  /// The changes that follow one event, for each such event in order.
+  package var linkChanges: [(event: SourcePosition, numbers: Range<Int>, cuts: Bool)] {
+    changes.indices.reduce(into: []) { all, number in
+      let earlier = all.last?.event == changes[number].event ? all.popLast() : nil
+      let first = earlier?.numbers.lowerBound ?? number
+      all.append((changes[number].event, first..<number + 1, changes[number].isCut || earlier?.cuts == true))
+    }
+  }
+
+  package var hasLinkChanges: Bool { !changes.isEmpty }
+
   /// The periods in which the tester had cut a server off from a majority, in order.
   package func partitions(of server: ServerID, among voters: [ServerID]) -> [Partition] {
     var (links, partitions) = (TestNotes(), [Partition]())

@@ -143,7 +143,7 @@ package struct ChapterBoard {
     }
     let term = cells.lazy.compactMap(\.term).first
     add("entries of term \(term ?? .zero)", term.map { ChapterTable.Cell(of: $0) })
-    add("known to be committed", cells.contains(where: \.isCommitted) ? .committed : nil)
+    add("committed", cells.contains(where: \.isCommitted) ? .committed : nil)
     add("never committed", cells.contains(where: \.isInVain) ? .inVain : nil)
     legend.draw(x: Page.left, top: page.y - 4, into: &page.canvas)
     page.y += legend.height + 2

@@ -47,7 +47,7 @@ package struct ChapterGraph {
     let cells = tables.flatMap(\.rows).flatMap(\.cells).compactMap(\.self)
     return [
       cells.lazy.compactMap(\.term).first.map { "t\($0): entries of term \($0)." },
-      cells.contains(where: \.isCommitted) ? "Underlined: known to be committed." : nil,
+      cells.contains(where: \.isCommitted) ? "Underlined: committed." : nil,
       cells.contains(where: \.isInVain) ? "Dashed: never committed." : nil,
     ].compactMap(\.self)
   }

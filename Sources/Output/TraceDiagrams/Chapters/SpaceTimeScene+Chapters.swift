@@ -11,13 +11,14 @@ extension SpaceTimeScene {
     var stage = ChapterScript.Stage.beginning
     for row in script.rows {
       let isCount = row.line == nil && !row.isArrow
-      if isCount { change(from: &stage, to: .beginning, script, isAtNote: false) }
       switch row.content {
       case .arrow(let source, let destination): addRequest(from: source, to: destination, row.text)
       case .across: items.append(.count(row.text))
       case .note(let lane, let fact):
         let moment = showsLines ? "\(sentences.symbols.located(fact.line).line)" : nil
-        items.append(.note(Note(lane: lane, text: row.text, symbol: Self.symbol(of: fact), moment: moment)))
+        var note = Note(lane: lane, text: row.text, symbol: Self.symbol(of: fact), moment: moment)
+        note.lineMaximum = 10
+        items.append(.note(note))
       }
       change(from: &stage, to: row.stage, script, isAtNote: !isCount)
     }

@@ -53,6 +53,8 @@ struct SpaceTimeScene {
     var date: String?
     /// False if the margin suffices for the mark's line.
     var citesLine = true
+    /// The most lines of a text without a mark.
+    var lineMaximum = 4
   }
 
   struct Arrow {

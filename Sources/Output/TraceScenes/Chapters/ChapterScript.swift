@@ -99,11 +99,9 @@ package struct ChapterScript {
     case .stepsDown: stage.leader = nil
     case .suffers(.partition): stage.cutOff.formUnion(fact.servers)
     case .suffers where fact.isUndone:
-      stage.cutOff.subtract(fact.servers)
       endOffice(of: fact.servers)
     case .suffers:
       stage.down.formUnion(fact.servers)
-      stage.cutOff.subtract(fact.servers)
     case .restarts: stage.down.subtract(fact.servers)
     case .isReconnected: stage.cutOff.subtract(fact.servers)
     default: break
@@ -124,7 +122,7 @@ package struct ChapterScript {
   private mutating func forgetFaults(thatMayEndIn chapter: Chapter) {
     let told = Set(chapter.facts.filter(\.isReturn).flatMap(\.servers))
     if chapter.rest.restarts > 0 { stage.down.formIntersection(told) }
-    if chapter.rest.reconnections + chapter.rest.restarts > 0 { stage.cutOff.formIntersection(told) }
+    if chapter.rest.reconnections > 0 { stage.cutOff.formIntersection(told) }
   }
 
   private mutating func end(_ chapter: Chapter) {

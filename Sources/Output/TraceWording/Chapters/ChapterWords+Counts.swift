@@ -7,7 +7,7 @@ extension ChapterWords {
   func counts(of chapter: Chapter) -> [Line] {
     let counts = chapter.rest
     let others = Numerals.list(Self.faults(in: counts) + Self.repairs(in: counts), "and")
-    guard chapter.isFolded else { return others.isEmpty ? [] : [Line(text: "Also in this time: \(others)")] }
+    guard chapter.isFolded else { return others.isEmpty ? [] : [Line(text: "Left out above: \(others)")] }
     let elections = counts.terms.map { terms in
       let won = "\(Numerals.count(counts.elections, "election")), won by \(names(counts.leaders))"
       return Line(text: "\(Self.terms(terms).withCapital): \(won)", isOpening: true)
@@ -38,6 +38,7 @@ extension ChapterWords {
       count(counts.reconnections, "reconnection", "reconnections"),
       count(counts.vainEntries, "entry that is never committed", "entries that are never committed"),
       count(counts.losses, "truncated log", "truncated logs"),
+      count(counts.snapshots, "installed snapshot", "installed snapshots"),
       count(counts.catchUps, "catch-up", "catch-ups"),
     ].compactMap(\.self)
   }

@@ -82,7 +82,9 @@ extension ChapterWords {
 
   private func loss(in fact: ChapterFact) -> String? {
     let kind = fact.isReturn ? "" : "uncommitted "
-    return fact.loss.map { "loses \(Numerals.count($0.count, kind + "entry", kind + "entries"))" }
+    return fact.loss.map {
+      "loses \($0.mayBeMore ? "at least " : "")\(Numerals.count($0.count, kind + "entry", kind + "entries"))"
+    }
   }
 
   private var lastCommitted: LogIndex {
@@ -94,8 +96,8 @@ extension ChapterWords {
   private var possession: String? {
     let last = lastCommitted
     guard last > .zero else { return nil }
-    let count = Int(clamping: last.rawValue)
-    let entries = count == 1 ? "the committed entry" : "the \(Numerals.grouped(count)) committed entries"
+    let count = Int(exactly: last.rawValue).map(Numerals.grouped) ?? "\(last)"
+    let entries = last == LogIndex(1) ? "the committed entry" : "the \(count) committed entries"
     let members = chapters.finalState.filter(\.isMember)
     let holders = members.filter { $0.committed >= last }.map(\.server)
     guard !holders.isEmpty else { return Self.commit(of: LogIndex(1)...last) }

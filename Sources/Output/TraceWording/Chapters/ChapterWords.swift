@@ -53,7 +53,10 @@ package struct ChapterWords {
     case .stepsDown: return "steps down"
     case .commits(let indices, _) where fact.servers.isEmpty: return Self.commit(of: indices)
     case .commits(let indices, let holders):
-      return "commits \(Self.entries(indices))" + (holders.isEmpty ? "" : ", with \(names(holders))")
+      // Without a common order, a server may have stored the entries only later.
+      let namesHolders = !holders.isEmpty && chapters.recording.showsOrder
+      let verb = fact.isCumulative ? "has by now committed" : "commits"
+      return "\(verb) \(Self.entries(indices))" + (namesHolders ? ", with \(names(holders))" : "")
     case .appendsInVain(let entries): return "appends \(Self.entries(entries.indices)), never committed"
     case .isRepaired(let repair): return deed(of: repair)
     case .changesMembers(let old, let new): return change(from: old, to: new, by: fact.servers[0])
@@ -115,10 +118,14 @@ package struct ChapterWords {
 
   private func deed(of repair: ChapterFact.Repair) -> String {
     let drop = repair.dropped.map { dropped in
-      "drops \(Self.entries(dropped.indices))" + (dropped.term.map { " of term \($0)" } ?? "")
+      "drops \(dropped.mayBeMore ? "at least " : "")\(Self.entries(dropped.indices))"
+        + (dropped.term.map { " of term \($0)" } ?? "")
     }
     let gain = repair.gained.map { gained in
-      if repair.isBySnapshot { return "installs a snapshot up to entry \(gained.upperBound)" }
+      if repair.installation == .shown { return "installs a snapshot up to entry \(gained.upperBound)" }
+      if repair.installation == .probable {
+        return "catches up to entry \(gained.upperBound), probably by a snapshot"
+      }
       return drop == nil
         ? "catches up to entry \(gained.upperBound)" : "takes the leader's \(Self.entries(gained))"
     }
@@ -138,6 +145,7 @@ package struct ChapterWords {
       learners.isEmpty ? nil : "makes \(names(learners)) \(learners.count == 1 ? "a learner" : "learners")",
       removed.isEmpty ? nil : "removes \(leavers) from the cluster",
     ]
-    return String(joining: parts, with: " and ") ?? "changes the configuration"
+    let change = String(joining: parts, with: " and ") ?? "changes the configuration"
+    return after.isJoint ? "begins a joint change that \(change)" : change
   }
 }

@@ -4,13 +4,12 @@ import TraceFormat
 /// The story of a test without a violation: its failure, a step that did not happen, a deviation, or its leaders.
 extension RunStory {
   /// What lost messages, partitions and crashes cause among correct servers.
-  private static let symptoms: Set<WarningKind> = [
-    .noQuorum, .quorumLost, .splitVotes, .electionStorm, .serverUnavailable, .leaderCrashes, .leaderChurn,
-    .timeoutTooShort, .disruptiveServer, .slowServer, .snapshotLoop,
-  ]
-
-  private static let signsOfCleanUp: Set<WarningKind> = [
-    .noQuorum, .quorumLost, .serverUnavailable, .leaderless,
+  private static let symptoms = signsOfMissingServers.union(signsOfElections).union([
+    .timeoutTooShort, .slowServer, .snapshotLoop,
+  ])
+  private static let signsOfMissingServers: Set<WarningKind> = [.noQuorum, .quorumLost, .serverUnavailable]
+  private static let signsOfElections: Set<WarningKind> = [
+    .splitVotes, .electionStorm, .leaderCrashes, .leaderChurn, .disruptiveServer,
   ]
 
   mutating func describeTest(
@@ -70,7 +69,9 @@ extension RunStory {
         opening += (title ?? Self.leaders(of: groups, words)).asList
       }
     }
-    if steps.isEmpty, failed.isEmpty, report.guess != nil { steps = Self.latestLeaders(of: groups, words) }
+    if steps.isEmpty, failed.isEmpty, report.guess != nil, chapters == nil {
+      steps = Self.latestLeaders(of: groups, words)
+    }
     if steps.isEmpty { steps = groups.compactMap(\.latestEntry).flatMap { $0.steps(words) } }
     headline = String(opening.joined(separator: " ").dropLast())
     alsoSeen = (warnings.map { $0.sentence(words) } + deviations.map(\.brief)).uniqued
@@ -79,11 +80,18 @@ extension RunStory {
     }
   }
 
-  /// What follows from recorded faults or from a test's clean-up, if a server leads in the end; the chapters tell it.
+  /// What follows from a test's clean-up, or from recorded faults that account for each change of leader; the chapters tell it.
   private var toldWarnings: Set<WarningKind> {
-    guard let chapters, chapters.finalLeader != nil else { return [] }
-    if chapters.total.faults > 0 { return Self.symptoms.union([.leaderless]) }
-    return chapters.recording.endsWithCleanUp ? Self.signsOfCleanUp : []
+    guard let chapters else { return [] }
+    let total = chapters.total
+    let faults = max(total.crashes + total.stops, total.restarts) + total.partitions
+    guard chapters.endsWithWorkingLeader else {
+      return chapters.recording.endsWithCleanUp && faults == 0 ? Self.signsOfMissingServers : []
+    }
+    let hasMissingServers = faults > 0 || chapters.recording.endsWithCleanUp
+    let explainsElections = faults > 0 && total.elections <= faults + 1
+    return Set(hasMissingServers ? Self.signsOfMissingServers.union([.leaderless]) : [])
+      .union(explainsElections ? Self.signsOfElections : [])
   }
 
   private mutating func describe(_ warning: ClusterWarning, namesGroup: Bool, _ words: StatisticsSentences) {

@@ -17,6 +17,8 @@ package struct ChapterCounts: Equatable, Sendable {
   /// How often a server drops entries, and how often one only catches up.
   package private(set) var losses = 0
   package private(set) var catchUps = 0
+  /// The catch-ups by a snapshot, which `catchUps` leaves out.
+  package private(set) var snapshots = 0
   package private(set) var memberChanges = 0
 
   package var faults: Int { crashes + stops + partitions }
@@ -31,6 +33,7 @@ package struct ChapterCounts: Equatable, Sendable {
       if !leaders.contains(fact.servers[0]) { leaders.append(fact.servers[0]) }
     case .commits(let indices, _): committed = committed.spanning(indices)
     case .appendsInVain(let entries): vainEntries = vainEntries.addingWithoutOverflow(entries.count)
+    case .isRepaired(let repair) where repair.dropped == nil && repair.installation == .shown: snapshots += 1
     case .isRepaired(let repair) where repair.dropped == nil: catchUps += fact.servers.count
     case .isRepaired: losses += fact.servers.count
     case .changesMembers: memberChanges += 1
@@ -56,6 +59,7 @@ package struct ChapterCounts: Equatable, Sendable {
     vainEntries = vainEntries.addingWithoutOverflow(other.vainEntries)
     losses += other.losses
     catchUps += other.catchUps
+    snapshots += other.snapshots
     memberChanges += other.memberChanges
   }
 }

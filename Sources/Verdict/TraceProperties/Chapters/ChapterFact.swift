@@ -34,6 +34,8 @@ package struct ChapterFact: Sendable {
     package let indices: ClosedRange<LogIndex>
     /// Nil if they have several terms.
     package let term: Term?
+    /// Whether the lines leave open that earlier entries belong to them.
+    package var mayBeMore = false
 
     package var count: Int {
       Int(clamping: indices.upperBound.rawValue - indices.lowerBound.previous.rawValue)
@@ -45,7 +47,15 @@ package struct ChapterFact: Sendable {
     package var dropped: Entries?
     /// The entries with which it catches up.
     package var gained: ClosedRange<LogIndex>?
-    package var isBySnapshot = false
+    /// Nil if no snapshot brings them.
+    package var installation: Installation?
+  }
+
+  /// How the installation of a snapshot is known.
+  package enum Installation: Sendable {
+    case shown
+    /// A log jumps to the end of its snapshot, and no message is recorded.
+    case probable
   }
 
   package var kind: Kind
@@ -58,6 +68,8 @@ package struct ChapterFact: Sendable {
   package var hitsLeader = false
   /// Whether a server that crashes or stops restarts before the next fact.
   package var isUndone = false
+  /// Whether a commit includes commits that precede earlier facts.
+  package var isCumulative = false
   /// Shared by a fault, the return from it and the repair.
   var episode: Int?
   /// The place of its step among all steps of the run.
@@ -95,6 +107,7 @@ package struct ChapterFact: Sendable {
       case .commits(let indices, let holders) = later.kind, servers == later.servers
     else { return nil }
     var joined = later
+    joined.isCumulative = isCumulative || later.isCumulative
     let common = holders.filter(earlierHolders.contains)
     // Different quorums may have stored the two parts.
     let isQuorum = common.count >= min(holders.count, earlierHolders.count)

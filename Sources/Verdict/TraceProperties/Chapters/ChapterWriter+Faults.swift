@@ -7,21 +7,33 @@ extension ChapterWriter {
     guard !self[server].isDown else { return }
     suffer(fault, server, at: line)
     self[server].isDown = true
-    self[server].isToldCutOff = false
   }
 
-  mutating func changeLinks(of server: ServerID, isCut: Bool, at line: SourcePosition) {
-    self[server].isCutOff = isCut
+  /// Tells which servers the cut links now keep from a majority, and which they no longer do.
+  mutating func findPartitions(at line: SourcePosition) {
     // A test also cuts off a server in order to stop it.
     let next = steps.all[order...].first { if case .link = $0.kind { false } else { true } }
-    if let next, next.server == server, next.isFault { return }
-    tellPartition(of: server, at: line)
+    for server in servers {
+      self[server].isCutOff = isCutOff(server)
+      let isAboutToStop = next?.server == server && next?.isFault == true && self[server].isCutOff
+      if !isAboutToStop { tellPartition(of: server, at: line) }
+    }
   }
 
-  /// Says that a running server is cut off or connected again, if that is news.
+  private func isCutOff(_ server: ServerID) -> Bool {
+    guard !cutLinks.isEmpty else { return false }
+    let configuration = (members ?? self[server].members.current).flatMap { record.configurations[$0] }
+    let voters = configuration?.voters.map(symbols.canonical) ?? servers
+    let running = voters.filter { $0 == server || !servers.contains($0) || !self[$0].isDown }
+    let reached = running.count { !cutLinks.contains(.init(from: server, to: $0)) }
+    return reached < running.count && 2 * reached <= voters.count
+  }
+
+  /// Says that a running server is cut off, or that any is connected again, if that is news.
   mutating func tellPartition(of server: ServerID, at line: SourcePosition) {
     let course = self[server]
-    guard course.state != nil, !course.isDown, course.isCutOff != course.isToldCutOff else { return }
+    guard course.state != nil, course.isCutOff != course.isToldCutOff, !(course.isDown && course.isCutOff)
+    else { return }
     self[server].isToldCutOff = course.isCutOff
     guard !course.isCutOff else { return suffer(.partition, server, at: line) }
     tellReturn(.isReconnected, of: server, at: line)
@@ -59,7 +71,8 @@ extension ChapterWriter {
       facts[facts.count - 1].servers.append(server)
       outdateNextEnd()
     } else {
-      self[server].episode = newEpisode()
+      let isDuringPartition = fault != .partition && self[server].isToldCutOff
+      if !isDuringPartition { self[server].episode = newEpisode() }
       tell(.suffers(fault), of: server, at: line)
     }
     if hitsLeader { facts[facts.count - 1].hitsLeader = true }

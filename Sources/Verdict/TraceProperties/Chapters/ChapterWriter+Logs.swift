@@ -18,7 +18,8 @@ extension ChapterWriter {
     }
     let wasLeader = before?.leads == true && before?.term == state.term
     // A follower, or a new leader, may be the first to show an earlier leader's commit.
-    let isOfLeader = state.term == leader.term && entryTerm == leader.term
+    let isOfLeader = state.term == leader.term && (entryTerm == leader.term || committingTerm == leader.term)
+    if state.leads && wasLeader || isOfLeader { committingTerm = state.term }
     let committers = state.leads && wasLeader ? [server] : isOfLeader ? [leader.server] : []
     if openCommit?.servers != committers { closeCommit() }
     var first = earlier.index.next
@@ -50,7 +51,7 @@ extension ChapterWriter {
   mutating func follow(_ server: ServerID, from before: RecordedState, to state: RecordedState) {
     guard state.isStep, state.log != before.log else { return }
     let office = record.offices(in: state.term...state.term).first { $0.server != server }
-    let shown = Self.droppedEntries(from: before, to: state).flatMap {
+    let shown = overwrittenEntries(from: before, to: state).flatMap {
       isRuledOut($0, of: before, by: office) ? $0 : nil
     }
     if let dropped = vainEntries(of: before, replacedIn: state) ?? shown {
@@ -82,6 +83,23 @@ extension ChapterWriter {
     let last = before.log.reach
     return .init(
       indices: first.index...last, term: before.log.term(at: last) == first.term ? first.term : nil)
+  }
+
+  /// The dropped entries, with those that Log Matching implies where states show only the ends of logs.
+  private func overwrittenEntries(from before: RecordedState, to state: RecordedState) -> ChapterFact.Entries?
+  {
+    let isExtension =
+      state.log.lastKnown.term == before.log.lastKnown.term && state.log.reach >= before.log.reach
+    guard !isExtension else { return Self.droppedEntries(from: before, to: state) }
+    var earlier = before
+    var later = state
+    earlier.log = record.impliedLog(of: before.log)
+    later.log = record.impliedLog(of: state.log)
+    guard var entries = Self.droppedEntries(from: earlier, to: later) else { return nil }
+    let last = entries.indices.lowerBound.previous
+    let isKept = earlier.log.term(at: last) != nil && earlier.log.term(at: last) == later.log.term(at: last)
+    entries.mayBeMore = !isKept && last > before.commitIndex && later.log.end != last
+    return entries
   }
 
   /// Tells a truncation, or extends the one that it continues.
@@ -121,11 +139,15 @@ extension ChapterWriter {
     return record[office.longestLog].log.holds(LogPosition(term: term, index: index)) != true
   }
 
+  private func installation(in state: RecordedState) -> ChapterFact.Installation? {
+    state.deed == .installs ? .shown : steps.all[order].installation
+  }
+
   /// Whether a follower without a recorded fault gets committed entries that it has missed.
   private func isCatchingUp(_ server: ServerID, from before: RecordedState, to state: RecordedState) -> Bool {
     let next = before.log.reach.next
     guard state.log.reach >= next, before.log.end != nil else { return false }
-    if state.deed == .installs { return true }
+    if installation(in: state) != nil { return true }
     guard next <= committed.index, !state.followsDropped else { return false }
     let missedTerm = state.log.term(at: next).map { $0 < state.term } == true
     return missedTerm || self[server].missedCommits >= Self.stalledCommits
@@ -133,10 +155,11 @@ extension ChapterWriter {
 
   private mutating func catchUp(_ server: ServerID, after lag: ServerCourse.Lag, to state: RecordedState) {
     let last = state.log.reach
-    let isBySnapshot = state.deed == .installs
-    guard last >= lag.first, last >= lag.last || isBySnapshot else { return }
-    let requests = self[server].takeRequest(through: last).asList
-    var repair = ChapterFact.Repair(gained: lag.first...last, isBySnapshot: isBySnapshot)
+    let installation = installation(in: state)
+    guard last >= lag.first, last >= lag.last || installation != nil else { return }
+    let request = self[server].takeRequest(through: last)
+    let requests = installation == .probable ? [] : request.asList
+    var repair = ChapterFact.Repair(gained: lag.first...last, installation: installation)
     if let place = lag.drop, place == facts.count - 1 {
       repair.dropped = facts[place].loss
       facts.removeLast()

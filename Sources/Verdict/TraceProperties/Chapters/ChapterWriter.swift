@@ -14,6 +14,7 @@ struct ChapterWriter {
 
   let supports: StepSupports
   let steps: RunSteps
+  let symbols: TraceSymbols
   /// In the order of `servers`.
   var courses: [ServerCourse]
   var facts: [ChapterFact] = []
@@ -22,10 +23,13 @@ struct ChapterWriter {
   private(set) var order = 0
   private(set) var leader: TermRecord.Office?
   var committed = CommittedEntry()
+  /// The latest term whose leader is known to have committed.
+  var committingTerm: Term?
   /// The commits since the latest fact.
   var openCommit: ChapterFact?
   var branches = LeaderBranches()
   var episodeCount = 0
+  var cutLinks: Set<TestNotes.Link> = []
   let servers: [ServerID]
 
   private let numbers: [ServerID: Int]
@@ -33,11 +37,12 @@ struct ChapterWriter {
   private var nextEnd: End?
   /// The place of this chapter's fact about failed elections.
   private var failure: Int?
-  private var members: ConfigurationID?
+  private(set) var members: ConfigurationID?
 
   var record: TermRecord { supports.record }
 
-  init(_ supports: StepSupports, _ steps: RunSteps) {
+  init(_ supports: StepSupports, _ steps: RunSteps, _ symbols: TraceSymbols) {
+    self.symbols = symbols
     self.supports = supports
     self.steps = steps
     servers = supports.record.servers
@@ -78,7 +83,9 @@ struct ChapterWriter {
   private mutating func take(_ step: RunSteps.Step) {
     switch step.kind {
     case .stop(let line, let isCrash): stop(step.server, by: isCrash ? .crash : .stop, at: line)
-    case .link(let line, let isCut): changeLinks(of: step.server, isCut: isCut, at: line)
+    case .link(let line, let changes, _):
+      symbols.run.testNotes.apply(changes: changes, to: &cutLinks)
+      findPartitions(at: line)
     case .recorded, .kept:
       guard let state = steps.state(of: step), state.deed != .skips else { return }
       take(state, of: step.server)
@@ -88,12 +95,17 @@ struct ChapterWriter {
   private mutating func take(_ state: RecordedState, of server: ServerID) {
     let before = self[server].state
     if state.isRestart || self[server].isDown {
-      return start(server, in: state)
+      start(server, in: state)
+      return findPartitions(at: state.position)
     }
     tellPartition(of: server, at: state.position)
     let isNewStanding = state.term != before?.term || state.role != before?.role
     if isNewStanding { changeStanding(of: server, to: state) }
-    if let before, !state.seeksOffice { follow(server, from: before, to: state) }
+    if let before, !state.seeksOffice {
+      // Without a common order, a follower may be the first to show the commit with which it catches up.
+      if !steps.recording.showsOrder { commit(by: server, in: state, after: before) }
+      follow(server, from: before, to: state)
+    }
     self[server].state = state
     self[server].commitIndex = max(self[server].commitIndex, state.commitIndex)
     if state.leads, let office = record.office(of: server, in: state.term) {

@@ -4,7 +4,9 @@ import TraceCore
 extension Chapters {
   /// The same run in about this many lines, of which a folded chapter has one; chapters are shortened before they are folded.
   package func fitted(toLines limit: Int) -> Chapters {
-    let sizes = [(5, 9), (5, 7), (5, 6), (4, 7), (4, 6), (4, 5), (3, 6), (3, 5), (3, 4), (2, 5), (2, 3)]
+    let sizes = [
+      (5, 9), (5, 8), (5, 7), (5, 6), (4, 7), (4, 6), (4, 5), (3, 6), (3, 5), (3, 4), (2, 5), (2, 4), (2, 3),
+    ]
     let choices = sizes.lazy.map { folded(into: $0, lines: $1) }
     return choices.first { $0.all.reduce(0) { $0 + $1.lineCount } <= limit } ?? folded(into: 1, lines: 3)
   }
@@ -113,7 +115,10 @@ extension Chapter {
       let previous = joinsAllCommits ? shorter.facts.lastIndex(where: \.isCommit) : shorter.facts.indices.last
       if let previous, var joined = shorter.facts[previous].joined(with: fact) {
         // The earlier requests do not belong below the facts in between.
-        if previous < shorter.facts.count - 1 { joined.requests = fact.requests }
+        if previous < shorter.facts.count - 1 {
+          joined.requests = fact.requests
+          joined.isCumulative = true
+        }
         shorter.facts.remove(at: previous)
         shorter.facts.append(joined)
       } else {
@@ -130,7 +135,8 @@ extension ChapterFact {
     switch kind {
     case .isElected, .commits: nil
     case .appendsInVain: 6
-    case .isRepaired(let repair): repair.dropped != nil ? 7 : repair.isBySnapshot ? 4 : episode == nil ? 1 : 3
+    case .isRepaired(let repair):
+      repair.dropped != nil ? 7 : repair.installation != nil ? 4 : episode == nil ? 1 : 3
     case .suffers: hitsLeader ? 5 : 2
     case .changesMembers: 4
     case .restarts(_, let lacking): lacking == nil ? 2 : 5

@@ -8,7 +8,7 @@ extension Chapters {
   init?(_ record: TermRecord, slots: [Int], _ turns: TurnRecorder, _ symbols: TraceSymbols) {
     guard !record.offices.isEmpty else { return nil }
     let supports = StepSupports(record, symbols)
-    let writer = ChapterWriter(supports, RunSteps(supports, slots: slots, turns, symbols.run.testNotes))
+    let writer = ChapterWriter(supports, RunSteps(supports, slots: slots, turns, symbols.run), symbols)
     guard !writer.ends.isEmpty else { return nil }
     var rest = writer.facts[...]
     let chapters = writer.ends.enumerated().map { number, end in
@@ -25,7 +25,7 @@ extension Chapters {
       recording: writer.steps.recording)
     self = folded(into: Self.maximum, lines: Self.lineMaximum)
     for place in all.indices {
-      all[place].servers = writer.standings(at: writer.ends[all[place].number], symbols)
+      all[place].servers = writer.standings(at: writer.ends[all[place].number])
     }
   }
 }
@@ -40,7 +40,7 @@ extension ChapterFact {
 }
 
 extension ChapterWriter {
-  fileprivate func standings(at end: End, _ symbols: TraceSymbols) -> [ServerStanding] {
+  fileprivate func standings(at end: End) -> [ServerStanding] {
     let configuration = end.members.flatMap { record.configurations[$0] }
     let members = configuration.map {
       Set(($0.voters + $0.outgoingVoters + $0.learners).map(symbols.canonical))

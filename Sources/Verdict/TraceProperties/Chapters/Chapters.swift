@@ -48,6 +48,17 @@ package struct Chapters: Sendable {
     finalState.first { $0.leads && $0.term == total.terms?.upperBound }
   }
 
+  /// Whether the final leader can still reach a majority that has not left its term.
+  package var endsWithWorkingLeader: Bool {
+    guard let leader = finalLeader, !leader.isCutOff else { return false }
+    let members = finalState.filter(\.isMember)
+    return 2 * members.count { !$0.isDown && $0.term == leader.term } > members.count
+  }
+
+  var showsEveryLog: Bool {
+    finalState.allSatisfy { $0.showsEnd && !$0.runs.isEmpty } && total.committed != nil
+  }
+
   package var hasAllTurns: Bool { turns.count < Self.turnMaximum }
 
   /// The lines of the told facts, in order.

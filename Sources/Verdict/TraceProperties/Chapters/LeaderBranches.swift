@@ -50,9 +50,9 @@ struct LeaderBranches {
   mutating func settle(by log: KnownLog, committingTerm term: Term, _ record: TermRecord) {
     let settled = open.filter { $0.office.term < term && verdicts[$0.office.term] == nil }
     guard !settled.isEmpty else { return }
-    let whole = KnownLog(record.impliedRuns(of: log), endingLike: log)
+    let whole = record.impliedLog(of: log)
     for var branch in settled {
-      branch.log = KnownLog(record.impliedRuns(of: branch.log), endingLike: branch.log)
+      branch.log = record.impliedLog(of: branch.log)
       verdicts[branch.office.term] = whole
       compare(branch, with: whole)
     }
@@ -66,13 +66,5 @@ struct LeaderBranches {
     found[term] = ChapterFact(
       kind: .appendsInVain(.init(indices: first...last, term: term)), servers: [branch.office.server],
       line: branch.line, order: branch.order)
-  }
-}
-
-extension KnownLog {
-  fileprivate init(_ runs: [Run], endingLike log: KnownLog) {
-    self = .unknown
-    for run in runs { append(run.term, from: run.first, through: run.last) }
-    end = log.end
   }
 }

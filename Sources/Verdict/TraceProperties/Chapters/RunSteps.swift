@@ -12,17 +12,20 @@ struct RunSteps {
       /// An index into the states that were kept at turns.
       case kept(Int)
       case stop(SourcePosition, isCrash: Bool)
-      case link(SourcePosition, isCut: Bool)
+      /// Changes of the test's links, which are no server's own step.
+      case link(SourcePosition, changes: Range<Int>, cuts: Bool)
     }
 
     let server: ServerID
     let kind: Kind
+    /// Nil unless the step installs a snapshot without saying so.
+    fileprivate(set) var installation: ChapterFact.Installation?
     fileprivate var rank: UInt64 = 0
     fileprivate var moment = Moment()
 
     var isFault: Bool {
       switch kind {
-      case .stop, .link(_, isCut: true): true
+      case .stop, .link(_, _, cuts: true): true
       default: false
       }
     }
@@ -34,7 +37,7 @@ struct RunSteps {
   private(set) var recording: Chapters.Recording
 
   /// - Parameter slots: that of each history of the record.
-  init(_ supports: StepSupports, slots: [Int], _ turns: TurnRecorder, _ notes: TestNotes) {
+  init(_ supports: StepSupports, slots: [Int], _ turns: TurnRecorder, _ run: RunDescription) {
     record = supports.record
     kept = turns.states
     recording = turns.recording
@@ -49,24 +52,35 @@ struct RunSteps {
       lane(of: history, kept: keptBySlot[slot, default: []][...], stops: stopsBySlot[slot, default: []][...])
     }
     let allStop = lanes.allSatisfy { $0.last?.isFault == true }
-    for var lane in lanes {
+    let installationsBySlot = Dictionary(grouping: turns.installations, by: \.slot)
+    for (slot, var lane) in zip(slots, lanes) {
+      mark(installationsBySlot[slot] ?? [], in: &lane)
       place(&lane, stopsWithAll: allStop)
       all += lane
     }
-    if recording.showsOrder, let file = beginnings.first?.file { addLinks(of: notes, in: file) }
+    if recording.showsOrder, let file = beginnings.first?.file { addLinks(of: run.testNotes, in: file) }
     all.sort { $0.rank != $1.rank ? $0.rank < $1.rank : $0.moment < $1.moment }
-    removeCleanUp()
+    if run.kind != .cluster { removeCleanUp(cutLinks: run.testNotes.cutLinks) }
   }
 
   /// Nil for a stop and for a change of links.
   func state(of step: Step) -> RecordedState? {
+    var state: RecordedState
     switch step.kind {
-    case .recorded(let place): return record[place]
+    case .recorded(let place): state = record[place]
     case .kept(let index):
-      var state = kept[index].state
+      state = kept[index].state
       state.followsDropped = true
-      return state
     case .stop, .link: return nil
+    }
+    if step.installation == .shown { state.deed = .installs }
+    return state
+  }
+
+  private func mark(_ installations: [TurnRecorder.Installation], in lane: inout [Step]) {
+    let certainties = Dictionary(installations.map { ($0.rank, $0.isCertain) }) { first, _ in first }
+    for index in lane.indices where !lane[index].isFault {
+      lane[index].installation = certainties[lane[index].rank].map { $0 ? .shown : .probable }
     }
   }
 
@@ -124,38 +138,38 @@ struct RunSteps {
   }
 
   private mutating func addLinks(of notes: TestNotes, in file: FileID) {
-    let servers = record.servers
-    for server in servers {
-      for partition in notes.partitions(of: server, among: servers) where partition.begin.file == file {
-        let changes = [(partition.begin, true)] + partition.end.map { ($0, false) }.asList
-        for (line, isCut) in changes {
-          all.append(Step(server: server, kind: .link(line, isCut: isCut), rank: line.rank, moment: .end))
-        }
-      }
+    for (event, changes, cuts) in notes.linkChanges where event.file == file {
+      // The directives follow the event by which a change is dated.
+      let directive = SourcePosition(file: file, line: event.line &+ 1)
+      let kind = Step.Kind.link(directive, changes: changes, cuts: cuts)
+      all.append(Step(server: record.histories[0].server, kind: kind, rank: event.rank, moment: .end))
     }
   }
 
-  /// A test ends by stopping or cutting off all servers, after which none appends or is elected.
-  private mutating func removeCleanUp() {
+  /// A test ends by stopping or isolating all servers; once it has begun, none appends, commits or campaigns among others.
+  private mutating func removeCleanUp(cutLinks: Set<TestNotes.Link>) {
+    let servers = record.servers
+    let isolated = servers.filter { server in
+      servers.count > 1
+        && servers.allSatisfy { $0 == server || cutLinks.contains(.init(from: server, to: $0)) }
+    }
     var stopped: Set<ServerID> = []
-    var cutOff: Set<ServerID> = []
     var latest: [ServerID: RecordedState] = [:]
+    var committed = LogIndex.zero
     var firstFault: Int?
     for (index, step) in all.enumerated() {
       if step.isFault { firstFault = firstFault ?? index }
-      switch step.kind {
-      case .stop: stopped.insert(step.server)
-      case .link(_, isCut: true): cutOff.insert(step.server)
-      case .link(_, isCut: false): cutOff.remove(step.server)
-      case .recorded, .kept:
-        guard let state = state(of: step) else { continue }
-        stopped.remove(step.server)
-        let before = latest.updateValue(state, forKey: step.server)
-        let takesOffice = state.leads && before?.leads != true
-        if state.isRestart || takesOffice || state.log.reach != before?.log.reach { firstFault = nil }
-      }
+      if case .stop = step.kind { stopped.insert(step.server) }
+      guard let state = state(of: step) else { continue }
+      stopped.remove(step.server)
+      let before = latest.updateValue(state, forKey: step.server)
+      let takesOffice = state.leads && before?.leads != true
+      let campaigns = state.seeksOffice && state.term != before?.term && !isolated.contains(step.server)
+      let advances = state.log.reach != before?.log.reach || state.commitIndex > committed
+      committed = max(committed, state.commitIndex)
+      if state.isRestart || takesOffice || campaigns || advances { firstFault = nil }
     }
-    guard let firstFault, stopped.union(cutOff).count == record.servers.count else { return }
+    guard let firstFault, stopped.union(isolated).count == servers.count else { return }
     all.removeSubrange(firstFault...)
     recording.endsWithCleanUp = true
   }

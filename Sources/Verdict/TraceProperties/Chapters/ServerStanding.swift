@@ -50,6 +50,13 @@ extension TermRecord {
     return runs
   }
 
+  func impliedLog(of log: KnownLog) -> KnownLog {
+    var implied = KnownLog.unknown
+    for run in impliedRuns(of: log) { implied.append(run.term, from: run.first, through: run.last) }
+    implied.end = log.end
+    return implied
+  }
+
   /// The last entry of an earlier term in a leader's log.
   private func base(of office: Office) -> LogPosition? {
     let shown = [office.election, office.firstLog, office.election.previous].compactMap(\.self)

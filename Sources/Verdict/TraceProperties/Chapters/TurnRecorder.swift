@@ -1,3 +1,4 @@
+import SafetyRules
 import TraceCore
 
 /// Keeps what chapters need and the record of terms may drop: the ends of processes, and all servers' states at each turn.
@@ -15,16 +16,27 @@ struct TurnRecorder {
     let state: RecordedState
   }
 
+  /// A step in which a server installs a snapshot, although its line does not say so.
+  struct Installation {
+    let slot: Int
+    let rank: UInt64
+    /// False if no message shows the snapshot.
+    let isCertain: Bool
+  }
+
   /// A store of many groups has more servers than this, and only its first groups get chapters.
   static let slotMaximum = 256
   private static let maximum = 8_192
 
   private(set) var stops: [Stop] = []
   private(set) var states: [State] = []
+  private(set) var installations: [Installation] = []
   private(set) var recording = Chapters.Recording()
   private var keptRanks = SlotArray<UInt64>(0)
   private var campaignTerms = SlotArray(Term.zero)
   private var passedLinkChanges = 0
+  /// The last index of the snapshot that each server has received since its latest entries; zero if there is none.
+  private var receivedSnapshots = SlotArray(LogIndex.zero)
 
   /// Notes an event that is not yet recorded, and returns whether a turn precedes it.
   mutating func isTurn(before event: TraceEvent, _ context: EventContext) -> Bool {
@@ -42,6 +54,7 @@ struct TurnRecorder {
     case .messageSent(let message), .messageReceived(let message):
       if message.body.type == .requestVoteRequest { recording.showsVoteRequests = true }
       if message.body.comesFromLeader { recording.showsReplication = true }
+      if case .messageReceived = event.kind { noteReceipt(of: message.body, slot: context.slot) }
       return followsLinkChange
     default: return followsLinkChange
     }
@@ -62,11 +75,43 @@ struct TurnRecorder {
     return true
   }
 
+  /// Whether an event may show that its server has installed a snapshot.
+  mutating func mayInstall(_ event: TraceEvent, slot: Int) -> Bool {
+    receivedSnapshots[slot] > .zero || !recording.showsReplication && event.observation.snapshotIndex.isKnown
+  }
+
+  /// Notes whether a log has just jumped to the end of a snapshot, which is a turn.
+  mutating func isInstallation(
+    _ event: TraceEvent, _ history: RecordedHistory, from reach: LogIndex, slot: Int
+  )
+    -> Bool
+  {
+    guard let state = history.states.last, state.log.reach > reach, state.isStep, !state.leads else {
+      return false
+    }
+    let isCertain = state.log.reach == receivedSnapshots[slot]
+    let jumps = state.log.reach > reach.next && event.observation.snapshotIndex == .known(state.log.reach)
+    receivedSnapshots[slot] = .zero
+    guard isCertain || jumps, state.deed != .installs, state.deed != .appends else { return false }
+    Self.makeRoom(in: &installations)
+    installations.append(Installation(slot: slot, rank: state.rank, isCertain: isCertain))
+    return true
+  }
+
   mutating func keepLatestState(of history: RecordedHistory, slot: Int) {
     guard let state = history.states.last, state.rank != keptRanks[slot] else { return }
     keptRanks[slot] = state.rank
     Self.makeRoom(in: &states)
     states.append(State(slot: slot, state: state))
+  }
+
+  private mutating func noteReceipt(of body: MessageBody, slot: Int) {
+    switch body {
+    case .installSnapshotRequest(let request): receivedSnapshots[slot] = request.snapshot.lastIncludedIndex
+    case .appendEntriesRequest(let request) where request.entries.count != .known(0):
+      receivedSnapshots[slot] = .zero
+    default: break
+    }
   }
 
   private mutating func add(_ stop: Stop) {

@@ -31,8 +31,12 @@ struct TermRecorder {
     }
     let followsTurns = slot < TurnRecorder.slotMaximum
     if followsTurns, turns.isTurn(before: event, context) { keepLatestStates(inGroup: context.group) }
+    let mayInstall = followsTurns && turns.mayInstall(event, slot: slot)
+    let reach = mayInstall ? readers[slot].history.states.last?.log.reach : nil
     readers[slot].read(event, context)
-    if followsTurns, turns.isTurn(readers[slot].history, at: event.position, inGroup: context.group) {
+    if let reach, turns.isInstallation(event, readers[slot].history, from: reach, slot: slot) {
+      keepLatestStates(inGroup: context.group)
+    } else if followsTurns, turns.isTurn(readers[slot].history, at: event.position, inGroup: context.group) {
       keepLatestStates(inGroup: context.group)
     }
     if !context.dialect.showsMessages { pinEarlyCommit(at: event.position, context) }

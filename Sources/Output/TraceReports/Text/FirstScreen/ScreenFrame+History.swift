@@ -74,10 +74,10 @@ extension ScreenFrame {
     }
   }
 
-  /// The chapters of a test's group, in about two lines for each leader that a table could list.
+  /// Nil unless the group is a test's, and has chapters.
   private func chapters(of group: GroupID, _ limits: ScreenLimits) -> TextPage? {
     guard let whole = report.chaptersOfTest(in: group, context.symbols) else { return nil }
-    let told = ChapterWords(limits.isDetailed ? whole : whole.fitted(toLines: 2 * limits.leaders), sentences)
+    let told = ChapterWords(whole.fitted(toLines: limits.chapterLines), sentences)
     return section { page in
       StoryList(rows: rows, symbols: context.symbols, hasChapters: true).write(told.steps, to: &page)
       page.paragraph(told.conclusion)

@@ -48,7 +48,8 @@ struct StoryScreen {
     let showsLeaders =
       !story.steps.contains(where: \.isWrong) && limits.showsContext
       && story.warning?.kind.category != .noProgress
-    let quotesLeaders = frame.report.guess != nil && story.warning == nil && story.failures.isEmpty
+    let quotesLeaders =
+      frame.report.guess != nil && story.chapters == nil && story.warning == nil && story.failures.isEmpty
     return lines + (showsLeaders && !quotesLeaders ? frame.leaders(limits) : []) + [conclusion]
   }
 
