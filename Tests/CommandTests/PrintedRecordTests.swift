@@ -108,6 +108,7 @@ struct PrintedRecordTests {
       ["id=1 term=1 state=2 log=[] commit=0", "id=2 term=1 state=2 log=[] commit=0"],
       "Print the roles as words"
     ),
+    (["id=1 term=1 state=2 commit=0", "id=2 term=1 state=2 commit=0"], "Print the roles as words"),
   ])
   func `States that may hide a fault prevent an all-clear`(lines: [String], advice: String) throws {
     let outcome = try run("raft-trace check run.log", lines)
@@ -166,6 +167,108 @@ struct PrintedRecordTests {
     let lines = ["1 to 2: {2 1 0 0 [{1 2 101} {2 2 102}] 0}", "3 to 2: {\(secondTerm) 3 0 0 [] 0}"]
     let outcome = try run("raft-trace check \(option) run.log", lines)
     #expect(Int(outcome.status) == status, "\(outcome)")
+  }
+
+  private static let commitsEntry = [
+    "event=became_leader node=1 term=1", "event=commit node=1 term=1 index=2",
+  ]
+
+  @Test(arguments: [
+    (
+      commitsEntry + ["event=became_leader node=2 term=2", "event=log-truncated node=1 term=2 index=2"],
+      "seems to show truncations, but none was checked"
+    ),
+    (
+      [
+        "event=became_leader node=1 term=1", "event=submitted node=1 term=1 index=2",
+        "event=commit node=1 term=1 index=2", "event=became_leader node=2 term=2",
+        "event=submitted node=2 term=2 index=1",
+      ], "seems to show appends, but none was checked"
+    ),
+    (
+      [
+        "S0 <- S2, requestVote reply:{Term:1 VoteGranted:true}", "S0 became leader in term 1",
+        "S1 became candidate in term 1", "S2 became follower in term 1",
+        "S2 <- S0, currentTerm:1 votedFor:0 args:&{1 0 0 0}",
+        "S2 <- S1, currentTerm:1 votedFor:1 args:&{1 1 0 0}",
+      ], "seems to show a second vote"
+    ),
+  ])
+  func `Unread lines prevent an all-clear, and the suggested command finds their fault`(
+    lines: [String], reason: String
+  ) throws {
+    let first = try run("raft-trace check --trust-guess run.log", lines)
+    #expect(first.status == 2 && first.words.contains(reason), "\(first)")
+    let second = try follow(first, lines)
+    #expect(second.status == 1, "\(first) \(second)")
+  }
+
+  @Test func `Requests without names prevent an all-clear, and get a pattern`() throws {
+    let lines = [
+      "S1 became leader in term 1", "S1 sends AppendEntries to S2, args: {1 1 0 0 [{1 1 101}] 1}",
+      "S2 became leader in term 2", "S2 sends AppendEntries to S1, args: {2 2 0 0 [{1 2 102}] 1}",
+    ]
+    let option = "--line 'append-request={{term} {from} {prevIndex} {prevTerm} {entries} {leaderCommit}}'"
+    let first = try run("raft-trace check --trust-guess run.log", lines)
+    #expect(first.status == 2 && first.words.contains("add \(option)"), "\(first)")
+    #expect(try run("raft-trace check --trust-guess \(option) run.log", lines).status == 1)
+  }
+
+  @Test func `An unread kind of record does not count if another one shows its step`() throws {
+    let lines = Self.commitsEntry + ["event=submitted node=1 term=1 index=3"]
+    let command = "raft-trace check --trust-guess run.log"
+    #expect(try run(command, lines).status == 2)
+    #expect(try run(command, lines + ["event=append node=1 term=1 index=3"]).status == 0)
+  }
+
+  @Test func `An unread vote that is left from the term before is no second vote`() throws {
+    let lines = [
+      "S0 <- S2, requestVote reply:{Term:1 VoteGranted:true}", "S0 became leader in term 1",
+      "S1 became candidate in term 2", "S2 <- S0, currentTerm:1 votedFor:0 args:&{1 0 0 0}",
+      "S2 <- S1, currentTerm:2 votedFor:0 args:&{2 1 0 0}",
+      "S2 <- S1, currentTerm:2 votedFor:1 args:&{2 1 0 0}",
+    ]
+    let outcome = try run("raft-trace check --trust-guess run.log", lines)
+    #expect(outcome.status == 0, "\(outcome)")
+  }
+
+  @Test func `Applied entries that cannot be compared prevent an all-clear`() throws {
+    let command = "raft-trace check --trust-guess"
+    let lines = [
+      "event=became_leader node=1 term=1", "event=became_leader node=2 term=2",
+      "event=applied node=2 term=2 index=1",
+    ]
+    let bare = try run("\(command) run.log", lines)
+    #expect(bare.status == 2 && bare.words.contains("print the command too"), "\(bare)")
+    #expect(try run("\(command) --line apply=applied run.log", lines).status == 0)
+    let older = lines + ["event=became_follower node=1 term=2", "event=applied node=1 term=1 index=1"]
+    let open = try run("\(command) run.log", older)
+    let option = try #require(open.words.firstMatch(of: /If its term is the entry's, add (--line '.*?')/)).1
+    #expect(open.status == 2, "\(open)")
+    #expect(try run("\(command) \(option) run.log", older).words.hasPrefix("VIOLATES StateMachineSafety"))
+  }
+
+  @Test func `A guess reads the messages of a Go test`() throws {
+    let wins = ["S1 became leader in term 1", "S3 became leader in term 1"].map {
+      "    raft_test.go:42: \($0)"
+    }
+    let outcome = try run("raft-trace check --trust-guess run.log", ["=== RUN   TestElection"] + wins)
+    #expect(outcome.words.hasPrefix("VIOLATES ElectionSafety"), "\(outcome)")
+  }
+
+  @Test func `An object whose fields were read is not named as unread`() throws {
+    let lines = ["INFO raft: Node{id=1, term=1, role=LEADER, log=[], mood=calm}"]
+    let outcome = try run("raft-trace check run.log", lines)
+    #expect(outcome.words.contains("Fields not read: “raft.mood”."), "\(outcome)")
+  }
+
+  @Test func `The start of a compacted log is suggested under any name`() throws {
+    let lines = [("1 1", 0, 2), ("1 1 1", 0, 3), ("1", 2, 3), ("1 1", 2, 4)].map {
+      "node=a term=1 role=leader log=[\($0)] base=\($1) commit=\($2)"
+    }
+    let first = try run("raft-trace check run.log", lines)
+    #expect(first.status == 2 && first.words.contains("--field logOffset=base"), "\(first)")
+    #expect(try follow(first, lines).status == 0)
   }
 
   @Test func `A slot takes a number with its thousands`() throws {

@@ -81,6 +81,16 @@ package struct TesterOutput: Hashable, Sendable {
     return kind
   }
 
+  /// The offset after the prefix of `t.Logf`, if the program under test may have printed the latest line through it.
+  ///
+  /// The lab's tester describes what it expected in such lines, and without `-v` no line says where a test begins.
+  package func startOfLoggedMessage(in bytes: Span<UInt8>) -> Int? {
+    guard stage == .announced, !isLabOutput, bytes.byte(0).isOne(of: " \t") else { return nil }
+    let place = bytes.skipping(from: 0) { $0.isOne(of: " \t") }
+    let end = bytes.skipping(from: place) { !$0.is(" ") }
+    return bytes.byte(end - 1).is(":") && bytes.byte(end - 2).isDigit && end + 1 < bytes.count ? end + 1 : nil
+  }
+
   /// Records a failure that a trace itself notes.
   package mutating func noteFailure(of test: String, message: String?, line: Int) {
     record(

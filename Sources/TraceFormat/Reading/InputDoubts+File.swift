@@ -57,6 +57,19 @@ extension InputDoubts {
       guard sample.isGuessed || file.format.name != LogMapping.statedLinesName else { continue }
       note(cause, at: sample.line, of: name)
     }
+    if file.format.name != LogMapping.statedLinesName { considerUnreadRecords(in: input) }
+  }
+
+  /// Withholds CONFORMS over unread records that no checked line stands in for.
+  private mutating func considerUnreadRecords(in input: TraceInput) {
+    for (file, source) in zip(input.files, input.sources) {
+      if let vote = file.tally.unreadRecords.kinds.first(where: \.showSecondVote) {
+        note(.uncheckedVote, at: vote.firstLine, of: file.name)
+      }
+      if let line = (source.reader as? GuessingLogReader)?.lineOfUncheckedChange {
+        note(.uncheckedApply, at: line, of: file.name)
+      }
+    }
   }
 
   private mutating func note(_ cause: UnreadElectionLines.Cause, at line: Int, of file: String) {

@@ -40,6 +40,8 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
   /// The latest win in a line without a server.
   private var namelessWin: (term: UInt64, shape: Int, group: GroupID)?
   private var sampler = StepSampler()
+  private var unreadVotes = UnreadVotes()
+  private var namelessRequests = NamelessRequests()
   /// The shapes whose fields have been noted.
   private var notedShapes: Set<Int> = []
   private var hits = RecentShapes<BlockScan.Hit>()
@@ -53,6 +55,13 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
 
   package var loggedErrors: FileErrors {
     writers.errors(of: file) { LineHeader.timestamp(of: $0).map { symbols.calendar.nanoseconds(of: $0) } }
+  }
+
+  /// The first line that seems to change a log in a way that no line of any file was read as.
+  package var lineOfUncheckedChange: Int? {
+    tally.unreadRecords.kinds.first { kind in
+      kind.changeOfLog.map { !logs.checkedChanges.contains($0) } ?? false
+    }?.firstLine
   }
 
   package init(_ lines: LineReader, among logs: UnknownLogs, names: ServerAliases) {
@@ -152,11 +161,17 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     case .beginsTest: return beginCluster()
     case .tester:
       if Platform.firstOffset(of: "... Passed", in: bytes) != nil { isBetweenTests = true }
-      return
-    case .other:
-      runs.consider(bytes)
-      if records == nil, !hit.hasMappingWord { return }
+      guard let start = tally.tests.startOfLoggedMessage(in: bytes) else { return }
+      read(message: bytes.extracting(start...), hit, isTerminated: isTerminated, into: &events)
+    case .other: read(message: bytes, hit, isTerminated: isTerminated, into: &events)
     }
+  }
+
+  private mutating func read(
+    message bytes: Span<UInt8>, _ hit: BlockScan.Hit, isTerminated: Bool, into events: inout [TraceEvent]
+  ) {
+    runs.consider(bytes)
+    if records == nil, !hit.hasMappingWord { return }
     let endsInValue = !isTerminated && bytes.byte(bytes.count - 1).isWordByte
     let isTorn =
       bytes.byte(0).isDigit && hit.header != nil
@@ -179,6 +194,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
         read(match, &record, endsInValue: endsInValue, into: &events)
       }
       sample(record)
+      noteSentence(record)
       records?.append(record)
     }
   }
@@ -196,9 +212,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
       notedShapes.insert(line.shape.digest).inserted
     {
       tally.noteFields(of: line, match)
-      if match.rule.events.first?.name == .applied,
-        logs.habits.suggestions.contains(where: { $0.meaning == .command })
-      {
+      if match.rule.events.first?.name == .applied, logs.habits.suggestsCommand {
         tally.unreadRecords.lineWithUnreadCommand = tally.unreadRecords.lineWithUnreadCommand ?? lineOfFile
       }
     }
@@ -208,7 +222,20 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
   }
 
   private mutating func sample(_ record: Record) {
-    sampler.consider(record, at: lineOfFile, logs.style, &tally.stepSamples)
+    sampler.consider(record, at: lineOfFile, logs, &tally.stepSamples)
+  }
+
+  /// Notes a line without named fields that may hide a violation.
+  private mutating func noteSentence(_ statement: Record) {
+    let line = statement.line
+    let isWhollyRead = statement.rule?.isPart == true || statement.rule?.isFromFields == true
+    guard line.record == nil, !isWhollyRead else { return }
+    if let pattern = namelessRequests.pattern(of: line) {
+      tally.unreadRecords.note(line, at: lineOfFile, like: .appendRequest, pattern)
+    }
+    if let pattern = unreadVotes.pattern(ofSecondVote: line, readBy: statement.rule, logs) {
+      tally.unreadRecords.note(line, at: lineOfFile, like: .vote, pattern)
+    }
   }
 
   private mutating func read(
@@ -268,6 +295,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
         }
         guard let finished = event.finished(of: owner, at: position, time: time) else { continue }
         events.append(finished)
+        if let change = event.changeOfLog { logs.checkedChanges.insert(change) }
         if let kind = event.checkedKind(of: context.server, isStated: match.rule.isPart) {
           record.checkedKinds.insert(kind)
         }
@@ -349,6 +377,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     }
     servers = [:]
     guessedServers = [:]
+    unreadVotes.endCluster()
   }
 
   private func group(of match: RuleMatch) -> GroupID {

@@ -15,6 +15,8 @@ package final class UnknownLogs {
   /// Whether the logs have errors but show no election, so that there is nothing to guess.
   private(set) var haveOnlyErrors = false
   var rules = RuleBook(style: LogStyle())
+  /// The changes of a log that some line was read as.
+  var checkedChanges: Set<EventName> = []
   private var unsampled: [LineReader] = []
   private var authors: [LogAuthors] = []
 

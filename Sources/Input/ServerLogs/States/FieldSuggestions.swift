@@ -25,6 +25,7 @@ struct FieldSuggestions {
     if let values = suggest(.server, by: scoreAsServer) { servers = values.map { $0?.serverName } }
     if let values = suggest(.term, by: scoreAsTerm) { terms = values.map { $0?.number } }
     if let values = suggest(.log, by: scoreAsLog) { lengths = values.map { $0.flatMap(Self.length) } }
+    _ = suggest(.logOffset, by: scoreAsOffset)
     _ = suggest(.vote, by: scoreAsVote)
     _ = suggest(.commitIndex, by: scoreAsCommit)
   }
@@ -95,6 +96,16 @@ struct FieldSuggestions {
         let new = values[after].flatMap(PrintedList.init)?.content
       else { return false }
       return new.bytes.count > old.bytes.count && new.bytes.starts(with: old.bytes)
+    }
+  }
+
+  /// The start of a log rises when the log gets shorter, and at no other time.
+  private func scoreAsOffset(_ values: [PrintedValue?]) -> Int {
+    steps(of: servers).reduce(0) { score, step in
+      guard let old = values[step.before]?.number, let new = values[step.after]?.number, new > old else {
+        return score
+      }
+      return score + (lengths[step.after] ?? 0 < lengths[step.before] ?? 0 ? 1 : -1)
     }
   }
 

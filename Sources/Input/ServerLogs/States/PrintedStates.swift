@@ -55,7 +55,10 @@ package final class PrintedStates {
   package static func recognizes(_ lines: LineReader, _ options: RecordOptions) -> Bool {
     guard !BinaryContent.begins(lines.prefix(LineReader.probeLength)[...]) else { return false }
     let finder = StateFinder(options.lexicon, patterns: [], keepsUnknown: true)
-    return StateSample(lines, finder, recordMaximum: 500).showsStates
+    let sample = StateSample(lines, finder, recordMaximum: 500)
+    // Such states cannot be checked, but their reader says why.
+    return sample.showsStates
+      || sample.hasOnlyNumberedRoles && !LogGuess(lines, lexicon: options.lexicon).isRaftLog
   }
 
   package var unmatchedPatterns: [LinePattern] {

@@ -69,6 +69,16 @@ struct StateSample {
       || !hasOtherSteps && !named.contains { $0.describesStep || !$0.has(.server) && $0.has(.event) }
   }
 
+  /// Whether each record has a server, a term, a number as its role, and a vote or a commit index.
+  var hasOnlyNumberedRoles: Bool {
+    !records.isEmpty
+      && records.allSatisfy { record in
+        let hasTerm = record.has(.term) && !record.isVague(.term)
+        let isOfRaft = record.has(.vote) || record.has(.commitIndex)
+        return record.server != nil && hasTerm && record[.role] != nil && isOfRaft
+      }
+  }
+
   /// Whether the records would be states if the user said which field is their server, their term or their log.
   private var lacksOnlyNames: Bool {
     let similar = records.filter { $0.resemblesState && ($0.hasList || !hasOtherSteps) }

@@ -12,6 +12,8 @@ package struct UnreadRecords: Hashable, Sendable {
     package var fields: [Lexicon.Statement] = []
     /// The value of `--line` that reads them as that step.
     package var pattern: String?
+    /// Whether they would show a second vote in a term, so that other lines about votes cannot stand in for them.
+    package var showSecondVote = false
 
     package init(name: String, firstLine: Int, firstText: String) {
       self.name = name

@@ -31,11 +31,16 @@ extension InputAccount {
     let text = VisibleText.escaped(Redaction.quotation(sample.text))
     guard let pattern = sample.pattern else { return "\(opening) “\(ClippedText.end(text, limit: room))”" }
     let option = VisibleText.escaped(Redaction.quotation(pattern)).replacing("'", with: "'\\''")
+    let hasEntryTerm = pattern.contains("{entryTerm}")
+    let condition = hasEntryTerm ? "If its term is the entry's" : "If it shows \(kind.noun)"
     let remedy =
-      kind == .vote && !pattern.contains("{term}")
-      ? "print its term too" : "add --line '\(kind.rawValue)=\(option)'"
-    return
-      "\(opening) “\(ClippedText.end(text, limit: Self.sampleWidth))”. If it shows \(kind.noun), \(remedy)"
+      switch kind {
+      case .vote where !pattern.contains("{term}"): "print its term too"
+      case .apply where !pattern.contains("{command}") && !hasEntryTerm:
+        "print the command too, or name its field with --field command=NAME"
+      default: "add --line '\(kind.rawValue)=\(option)'"
+      }
+    return "\(opening) “\(ClippedText.end(text, limit: Self.sampleWidth))”. \(condition), \(remedy)"
   }
 
   /// What the reader of printed states has decided or left out.

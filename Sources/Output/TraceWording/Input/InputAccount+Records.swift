@@ -44,7 +44,8 @@ extension InputAccount {
     let suggested = suggestedFields
     let read = Set(context.inputs.flatMap(\.tally.namedFields).map(\.key))
     let keys = (suggested.map(\.name) + context.inputs.flatMap(\.tally.unreadRecords.keys)).uniqued.filter {
-      !read.contains($0)
+      key in
+      !read.contains { $0 == key || $0.hasPrefix("\(key).") }
     }
     guard !keys.isEmpty else { return nil }
     let more = keys.count > Self.keyMaximum ? ["\(keys.count - Self.keyMaximum) more"] : []
@@ -88,6 +89,7 @@ extension InputAccount {
   private static let deeds = [
     "truncate": "removes the entries from its index on", "apply": "applies an entry",
     "commit": "commits entries",
+    "append-request": "is an AppendEntries request with its fields in this order",
     "append": "appends an entry", "follower": "makes its server a follower",
     "leader": "makes its server leader",
     "vote": "grants a vote", "candidate": "begins an election", "crash": "is a crash", "start": "is a start",

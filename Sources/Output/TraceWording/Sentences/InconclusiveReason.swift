@@ -51,7 +51,7 @@ package struct InconclusiveReason {
       self.init(
         rerun: restart, report.gravestDoubt, context)
     } else if let reservation = report.reservation {
-      self.init(reservation, context.symbols)
+      self.init(reservation, context)
     } else if report.suspicion != nil, let doubt = report.decisiveDoubt,
       let story = RunStory(report, context: context)
     {
@@ -86,12 +86,16 @@ package struct InconclusiveReason {
     }
   }
 
-  private init(_ reservation: CheckReport.Reservation, _ symbols: TraceSymbols) {
+  private init(_ reservation: CheckReport.Reservation, _ context: ReportContext) {
+    let symbols = context.symbols
     switch reservation {
     case .unreadElectionLines(let count, let file, let lines):
+      let records = context.inputs.first { $0.file == file }?.tally.unreadRecords.kinds.first {
+        $0.firstLine == lines.firstLine
+      }
       self.init(
         "unreadElectionLines",
-        Self.clause(lines.firstCause, count: count),
+        Self.clause(lines.firstCause, count: count, records),
         at: Place(file: file, line: lines.firstLine), detail: Self.advice(lines.firstCause))
     case .unknownOrder(let file):
       self.init(
@@ -288,7 +292,14 @@ package struct InconclusiveReason {
       : "No event was found, and \(Numerals.count(badLines, "line")) could not be parsed."
   }
 
-  private static func clause(_ cause: UnreadElectionLines.Cause, count: Int) -> String {
+  private static let changesOfLog = [
+    "append": "appends", "append-request": "requests with entries", "truncate": "truncations",
+    "commit": "commits",
+  ]
+
+  private static func clause(_ cause: UnreadElectionLines.Cause, count: Int, _ records: UnreadRecords.Kind?)
+    -> String
+  {
     switch cause {
     case .unreadState: "not every state could be read"
     case .unplacedLog: "the indices of some logs are unknown"
@@ -300,8 +311,11 @@ package struct InconclusiveReason {
     case .openNumbering(let first): "there is a violation if the program's first entry has index \(first)"
     case .mergedServers: "several servers may have been taken for one"
     case .reportedDamage: "the tester saw a violation that the lines do not show"
+    case .uncheckedVote where records?.showSecondVote == true:
+      "a line that was not checked seems to show a second vote"
     case .uncheckedVote: "the log seems to show votes, but none was checked"
-    case .uncheckedApply: "the log seems to show applied commands, but none was checked"
+    case .uncheckedApply:
+      "the log seems to show \(records?.step.flatMap { changesOfLog[$0] } ?? "applied commands"), but none was checked"
     default: "\(Numerals.count(count, cause == .onlyInCopy ? "line" : "election line")) could not be checked"
     }
   }

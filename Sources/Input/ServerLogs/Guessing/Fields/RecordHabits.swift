@@ -18,6 +18,8 @@ struct RecordHabits {
   private var hidesPreVoteReplies = false
   /// Whether each server has its own value in a field such as `seed`, which then names no group.
   private(set) var hasOwnSeeds = false
+  /// Whether some step lists entries or shows a command, so that the applied ones are not needed to compare logs.
+  private(set) var showsEntries = false
   private(set) var suggestions: [Lexicon.Statement] = []
 
   init(_ options: RecordOptions) {
@@ -29,6 +31,12 @@ struct RecordHabits {
 
   /// Whether the records are of several servers, whose field is unknown.
   var lacksServers: Bool { suggestions.contains { $0.meaning == .server } }
+
+  /// Whether an unknown field seems to hold the applied commands.
+  var suggestsCommand: Bool { suggestions.contains { $0.meaning == .command } }
+
+  /// Whether the term beside an applied entry is sometimes below its server's, but too rarely to be read as the entry's.
+  var mayApplyEntryTerms: Bool { termOwners[.applied] == .unknown }
 
   mutating func learn(from samples: [LogSample], _ rules: inout RuleBook) {
     var survey = HabitSurvey()
@@ -49,6 +57,7 @@ struct RecordHabits {
               numbering.learn(from: step)
             }
             learnLayout(from: step)
+            if step.details.entries?.isEmpty == false || step[.event(.payload)] != nil { showsEntries = true }
           }
         }
       }

@@ -18,6 +18,8 @@ enum StepSuggestion {
   ]
   private static let indexWords = ["ind", "idx", "pos", "slot", "seq", "upto", "lsn", "offset"]
 
+  static func namesIndex(_ key: String) -> Bool { indexWords.contains(where: key.lowercased().contains) }
+
   static func complete(
     _ unread: inout UnreadRecords.Kind, _ record: PrintedRecord, besides known: [Lexicon.Statement]
   ) {
@@ -34,7 +36,7 @@ enum StepSuggestion {
       ![.index, .commitIndex, .appliedIndex].contains(where: { record[$0] != nil })
     {
       let numbers = unknown.filter { $0.value.number != nil }
-      let named = numbers.first { indexWords.contains(where: $0.key.name.lowercased().contains) }
+      let named = numbers.first { namesIndex($0.key.name) }
       guard let index = named ?? numbers.first else { return }
       unread.fields.append(Lexicon.Statement(.index, index.key.path))
     }
@@ -103,10 +105,37 @@ extension UnreadRecords {
     if let place = kinds.firstIndex(where: { $0.name == name }) { return kinds[place].count += 1 }
     guard kinds.count < Self.kindMaximum, record.fields.contains(where: { $0.meaning?.isNumeric == true })
     else { return }
-    var kind = Kind(
-      name: name, firstLine: number,
-      firstText: String(decoding: SecretMask.masked(line.text).prefix(400), as: UTF8.self))
+    var kind = Kind(name: name, line, at: number)
     StepSuggestion.complete(&kind, record, besides: known)
     if kind.step != nil || !isObserved { kinds.append(kind) }
+  }
+
+  /// Counts a sentence that a pattern would read as a step; one that seems to be a vote is counted only as a second one.
+  mutating func note(_ line: GuessedLine, at number: Int, like step: LinePattern.Kind, _ pattern: String) {
+    if let place = kinds.firstIndex(where: { $0.name == pattern }) { return kinds[place].count += 1 }
+    guard kinds.count < Self.kindMaximum else { return }
+    var kind = Kind(name: pattern, line, at: number)
+    kind.step = step.rawValue
+    kind.pattern = "\(step.rawValue)=\(pattern)"
+    kind.showSecondVote = step == .vote
+    kinds.append(kind)
+  }
+}
+
+extension UnreadRecords.Kind {
+  fileprivate init(name: String, _ line: GuessedLine, at number: Int) {
+    let text = String(decoding: SecretMask.masked(line.text).prefix(400), as: UTF8.self)
+    self.init(name: name, firstLine: number, firstText: text)
+  }
+
+  /// The change of a log that they likely show; nil also if only a number of any name could be their index.
+  var changeOfLog: EventName? {
+    guard fields.allSatisfy({ StepSuggestion.namesIndex($0.name) }) else { return nil }
+    switch step.flatMap(LinePattern.Kind.init(rawValue:)) {
+    case .append?, .appendRequest?: return .entriesAppended
+    case .truncate?: return .logTruncated
+    case .commit?: return .committed
+    default: return nil
+    }
   }
 }

@@ -16,14 +16,18 @@ struct LogSample {
     for text in lines {
       switch tests.consider(text.span, line: 0) {
       case .beginsTest: clusters.append([])
-      case .tester: break
-      case .other:
-        let statements = splitter.split(text.span)
-        clusters[clusters.count - 1] += statements
-        texts += statements.map { _ in text }
+      case .tester:
+        if let start = tests.startOfLoggedMessage(in: text.span) { add(text.dropFirst(start), splitter) }
+      case .other: add(text, splitter)
       }
     }
     isLabOutput = tests.isLabOutput
+  }
+
+  private mutating func add(_ text: ArraySlice<UInt8>, _ splitter: LineSplitter) {
+    let statements = splitter.split(text.span)
+    clusters[clusters.count - 1] += statements
+    texts += statements.map { _ in text }
   }
 
   /// The whole lines among the first bytes.

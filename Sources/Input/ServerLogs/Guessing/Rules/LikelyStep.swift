@@ -33,6 +33,19 @@ struct LikelyStep {
     }
   }
 
+  /// A record that was read as an applied entry, with neither a command nor a term by which to compare it.
+  ///
+  /// - Parameter termMayBeOfEntry: whether the term beside it is sometimes below its server's.
+  init(bareApply line: GuessedLine, _ style: LogStyle, termMayBeOfEntry: Bool) {
+    kind = .apply
+    pieces = line.pieces
+    words = Set(Phrase(text: line.pieces.text).words)
+    assignSlots(LineMeaning(line, style: style))
+    if termMayBeOfEntry, let term = line.fields[.term] { slots[term] = "entryTerm" }
+  }
+
+  func place(of slot: String) -> Int? { slots.first { $0.value == slot }?.key }
+
   var rank: Int {
     2 * slots.count + (isAffirmed ? 4 : 0) - (isAboutMessage ? 2 : 0) - (words.contains("from") ? 1 : 0)
   }
@@ -86,7 +99,7 @@ struct LikelyStep {
       assign("term", meaning.terms.ofSubject ?? meaning.terms.own)
       assign(
         "peer",
-        guessed[.field(.event(.candidate))]
+        guessed[.field(.event(.candidate))] ?? meaning.reportedVote
           ?? free.first { $0 < meaning.line.wording.count && meaning.values.mayBeServer($0) })
     case .apply:
       let index = guessed[.field(.event(.index))] ?? free.first { pieces[$0].isNumber || pieces[$0] == .list }

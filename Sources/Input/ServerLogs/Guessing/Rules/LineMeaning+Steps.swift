@@ -22,6 +22,11 @@ extension LineMeaning {
     if event?.hasMessage != true { server = server ?? fields[.sender] }
   }
 
+  /// The place of the candidate in a dump of the state, whether or not the rule reads it.
+  var reportedVote: Int? {
+    if case .reportsVote(let candidate)? = statement, mayBeServer(candidate) { candidate } else { nil }
+  }
+
   private var statement: RaftStatement? {
     if let candidate = RaftStatement.grantedVote(phrase, values), candidate != server {
       return .votes(for: candidate)

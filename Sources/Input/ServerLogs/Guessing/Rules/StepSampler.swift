@@ -3,7 +3,7 @@ struct StepSampler {
   private var rankedShapes: Set<Int> = []
 
   mutating func consider(
-    _ record: GuessingLogReader.Record, at number: Int, _ style: LogStyle,
+    _ record: GuessingLogReader.Record, at number: Int, _ logs: UnknownLogs,
     _ samples: inout [StepSample.Kind: StepSample]
   ) {
     let isNew =
@@ -13,15 +13,38 @@ struct StepSampler {
     for kind in StepSample.Kind.allCases where samples[kind]?.isChecked != true {
       if record.checkedKinds.contains(kind) {
         samples[kind] = StepSample(checked: LikelyStep.excerpt(of: record.line, kind), line: number)
-      } else if isNew, record.checkedKinds.isEmpty, record.rule?.mayHide(kind) != false,
-        let likely = LikelyStep(kind, record.line, style), likely.rank > samples[kind]?.rank ?? .min
+      } else if isNew, record.checkedKinds.isEmpty, let likely = Self.likely(kind, in: record, logs),
+        likely.rank > samples[kind]?.rank ?? .min
       {
         samples[kind] = StepSample(
           unread: LikelyStep.excerpt(of: record.line, kind), line: number, pattern: likely.pattern,
           rank: likely.rank)
-        samples[kind]?.isGuessed = record.rule?.kinds.contains { $0.rawValue == kind.rawValue } == true
+        samples[kind]?.isGuessed =
+          record.rule?.kinds.contains { $0.rawValue == kind.rawValue } == true && !record.appliesBareEntry
       }
     }
+  }
+
+  private static func likely(
+    _ kind: StepSample.Kind, in record: GuessingLogReader.Record, _ logs: UnknownLogs
+  )
+    -> LikelyStep?
+  {
+    if kind == .apply, record.appliesBareEntry {
+      guard !logs.habits.suggestsCommand, !logs.habits.showsEntries else { return nil }
+      return LikelyStep(bareApply: record.line, logs.style, termMayBeOfEntry: logs.habits.mayApplyEntryTerms)
+    }
+    return record.rule?.mayHide(kind) == false ? nil : LikelyStep(kind, record.line, logs.style)
+  }
+}
+
+extension GuessingLogReader.Record {
+  /// Whether it has named fields, and was read as an applied entry of which only the index is known.
+  fileprivate var appliesBareEntry: Bool {
+    guard line.record != nil, let rule, rule.events.first?.name == .applied, !rule.isPart else {
+      return false
+    }
+    return !rule.slots.contains(.field(.event(.payload))) && !rule.slots.contains(.field(.event(.term)))
   }
 }
 

@@ -43,6 +43,13 @@ struct LineEvent {
     return (ServerID(UInt32(server)), term)
   }
 
+  /// The change of a log that it shows, also by the entries of a message or by a commit index beside another step.
+  var changeOfLog: EventName? {
+    if [.entriesAppended, .logTruncated, .committed].contains(name) { return name }
+    if entries?.entries.isEmpty == false { return .entriesAppended }
+    return self[.state(.commitIndex, .after)] == nil ? nil : .committed
+  }
+
   /// Removes some fields, and returns their values.
   mutating func take(_ fields: [MappingField]) -> [LineFacts.Assignment] {
     defer { assignments.removeAll { fields.contains($0.field) } }
