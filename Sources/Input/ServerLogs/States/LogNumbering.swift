@@ -8,6 +8,7 @@ struct LogNumbering {
   private var hasIndexedEntries = false
   /// Whether the name of the commit index says that it is a number of entries.
   private var countsCommitted = false
+  private var latestCommitKey: FieldKey?
   /// Whether a commit index or a last index equals the number of entries, which no position from 0 does.
   private var reachesLength: Set<FieldMeaning> = []
   /// The lowest value of each field beside a log that has only its sentinel.
@@ -27,7 +28,10 @@ struct LogNumbering {
       negativeFields.insert(field)
     }
     if record[.lastIndex] == 0, record[.lastTerm] ?? 0 > 0 { hasEntryZero = true }
-    if record.field(.commitIndex)?.key.name.lowercased().contains("len") == true { countsCommitted = true }
+    if let key = record.field(.commitIndex)?.key, key !== latestCommitKey {
+      latestCommitKey = key
+      if key.name.lowercased().contains("len") { countsCommitted = true }
+    }
     if let log, record[.commitIndex] == log.count { hasFullCommit = true }
     guard let log, let first = log.first else { return }
     if first.index != nil { hasIndexedEntries = true }

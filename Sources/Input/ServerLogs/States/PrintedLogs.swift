@@ -66,10 +66,8 @@ struct PrintedLogs {
   /// Nil if the record has no log, or one that cannot be read.
   mutating func entries(of record: StateRecord, _ symbols: TraceSymbols? = nil) -> [EntryLayout.Entry]? {
     guard let list = record.value(.log).flatMap(PrintedList.init) else { return nil }
-    var layout = layout
-    defer { self.layout = layout }
     let kept = latest[record.server, default: LatestLog()].update(to: list, usesCommas: usesCommas) {
-      [lacksSentinel, termShift] printed in
+      printed in
       var entry = layout.entry(printed, symbols)
       if lacksSentinel { entry.mayBeSentinel = entry.term ?? 0 < 0 }
       entry.term = entry.term.map { $0 + termShift }

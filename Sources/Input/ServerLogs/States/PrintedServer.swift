@@ -123,7 +123,7 @@ struct PrintedServer {
 
   private func firstIndex(of log: [EntryLayout.Entry], in new: StateRecord, _ states: PrintedStates) -> Int? {
     let numbering = states.numbering
-    if states.placement.isOpen {
+    if states.placement.isOpen, new.has(.logOffset) || new.has(.lastIndex) {
       states.placement.learn(from: new, log, numbering)
       states.placement.narrow()
     }

@@ -94,7 +94,7 @@ package struct PrintedStateReader: TraceReader {
       servers = [:]
     }
     if records.isEmpty, !servers.isEmpty, RepeatedRuns.isHeading(text.bytes.span) { followsHeading = true }
-    let owners = records.map(owner)
+    let owners = records.map { owner(of: $0) }
     for (record, owner) in zip(records, owners) {
       campaigns[owner] = record.role == .candidate ? record[.term] : nil
     }

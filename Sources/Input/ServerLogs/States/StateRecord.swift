@@ -70,7 +70,9 @@ struct StateRecord {
     place(of: meaning).flatMap { fields[$0].key.sense }?.isVague == true
   }
 
-  mutating func remove(_ meaning: FieldMeaning) { fields.removeAll { $0.meaning == meaning } }
+  mutating func remove(_ meaning: FieldMeaning) {
+    if place(of: meaning) != nil { fields.removeAll { $0.meaning == meaning } }
+  }
 
   subscript(meaning: FieldMeaning) -> Int? {
     guard let place = place(of: meaning), let number = fields[place].number else { return nil }
