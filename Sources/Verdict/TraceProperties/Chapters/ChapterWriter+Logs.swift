@@ -146,8 +146,10 @@ extension ChapterWriter {
   /// Whether a follower without a recorded fault gets committed entries that it has missed.
   private func isCatchingUp(_ server: ServerID, from before: RecordedState, to state: RecordedState) -> Bool {
     let next = before.log.reach.next
-    guard state.log.reach >= next, before.log.end != nil else { return false }
-    if installation(in: state) != nil { return true }
+    guard state.log.reach >= next else { return false }
+    if installation(in: state) == .shown { return true }
+    guard before.log.end != nil else { return false }
+    if installation(in: state) == .probable { return true }
     guard next <= committed.index, !state.followsDropped else { return false }
     let missedTerm = state.log.term(at: next).map { $0 < state.term } == true
     return missedTerm || self[server].missedCommits >= Self.stalledCommits

@@ -140,8 +140,8 @@ extension ChapterFact {
     case .suffers: hitsLeader ? 5 : 2
     case .changesMembers: 4
     case .restarts(_, let lacking): lacking == nil ? 2 : 5
-    case .isReconnected, .starts: 2
-    case .stepsDown, .startsElection, .failsElections: 1
+    case .isReconnected, .starts, .failsElections: 2
+    case .stepsDown, .startsElection: 1
     }
   }
 }
