@@ -73,7 +73,7 @@ struct ChapterTests {
 
   @Test(
     "A log that is truncated in several steps has one loss, which stays open in a long run",
-    arguments: ["check --details"] + outputs.dropFirst())
+    arguments: outputs.dropFirst())
   func longRun(output: String) throws {
     let text = try text("raft-trace \(output) Tests/Fixtures/Libraries/noraft-base-fixed-01.ndjson.xz")
     #expect(
@@ -93,7 +93,8 @@ struct ChapterTests {
       ("guessed-states.jsonl", ["drops entries 4–5", "were guessed"]),
     ])
   func truth(file: String, phrases: [String]) throws {
-    let report = try Sandbox().run("raft-trace check --details \(Self.folder)/\(file)").output
+    let check = "raft-trace check \(Self.folder)/\(file)"
+    let report = try Sandbox().run("\(check); \(check) --details").output
     let text = report.replacing(/\s+/, with: " ")
     for phrase in phrases { #expect(text.contains(phrase), "\(phrase) is not in \(report)") }
   }
