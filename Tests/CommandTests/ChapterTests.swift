@@ -89,7 +89,7 @@ struct ChapterTests {
       ("split-with-one-down.ndjson", ["a, b, c and d are cut off"]),
       ("etcd-leader-cut-off.ndjson.gz", ["loses 3 uncommitted entries", ":116 Server 1 is cut off"]),
       ("etcd-snapshots.ndjson.gz", ["Server 3 installs a snapshot up to entry 15"]),
-      ("file-per-server", ["catches up to entry 14, probably by a snapshot", "no common order"]),
+      ("file-per-server", ["catches up to entry 14, probably by a snapshot", "earlier or later"]),
       ("guessed-states.jsonl", ["drops entries 4–5", "were guessed"]),
     ])
   func truth(file: String, phrases: [String]) throws {
@@ -107,6 +107,14 @@ struct ChapterTests {
     ])
   func warnings(file: String, phrase: String) throws {
     #expect(try text("raft-trace check \(Self.folder)/\(file)").contains(phrase))
+  }
+
+  @Test("An arrow and a box agree with the lines beside them")
+  func agreement() throws {
+    let repair = try text("raft-trace render --as mmd -o - \(Self.folder)/etcd-leader-cut-off.ndjson.gz")
+    #expect(repair.contains(/entries 6–8 %% \S+:206\s/), "\(repair)")
+    let graph = try text("raft-trace render --as dot -o - \(Self.folder)/printed-states.jsonl")
+    #expect(graph.contains("elm candidate, term 2"), "\(graph)")
   }
 
   @Test("A converted trace keeps its partitions")

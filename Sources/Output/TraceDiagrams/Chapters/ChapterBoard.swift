@@ -55,7 +55,7 @@ package struct ChapterBoard {
     }
     let description = words.chapters.all.flatMap(words.lines).map { $0.text + "." }
     return page.drawing(
-      footer: source.asList + ["Each server has the values that it showed last."] + remarks,
+      footer: source.asList + [ChapterWords.source] + remarks,
       description: description)
   }
 

@@ -38,7 +38,7 @@ package struct ChapterGraph {
       if chapter.isFolded { edge.set("style", "dashed") }
       statements += ["s\(number + 1)\(node.list)", "s\(number) -> s\(number + 1)\(edge.list)"]
     }
-    let notes = Self.legend(of: tables) + ["Each server has the values that it showed last."] + remarks
+    let notes = Self.legend(of: tables) + [ChapterWords.source] + remarks
     return GraphDrawing(
       dot: heading.graph(of: statements, notes: notes), nodeCount: tables.count, summary: summary)
   }

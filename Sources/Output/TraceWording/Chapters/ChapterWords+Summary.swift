@@ -31,7 +31,8 @@ extension ChapterWords {
       recording.endsWithCleanUp
         ? "Then all servers are stopped or cut off, probably because the test ends." : nil,
       recording.showsOrder
-        ? nil : "The servers' lines have no common order, so terms and indices give the order shown.",
+        ? nil
+        : "Terms and indices order the steps of different files, so some may have come earlier or later.",
       recording.isIncomplete ? "Parts of the run are missing from this account." : nil,
     ].compactMap(\.self)
   }

@@ -13,6 +13,9 @@ package struct ChapterWords {
     package var isSetback = false
   }
 
+  /// Where the values of a table come from; what is committed may be known from another server.
+  package static let source = "Roles, terms and logs are those that each server showed last."
+
   /// More servers than this are counted, and not named.
   private static let nameMaximum = 4
 

@@ -57,7 +57,13 @@ extension ChapterWriter {
     if let dropped = vainEntries(of: before, replacedIn: state) ?? shown {
       drop(dropped, from: server, at: state.position)
     }
-    let request = office.flatMap { ImpliedRequest(fromLeader: $0, to: server, from: before, to: state) }
+    var request = office.flatMap { ImpliedRequest(fromLeader: $0, to: server, from: before, to: state) }
+    // Within the leader's term, it has sent whatever takes the place of the dropped entries.
+    if let shown, let sent = request?.entries, before.term == state.term,
+      shown.indices.lowerBound < sent.lowerBound
+    {
+      request?.content = .entries(shown.indices.lowerBound...sent.upperBound)
+    }
     if self[server].lag == nil, isCatchingUp(server, from: before, to: state) {
       self[server].lag = .init(first: before.log.reach.next, last: committed.index)
     }

@@ -103,7 +103,9 @@ struct ChapterWriter {
     if isNewStanding { changeStanding(of: server, to: state) }
     if let before, !state.seeksOffice {
       // Without a common order, a follower may be the first to show the commit with which it catches up.
-      if !steps.recording.showsOrder { commit(by: server, in: state, after: before) }
+      var learned = state
+      if state.deed == .installs { learned.commitIndex = max(state.commitIndex, state.log.reach) }
+      if !steps.recording.showsOrder { commit(by: server, in: learned, after: before) }
       follow(server, from: before, to: state)
     }
     self[server].state = state
@@ -120,7 +122,7 @@ struct ChapterWriter {
     if let office, state.leads {
       if office.term != leader?.term { elect(office, at: state.position) }
     } else if office != nil, state.seeksOffice {
-      beginWinningCandidacy(of: server, at: state.position)
+      beginWinningCandidacy(of: server, in: state)
     } else if state.seeksOffice, record.offices(in: state.term...state.term).isEmpty {
       failElection(of: server, in: state)
     } else if state.role == .follower, server == leader?.server, self[server].state?.leads == true {
@@ -129,11 +131,14 @@ struct ChapterWriter {
     }
   }
 
-  private mutating func beginWinningCandidacy(of server: ServerID, at line: SourcePosition) {
+  private mutating func beginWinningCandidacy(of server: ServerID, in state: RecordedState) {
     guard let leader, nextEnd == nil else { return }
     let course = self[leader.server]
     let showsNoFault = course.state?.leads == true && !course.isDown && !course.isCutOff
-    if showsNoFault, failure == nil { tell(.startsElection, of: server, at: line) }
+    if showsNoFault, failure == nil {
+      tell(.startsElection, of: server, at: state.position)
+      self[server].state = state
+    }
     closeCommit()
     nextEnd = currentEnd
   }

@@ -91,7 +91,7 @@ struct TurnRecorder {
     }
     let isCertain = state.log.reach == receivedSnapshots[slot]
     let jumps = state.log.reach > reach.next && event.observation.snapshotIndex == .known(state.log.reach)
-    receivedSnapshots[slot] = .zero
+    if state.log.reach >= receivedSnapshots[slot] { receivedSnapshots[slot] = .zero }
     guard isCertain || jumps, state.deed != .installs, state.deed != .appends else { return false }
     Self.makeRoom(in: &installations)
     installations.append(Installation(slot: slot, rank: state.rank, isCertain: isCertain))
