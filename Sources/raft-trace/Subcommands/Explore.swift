@@ -70,7 +70,7 @@ struct Explore: Subcommand {
   @Option(
     name: [.customShort("o"), .customLong("output")],
     help: ArgumentHelp(
-      "Write the shortest counterexample to this file, or - for standard output.", valueName: "file"),
+      "Write the shortest counterexample to this file. Use - for standard output.", valueName: "file"),
     completion: .file())
   var counterexample: String?
 

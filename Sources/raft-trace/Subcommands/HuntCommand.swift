@@ -42,7 +42,8 @@ struct HuntCommand: Subcommand {
 
   @Option(
     name: [.customShort("o"), .customLong("output")],
-    help: ArgumentHelp("Write the counterexample to this file, or - for standard output.", valueName: "file"),
+    help: ArgumentHelp(
+      "Write the counterexample to this file. Use - for standard output.", valueName: "file"),
     completion: .file())
   var counterexample: String?
 

@@ -119,7 +119,7 @@ struct OneStoryTests {
     #expect(headline(try sandbox.run("raft-trace check less.ndjson").output) == headline(report))
   }
 
-  /// Each arrow must be a message, or a decision on a vote request, on one of the lines of its comment.
+  /// Each arrow must be a message, a decision on a vote request, or an append marked as inferred, on one of the lines of its comment.
   private func expectArrowsInTrace(_ files: String, _ sandbox: Sandbox) throws {
     let mermaid = try sandbox.run("raft-trace render -o - --output-format mmd \(files)").output
     let events = try sandbox.run("raft-trace convert \(files)").output.split(separator: "\n").map {
@@ -142,6 +142,9 @@ struct OneStoryTests {
       let isShown = events.contains { event in
         let at = event["at"]?.text?.split(separator: "/").last?.prefix { $0 != "#" }
         guard let at, lines.contains(String(at)) else { return false }
+        if arrow.5.hasPrefix("entr"), arrow.5.hasSuffix("(inferred)") {
+          return event["event"]?.text == "entriesAppended" && lane(event["server"]) == String(arrow.4)
+        }
         let message = event["message"] ?? event
         let ends = [lane(message["from"] ?? event["candidate"]), lane(message["to"] ?? event["server"])]
         let isReply = message["type"]?.text?.hasSuffix("Response") == true

@@ -89,7 +89,7 @@ struct SequenceDiagramBuilder {
       drawPartition(cuttingOff: selected.cue?.cutOff ?? [])
       loop = selected.cue?.loop
       for arrow in named.arriving(at: place) { drawNamed(arrow) }
-      for request in selected.cue?.inferred ?? [] { drawInferred(request) }
+      for request in selected.cue?.inferred ?? [] { drawInferred(request, at: place) }
       draw(place)
       for arrow in named.open(from: place) { drawNamed(arrow) }
       drawHandlers(at: selected)
@@ -135,12 +135,13 @@ struct SequenceDiagramBuilder {
     add(.note(Note(participant: 0, lines: [text], witness: nil, isAcross: true)), at: nil)
   }
 
-  private mutating func drawInferred(_ request: ImpliedRequest) {
+  private mutating func drawInferred(_ request: ImpliedRequest, at place: Int) {
     guard let source = participants.lane(of: request.sender),
       let destination = participants.lane(of: request.receiver)
     else { return }
     let label = ChapterWords.label(of: request, isInferred: true)
     add(.arrow(Arrow(from: source, to: destination, requesting: label)), at: nil)
+    stage([place])
   }
 
   private mutating func drawHandlers(at selected: SelectedEvent) {
