@@ -129,6 +129,9 @@ struct AttributionTests {
     try #require(sandbox.text(of: "trace.ndjson").ranges(of: "snapshotInstalled").count >= 20)
     #expect(outcome.status == 0, "\(outcome)")
     #expect(outcome.output.contains("\n\nThe check found no wrong step."), "\(outcome)")
-    #expect(!outcome.output.contains(/[Ss]napshot|[Ww]arning|Also seen|To confirm/), "\(outcome)")
+    // The chapters count the snapshots, which is no finding.
+    #expect(outcome.output.contains(/20\s+installed\s+snapshots/), "\(outcome)")
+    let rest = outcome.output.replacing(/20\s+installed\s+snapshots/, with: "")
+    #expect(!rest.contains(/[Ss]napshot|[Ww]arning|Also seen|To confirm/), "\(outcome)")
   }
 }
