@@ -65,7 +65,7 @@ struct ConvertToTests {
 
   @Test(
     "States of a complete sample show the same violations of what they hold",
-    arguments: wholeTraces, ["itf", "tlc-json"])
+    arguments: try Samples.violatingTraces().filter { wholeTraces.contains($0) }, ["itf", "tlc-json"])
   func states(_ file: String, format: String) throws {
     let sandbox = try Sandbox()
     let original = try properties(try sandbox.run("raft-trace check --output json \(file)").output)
