@@ -39,6 +39,14 @@ struct ReportFilesTests {
     _ = try JSONValue(text)
   }
 
+  @Test("A SARIF rule has the three texts that GitHub requires")
+  func sarifRuleTexts() {
+    let text = SARIFRun("a", unread: "b").document(version: "1").filter { !$0.isWhitespace }
+    for key in ["shortDescription", "fullDescription", "help"] {
+      #expect(text.contains(#""\#(key)":{"text":""#), "\(key)")
+    }
+  }
+
   @Test("Names of files and servers cannot leave their place")
   func hostileNames() throws {
     var fixture = ReportFixture(servers: ["a|b<script>", "`]]>&\u{1}"])

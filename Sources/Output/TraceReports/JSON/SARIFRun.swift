@@ -56,6 +56,8 @@ package struct SARIFRun: Sendable {
       element.member("id", rule.id)
       element.object("shortDescription") { $0.member("text", rule.summary) }
       element.object("fullDescription") { $0.member("text", rule.why) }
+      // GitHub requires this text, and shows it beside each alert.
+      element.object("help") { $0.member("text", rule.why) }
     }
   }
 
