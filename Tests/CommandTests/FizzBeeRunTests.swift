@@ -44,4 +44,43 @@ struct FizzBeeRunTests {
     let lines = (outcome.output + outcome.errors).split(separator: "\n")
     #expect(lines.map { $0.contains("FizzBee wrote no counterexample") } == [true])
   }
+
+  private static let runs = ["10", "20", "30"].map { "run_2026-05-06_09-\($0)-00" }
+
+  /// An `out` folder in which the first runs have failed, and the others have left no trace.
+  private static func sandbox(runs count: Int, failed: Int, hasLink: Bool) throws -> Sandbox {
+    let sandbox = try Sandbox()
+    for (number, run) in runs.prefix(count).enumerated() {
+      _ = try sandbox.run("mkdir -p out/\(run) && echo '{}' > out/\(run)/state_config.json")
+      if number < failed { _ = try sandbox.run("cp \(graph) out/\(run)") }
+    }
+    if hasLink { _ = try sandbox.run("ln -s \(runs[count - 1]) out/latest") }
+    return sandbox
+  }
+
+  @Test(
+    "A newer run without a trace is named beside the run that is read", arguments: [1, 2], [false, true])
+  func newerRunWithoutTrace(failed: Int, hasLink: Bool) throws {
+    let outcome = try Self.sandbox(runs: 3, failed: failed, hasLink: hasLink).run("raft-trace check out")
+    let expected =
+      "raft-trace: read out/\(Self.runs[failed - 1]), which is an older run; "
+      + "the newest, \(Self.runs[2]), left no trace (a passing simulation writes none)\n"
+    #expect(outcome.status == 1)
+    #expect(outcome.errors == expected)
+  }
+
+  @Test("The newest run is read and named, also through its link", arguments: [1, 2, 3], [false, true])
+  func newestRun(count: Int, hasLink: Bool) throws {
+    let outcome = try Self.sandbox(runs: count, failed: count, hasLink: hasLink).run("raft-trace check out")
+    let place = count == 1 ? "the only run" : "the newest of \(count) runs"
+    #expect(outcome.errors.hasPrefix("raft-trace: read out/\(Self.runs[count - 1]), \(place)"), "\(outcome)")
+    #expect(!outcome.output.contains("behaviors"))
+  }
+
+  @Test("A run that the user names needs no remark", arguments: [runs[0], runs[0] + "/", "latest"])
+  func namedRun(name: String) throws {
+    let outcome = try Self.sandbox(runs: 2, failed: 2, hasLink: true).run("raft-trace check out/\(name)")
+    #expect(outcome.status == 1)
+    #expect(outcome.errors == "")
+  }
 }

@@ -83,13 +83,15 @@ public struct InputFiles: Sendable {
       throw ReadingError(
         file: name, kind: .unreadable(reason: "the \(kind) contains no file in a known format"))
     }
-    if !selection.skippedNames.isEmpty {
-      omissions.append(.unrecognized(names: selection.skippedNames, folder: name))
-    }
+    let areFizzBeeRuns = selection.traces.allSatisfy(FizzBeeRun.standsForRun)
+    let skipped = selection.skippedNames.filter { !(areFizzBeeRuns && FizzBeeRun.isByproduct($0)) }
+    if !skipped.isEmpty { omissions.append(.unrecognized(names: skipped, folder: name)) }
     // Each behavior is checked on its own, so runs of FizzBee cannot contradict each other.
-    if selection.traces.allSatisfy(FizzBeeRun.standsForRun) {
-      guard let newest = FizzBeeRun.newest(among: selection.traces) else { return selection.traces }
-      omissions.append(.subfolders(names: newest.earlier, folder: newest.folder))
+    if areFizzBeeRuns {
+      guard let newest = FizzBeeRun.newest(among: selection.traces, below: name) else {
+        return selection.traces
+      }
+      omissions.append(.subfolders(names: newest.others, folder: newest.folder))
       return [newest.path]
     }
     let run = try RunSelection(selection.traces, below: name, options: options)
@@ -106,7 +108,7 @@ extension InputFiles.Omission: CustomStringConvertible {
     case .unrecognized(let names, let folder):
       "\(ReadingError.escape(folder)): skipped files in no known format: \(names.map { ReadingError.escape($0) }.joined(separator: ", "))"
     case .subfolders(let names, let folder) where ([folder] + names).allSatisfy(FizzBeeRun.isRunFolder):
-      "read \(ReadingError.escape(folder)), the newest of \(names.count + 1) runs; pass the folder of another to read that"
+      Self.describe(run: folder, beside: names)
     case .subfolders(let names, let folder):
       "\(ReadingError.escape(folder)): skipped sub-folders that may be from another run: "
         + names.prefix(5).map { ReadingError.escape($0) }.joined(separator: ", ")
@@ -115,5 +117,17 @@ extension InputFiles.Omission: CustomStringConvertible {
     case .copy(let path, let original):
       "\(ReadingError.escape(path)) is a copy of \(ReadingError.escape(original)) and is skipped"
     }
+  }
+
+  /// Names the run of FizzBee that is read, which is the newest one that has a trace.
+  private static func describe(run folder: String, beside others: [String]) -> String {
+    let read = "read \(ReadingError.escape(folder))"
+    guard !others.isEmpty else { return "\(read), the only run" }
+    let name = String(folder.split(separator: "/").last ?? "")
+    guard let newest = others.max(), newest > name else {
+      return "\(read), the newest of \(others.count + 1) runs; pass the folder of another to read that"
+    }
+    return "\(read), which is an older run; the newest, \(ReadingError.escape(newest)), left no trace "
+      + "(a passing simulation writes none)"
   }
 }

@@ -3,6 +3,8 @@ package enum FizzBeeRun {
   /// The files with the path and its calls, the better one first.
   private static let pathNames = ["error-graph.json", "nodes_errors.pb"]
   private static let consoleName = "console.txt"
+  /// The link in `out` to the newest run.
+  private static let latestName = "latest"
   private static let otherNames = [
     "adjacency_lists_errors.pb", "error-graph.dot", "error-states.html", "graph.dot", "communication.dot",
     "state_config.json", "spec_ast.json",
@@ -20,15 +22,26 @@ package enum FizzBeeRun {
     }
   }
 
-  /// The newest of several runs in one `out` folder, with the folders of the others; nil for any other paths.
-  package static func newest(among paths: [String]) -> (path: String, folder: String, earlier: [String])? {
-    let runs = paths.map { String(folder(of: $0).dropLast()) }.filter { name(of: $0) != "latest" }.sorted()
-    guard let last = runs.last, runs.count > 1, Set(runs.map(folder)).count == 1,
-      runs.allSatisfy(isRunFolder),
-      let path = paths.first(where: { folder(of: $0) == last + "/" })
-    else { return nil }
-    return (path, last, runs.dropLast().map(name))
+  /// The newest run with a trace among those in one `out` folder below `root`; nil for any other paths.
+  ///
+  /// `others` names the remaining runs. It includes those without a trace, such as a simulation that passed.
+  package static func newest(among paths: [String], below root: String) -> (
+    path: String, folder: String, others: [String]
+  )? {
+    let isRootARun = paths.contains { [root, root + "/"].contains(folder(of: $0)) }
+    let runs = paths.map { (path: $0, folder: runFolder(of: $0)) }.filter {
+      name(of: $0.folder) != latestName
+    }
+    guard !isRootARun, let newest = runs.max(by: { $0.folder < $1.folder }) else { return nil }
+    let out = folder(of: newest.folder)
+    let areSiblings = runs.allSatisfy { isRunFolder($0.folder) && folder(of: $0.folder) == out }
+    guard areSiblings else { return nil }
+    let all = Folder.names(in: String(out.dropLast())).filter(isRunFolder)
+    return (newest.path, newest.folder, all.filter { $0 != name(of: newest.folder) })
   }
+
+  /// Whether FizzBee writes a file of this name into a run's folder, although it holds no trace.
+  package static func isByproduct(_ path: String) -> Bool { otherNames.contains(name(of: path)) }
 
   /// Whether a name has the form `run_2026-05-06_09-10-00`.
   package static func isRunFolder(_ path: String) -> Bool {
@@ -87,6 +100,13 @@ package enum FizzBeeRun {
   /// Whether a name has the form `nodes_000000_of_000002.pb`.
   private static func isShard(_ path: String, of content: String) -> Bool {
     name(of: path).filter { !$0.isNumber } == "\(content)__of_.pb"
+  }
+
+  /// The folder of a file's run, under its own name if the path leads through the link to it.
+  private static func runFolder(of path: String) -> String {
+    let run = String(folder(of: path).dropLast())
+    guard name(of: run) == latestName, let target = Platform.absolutePath(of: run) else { return run }
+    return folder(of: run) + name(of: target)
   }
 
   /// The folder with its final slash.
