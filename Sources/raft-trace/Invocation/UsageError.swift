@@ -4,6 +4,9 @@ import TraceRendering
 
 /// Reports mistakes on the command line.
 enum UsageError {
+  /// The options of other programs, with the option that does the same here.
+  private static let synonyms = ["--verbose": "--details", "-v": "--details"]
+
   /// Prints a message with the usage of the command, in the parser's layout, and returns the exit status.
   static func report(_ message: String, of command: (any Subcommand.Type)?) -> ExitCode {
     let page = HelpPage(of: command)
@@ -28,6 +31,7 @@ enum UsageError {
 
   /// Asks whether the word is the beginning of a name or a typo; nil if no name is similar.
   static func suggestion(for word: String, among names: [String]) -> String? {
+    if let synonym = synonyms[word], names.contains(synonym) { return "Did you mean '\(synonym)'?" }
     func bare(_ text: String) -> String { String(text.drop { $0 == "-" }) }
     guard bare(word).count > 1 else { return nil }
     var similar = names.filter { bare($0).hasPrefix(bare(word)) }

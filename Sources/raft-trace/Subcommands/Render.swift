@@ -111,6 +111,7 @@ struct Render: Subcommand {
     allowance.warnOfIdleNames()
     let format = try format
     let input = try input.resolved(output: overwrite.output(output), marks: picture.marks)
+    suggestOutputOption()
     if format == .html {
       let wasReadToEnd = try input.writeViewer(
         to: output, limit: max, filter: filter, notes: picture, allowed: allowance.names)
@@ -166,6 +167,16 @@ struct Render: Subcommand {
     try drawing.write(to: output, protecting: input.protected)
     Console.say(ifInconclusive: result)
     if !result.wasReadToEnd { throw ExitStatus.malformedInput.code }
+  }
+
+  /// Points to `-o` if the last input was probably meant as the output, as in `render t.jsonl out.svg`.
+  private func suggestOutputOption() {
+    guard chosenOutput == nil, input.files.count > 1, let path = input.files.last else { return }
+    // Markdown, Mermaid and DOT can also be inputs.
+    let mayBeInput = Platform.status(of: path) != nil && ExistingFile(at: path) != .earlierOutput
+    guard PictureFile(path: path) != nil, !mayBeInput else { return }
+    let name = ReadingError.escape(path)
+    Console.say("raft-trace: \(name) is treated as an input; to write the diagram there, use '-o \(name)'")
   }
 
   /// Chooses the events to draw, based on the result of the check.
