@@ -18,10 +18,10 @@ struct Explore: Subcommand {
           --heartbeat-rounds 0 --no-crashes
 
       The search is breadth-first, so it finds a shortest counterexample. The last example finds a violation in \
-      FizzBee's Raft tutorial, whose properties hold with one action at a time but not with two. With --mutation, the \
+      FizzBee's Raft tutorial, whose invariants hold with one action at a time but not with two. With --mutation, the \
       default bounds are those that expose the mutation.
 
-      Exit status: 0 if no property is violated within the bounds, 1 if one is.
+      Exit status: 0 if no invariant is violated within the bounds, 1 if one is.
       """)
 
   static let commonOptions = [
@@ -57,14 +57,14 @@ struct Explore: Subcommand {
   @OptionGroup(title: "Stepping by hand") var whiteboard: ServeArguments
 
   @Option(
-    help: ArgumentHelp("Check only this property. May be repeated.", valueName: "property"),
+    help: ArgumentHelp("Check only this invariant. May be repeated.", valueName: "invariant"),
     completion: .names(propertyNames))
   var only: [String] = []
 
-  @Flag(help: "Continue after the first violation, to find other violated properties.")
+  @Flag(help: "Continue after the first violation, to find other violated invariants.")
   var keepGoing = false
 
-  @Flag(help: "List every property and every \"sometimes\" condition with its result.")
+  @Flag(help: "List every invariant and every \"sometimes\" condition with its result.")
   var details = false
 
   @Option(
@@ -209,6 +209,6 @@ struct Explore: Subcommand {
   private static func property(_ name: String, of system: some TransitionSystem) throws -> String {
     let known = system.properties.map(\.name)
     if let match = known.first(where: { $0.lowercased() == name.lowercased() }) { return match }
-    throw ValidationError("Unknown property '\(name)'. Valid names: \(known.joined(separator: ", ")).")
+    throw ValidationError("Unknown invariant '\(name)'. Valid names: \(known.joined(separator: ", ")).")
   }
 }

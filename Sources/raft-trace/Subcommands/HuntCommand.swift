@@ -16,7 +16,7 @@ struct HuntCommand: Subcommand {
         raft-trace hunt --mutation vote-twice -o counterexample.ndjson
 
       Random walks reach deeper states than explore, but they are not exhaustive: finding nothing does not prove that \
-      the model is correct. The first walk that violates a property is reduced to the steps that the violation needs. \
+      the model is correct. The first walk that violates an invariant is reduced to the steps that the violation needs. \
       The same seed gives the same result.
 
       Exit status: 1 if a violation was found, 2 if none was.

@@ -50,7 +50,7 @@ struct ExplorationTextTests {
   @Test("Without details, properties are counted and not listed")
   func counts() {
     let text = ExplorationText(Self.report(violates: false)).text
-    #expect(text.contains("Checked 2 properties: 0 violated") && text.contains("(see --details)"))
+    #expect(text.contains("Checked 2 invariants: 0 violated") && text.contains("(see --details)"))
     #expect(!text.contains("ElectionSafety") && !text.contains("LogMatching"))
   }
 }

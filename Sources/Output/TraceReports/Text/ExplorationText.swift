@@ -34,7 +34,7 @@ public struct ExplorationText {
     guard let first = report.broken.first else {
       let extent = report.isExhaustive ? "within the bounds" : "that was explored"
       page.flow(
-        [TextSpan("HOLDS", .held), TextSpan("– no step \(extent) violates a property")], hanging: 4)
+        [TextSpan("HOLDS", .held), TextSpan("– no step \(extent) violates an invariant")], hanging: 4)
       page.blank()
       return
     }
@@ -77,7 +77,7 @@ public struct ExplorationText {
       [
         TextSpan("Checked", .heading),
         TextSpan(
-          "\(Numerals.count(report.properties.count, "property", "properties")): \(report.broken.count) violated, "
+          "\(Numerals.count(report.properties.count, "invariant")): \(report.broken.count) violated, "
             + "\(decided.count) held,"),
         TextSpan("\(undecided.count) not observable", isUnbroken: true),
       ] + (options.isDetailed ? [] : [TextSpan("(see --details)", .remark, isUnbroken: true)]), hanging: 4)

@@ -157,7 +157,7 @@ package struct StateSpaceGraph<System: TransitionSystem> {
       finding.map {
         "Violates \($0.property): \($0.sentence), after \(Numerals.count(path.steps.count, "step"))"
       }
-      ?? "No step \(scope) violates a property"
+      ?? "No step \(scope) violates an invariant"
     graph.explanation = "\(report.model). Bounds: \(report.bounds.joined(separator: ", "))."
     let count = Numerals.count(census.stateCounts.reduce(0, +), "state")
     let origin = graph.fold == .whole && !path.steps.isEmpty ? "the counterexample" : "the initial state"
