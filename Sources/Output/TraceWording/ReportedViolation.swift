@@ -33,7 +33,7 @@ package enum ReportedViolation: Sendable {
   package var name: String {
     switch self {
     case .property(let violation): violation.kind.name
-    case .step: "Raft"
+    case .step: ConformanceDescription.headlineName
     }
   }
 

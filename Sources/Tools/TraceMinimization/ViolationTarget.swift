@@ -87,6 +87,9 @@ public enum ViolationTarget: Hashable, Sendable {
     }
   }
 
+  /// The same name as text reports print it.
+  package func displayName(in report: CheckReport) -> String { ReplayRule.displayName(for: name(in: report)) }
+
   func isLeading(in report: CheckReport) -> Bool { Self.all(of: report).first == self }
 
   /// Whether a report shows it.

@@ -24,6 +24,12 @@ extension Minimize {
     }
     let isAskedFor = try Self.named(property, targets, report)
     if let target = targets.first(where: isAskedFor) { return target }
+    // A rule and the property of the same name are found by different layers, and a trace may show only one of them.
+    if let twin = CheckName.rule(named: property)?.namingProperty ?? CheckName.named(property)?.property,
+      let target = targets.first(where: { $0.displayName(in: report) == twin.name })
+    {
+      return target
+    }
     let what =
       targets.isEmpty
       ? Self.nothingViolated(report, context) : "it \(Self.verb(report)) \(Self.names(targets, report))"
@@ -35,7 +41,7 @@ extension Minimize {
   private static func named(
     _ name: String, _ targets: [ViolationTarget], _ report: CheckReport
   ) throws -> (ViolationTarget) -> Bool {
-    let rule = ReplayRule.all.first { $0.name.lowercased() == name.lowercased() }
+    let rule = CheckName.rule(named: name)
     // Rules can share a public `ReplayRequirement`, so the report must show that this exact rule failed.
     let isBroken = report.conformance?.refutations.contains { $0.nearMisses.first?.rule == rule } ?? false
     let requirement = isBroken ? rule?.requirement : nil
@@ -71,6 +77,6 @@ extension Minimize {
   }
 
   private static func names(_ targets: [ViolationTarget], _ report: CheckReport) -> String {
-    targets.map { $0.name(in: report) }.uniqued.joined(separator: ", ")
+    targets.map { $0.displayName(in: report) }.uniqued.joined(separator: ", ")
   }
 }

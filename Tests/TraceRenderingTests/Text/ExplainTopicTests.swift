@@ -20,7 +20,7 @@ struct ExplainTopicTests {
   }
 
   private static let catalogues: [[String]] = [
-    PropertyKind.all.map(\.name), ReplayRule.all.map(\.name), ReplayRule.stepNames,
+    PropertyKind.all.map(\.name), ReplayRule.all.map(\.displayName), ReplayRule.stepNames,
     names(RaftTraceChecker.ClashKind.self),
     names(CheckLayer.self), InvariantCatalogue.all.map { $0.name }, MutationCatalogue.all.map { $0.name },
     names(SometimesCondition.self), names(ModelFeature.self), names(TutorialProperty.self),
@@ -77,13 +77,22 @@ struct ExplainTopicTests {
     #expect(words.contains("read-without-heartbeat"))
   }
 
-  @Test("The exact spelling decides between similar names, and any other spelling finds both")
+  @Test("Each spelling of a name finds its one topic")
   func spelling() {
-    #expect(ExplainTopic.named("followerCommitBound") == [.rule(ReplayRule(.followerCommitBound))])
+    #expect(ExplainTopic.named("followerCommitBound") == [.property(.followerCommitBound)])
     #expect(ExplainTopic.named("FollowerCommitBound") == [.property(.followerCommitBound)])
-    #expect(ExplainTopic.named("followercommitbound").count == 2)
+    #expect(ExplainTopic.named("followercommitbound") == [.property(.followerCommitBound)])
+    #expect(ExplainTopic.named("Raft") == [.conformance])
     #expect(ExplainTopic.named("VoteTwice").map(\.name) == ["vote-twice"])
     #expect(ExplainTopic.named("VoteDurably").isEmpty)
     #expect(ExplainTopic.names(similarTo: "VoteDurably") == ["VoteDurable"])
+  }
+
+  @Test("Both spellings of a rule give one page, which has its formula", arguments: ReplayRule.all)
+  func onePage(_ rule: ReplayRule) {
+    let words = text(rule.name).split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    #expect(text(rule.name) == text(rule.displayName))
+    #expect(words.hasPrefix("\(rule.displayName) – "))
+    #expect(words.contains("requires \(rule.formula) "))
   }
 }

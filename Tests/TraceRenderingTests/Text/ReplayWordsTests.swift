@@ -68,7 +68,7 @@ struct ReplayWordsTests {
   func conformance() {
     let words = ExplainText().conformance.split { $0.isWhitespace || $0 == "," }
     for requirement in ReplayRequirement.allCases {
-      #expect(words.count { $0 == requirement.rawValue } == 1, "\(requirement)")
+      #expect(words.count { $0 == ReplayRule.displayName(for: requirement.rawValue) } == 1, "\(requirement)")
     }
     #expect(ExplainText().conformance.split(separator: "\n").allSatisfy { $0.count <= 80 })
   }

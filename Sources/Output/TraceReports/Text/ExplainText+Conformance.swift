@@ -20,6 +20,14 @@ extension ExplainText {
     page(about: rule.name, rule.sentence, .reference(rule.reference)) { write(rule, to: &$0) }
   }
 
+  /// Adds the requirement of the replay that has the name of a property, if there is one.
+  func writeRule(namedAfter kind: PropertyKind, to page: inout TextPage) {
+    guard let rule = ReplayRule.all.first(where: { $0.namingProperty == kind }) else { return }
+    page.blank()
+    page.flow([TextSpan("In the replay", .heading), TextSpan("(JSON calls this rule \(rule.name))")])
+    write(rule, to: &page)
+  }
+
   private func write(_ rule: ReplayRule, to page: inout TextPage) {
     page.flow(
       [TextSpan(rule.stepName, .heading), TextSpan("requires \(rule.formula)")], indent: 2, hanging: 4)
@@ -60,7 +68,7 @@ extension ExplainText {
     let steps = ReplayRule.stepNames
     let column = 4 + (steps.map(\.count).max() ?? 0)
     for step in steps {
-      let names = ReplayRule.all.filter { $0.stepName == step }.map(\.name)
+      let names = ReplayRule.all.filter { $0.stepName == step }.map(\.displayName)
       page.entry(TextSpan(step), column: column, [TextSpan(names.joined(separator: ", "))])
     }
     page.blank()

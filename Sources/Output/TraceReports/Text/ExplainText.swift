@@ -15,6 +15,7 @@ public struct ExplainText {
       writeReason(description.why, to: &page)
       writeNeeds(description.needs, to: &page)
       page.flow([TextSpan("Source", .heading), TextSpan(description.sourceFile, .location)])
+      writeRule(namedAfter: description.kind, to: &page)
     }
   }
 

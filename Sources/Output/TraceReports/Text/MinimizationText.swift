@@ -32,7 +32,7 @@ public struct MinimizationText {
 
   /// What is wrong in a model's counterexample, with every step that remains.
   private func story(_ account: BehaviorAccount) -> [TextPage] {
-    let name = account.violation?.name ?? minimization.target.name(in: summary.report)
+    let name = account.violation?.name ?? minimization.target.displayName(in: summary.report)
     let heading = [
       TextSpan("VIOLATES", .violated), TextSpan(name, .heading), TextSpan("– \(account.headline)"),
     ]
@@ -175,8 +175,9 @@ public struct MinimizationText {
     var context = summary.context
     context.diagnosis = Diagnosis(report, statistics: context.diagnosis?.statistics)
     let frame = ScreenFrame(ReportText(report, context: context, options: options))
-    let others = ViolationTarget.all(of: summary.report).map { $0.name(in: summary.report) }
-      .filter { $0 != minimization.target.name(in: summary.report) }.uniqued
+    let target = minimization.target.name(in: summary.report)
+    let others = ViolationTarget.all(of: summary.report).filter { $0.name(in: summary.report) != target }
+      .map { $0.displayName(in: summary.report) }.filter { $0 != target }.uniqued
     guard frame.diagnosis.story != nil, var story = frame.headline.story else {
       return others.isEmpty
         ? [] : [section { $0.labelled(report.alsoViolatedLabel, others.joined(separator: ", ")) }]

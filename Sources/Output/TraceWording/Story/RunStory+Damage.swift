@@ -13,7 +13,7 @@ extension RunStory {
       return "Unknown, because the trace shows too little of the logs and commits."
     }
     guard report.possibleHabit(in: story.group) == nil else { return "None is shown." }
-    let rules = story.subject.refutation?.nearMisses.map(\.rule.name) ?? []
+    let rules = story.subject.refutation?.nearMisses.map(\.rule.displayName) ?? []
     let name = story.subject.violation?.kind.name ?? String(joining: rules, with: ",")
     return "None is shown." + (name.map { " If intended, use --allow \($0)." } ?? "")
   }

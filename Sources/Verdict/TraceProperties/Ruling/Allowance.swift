@@ -54,24 +54,6 @@ struct Allowance {
   }
 }
 
-extension PropertyKind {
-  /// The twins beyond the one rule that `BehaviorFinding.rules` gives a property.
-  private static let furtherTwins: [PropertyKind: [RuleTable]] = [
-    .oneVotePerTerm: [.grantNeedsVote],
-    .voteDurable: [.voteIsKept],
-    .termMonotonic: [.restartKeepsTerm],
-    .identityStable: [.restartKeepsTerm],
-    .campaignWellFormed: [.candidateRaisesTerm],
-    .appliedLeCommit: [.appliedWithinCommit],
-    .applyInOrder: [.appliedInOrder],
-    .followerCommitBound: [.commitNeedsCause],
-  ]
-  private static let twins = BehaviorFinding.rules.mapValues { [$0] }.merging(furtherTwins) { $0 + $1 }
-
-  /// The rules of the replay that state the same requirement.
-  fileprivate var twinRules: [RuleTable] { Self.twins[self] ?? [] }
-}
-
 extension Violation {
   /// The rules whose departure it is; state that is lost in a restart breaks another rule than state that a handler changes.
   var twinRules: [RuleTable] {

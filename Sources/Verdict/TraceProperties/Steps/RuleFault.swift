@@ -72,7 +72,7 @@ package enum RuleFault: Hashable, Sendable {
     }
   }
 
-  /// The name that reports, `explain` and `--allow` have for it.
+  /// The rule of the replay that it breaks.
   package var rule: RuleTable {
     switch self {
     case .lowersTerm(_, _, let inRestart): inRestart ? .restartKeepsTerm : .termDoesNotFall

@@ -1,5 +1,7 @@
 /// The description of the replay in `raft-trace explain`.
 public enum ConformanceDescription {
+  /// The name in the headline `VIOLATES Raft`, which `--only` and `explain` also accept.
+  package static let headlineName = "Raft"
   /// The name of the layer in reports, and as the argument of `--only` and `explain`.
   public static let name = "Conformance"
   /// As `PropertyDescription.sentence`.

@@ -12,7 +12,7 @@ public struct ReplayRule: Hashable, Sendable {
     return names
   }
 
-  /// The name in reports, which `raft-trace explain` accepts.
+  /// The name in JSON, which `raft-trace explain` and the options accept.
   public var name: String { entry.rawValue }
 
   /// The requirement in one sentence, lower case at the start and without a full stop.

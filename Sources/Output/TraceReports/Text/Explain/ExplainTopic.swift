@@ -1,4 +1,5 @@
 package import RaftTraceChecker
+import TraceFormat
 
 /// Something that a command prints by name and that `raft-trace explain` explains.
 package enum ExplainTopic: Hashable, Sendable {
@@ -25,11 +26,20 @@ package enum ExplainTopic: Hashable, Sendable {
     }
   }
 
-  /// The topics with exactly this name, or else those whose name differs only in case and punctuation.
+  /// The topics for a name; a rule that has the name of a property is explained with that property.
   package static func named(_ name: String) -> [ExplainTopic] {
+    spelled(name).map { topic in
+      guard case .rule(let rule) = topic, let kind = rule.namingProperty else { return topic }
+      return .property(kind)
+    }.uniqued
+  }
+
+  /// The topics with exactly this name, or else those whose name differs only in case and punctuation.
+  private static func spelled(_ name: String) -> [ExplainTopic] {
     let exact = all.filter { $0.name == name }
     if !exact.isEmpty { return exact }
     let wanted = folded(name)
+    if wanted == folded(ConformanceDescription.headlineName) { return [.conformance] }
     let matches = all.filter { folded($0.name) == wanted }
     // `conformance` means the replay, however it is spelled.
     return matches.contains(.conformance) ? [.conformance] : matches
