@@ -67,11 +67,44 @@ advice:
   # Addresses and identities
 
   SplitCluster:
-    source: https://developer.hashicorp.com/consul/docs/manage/disaster-recovery/backup-restore
-    confirm: Look for different leaders in `consul operator raft list-peers -stale` on each server.
+    source: https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
+    first: Back up each side with `consul snapshot save NEW_FILE`. Wipe no server. Leave {subject} as it is, and do not restart or reconnect it.
+    confirm: Look for different leaders or members in `consul operator raft list-peers -stale` on each server.
     repair:
-      - Point all clients at one of the two clusters.
-      - Run `consul snapshot save FILE` on each leader before you change either. Do not join the two, because Raft cannot merge their logs.
+      - step: Keep one side, and join the others to it.
+        details:
+          - Stop all writes. Run `consul snapshot save NEW_FILE` again on each leader, to keep its latest writes.
+          - Choose the side to keep, which must have a quorum without the other. Stop all servers of the other side.
+          - On each stopped server, move the contents of DATA_DIR to a backup directory. Raft cannot merge two logs, so none of them may rejoin with its data.
+          - On the leader, run `consul operator raft remove-peer -id=ID` for each stopped server that is still listed.
+          - Start the stopped servers one at a time, without `bootstrap` or a `bootstrap_expect` of 1. Run `consul join HOST` on each, and wait until it is a voter.
+          - The other side's writes since the split are only in its backups. To read them, restore its last snapshot on an isolated server.
+
+  LostWrites:
+    source: https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
+    first: Copy the data directory of {reporter}. Until then, do not start, stop or wipe any server. Run `consul snapshot save NEW_FILE` on the leader.
+    confirm: On {subject}, check with `findmnt -T DATA_DIR` and `lsblk` whether the original volume still exists. Keep it if it does.
+    repair:
+      - step: Rebuild all servers from the old data.
+        details:
+          - Stop all writes. Run `consul snapshot save NEW_FILE` again on the leader, if there is one, to keep its latest writes.
+          - Stop all servers. On each, move the contents of DATA_DIR to a backup directory.
+          - Take the latest old data, which is the copy from {reporter} or an original volume. Copy it back to its own server, with the same owner.
+          - On that server, write DATA_DIR/raft/peers.json as a JSON array with one object, for that server. Its "id" is the text of DATA_DIR/node-id, its "address" is the advertised RPC address, such as "10.0.0.1:8300", and "non_voter" is false.
+          - Start it, and wait until it leads.
+          - Start the stopped servers one at a time, without `bootstrap` or a `bootstrap_expect` of 1. Run `consul join HOST` on each, and wait until it is a voter.
+          - The writes since the loss are only in the backups. To read them, restore the last snapshot on an isolated server.
+
+  RecoveryFailed:
+    source: https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
+    confirm: On {subject}, run `python3 -m json.tool DATA_DIR/raft/peers.json`. Validating the configuration does not read that file.
+    repair:
+      - step: Correct peers.json, and start it again.
+        details:
+          - Copy the data directory. If the other servers have a leader, move peers.json away instead of correcting it, because it could split the cluster.
+          - The file must be a JSON array with one object for each remaining server. Its "id" is the text of DATA_DIR/node-id, its "address" is the advertised RPC address, such as "10.0.0.1:8300", and "non_voter" is false. An array of bare addresses is only for Raft protocol 2.
+          - The server's user must be able to read and delete the file. A server without Raft data cannot be recovered with it.
+          - Stop all remaining servers, give each the same file, and start them. Keep the servers that it omits stopped.
 
   MemberRemoved:
     source: https://developer.hashicorp.com/consul/commands/join

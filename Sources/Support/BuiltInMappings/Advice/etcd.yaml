@@ -99,10 +99,38 @@ advice:
 
   SplitCluster:
     source: https://etcd.io/docs/v3.6/op-guide/recovery/
-    confirm: Look for two leaders in `etcdctl endpoint status --endpoints=URLS -w table`, with the client URLs of all servers.
+    first: Back up each side with `etcdctl snapshot save NEW_FILE --endpoints=URL`. Wipe no server. Leave {subject} as it is, and do not restart or reconnect it.
+    confirm: Look for two leaders in `etcdctl endpoint status --endpoints=URLS -w table`, or compare the member lists. The cluster IDs can be equal.
     repair:
-      - Point all clients at one of the two clusters.
-      - Run `etcdctl snapshot save FILE --endpoints=URL` for each leader, and compare their keys before you change either cluster.
+      - step: Rebuild all members from one side's data.
+        details:
+          - These steps are not for members with a `--wal-dir`. Each DATA_DIR must be on a volume that outlasts its process. Stop the clients.
+          - For each side that answers, run `etcdctl snapshot save NEW_FILE --endpoints=URL` again, to keep its latest writes. Stop all members.
+          - Choose the side to keep. FILE is its last snapshot, or its member/snap/db if it did not answer.
+          - Copy the same FILE to each host. FILE, NEW_DIR, OLD_DIR and all backups must be outside DATA_DIR.
+          - If FILE is a member/snap/db, add `--skip-hash-check` to the next command. With etcd 3.4, use `etcdctl` for `etcdutl`. If its help lacks `--bump-revision`, omit that and `--mark-compacted`.
+          - On each host, run `etcdutl snapshot restore FILE --name=NAME --initial-advertise-peer-urls=URL --initial-cluster=MEMBERS --initial-cluster-token=NEW_WORD --bump-revision=1000000000 --mark-compacted --data-dir=NEW_DIR`. NAME and URL are that member's own. MEMBERS is NAME=URL of every member, joined by commas. MEMBERS and NEW_WORD are the same on all hosts.
+          - When that has succeeded on all hosts, run `mv DATA_DIR/member OLD_DIR` on each host. On each host, run `mv NEW_DIR/member DATA_DIR` and `chown -R USER DATA_DIR`.
+          - Start all members together, each listening at its URL and without `--force-new-cluster`, and then the clients.
+          - The other side's writes since the split are only in its last snapshot and its OLD_DIR. To read them, restore that snapshot on an isolated host.
+
+  LostWrites:
+    source: https://etcd.io/docs/v3.6/op-guide/recovery/
+    first: Copy the data directory of {reporter}. Until then, do not start, stop or wipe any server. Back up the leader with `etcdctl snapshot save NEW_FILE`.
+    confirm: On {subject}, check with `findmnt -T DATA_DIR` and `lsblk` whether the original volume still exists. Keep it if it does.
+    repair:
+      - step: Rebuild all members from the old data.
+        details:
+          - These steps are not for members with a `--wal-dir`. Each DATA_DIR must be on a volume that outlasts its process. Stop the clients.
+          - If there is a leader, run `etcdctl snapshot save NEW_FILE --endpoints=URL` for it again, to keep its latest writes. Stop all members.
+          - FILE is member/snap/db in the copy from {reporter}, or on an original volume. It can lack the last writes before a crash, which are only in member/wal.
+          - With etcd 3.4, use `etcdctl` for `etcdutl`. Run `etcdutl snapshot status FILE`. If it finds damage, copy the stopped member again. Of several files, take the one with the highest revision.
+          - Copy the same FILE to each host. FILE, NEW_DIR, OLD_DIR and all backups must be outside DATA_DIR.
+          - Add `--skip-hash-check` to the next command. With etcd 3.4, use `etcdctl` for `etcdutl`. If its help lacks `--bump-revision`, omit that and `--mark-compacted`.
+          - On each host, run `etcdutl snapshot restore FILE --name=NAME --initial-advertise-peer-urls=URL --initial-cluster=MEMBERS --initial-cluster-token=NEW_WORD --bump-revision=1000000000 --mark-compacted --data-dir=NEW_DIR`. NAME and URL are that member's own. MEMBERS is NAME=URL of every member, joined by commas. MEMBERS and NEW_WORD are the same on all hosts.
+          - When that has succeeded on all hosts, run `mv DATA_DIR/member OLD_DIR` on each host. On each host, run `mv NEW_DIR/member DATA_DIR` and `chown -R USER DATA_DIR`.
+          - Start all members together, each listening at its URL and without `--force-new-cluster`, and then the clients.
+          - The writes since the loss are only in the leader's last snapshot and its OLD_DIR. To read them, restore that snapshot on an isolated host.
 
   ClusterIDMismatch:
     source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/

@@ -95,11 +95,30 @@ advice:
       - Give the host its former address, set `--node-ip` to it, and run `systemctl restart k3s`.
 
   SplitCluster:
-    source: https://docs.k3s.io/datastore/ha-embedded
-    confirm: Compare `k3s kubectl get nodes` on each server.
+    source: https://docs.k3s.io/cli/etcd-snapshot
+    first: Back up each side with `k3s etcd-snapshot save`. Wipe no server. Leave {subject} as it is, and do not restart or reconnect it.
+    confirm: Compare `k3s kubectl get nodes` on each server. The cluster IDs can be equal.
     repair:
-      - Point the load balancer and the agents at one of the two clusters.
-      - Run `k3s etcd-snapshot save` on a server of each, before you change either.
+      - step: Rebuild all servers from one side's data.
+        details:
+          - On every server, run `systemctl stop k3s`, and copy /var/lib/rancher/k3s/server. The copies have the latest writes of both sides.
+          - Choose the side to keep, and take the server that led it.
+          - On that server, run `k3s server --cluster-reset` with its usual options, but without `--server`. When that has finished, run `systemctl start k3s`.
+          - On each other server in turn, move db, tls and cred out of /var/lib/rancher/k3s/server, and keep them. Start k3s there with `--server URL` and the token of the first server, and without `--cluster-init`.
+          - The other side's writes since the split are only in its copies. Apply those that you need again.
+
+  LostWrites:
+    source: https://docs.k3s.io/cli/etcd-snapshot
+    first: Copy the data directory of {reporter}. Until then, do not start, stop or wipe any server. Back up the leader with `k3s etcd-snapshot save`.
+    confirm: On {subject}, check with `findmnt -T /var/lib/rancher/k3s` and `lsblk` whether the original volume still exists. Keep it if it does.
+    repair:
+      - step: Rebuild all servers from the old data.
+        details:
+          - On every server, run `systemctl stop k3s`, and copy /var/lib/rancher/k3s/server to a new place. The leader's copy has its latest writes.
+          - Take the server with the latest old data, from {reporter} or one whose original volume you can mount again. If it has followed the new leader since the first copy, put that copy back.
+          - On that server, run `k3s server --cluster-reset` with its usual options, but without `--server`. When that has finished, run `systemctl start k3s`.
+          - On each other server in turn, move db, tls and cred out of /var/lib/rancher/k3s/server, and keep them. Start k3s there with `--server URL` and the token of the first server, and without `--cluster-init`.
+          - The writes since the loss are only in the leader's copy. Apply those that you need again.
 
   ClusterIDMismatch:
     source: https://docs.k3s.io/cli/etcd-snapshot

@@ -115,10 +115,38 @@ advice:
 
   SplitCluster:
     source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
-    confirm: Look for two leaders, with `curl -s 127.0.0.1:2381/metrics | grep is_leader` on each control plane node.
+    first: Back up each side with `etcdctl snapshot save NEW_FILE`. Wipe no server. Leave {subject} as it is, and do not restart or reconnect it.
+    confirm: Look for two leaders, with `curl -s 127.0.0.1:2381/metrics | grep is_leader` on each control plane node. The cluster IDs can be equal.
     repair:
-      - Leave only the API servers of one cluster in the load balancer.
-      - On a node of each, run `etcdctl snapshot save FILE` with the certificates in /etc/kubernetes/pki/etcd, before you change either.
+      - step: Rebuild all members from one side's data.
+        details:
+          - Set ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY to ca.crt, peer.crt and peer.key in /etc/kubernetes/pki/etcd. On each control plane host, move kube-apiserver.yaml out of /etc/kubernetes/manifests, and wait until `crictl ps` shows no API server.
+          - For each side that answers, run `etcdctl snapshot save NEW_FILE --endpoints=URL` again, to keep its latest writes. On each control plane host, move all files out of /etc/kubernetes/manifests, and wait until `crictl ps` shows no etcd.
+          - Choose the side to keep. FILE is its last snapshot, or its member/snap/db if it did not answer.
+          - Copy the same FILE to each host. FILE, NEW_DIR, OLD_DIR and all backups must be outside /var/lib/etcd.
+          - If FILE is a member/snap/db, add `--skip-hash-check` to the next command. With etcd 3.4, use `etcdctl` for `etcdutl`. If its help lacks `--bump-revision`, omit that and `--mark-compacted`.
+          - On each host, run `etcdutl snapshot restore FILE --name=NAME --initial-advertise-peer-urls=URL --initial-cluster=MEMBERS --initial-cluster-token=NEW_WORD --bump-revision=1000000000 --mark-compacted --data-dir=NEW_DIR`. NAME and URL are that member's own. MEMBERS is NAME=URL of every member, joined by commas; etcd.yaml may list only some. MEMBERS and NEW_WORD are the same on all hosts.
+          - When that has succeeded on all hosts, run `mv /var/lib/etcd/member OLD_DIR` on each host. On each host, run `mv NEW_DIR/member /var/lib/etcd`.
+          - Each etcd.yaml must listen at its URL, without `--force-new-cluster`. On each host, move the manifests back. Then run `systemctl restart kubelet` on every node.
+          - The other side's writes since the split are only in its last snapshot and its OLD_DIR. To read them, restore that snapshot on an isolated host.
+
+  LostWrites:
+    source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
+    first: Copy the data directory of {reporter}. Until then, do not start, stop or wipe any server. Back up the leader with `etcdctl snapshot save NEW_FILE`.
+    confirm: On {subject}, check with `findmnt -T /var/lib/etcd` and `lsblk` whether the original volume still exists. Keep it if it does.
+    repair:
+      - step: Rebuild all members from the old data.
+        details:
+          - Set ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY to ca.crt, peer.crt and peer.key in /etc/kubernetes/pki/etcd. On each control plane host, move kube-apiserver.yaml out of /etc/kubernetes/manifests, and wait until `crictl ps` shows no API server.
+          - If there is a leader, run `etcdctl snapshot save NEW_FILE --endpoints=URL` for it again, to keep its latest writes. On each control plane host, move all files out of /etc/kubernetes/manifests, and wait until `crictl ps` shows no etcd.
+          - FILE is member/snap/db in the copy from {reporter}, or on an original volume. It can lack the last writes before a crash, which are only in member/wal.
+          - With etcd 3.4, use `etcdctl` for `etcdutl`. Run `etcdutl snapshot status FILE`. If it finds damage, copy the stopped member again. Of several files, take the one with the highest revision.
+          - Copy the same FILE to each host. FILE, NEW_DIR, OLD_DIR and all backups must be outside /var/lib/etcd.
+          - Add `--skip-hash-check` to the next command. With etcd 3.4, use `etcdctl` for `etcdutl`. If its help lacks `--bump-revision`, omit that and `--mark-compacted`.
+          - On each host, run `etcdutl snapshot restore FILE --name=NAME --initial-advertise-peer-urls=URL --initial-cluster=MEMBERS --initial-cluster-token=NEW_WORD --bump-revision=1000000000 --mark-compacted --data-dir=NEW_DIR`. NAME and URL are that member's own. MEMBERS is NAME=URL of every member, joined by commas; etcd.yaml may list only some. MEMBERS and NEW_WORD are the same on all hosts.
+          - When that has succeeded on all hosts, run `mv /var/lib/etcd/member OLD_DIR` on each host. On each host, run `mv NEW_DIR/member /var/lib/etcd`.
+          - Each etcd.yaml must listen at its URL, without `--force-new-cluster`. On each host, move the manifests back. Then run `systemctl restart kubelet` on every node.
+          - The writes since the loss are only in the leader's last snapshot and its OLD_DIR. To read them, restore that snapshot on an isolated host.
 
   ClusterIDMismatch:
     source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
