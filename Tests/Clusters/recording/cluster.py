@@ -89,6 +89,16 @@ class Cluster:
             return leader
         raise ConnectionError("the cluster has no leader")
 
+    def await_leader(self, side: list[Server]) -> Server:
+        """Waits until one of these servers says that it leads."""
+        deadline = time.monotonic() + 3 * self.system.patience
+        while time.monotonic() < deadline:
+            for server in side:
+                if (status := self.observer.latest(server)) and status["role"] == "leader":
+                    return server
+            self.wait(0.1)
+        raise Failure(f"none of {', '.join(server.name for server in side)} leads")
+
     def has_joined(self, server: Server) -> bool:
         """Whether the server is a voter of each group that exists, and knows its leader."""
         for group in self.system.groups:

@@ -15,23 +15,47 @@ from repairing.stores.store import Store
 
 # Seconds between two commands. Nobody types faster.
 PAUSE = 1.0
-# What FILE and NEW_FILE stand for.
+# What FILE stands for.
 SNAPSHOT = "backup"
-NEW_SNAPSHOT = "saved"
 
 
 class LiveSite:
-    def __init__(self, cluster: Cluster, store: Store, cited_lines: list[str], transcript: TextIO) -> None:
+    def __init__(
+        self,
+        cluster: Cluster,
+        store: Store,
+        cited_lines: list[str],
+        transcript: TextIO,
+        *,
+        sides: list[list[Server]] | None = None,
+        pause: float = PAUSE,
+    ) -> None:
+        """`sides` are the parts of a split cluster. The first is to be kept."""
         self._cluster = cluster
         self._store = store
         self._folder = store.settings.folder
         self._cited_lines = cited_lines
         self._transcript = transcript
+        self._sides = sides or [cluster.members]
+        self._pause = pause
         self._variables: dict[str, str] = {}
 
     @property
     def servers(self) -> list[str]:
         return [server.name for server in self._cluster.members]
+
+    @property
+    def snapshots(self) -> list[Path]:
+        """The files that NEW_FILE has stood for, oldest first. Each is named after a server."""
+        return sorted(self._folder.glob("saved-*.*"))
+
+    @property
+    def copies(self) -> list[Path]:
+        """The copies of data directories."""
+        return sorted(self._folder.glob("*.copy"))
+
+    def leaders(self) -> list[str]:
+        return [self._cluster.await_leader(side).name for side in self._sides]
 
     def holds(self, fact: Fact, server: str) -> bool:
         observer = self._cluster.observer
@@ -51,7 +75,7 @@ class LiveSite:
             case Fact.ANY_ANSWERS:
                 return self._healthy().is_running
             case Fact.HAS_SNAPSHOT:
-                return (self._folder / NEW_SNAPSHOT).exists()
+                return bool(self.snapshots)
             case Fact.IS_ETCD_3_4:
                 return self._store.settings.installation.version.startswith("3.4.")
             case Fact.CAN_BUMP_REVISION:
@@ -59,23 +83,45 @@ class LiveSite:
                 return "--bump-revision" in self.run(f"{tool} snapshot restore --help", server)[1]
 
     def start(self, server: str, settings: dict[str, str]) -> None:
-        own = self._note("start", server)
-        if own.is_running:
-            raise Failure(f"cannot start {server}, which is running")
-        own.start(self._store.command(own, self._cluster.members) + self._store.options(settings), self._store.environment(own))
-        spans = self._cluster.observer.statuses[server]
-        self._cluster.wait(PAUSE)
+        self.start_together({server: settings})
+        own, spans = self._server(server), self._cluster.observer.statuses[server]
+        self._cluster.wait(self._pause)
         self._cluster.wait(10, lambda: not own.is_running or spans[-1]["status"].get("problem") not in ("down", "no answer"))
+
+    def start_together(self, settings: dict[str, dict[str, str]]) -> None:
+        for server, variables in settings.items():
+            own = self._note("start", server)
+            if own.is_running:
+                raise Failure(f"cannot start {server}, which is running")
+            command = self._store.command(own, self._cluster.members) + self._store.options(variables)
+            own.start(command, self._store.environment(own))
 
     def stop(self, server: str) -> None:
         self._note("stop", server).stop()
+
+    def stop_clients(self) -> None:
+        self._store.set_clients(are_running=False)
+
+    def start_clients(self) -> None:
+        self._store.set_clients(are_running=True)
 
     def copy_data(self, server: str) -> None:
         shutil.copytree(self._note("copy the data of", server).data, self._folder / f"{server}.copy", dirs_exist_ok=True)
 
     def provide_snapshot(self, fallback: str) -> None:
-        saved = self._folder / NEW_SNAPSHOT
-        shutil.copy(saved if saved.exists() else self._healthy().data / fallback, self._folder / SNAPSHOT)
+        shutil.copy(self.snapshots[-1] if self.snapshots else self._healthy().data / fallback, self._folder / SNAPSHOT)
+
+    def provide_kept_snapshot(self) -> None:
+        kept = [file for file in self.snapshots if file.suffix in (f".{server.name}" for server in self._sides[0])]
+        if not kept:
+            raise Failure("no step saved a snapshot of the side to keep")
+        shutil.copy(kept[-1], self._folder / SNAPSHOT)
+
+    def provide_copied_file(self, server: str, path: str) -> None:
+        file = self._folder / f"{server}.copy" / path
+        if not file.exists():
+            raise Failure(f"no step copied {path} of {server}")
+        shutil.copy(file, self._folder / SNAPSHOT)
 
     def set_variable(self, name: str, value: str) -> None:
         self._variables[name] = self._store.on_host(value, self._healthy())
@@ -108,9 +154,11 @@ class LiveSite:
             case "FILE" | "PATH":
                 return self._cited_file() if option == "-l" else SNAPSHOT
             case "NEW_FILE":
-                return NEW_SNAPSHOT
+                return f"saved-{len(self.snapshots):02}.{server}"
             case "NEW_DIR":
                 return str(own.disk / "new")
+            case "OLD_DIR":
+                return str(own.disk / "old")
             case "NEW_WORD":
                 return "restored"
         return self._store.placeholder(placeholder, option, own, self._healthy(), self._cluster.members)
@@ -122,7 +170,7 @@ class LiveSite:
         command = self._store.on_host(command, target)
         status, output = execute(command, self._folder, environment | self._variables, self._store.typed())
         print(f"{target.name}$ {command}\n{output[:1500].rstrip()}\n[status {status}]", file=self._transcript, flush=True)
-        self._cluster.wait(PAUSE)
+        self._cluster.wait(self._pause)
         return status, output
 
     def _server(self, name: str) -> Server:

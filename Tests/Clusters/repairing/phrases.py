@@ -41,11 +41,26 @@ REMARKS = [
     # The aims of procedures, whose steps follow.
     r"rebuild all members with a snapshot restore, which loses the writes after the snapshot",
     rf"replace {SERVER} with an empty member, which gets its data from the others",
+    r"rebuild all members from (?:one side's|the old) data",
     r"these steps are not for members with a `--wal-dir`",
     r"copy the same FILE to each host",  # the rig's hosts share a folder
+    r"each DATA_DIR must be on a volume that outlasts its process",
+    # What not to do. The test of a scenario checks who is named.
+    r"wipe no server",
+    rf"leave (?:each of )?{WHO} as it is, and do not restart or reconnect it",
+    r"until then, do not start, stop or wipe any server",
+    # A command that fails ends the trial, and no scenario has a second file.
+    r"if it finds damage, copy the stopped member again",
+    r"of several files, take the one with the highest revision",
+    # Where the other writes are. The test of a scenario reads them there.
+    r"it can lack the last writes before a crash, which are only in member/wal",
+    r"the other side's writes since the split are only in its last snapshot and its OLD_DIR",
+    r"the writes since the loss are only in the leader's last snapshot and its OLD_DIR",
+    r"to read them, restore that snapshot on an isolated host",
     # What the site fills in.
+    r"choose the side to keep",
     rf"it shows the ID, NAME and peer URL of {SERVER}",
-    r"FILE, NEW_DIR and all backups must be outside (?:DATA_DIR|/var/lib/etcd)",
+    r"FILE, NEW_DIR(?:, OLD_DIR)? and all backups must be outside (?:DATA_DIR|/var/lib/etcd)",
     r"NAME and URL are that member's own",
     r"MEMBERS is NAME=URL of every member, joined by commas(?:; etcd.yaml may list only some)?",
     r"MEMBERS and NEW_WORD are the same on all hosts",
@@ -73,6 +88,17 @@ def start_as_added(session: Session, match: Match) -> None:
     for server in session.name(match["who"]):
         members = session.filled("MEMBERS", server)
         session.site.start(server, {"ETCD_INITIAL_CLUSTER_STATE": "existing", "ETCD_INITIAL_CLUSTER": members})
+
+
+def start_as_one_cluster(session: Session, match: Match) -> None:
+    urls = {server: session.filled("PEER_URL", server) for server in session.name(match["who"])}
+    settings = {server: {"ETCD_LISTEN_PEER_URLS": url, "ETCD_FORCE_NEW_CLUSTER": "false"} for server, url in urls.items()}
+    session.site.start_together(settings)
+    session.site.start_clients()
+
+
+def stop_clients(session: Session, match: Match) -> None:
+    session.site.stop_clients()
 
 
 def stop(session: Session, match: Match) -> None:
@@ -139,6 +165,14 @@ def provide_snapshot(session: Session, match: Match) -> None:
     session.site.provide_snapshot(match["fallback"])
 
 
+def provide_kept_snapshot(session: Session, match: Match) -> None:
+    session.site.provide_kept_snapshot()
+
+
+def provide_copied_file(session: Session, match: Match) -> None:
+    session.site.provide_copied_file(session.name(match["who"])[0], match["path"])
+
+
 def edit(pattern: str, replacement: str) -> Callable[[Session, Match], None]:
     """The action that changes the next command. Both texts may refer to the groups of the phrase."""
     return lambda session, match: session.edits.append((match.expand(pattern), match.expand(replacement)))
@@ -146,6 +180,11 @@ def edit(pattern: str, replacement: str) -> Callable[[Session, Match], None]:
 
 def run_on(session: Session, match: Match) -> None:
     session.name(match["who"])
+    session.run(match["command"], on_subjects=True)
+
+
+def run_on_leaders(session: Session, match: Match) -> None:
+    session.subjects = session.site.leaders()
     session.run(match["command"], on_subjects=True)
 
 
@@ -161,6 +200,15 @@ ACTIONS: dict[str, Callable[[Session, Match], None]] = {
     # The rig's client holds no state, so it keeps running.
     rf"stop the clients and {WHO}": stop,
     rf"start {WHO} together, and then the clients": start,
+    # After a split or a loss, it matters which writes come after the last backup.
+    r"stop the clients": stop_clients,
+    rf"start {WHO} together, each listening at its URL and without `--force-new-cluster`, "
+    r"and then the clients": start_as_one_cluster,
+    rf"back up (?:each side|the leader) with {COMMAND}": run_on_leaders,
+    rf"for each side that answers, run {COMMAND} again, to keep its latest writes": run_on_leaders,
+    rf"if there is a leader, run {COMMAND} for it again, to keep its latest writes": run_on_leaders,
+    r"FILE is its last snapshot, or its member/snap/db if it did not answer": provide_kept_snapshot,
+    rf"FILE is (?P<path>\S+) in the copy from {WHO}, or on an original volume": provide_copied_file,
     # The rig does what a kubelet does when a manifest goes or returns.
     rf"on {WHO}, move (?:etcd.yaml|all files) out of /etc/kubernetes/manifests, "
     r"and wait until `crictl ps` shows no etcd(?: or API server)?": stop,
@@ -169,6 +217,7 @@ ACTIONS: dict[str, Callable[[Session, Match], None]] = {
     rf"on {WHO}, empty /var/lib/etcd": empty_data,
     # A command that fails ends the trial.
     r"when that has succeeded on all hosts, empty each (?:DATA_DIR|/var/lib/etcd)": empty_data,
+    rf"when that has succeeded on all hosts, run {COMMAND} on {WHO}": run_on,
     r"set (?P<names>ETCDCTL_.+) to (?P<files>.+) in (?P<folder>/\S+)": set_variables,
     r"FILE is the newest snapshot or intact (?P<fallback>\S+), and never that of a member that started empty": provide_snapshot,
     r"add `(?P<option>\S+)` to the next command": edit("$", r" \g<option>"),

@@ -22,6 +22,17 @@ class Advice:
     evidence: list[tuple[str, int]]  # the files and the numbers of the lines that the incident cites
 
 
+def advice_on_risk(report: str) -> Advice:
+    """The steps for the data that is at risk, from the output of `check --output json`. Its servers are the holders."""
+    parsed = json.loads(report)
+    if not (risk := parsed.get("dataAtRisk")):
+        raise Failure("the report says nothing about data at risk")
+    steps = [Step(step["kind"], step["text"]) for step in risk["steps"]]
+    if risk["kind"] == "split":
+        steps += [step for step in first_advice(report).steps if step not in steps]
+    return Advice(risk["kind"], risk["holders"], steps, [])
+
+
 def first_advice(report: str) -> Advice:
     """Reads the output of `check --output json`. It is a failure if there is nothing to repair with."""
     try:

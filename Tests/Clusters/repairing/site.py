@@ -22,17 +22,33 @@ class Site(Protocol):
     @property
     def servers(self) -> list[str]: ...
 
+    def leaders(self) -> list[str]:
+        """The leader of each side of a split, or else the only one."""
+
     def holds(self, fact: Fact, server: str) -> bool: ...
 
     def start(self, server: str, settings: dict[str, str]) -> None:
         """`settings` are variables that replace those of the server's configuration."""
 
+    def start_together(self, settings: dict[str, dict[str, str]]) -> None:
+        """Starts each server with its settings, and waits for none of them."""
+
     def stop(self, server: str) -> None: ...
+
+    def stop_clients(self) -> None: ...
+
+    def start_clients(self) -> None: ...
 
     def copy_data(self, server: str) -> None: ...
 
     def provide_snapshot(self, fallback: str) -> None:
         """Makes FILE the snapshot that a step saved, or else a copy of this file of a data directory."""
+
+    def provide_kept_snapshot(self) -> None:
+        """Makes FILE the last snapshot that a step saved on the side that is to be kept."""
+
+    def provide_copied_file(self, server: str, path: str) -> None:
+        """Makes FILE this file in the copy that a step made of the server's data directory."""
 
     def set_variable(self, name: str, value: str) -> None: ...
 

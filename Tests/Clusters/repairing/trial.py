@@ -72,13 +72,21 @@ def targets(cluster: Cluster, fault: str, turn: int) -> list[Server]:
 
 def ask(binary: str, cluster: Cluster, folder: Path) -> Advice:
     """Checks copies of the logs, which show later what raft-trace saw."""
+    copy_logs(cluster, folder)
+    report = check(binary, folder, "--output", "json")
+    (folder / "report.json").write_text(report)
+    return first_advice(report)
+
+
+def copy_logs(cluster: Cluster, folder: Path) -> None:
     folder.mkdir()
     for server in cluster.servers:
         (folder / server.log.name).write_bytes(read_log(server.log, server.log.stat().st_size))
-    command = [binary, "check", "--output", "json", *(server.log.name for server in cluster.servers)]
-    report = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False, timeout=TIME_LIMIT).stdout
-    (folder / "report.json").write_text(report)
-    return first_advice(report)
+
+
+def check(binary: str, folder: Path, *options: str) -> str:
+    command = [binary, "check", *options, *sorted(log.name for log in folder.glob("*.log"))]
+    return subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False, timeout=TIME_LIMIT).stdout
 
 
 def repair(advice: Advice, cluster: Cluster, store: Store) -> str:

@@ -2,15 +2,25 @@
 
 import json
 import os
+import re
 import signal
 import subprocess
 import sys
 import time
+from collections.abc import Iterator
 from contextlib import suppress
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
+from recording.server import Server
+from repairing.data_risks import LIMIT, Scene, Writes
+from repairing.follower import confirm_again, follow
+from repairing.health import ailment
+from repairing.live_site import LiveSite
+from repairing.report import Advice, advice_on_risk
+from repairing.trial import SIZE, check, copy_logs
 from scoring.leaderships import find_leaderships
 from truth import read_truth
 
@@ -64,3 +74,86 @@ def test_no_server_outlives_the_recorder(tmp_path, number, options):
     else:
         assert (recorder.returncode, servers_in(tmp_path), list(tmp_path.glob("cluster-*"))) == (128 + number, [], [])
     assert not list(tmp_path.rglob("truth.json"))
+
+
+@pytest.fixture
+def scene(tmp_path: Path) -> Iterator[Scene]:
+    scene = Scene(tmp_path)
+    try:
+        scene.cluster.form(SIZE)
+        yield scene
+    finally:
+        scene.cluster.shut_down()
+
+
+def ask(scene: Scene) -> tuple[str, Advice]:
+    """The first screen and the advice. The text of the report must have the steps that its JSON has."""
+    logs = scene.folder / "checked"
+    copy_logs(scene.cluster, logs)
+    screen, details = check(str(BINARY), logs), check(str(BINARY), logs, "--details")
+    print(details)
+    advice = advice_on_risk(check(str(BINARY), logs, "--output", "json"))
+    assert advice.steps[0].kind == "backup"
+    assert unwrapped(f"First: {advice.steps[0].text}") in unwrapped(screen)
+    for step in advice.steps:
+        assert unwrapped(step.text) in unwrapped(details)
+    return screen, advice
+
+
+def unwrapped(text: str) -> str:
+    return re.sub(r"[\s\\]", "", text)
+
+
+def rescue(scene: Scene, advice: Advice, sides: list[list[Server]], kept: Writes) -> None:
+    """Follows the advice while clients write. The cluster must end with the `kept` writes, and a snapshot with each other one."""
+    cluster, store = scene.cluster, scene.store
+    site = LiveSite(cluster, store, [], sys.stdout, sides=sides, pause=0.1)
+    before_backup = set(store.acknowledged)
+    starts = [len(server.processes) for server in cluster.members]
+    follow(replace(advice, steps=advice.steps[:1]), site)
+    assert [len(server.processes) for server in cluster.members] == starts
+    first_backups = site.snapshots + site.copies
+    assert not before_backup.difference(*map(scene.read_backup, first_backups))
+
+    for side in sides:
+        scene.write(side, 3)
+    scene.keep_writing()
+    follow(replace(advice, steps=advice.steps[1:]), site)
+    assert ailment(cluster, store, LIMIT) is None
+    confirm_again(advice, site)
+
+    store.set_clients(are_running=False)
+    contents = [scene.contents(server) for server in cluster.members]
+    assert all(store.member_names(server) == ["n1", "n2", "n3"] for server in cluster.members)
+    assert all(kept <= own for own in contents)
+    later_backups = [file for file in site.snapshots if file not in first_backups]
+    assert not set(store.acknowledged).difference(set.intersection(*contents), *map(scene.read_backup, later_backups))
+
+
+@pytest.mark.parametrize("keeps_forced_side", [False, True])
+def test_the_advice_ends_a_forced_split_and_keeps_every_write(scene: Scene, keeps_forced_side: bool) -> None:
+    forced, *others = scene.cluster.members
+    before = scene.write(scene.cluster.members, 20)
+    scene.force_split(forced)
+    sides = [[forced], others] if keeps_forced_side else [others, [forced]]
+    kept = scene.write(sides[0], 5)
+    scene.write(sides[1], 5)
+
+    screen, advice = ask(scene)
+    assert "split" in screen.splitlines()[0]
+    assert advice.cause == "split"
+    assert f"Leave {forced.name} as it is" in advice.steps[0].text
+    rescue(scene, advice, sides, before | kept)
+
+
+def test_the_advice_brings_back_the_writes_that_a_wiped_majority_lost(scene: Scene) -> None:
+    *wiped, holder = scene.cluster.members
+    scene.write(scene.cluster.members, 20)
+    lost = scene.wipe_majority(holder)
+    scene.write(wiped, 5)
+
+    screen, advice = ask(scene)
+    assert screen.startswith("VIOLATES")
+    assert (advice.cause, advice.servers) == ("lostWrites", [holder.name])
+    assert f"Copy the data directory of {holder.name}." in advice.steps[0].text
+    rescue(scene, advice, [wiped], lost)

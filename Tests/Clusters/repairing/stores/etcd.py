@@ -29,6 +29,17 @@ class EtcdStore(Store, Etcd):
         found = self._call(server, "kv/range", {"key": encoded(key)}).get("kvs")
         return base64.b64decode(found[0]["value"]).decode() if found else None
 
+    def contents(self, server: Server) -> set[tuple[str, str]]:
+        """All keys and their values."""
+        found = self._call(server, "kv/range", {"key": encoded("\0"), "range_end": encoded("\0")}).get("kvs", [])
+        return {(base64.b64decode(pair["key"]).decode(), base64.b64decode(pair["value"]).decode()) for pair in found}
+
+    def member_names(self, server: Server) -> list[str]:
+        return sorted(member.get("name", "") for member in self._call(server, "cluster/member/list")["members"])
+
+    def move_leader(self, leader: Server, successor: Server) -> None:
+        self._call(leader, "maintenance/transfer-leadership", {"targetID": self._identity(leader, successor)})
+
     def applied(self, server: Server) -> int:
         return int(self._call(server, "maintenance/status", timeout=POLL_TIMEOUT)["raftAppliedIndex"])
 

@@ -1,11 +1,12 @@
 """What a repair needs to know about a system, beyond what the recorder knows."""
 
 import itertools
+import threading
 from abc import abstractmethod
 from pathlib import Path
 
 from recording.server import Server
-from systems.system import Settings, System
+from systems.system import Refusal, Settings, System
 
 # Larger writes only fill a disk or a quota, and overwrite each other.
 LARGEST_REMEMBERED = 1000
@@ -19,13 +20,23 @@ class Store(System):
         self.acknowledged: list[tuple[str, str]] = []  # keys and their values
         self.is_handed_over = False  # from then on, the rig itself does nothing to keep the servers going
         self._numbers = itertools.count()
+        self._has_clients = True
+        self._writing = threading.Lock()
 
     def write(self, leader: Server, size: int) -> None:
         number = next(self._numbers)
         if size > LARGEST_REMEMBERED:
             self.put(leader, "filler", "x" * size)
-        else:
+            return
+        with self._writing:
+            if not self._has_clients:
+                raise Refusal("the clients are stopped")
             self.acknowledged.append((self.put(leader, f"key{number}", f"value{number}"), f"value{number}"))
+
+    def set_clients(self, *, are_running: bool) -> None:
+        """Returns when no write is under way."""
+        with self._writing:
+            self._has_clients = are_running
 
     @abstractmethod
     def put(self, leader: Server, key: str, value: str) -> str:
