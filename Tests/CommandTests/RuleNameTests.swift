@@ -26,7 +26,7 @@ struct RuleNameTests {
     "Text has the name of the property",
     arguments: [
       "check", "check --details", "check --details --layer conformance", "check --output-format markdown",
-      "minimize --only LogMatching",
+      "check --each", "minimize --only LogMatching",
     ])
   func text(command: String) throws {
     let outcome = try run(command)

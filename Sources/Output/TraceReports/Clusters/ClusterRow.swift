@@ -41,7 +41,9 @@ package struct ClusterRow: Sendable {
   package private(set) var state: Phase.State?
 
   /// The word before the summary in a table.
-  package var label: String? { state?.word ?? finding }
+  package var label: String? { state?.word ?? findingName }
+  /// The finding as text names it.
+  var findingName: String? { finding.map(ReplayRule.displayName(for:)) }
 
   package static let schema = "raft-trace/cluster/1"
 
@@ -80,10 +82,10 @@ package struct ClusterRow: Sendable {
     isModel = result.symbols.run.kind == .model
     if standing == .violates {
       let steps = (result.report.conformance?.refutations ?? []).flatMap(\.nearMisses).map(\.rule.name)
-      brokenRules = (finding.asList + steps).uniqued
+      brokenRules = (finding.asList + steps).map(ReplayRule.displayName(for:)).uniqued
       showsDamage = !result.report.damage.isEmpty
     }
-    allowedRules = result.report.allowed.map(\.name)
+    allowedRules = result.report.allowed.map { ReplayRule.displayName(for: $0.name) }.uniqued
     guard withJSON else { return }
     json = line(
       errors: result.readErrors, notes: result.omissions.map(\.description),

@@ -82,7 +82,7 @@ package struct ClusterTable {
 
   /// Counts the clusters by finding, which shows whether a flaky test fails in one way or in several.
   private func writeFindingCounts(of rows: [ClusterRow], to page: inout TextPage) {
-    let names = rows.compactMap(\.finding)
+    let names = rows.compactMap(\.findingName)
     let counts = Dictionary(names.map { ($0, 1) }, uniquingKeysWith: +)
     let list = names.uniqued.map { "\($0) (\(Numerals.grouped(counts[$0] ?? 0)))" }
     guard !list.isEmpty else { return }

@@ -43,7 +43,7 @@ struct RuleSummary {
     let counts =
       "\(Numerals.count(group.runs.count, "run")), \(damaged == 0 ? "none" : Numerals.grouped(damaged)) with damage"
     // The shortest run whose report leads with the rule is the easiest to read.
-    let example = group.runs.filter { $0.finding == group.rule }.min { $0.events ?? 0 < $1.events ?? 0 }
+    let example = group.runs.filter { $0.findingName == group.rule }.min { $0.events ?? 0 < $1.events ?? 0 }
     guard let example else { return counts + "; after another finding" }
     return counts + "; see \(VisibleText.name(String(example.name.dropFirst(folder.count))))"
   }
