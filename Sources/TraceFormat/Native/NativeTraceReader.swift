@@ -130,19 +130,14 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
   {
     if Self.isBlankOrComment(line) { return tally.linesWithoutEvents += 1 }
     if isAtFirstLine, try readHeader(line) { return tally.linesWithoutEvents += 1 }
+    // An error is costly, because it looks for the key that was probably meant.
+    if line.matches("{\"directive\":", at: 0), NativeDirective.isDirective(line) {
+      return try readDirective(line, number: number)
+    }
     do throws(ReadingError) {
       events.append(try parser.event(line, number: number))
     } catch {
-      // Directives are rare, so a line is tried as one only after it has failed as an event.
-      if NativeDirective.isDirective(line) {
-        if try behaviors.read(line, number: number) { return tally.linesWithoutEvents += 1 }
-        if NativeLogParser.reads(line) {
-          if logParser == nil { logParser = NativeLogParser(after: parser) }
-          try logParser?.read(line)
-          return tally.linesWithoutEvents += 1
-        }
-        return pending = .directive(try NativeDirective(line), line: number)
-      }
+      if NativeDirective.isDirective(line) { return try readDirective(line, number: number) }
       guard NativeHeader.isHeader(line) else { throw error }
       // In an export of several pods or processes, each begins with the same header.
       if lines.origin.source != headerSource, try NativeHeader(line).dialect == directives.headerDialect {
@@ -166,6 +161,16 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
       return pending = .event(events.removeLast(), source: parser.source)
     }
     acceptLast(of: events)
+  }
+
+  private mutating func readDirective(_ line: Span<UInt8>, number: Int) throws(ReadingError) {
+    if try behaviors.read(line, number: number) { return tally.linesWithoutEvents += 1 }
+    guard NativeLogParser.reads(line) else {
+      return pending = .directive(try NativeDirective(line), line: number)
+    }
+    if logParser == nil { logParser = NativeLogParser(after: parser) }
+    try logParser?.read(line)
+    tally.linesWithoutEvents += 1
   }
 
   /// Takes in a further header.
