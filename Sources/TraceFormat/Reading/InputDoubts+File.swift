@@ -45,7 +45,7 @@ extension InputDoubts {
       tallies.allSatisfy({ $0.tally.unreadElectionLines.count == 0 })
     else { return }
     for (kind, cause) in [
-      (StepSample.Kind.vote, UnreadElectionLines.Cause.uncheckedVote), (.apply, .uncheckedApply),
+      (StepSample.Kind.vote, UnreadElectionLines.Cause.uncheckedVote), (.apply, .uncheckedLogStep),
     ] {
       let best = StepSample.best(kind, in: tallies)
       guard best?.sample.isChecked != true else { continue }
@@ -67,7 +67,7 @@ extension InputDoubts {
         note(.uncheckedVote, at: vote.firstLine, of: file.name)
       }
       if let line = (source.reader as? GuessingLogReader)?.lineOfUncheckedChange {
-        note(.uncheckedApply, at: line, of: file.name)
+        note(.uncheckedLogStep, at: line, of: file.name)
       }
     }
   }

@@ -26,7 +26,7 @@ package struct InputDoubts: Sendable {
   package mutating func add(_ other: InputDoubts) {
     if let lacksVotes = other.lacksVotes {
       self.lacksVotes = lacksVotes
-      unread.removeAll { [.uncheckedVote, .uncheckedApply].contains($0.lines.firstCause) }
+      unread.removeAll { [.uncheckedVote, .uncheckedLogStep].contains($0.lines.firstCause) }
     }
     for entry in other.unread {
       unread.removeAll { $0.file == entry.file }

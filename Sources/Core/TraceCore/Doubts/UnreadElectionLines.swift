@@ -36,8 +36,10 @@ package struct UnreadElectionLines: Hashable, Sendable {
     case mergedServers
     /// A tester reports a violation of safety.
     case reportedDamage
-    /// The line is likely a vote or an applied command, and none was checked.
-    case uncheckedVote, uncheckedApply
+    /// The line is likely a vote, and none was checked.
+    case uncheckedVote
+    /// The line likely appends, truncates, commits or applies, and no such step was checked.
+    case uncheckedLogStep
   }
 
   package private(set) var count = 0

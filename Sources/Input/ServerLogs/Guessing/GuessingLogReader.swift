@@ -37,8 +37,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
   private var guessedServers: [LineOwner: GuessedServer] = [:]
   /// The shapes of the lines that begin an election and show the term before it.
   private var earlyCampaignShapes: Set<Int> = []
-  /// The latest win in a line without a server.
-  private var namelessWin: (term: UInt64, shape: Int, group: GroupID)?
+  private var namelessWins = NamelessWins()
   private var sampler = StepSampler()
   private var unreadVotes = UnreadVotes()
   private var namelessRequests = NamelessRequests()
@@ -281,9 +280,14 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
       }
       let appliesEntryZero =
         stated.name == .applied && stated[.event(.index)] == 0 && stated[.event(.payload)] != nil
-      if appliesEntryZero { tally.unreadSteps.note(line: lineOfFile, isAboutVote: false) }
+      if appliesEntryZero { noteEntryZero(stated, in: owner.group) }
       if stated.name == .voteGranted { context.termOfVote = term(ofVote: stated, by: owner) }
-      if match[.event(.server)] == nil { noteNameless(stated, context, of: owner) }
+      if match[.event(.server)] == nil, logs.count == 1, owners.authors.kind != .sources,
+        namelessWins.suggestSeveralServers(
+          stated, context, in: record.line, of: owner.group, currentTerm: servers[owner]?.term)
+      {
+        tally.unreadElectionLines.add(.mergedServers, line: lineOfFile)
+      }
       let outcome = servers[owner, default: GuessedServer()].interpret(stated, context)
       if outcome.assumesStart, tally.assumedStarts.count < ReadingTally.assumedStartMaximum {
         tally.assumedStarts.append(latestLine)
@@ -306,6 +310,15 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     }
   }
 
+  /// Entry 0 is not checked unless the numbering is known, but two commands for it withhold CONFORMS.
+  private mutating func noteEntryZero(_ apply: LineEvent, in group: GroupID) {
+    tally.unreadSteps.note(line: lineOfFile, isAboutVote: false)
+    guard logs.options.firstIndex == nil, let command = apply[.event(.payload)] else { return }
+    let first = logs.commandsAtZero[group] ?? command
+    logs.commandsAtZero[group] = first
+    if first != command { tally.unreadElectionLines.add(.openNumbering(firstIndex: 0), line: lineOfFile) }
+  }
+
   /// A vote without a term belongs to its candidate's campaign, or else to the term that a stated line has given the voter.
   private func term(ofVote vote: LineEvent, by owner: LineOwner) -> UInt64? {
     let voter = servers[owner] ?? GuessedServer()
@@ -314,17 +327,6 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     }
     let statesTerms = logs.mapping.partRules.contains { $0.rule.onlyObserves }
     return candidate?.termOfCampaign(votedInBy: voter) ?? (statesTerms ? voter.term : nil)
-  }
-
-  /// A server wins a term once, so a log that says so twice without a name may be of several servers.
-  private mutating func noteNameless(_ event: LineEvent, _ line: LineContext, of owner: LineOwner) {
-    if event.name == .start { namelessWin = nil }
-    guard logs.count == 1, owners.authors.kind != .sources, event.role(.event(.role)) == .leader,
-      let term = line.highestTerm
-    else { return }
-    let win = (term, line.shape, owner.group)
-    if let namelessWin, namelessWin == win { tally.unreadElectionLines.add(.mergedServers, line: lineOfFile) }
-    namelessWin = win
   }
 
   /// Whether the last value of a last line without a newline may lack its end.

@@ -17,6 +17,8 @@ package final class UnknownLogs {
   var rules = RuleBook(style: LogStyle())
   /// The changes of a log that some line was read as.
   var checkedChanges: Set<EventName> = []
+  /// The first command that a server of each group applied at index 0.
+  var commandsAtZero: [GroupID: UInt64] = [:]
   private var unsampled: [LineReader] = []
   private var authors: [LogAuthors] = []
 

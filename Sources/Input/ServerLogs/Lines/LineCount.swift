@@ -58,9 +58,8 @@ struct LineCount {
 
   /// Counts a line that matches no specific rule if it is an election message with appended text, or like a vote.
   mutating func noteIfExtended(_ message: Span<UInt8>, _ line: LineReader.Line) {
-    if electionPhrases.isExtended(message) { return addUnread(.unknownFormat, max(line.number, 1)) }
-    guard mapping.isFromKnownSystem, electionPhrases.resemblesVote(message) else { return }
-    tally.unreadSteps.note(line: unwrapping.line(of: max(line.number, 1)), isAboutVote: true)
+    let isUnknownVote = mapping.isFromKnownSystem && electionPhrases.resemblesVote(message)
+    if isUnknownVote || electionPhrases.isExtended(message) { addUnread(.unknownFormat, max(line.number, 1)) }
   }
 
   /// Counts a line that could not be read if it has the words of one of the mapping's election rules.

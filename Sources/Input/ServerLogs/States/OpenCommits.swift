@@ -6,7 +6,9 @@ struct OpenCommits {
 
   /// Whether a log would contradict such an entry: it is a later leader's, or has committed another one at its index.
   mutating func isContradicted(by log: ObservedLog, _ state: Observation, in group: GroupID) -> Bool {
-    guard let term = state.currentTerm.value, let commit = state.commitIndex.value else { return false }
+    guard let term = state.currentTerm.value else { return false }
+    // A leader must have the watched entries, whatever it has committed.
+    let commit = state.commitIndex.value ?? .zero
     func entry(at index: LogIndex) -> LogEntry? {
       index > log.base.index
         ? log.entries.dropFirst(Int(index.rawValue - log.base.index.rawValue - 1)).first : nil

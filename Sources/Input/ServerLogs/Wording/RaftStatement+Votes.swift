@@ -13,7 +13,21 @@ extension RaftStatement {
     return vote(at: place - start, inClause: tokens)
   }
 
+  /// The sender in `grant request vote from 3`; a candidate would log `vote granted from 3`.
+  private static func senderOfGrantedRequest(_ tokens: [Phrase.Token]) -> Int? {
+    guard let verb = tokens.firstIndex(where: { $0.isOne(of: Vocabulary.grants) }),
+      let from = tokens[verb...].firstIndex(where: { $0.isOne(of: ["from", "of"]) }),
+      !tokens.has(Vocabulary.receives), !tokens.has(Vocabulary.responses)
+    else { return nil }
+    let object = tokens[(verb + 1)..<from]
+    guard object.has(["request"]), object.has(Vocabulary.votes), object.allSatisfy({ $0.word != nil }) else {
+      return nil
+    }
+    return tokens[(from + 1)...].first { !$0.isOne(of: Vocabulary.serverNouns) }?.place
+  }
+
   private static func vote(at place: Int, inClause tokens: [Phrase.Token]) -> RaftStatement? {
+    if let candidate = senderOfGrantedRequest(tokens) { return .votes(for: candidate) }
     guard !tokens.has(["ask", "asks", "asking", "request", "requesting", "requested", "requests", "req"]),
       !tokens[..<place].has(Vocabulary.receives), !tokens.has(Vocabulary.responses)
     else { return nil }

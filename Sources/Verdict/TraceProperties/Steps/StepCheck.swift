@@ -27,9 +27,19 @@ struct StepCheck {
     add(findings.proven, of: record, to: &replayed)
     credit(findings, judge)
     if raisesSuspicions(record) { suspected += findings.suspected }
+    if record.kinds.hasPrintedSteps { suspected += contradictedAsWritten(record) }
     let hasPeers = record.histories.count > 1
     if record.habits.committers.count > 1 || hasPeers && findings.counts[.commitQuorum]?.supported ?? 0 > 0 {
       comparesCommits = true
+    }
+  }
+
+  /// The steps that a native trace with the same lines would prove wrong; a guess may have missed a line, so they are suspected.
+  private func contradictedAsWritten(_ record: TermRecord) -> [SuspectedStep] {
+    let assumptions = assumptions(for: record).union(.writing)
+    let judge = RecordJudge(record, Electorate(record, symbols), assuming: assumptions)
+    return StepFindings(judge).suspected.filter {
+      $0.isContradicted && $0.faulty.needs == .writing && $0.faulty.fault.rule == .commitNeedsCurrentTerm
     }
   }
 

@@ -51,6 +51,9 @@ struct RecordedKinds: Sendable {
   /// Whether the absence of a line is a reason to suspect a step.
   var isDeliberate: Bool { !isIncidental && (hasOnlyStates || !isFromPrints) }
 
+  /// Whether a program prints its steps, so that its lines can contradict a step, although their absence says nothing.
+  var hasPrintedSteps: Bool { !isIncidental && isFromPrints && !hasOnlyStates }
+
   /// Whether a server may drop entries that no leader has asked it to.
   var rollsBack: Bool {
     divergences.contains(.rollsBackAtElection) || divergences.contains(.rollsBackAtStepDown)
