@@ -137,6 +137,8 @@ enum SecretField {
     switch self {
     // `PWD=/…` is the shell's working directory, not a password.
     case .password: return text.has("PWD=/", at: value.lowerBound - 4) ? nil : value
+    // Kafka's `apiKey=VOTE, apiVersion=1` names a kind of request.
+    case .token where Self.isKindOfRequest(value, in: text): return nil
     case .token, .authorization, .cookie: return isNumber ? nil : value
     case .pin: return value.count >= 4 ? value : nil
     case .key: return value.count >= 16 && !bytes.contains(UInt8(ascii: " ")) ? value : nil
@@ -144,6 +146,11 @@ enum SecretField {
     case .uuid: return RandomText(bytes).isUUID ? value : nil
     case .login: return Self.password(inLogin: value, of: text)
     }
+  }
+
+  private static func isKindOfRequest(_ value: Range<Int>, in text: ScannedText) -> Bool {
+    let end = text.end(from: value.lowerBound) { text[$0].isCapital || text[$0] == UInt8(ascii: "_") }
+    return text.has("apiKey=", at: value.lowerBound - 7) && text.has(", apiVersion=", at: end)
   }
 
   private static func password(inLogin value: Range<Int>, of text: ScannedText) -> Range<Int>? {

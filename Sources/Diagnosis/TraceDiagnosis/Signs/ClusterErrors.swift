@@ -35,7 +35,9 @@ package struct ClusterErrors {
     for (main, all) in lifetimes where all.count > 1 {
       for place in all {
         for (file, own) in Dictionary(grouping: groups[place], by: { symbols[tracks[$0].file] }) {
-          guard let line = own.compactMap({ tracks[$0].first?.position.line }).min() else { continue }
+          // A start that fails may log nothing but troubles.
+          let firsts = own.compactMap { tracks[$0].first ?? tracks[$0].troubles.all.first?.first }
+          guard let line = firsts.map(\.position.line).min() else { continue }
           starts[main, default: [:]][file, default: []].append((place, line))
         }
       }

@@ -85,10 +85,11 @@ package struct LogIdentities {
       }
       let own = namesakes.keys.flatMap { byPath[symbols[$0], default: []] }
       let servers = own.map { symbols.canonical($0.server) }.uniqued
-      // A start line would have given the server's name.
-      guard servers.count == 1, !leaders(own).contains(leader),
-        !own.flatMap(\.milestones).contains(where: \.isStart)
-      else { continue }
+      guard servers.count == 1, !leaders(own).contains(leader) else { continue }
+      // A start gives the server's name, unless the log begins in the middle of it.
+      let hasOtherName =
+        own.flatMap(\.milestones).contains(where: \.isStart) && !symbols.isNamedByFile(servers[0])
+      guard !hasOtherName else { continue }
       symbols.unite(servers[0], leader)
     }
   }

@@ -114,7 +114,7 @@ enum ErrorWords {
       if before == "valid" && name == "for" || before == "not" { isInCertificate = before == "valid" }
       // The rest of such an error is about the names in the certificate.
       if name == "DNSNames", !addresses.isEmpty { break }
-      if isInCertificate { continue }
+      if isInCertificate || isLabelOfCluster(before) { continue }
       // Skip the local end in `local->remote`, a DNS server (port 53), a wildcard and a source location.
       let isLocalEnd = text[position...].starts(with: "->".utf8)
       guard !isLocalEnd, port != 53, name != "0.0.0.0", !sourceExtensions.contains(where: name.hasSuffix)
@@ -131,7 +131,8 @@ enum ErrorWords {
               || start > 0 && text[start - 1] == UInt8(ascii: ">") ? 1 : 2, full
           ))
       }
-      if !isIP, port == nil, isServerNoun(previous, in: text.span),
+      let isNameOfPeer = before.contains("peer") && before.hasSuffix("name")
+      if !isIP, port == nil, isNameOfPeer || isServerNoun(previous, in: text.span),
         word.lowerBound - previous.upperBound <= 2,
         !before.lowercased().hasSuffix("id") || before.contains("peer"),
         isNumber ? word.count <= 4 : isID(length: word.count)
@@ -153,6 +154,11 @@ enum ErrorWords {
       }
     }
     return (names, addresses.min { $0.rank < $1.rank }?.text)
+  }
+
+  /// Whether the value after a word is the ID of a cluster, as after `remote-peer-cluster-id`.
+  private static func isLabelOfCluster(_ word: String) -> Bool {
+    word.lowercased().filter(\.isLetter).hasSuffix("clusterid")
   }
 
   /// Log4j writes a class with its line as if it were a host with its port: `NetworkClient:814`.

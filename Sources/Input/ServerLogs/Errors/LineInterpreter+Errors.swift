@@ -5,6 +5,7 @@ extension LineInterpreter {
       var clock = times
       return clock.time(ofError: line, lines.origin, nil, builder.symbols)
     }
+    errors.alignYears(with: times.firstTime)
     // A library logs no shutdown, and an unknown program around it does so in unknown words.
     let isUnknownProgram = errors.program == nil && builder.mapping.errors.programs?.isEmpty == false
     let readsStops = builder.mapping.rules.contains { $0.events.contains { $0.name == .stop } }
@@ -48,9 +49,11 @@ extension LineInterpreter {
     if let place = host, place != sourceOwner.source?.place { server = builder.owners.server(on: place) }
     if server != nil { host = nil }
     let named = reading.followsRule ? builder.facts.value(of: .event(.peer)) : nil
-    let peer = named.flatMap {
+    let identity = named.flatMap {
       $0 == FieldKind.nobody ? nil : builder.symbols[ServerID(UInt32(truncatingIfNeeded: $0))]
     }
+    // No line calls a server by the identity that its file gives it, so the line's own words name the peer.
+    let peer = identity?.hasPrefix(FileServers.prefix) == true ? nil : identity
     writers.errorLog.add(bytes, candidate, at: position, of: server, about: peer, on: host)
   }
 }

@@ -13,6 +13,9 @@ struct LineTimes {
   /// The time of the latest line that had one.
   private var latest: UInt64?
 
+  /// The time of the first matched line, which decides whether the file's times have a year.
+  var firstTime: Int64? { years.first }
+
   /// - Parameter mayContinue: whether the line has no prefix, and so continues the one before it.
   mutating func settle(
     _ facts: inout LineFacts, frameHasTime: Bool, mayContinue: Bool, _ symbols: TraceSymbols

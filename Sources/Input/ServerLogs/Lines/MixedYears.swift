@@ -35,3 +35,30 @@ struct MixedYears {
     return time < start(ofMonth: 1, estimate) ? estimate - 1 : estimate
   }
 }
+
+extension FileErrors {
+  /// Moves the lines without a year and those with one into the same year, as a journal's prefix and a program's own differ.
+  ///
+  /// - Parameter time: the file's first time if it has events; otherwise a line with a year decides.
+  mutating func alignYears(with time: Int64?) {
+    let own = ([first, last] + groups.map(\.last)).compactMap { $0?.time?.nanoseconds }
+    guard let reference = time ?? own.max() else { return }
+    var years = MixedYears()
+    _ = years.aligned(reference)
+    func align(_ line: inout ErrorGroup.Line) {
+      line.time = line.time.map { WallTime(nanoseconds: years.aligned($0.nanoseconds)) }
+      if line.position.time != nil { line.position.time = line.time }
+    }
+    for i in groups.indices {
+      for j in groups[i].bursts.indices {
+        align(&groups[i].bursts[j].first)
+        align(&groups[i].bursts[j].last)
+      }
+    }
+    for end in [\FileErrors.first, \.last] {
+      guard var line = self[keyPath: end] else { continue }
+      align(&line)
+      self[keyPath: end] = line
+    }
+  }
+}
