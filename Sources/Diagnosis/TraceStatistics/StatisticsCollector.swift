@@ -188,7 +188,7 @@ public struct StatisticsCollector {
     }
     report.endAbandonedSides(tracks)
     symbols.run.lifetimes.strays = report.relateSides()
-    if let risk = report.dataRisk() { report.withholdRepairs(during: risk) }
+    report.protectData()
     return report
   }
 

@@ -37,6 +37,8 @@ package struct Advice: Sendable {
 
   /// The page of the system's own documentation.
   package var source: String?
+  /// What to back up, and what not to start or wipe; it comes before all else, even if the cause is a guess.
+  package var precaution: String?
   package var confirmation: String?
   package var repair: [Step] = []
   package var usualCauses: [UsualCause] = []
@@ -45,6 +47,7 @@ package struct Advice: Sendable {
 extension Advice {
   init(_ fields: [String: MappingNode]) throws(MappingError) {
     self.init(source: try fields["source"]?.textOfLine(), confirmation: try fields["confirm"]?.sentence())
+    precaution = try fields["first"]?.sentence()
     for node in try fields["repair"]?.list() ?? [] { repair.append(try Step(node)) }
     for (sign, fix) in try fields["usual"]?.pairs() ?? [] {
       usualCauses.append(UsualCause(sign: try sign.textOfLine(), fix: try fix.sentence()))
@@ -87,7 +90,7 @@ package struct SystemAdvice: Sendable {
       guard causes[name]?.isProblem == true else {
         throw key.error(found: "\"\(name)\"", expected: "the name of a cause, as raft-trace explain lists it")
       }
-      let advice = try Advice(value.fields(["source", "confirm", "repair", "usual"]))
+      let advice = try Advice(value.fields(["source", "first", "confirm", "repair", "usual"]))
       guard advice.confirmation != nil else {
         throw value.error(found: "no first step for \(name)", expected: "a harmless step under confirm")
       }

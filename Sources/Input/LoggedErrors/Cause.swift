@@ -116,10 +116,8 @@ package final class Cause: Sendable {
   package var isLatched: Bool { !endings.isEmpty }
 
   private static let keys = [
-    "name", "effect", "role", "summary", "says", "confirm", "repair", "usual", "action", "words", "mirrored",
-    "unless",
-    "ends", "level", "measures",
-    "warnings", "permanent", "variants",
+    "name", "effect", "role", "summary", "says", "first", "confirm", "repair", "usual", "action", "words",
+    "mirrored", "unless", "ends", "level", "measures", "warnings", "permanent", "variants",
   ]
 
   private enum Level: String, CaseIterable {
@@ -146,6 +144,7 @@ package final class Cause: Sendable {
     var own = try Advice(fields)
     if let action = try fields["action"]?.sentence() { own.repair.append(Advice.Step(text: action)) }
     hasOwnAdvice = table != nil && (own.confirmation != nil || !own.repair.isEmpty)
+    own.precaution = own.precaution ?? base?.advice.precaution
     own.confirmation = own.confirmation ?? base?.advice.confirmation
     if own.repair.isEmpty { own.repair = base?.advice.repair ?? [] }
     if own.usualCauses.isEmpty, !hasOwnAdvice { own.usualCauses = base?.advice.usualCauses ?? [] }
@@ -239,7 +238,8 @@ package final class Cause: Sendable {
   /// The row's advice as one text with generic words.
   package var generalAdvice: String {
     let usual = advice.usualCauses.map { "If \($0.sign): \($0.fix)" }
-    return ([advice.confirmation].compactMap { $0 } + advice.repair.map(\.text) + usual).map(general).joined(
+    let opening = [advice.precaution, advice.confirmation].compactMap { $0 }
+    return (opening + advice.repair.map(\.text) + usual).map(general).joined(
       separator: " ")
   }
 

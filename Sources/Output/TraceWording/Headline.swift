@@ -9,10 +9,15 @@ package struct Headline {
   package private(set) var name: String?
   /// The text after the dash of the first line, without a full stop.
   package private(set) var clause = ""
+  /// That text on the first line itself, which also says if a cluster is down or split.
+  package var opening: String { alarmed ?? clause }
+  private var alarmed: String?
   /// The sentence below the first line; nil if that line says all.
   package private(set) var finding: String?
   /// Nil unless the report is about the state of a cluster.
   @Indirect package private(set) var cluster: ClusterAccount?
+  /// The state of a cluster whose logs show a violation; nil unless the report is for its operator.
+  @Indirect package private(set) var violatedCluster: ClusterAccount?
   package private(set) var story: RunStory?
   /// Nil unless the input may be a cluster's, and shows its state.
   package private(set) var state: Phase.State?
@@ -37,6 +42,8 @@ package struct Headline {
       let violation = behavior?.violation ?? ReportedViolation.leading(in: report, diagnosis)
       (name, tone) = (violation?.name ?? "Raft", .violated)
       clause = behavior?.headline ?? story?.headline ?? ""
+      if account?.endangering != nil { violatedCluster = account }
+      alarmed = violatedCluster?.alarm.map { [clause] in "\(clause); \($0)" }
       return
     case .conforms:
       clause = behavior?.headline ?? Self.conformity(of: report, context, diagnosis)
@@ -47,6 +54,13 @@ package struct Headline {
     }
     guard hasHistory else { return }
     if story == nil { cluster = account }
+    if let alarm = cluster?.alarm {
+      let safety =
+        report.verdict == .conforms
+        ? Self.conformity(of: report, context, diagnosis, isBrief: true)
+        : InconclusiveReason(report, context: context)?.briefClause
+      alarmed = ([alarm] + safety.asList).joined(separator: "; ")
+    }
     if story?.isUndeclaredTest != false { state = account?.state }
     let warning = diagnosis.statistics?.lacksErrorLines == true ? nil : diagnosis.notableWarnings.first
     finding =
@@ -63,7 +77,7 @@ package struct Headline {
 
   package var spans: [TextSpan] {
     [TextSpan(word, tone)] + name.map { TextSpan($0, .heading) }.asList
-      + (clause.isEmpty ? [] : [TextSpan("– \(clause)")])
+      + (opening.isEmpty ? [] : [TextSpan("– \(opening)")])
   }
 
   /// The sentence after the word of the state, if there is one.
@@ -92,9 +106,10 @@ package struct Headline {
     }
   }
 
-  private static func conformity(of report: CheckReport, _ context: ReportContext, _ diagnosis: Diagnosis)
-    -> String
-  {
+  /// - Parameter isBrief: whether to name only what was checked.
+  private static func conformity(
+    of report: CheckReport, _ context: ReportContext, _ diagnosis: Diagnosis, isBrief: Bool = false
+  ) -> String {
     let open = diagnosis.leadingIncident == nil ? diagnosis.notableWarnings : diagnosis.unexplainedWarnings
     let isSuspected = open.contains { $0.kind.category == .suspectedViolation } || !report.doubts.isEmpty
     let count = report.properties.count
@@ -108,6 +123,8 @@ package struct Headline {
     if context.tally.gaps > 0 || report.unusedEvidence.contains(where: { $0.reason == .stepsAfterGap }) {
       return "\(claim) as far as the trace's gaps allow a check"
     }
-    return claim + (count > 0 ? CheckedParts(report, context: context).extent : " in the replayed steps")
+    guard count > 0 else { return "\(claim) in the replayed steps" }
+    let parts = CheckedParts(report, context: context)
+    return claim + (isBrief ? parts.words.checked : parts.extent)
   }
 }

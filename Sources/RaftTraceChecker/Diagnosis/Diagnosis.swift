@@ -123,11 +123,7 @@ public struct Diagnosis: Sendable {
     _ report: CheckReport, statistics: StatisticsReport? = nil, assumedStarts: [SourcePosition] = []
   ) {
     var statistics = statistics
-    let losses = report.violations.filter(\.kind.isAboutCommittedEntries).map(\.group)
-    let suspectedLosses = report.possibleLosses.map(\.group)
-    if let risk = statistics?.dataRisk(losses: Set(losses + suspectedLosses)) {
-      statistics?.withholdRepairs(during: risk)
-    }
+    statistics?.protectData(given: report.checkedData)
     storedStatistics = statistics
     storedStory = ViolationStory(report, statistics)
     var warnings = statistics.map { $0.groups + $0.groupWithoutEvents.asList }?.flatMap(\.warnings) ?? []
@@ -220,15 +216,5 @@ public struct Diagnosis: Sendable {
     }
     let restarts = assumedStarts.map { warning(.unloggedRestart, DoubtfulLine(.restart, at: $0)) }
     return rivals + votes + losses + regressions + restarts
-  }
-}
-
-extension PropertyKind {
-  /// Whether a violation means that a committed entry was lost or replaced.
-  var isAboutCommittedEntries: Bool {
-    [
-      .committedNeverOverwritten, .leaderCompleteness, .stateMachineSafety, .stateHashAgrees, .commitLeLast,
-      .ackedSurvives,
-    ].contains(self)
   }
 }

@@ -277,9 +277,26 @@
   effect: excludes
   summary: two clusters run at the same time
   says: "{subject} began a new cluster, while {reporter} continued the earlier one. Writes to one cluster do not reach the other."
-  confirm: Ask each server for its cluster ID and its members.
-  repair: Direct all clients to one of the two clusters, and back up the data of both before you change either. Compare what each has accepted since the split.
+  first: Back up the data of both sides. Do not wipe any server, and do not restart or reconnect {subject}.
+  confirm: Ask each server for its members and its leader. The cluster IDs can be equal.
+  repair: Direct all clients to the side that you keep. Stop the other side, keep its data directories, and add its servers as new members.
   warnings: [ClusterMismatch, ForcedNewCluster, ForcedMembership, RestoredFromBackup]
+
+- name: LostWrites
+  effect: excludes
+  summary: servers without their data outvoted the others
+  says: "{subject} restarted without its data, and may have outvoted {reporter}."
+  first: Copy the data directory of {reporter}, and back up the newer writes on the leader. Until then, do not start or wipe {reporter}.
+  confirm: Check whether the original volume of {subject} still exists.
+  repair: Follow the system's procedure for recovering from the copy that has the writes you need, and keep the other copies.
+
+- name: DivergentData
+  effect: excludes
+  summary: the servers' data may differ
+  says: A safety rule of Raft was broken, so the servers' data may differ.
+  first: Copy the data directories of all servers. Until then, do not restart or wipe any.
+  confirm: Compare the data of the servers.
+  repair: If it differs, follow the system's procedure for recovering from the copy that has the writes you need.
 
 - name: ClusterIDMismatch
   effect: cuts
@@ -694,6 +711,17 @@
     - when: "lookup * on {resolver}*:53: i/o timeout"
       detail: The DNS server at {resolver} did not answer, so the name itself may be right.
 
+- name: RecoveryFailed
+  effect: stops
+  role: operation
+  summary: invalid recovery file
+  says: "{subject} could not apply its recovery file."
+  confirm: Compare the file that the message names with the format in the recovery guide of the server's version.
+  repair: Correct that file, and start {subject} again. Keep its data directory.
+  level: warning
+  words:
+    consul nomad vault: [recovery failed to parse peers.json, recovery failed to delete peers.json]
+
 - name: InvalidConfiguration
   effect: stops
   role: operation
@@ -705,7 +733,6 @@
   words:
     any: [flag provided but not defined, private key does not match public key]
     consul: [invalid config key]
-    consul nomad vault: [recovery failed to parse peers.json]
     etcd: [error verifying flags, conflicting environment variable]
     kafka: [configexception, missing required configuration, "illegalargumentexception: requirement failed"]
     keeper: [at least one of servers should be able to start as leader, unknown_element_in_config, no_elements_in_config]

@@ -4,14 +4,17 @@
 /// and they exit. Likewise, a stopped server may have the only copy of entries, which a wiped majority overwrites when it starts.
 package enum DataRisk: Sendable {
   case split
+  /// Servers without their data may have outvoted those that have it.
+  case lostWrites
   case lostData
 
   /// Whether an incident is the risk itself, so that its repair allows for it.
   func isAddressed(by incident: Incident) -> Bool {
     let isAboutTwoClusters = incident.impact == .split || incident.cause?.name == "ClusterIDMismatch"
     switch self {
-    case .split: return isAboutTwoClusters
-    case .lostData: return isAboutTwoClusters || incident.isLossOfState
+    case .split: return isAboutTwoClusters || incident.endangersData
+    case .lostWrites: return incident.endangersData
+    case .lostData: return isAboutTwoClusters || incident.endangersData || incident.isLossOfState
     }
   }
 }

@@ -8,6 +8,8 @@ package struct Incident: Sendable {
   package enum Impact: String, CaseIterable, Comparable, Sendable {
     /// Two lifetimes of the cluster run at the same time.
     case split
+    /// Writes were lost or may have been, or a violation of safety leaves the servers' data in doubt.
+    case dataAtRisk
     case noLeader
     case refusesWrites
     case down
@@ -47,6 +49,10 @@ package struct Incident: Sendable {
   package internal(set) var address: String?
   /// How long the impact of an incident that has ended lasted at least.
   package internal(set) var atLeast: Duration?
+  /// How long its victim then had no leader, although the others had one; nil unless its own log shows that.
+  package internal(set) var timeAlone: Duration?
+  /// The last committed entry that the cluster has lost, and the line that shows it committed.
+  package internal(set) var lostCommit: (index: LogIndex, line: SourcePosition)?
   /// The logged errors, starting with the one that names the cause, and the effects on Raft.
   package internal(set) var evidence: [any Fact] = []
   /// How many starts in a row, up to the last, ended for this cause; 0 unless a fatal error keeps one server down.
@@ -148,7 +154,7 @@ package struct Incident: Sendable {
   /// Whether the cause would only repeat the effect.
   package var restatesEffect: Bool {
     switch impact {
-    case .split: true
+    case .split, .dataAtRisk: true
     case .removed: cause == Cause.memberRemoved
     case .noLeader: cause == Cause.noLeader
     case .cannotJoin: cause == Cause.joinFailed
@@ -193,26 +199,6 @@ package struct Incident: Sendable {
   }
 }
 
-extension Incident {
-  /// The incident of two lifetimes of a cluster that run at the same time.
-  ///
-  /// - Parameter evidence: the beginning of the later lifetime, the sign of the earlier one, and further facts.
-  package init(_ split: ClusterLifetime.Split, founders: [ServerID], evidence: [any Fact]) {
-    let times = evidence.prefix(2).flatMap { $0.lines }.compactMap { $0.time }
-    self.init(
-      cause: CauseTable.builtIn["SplitCluster"], impact: .split, isOngoing: split.isOngoing,
-      culprits: founders.map(Party.server), reporters: split.servers.map(Party.server), evidence: evidence,
-      isEffectGuess: !split.isCertain, assumption: split.isCertain ? nil : .clocksAgree,
-      start: evidence.first?.lines.first, interval: Interval(spanning: times) ?? .withoutClock,
-      isDated: !times.isEmpty)
-    guard let advice = cause?.advice else { return }
-    if let text = advice.confirmation { plan.add(.confirm, Advice.Step(text: text), about: culprits) }
-    guard isOngoing else { return }
-    plan.isConditional = isGuess
-    for step in advice.repair { plan.add(.repair, step, about: culprits) }
-  }
-}
-
 extension Incident: Fact {
   package var lines: [SourcePosition] {
     get { evidence.compactMap { $0.mainLine }.uniqued }
@@ -226,6 +212,7 @@ extension Incident: Fact {
 
   package mutating func relocate(_ move: (SourcePosition) -> SourcePosition) {
     start = start.map(move)
+    lostCommit = lostCommit.map { ($0.index, move($0.line)) }
     for i in effects.indices { effects[i].relocate(move) }
     for i in evidence.indices { evidence[i].relocate(move) }
   }

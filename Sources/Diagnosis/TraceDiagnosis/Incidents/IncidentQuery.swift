@@ -300,8 +300,20 @@ struct IncidentQuery {
       }
     }
     evidence.add(to: &incident, effects: draft.effects, causes: draft.causes)
+    if let alone = timeAlone(after: incident) {
+      (incident.interval.end, incident.timeAlone) = (alone.during.end, alone.says.duration)
+    }
     incident.failedStarts = failedStarts(in: incident)
     return incident
+  }
+
+  /// The search for a leader with which the victim of a failed link outlasted the last error about it.
+  private func timeAlone(after incident: Incident) -> Claim? {
+    guard !incident.isOngoing, incident.impact == .cutOff, incident.victims.count == 1 else { return nil }
+    return ledger.timesAlone.last { claim in
+      claim.says.subjects == incident.victims && claim.during.overlaps(incident.interval)
+        && claim.during.end > incident.interval.end
+    }
   }
 
   /// Counts the latest ends of a server that have one cause, and between which it ran only briefly.

@@ -4,6 +4,8 @@
 package struct Plan: Sendable {
   package struct Step: Sendable {
     package enum Kind: String, Sendable {
+      /// What to back up, and what not to start or wipe, while data is at risk.
+      case precaution
       case confirm
       case backup
       case repair
@@ -34,6 +36,8 @@ package struct Plan: Sendable {
   /// The same, if that cluster has added the reporter's machine as a new member.
   var stepsForAddedStray: [Step]?
   package internal(set) var hosts = PartyHosts()
+
+  package var hasPrecaution: Bool { steps.first?.kind == .precaution }
 
   mutating func add(_ kind: Step.Kind, _ advice: Advice.Step, about subjects: [Party]) {
     steps.append(Step(kind: kind, advice: advice, subjects: subjects))

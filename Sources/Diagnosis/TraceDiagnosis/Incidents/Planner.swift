@@ -21,10 +21,12 @@ struct Planner {
 
   private func plan(for incident: Incident) -> Plan {
     guard let cause = incident.cause else { return Plan() }
-    let (program, systems) = adviceOfSystem(for: incident)
-    let own = cause.hasOwnAdvice ? nil : systems.lazy.compactMap { $0.entries[cause.name] }.first
-    let advice = own ?? cause.advice
-    var plan = Plan(program: own == nil ? nil : program?.name, source: advice.source)
+    let advisor = Advisor(files, citing: incident.lines)
+    let (advice, emptyPlan) = advisor.advice(for: cause)
+    var plan = emptyPlan
+    if let text = advice.precaution, incident.isOngoing {
+      plan.add(.precaution, Advice.Step(text: text), about: incident.culprits)
+    }
     if let text = advice.confirmation {
       plan.add(.confirm, Advice.Step(text: text), about: incident.culprits)
     }
@@ -36,7 +38,7 @@ struct Planner {
         ($0.sign, Plan.Step(kind: .repair, advice: Advice.Step(text: $0.fix), subjects: incident.culprits))
       }
     }
-    let backup = Advice.Step(text: systems.lazy.compactMap(\.backup).first ?? "")
+    let backup = advisor.backup
     if !plan.isConditional, mayBeStray(incident) {
       let confirmation = plan.steps.map { ($0.kind, $0.advice) }
       func steps(wasAdded: Bool) -> [Plan.Step] {
@@ -72,20 +74,6 @@ struct Planner {
       }
     }
     return plan
-  }
-
-  /// The program that logged an incident, and the advice of its mapping and of itself, in that order.
-  private func adviceOfSystem(for incident: Incident) -> (Program?, [SystemAdvice]) {
-    let cited = Set(incident.lines.map(\.file))
-    let own = files.filter { $0.first.map { cited.contains($0.position.file) } == true }
-    let counts = Dictionary(files.compactMap(\.program).map { ($0, 1) }, uniquingKeysWith: +)
-    let shown = own.compactMap(\.program)
-    // The logs of a cluster's other servers may show more, such as that its etcd runs in k3s.
-    let related = counts.filter { other, _ in
-      shown.isEmpty || shown.contains { $0 == other || other.parts.contains($0.name) }
-    }
-    let program = Program.likeliest(of: related)
-    return (program, (own + files).lazy.compactMap(\.advice).first.asList + (program?.advice ?? []))
   }
 
   /// Whether the only server of this cluster ID began in term 0 and never had a leader, so that it holds no writes.

@@ -21,6 +21,7 @@ extension Situation {
       ledger: ledger, seen: seen, files: files,
       isPaste: seen.isPaste(voters: ledger.current(.voters).first?.says.subjects))
     planner.addPlans(to: &incidents)
+    advisor = Advisor(files)
     programs = files.compactMap(\.program?.name).uniqued
     let times = files.flatMap { [$0.first, $0.last] }.compactMap { $0?.position.time }
     if period.isUnbounded, let first = times.min(), let last = times.max() { self.period = first...last }

@@ -40,6 +40,8 @@ package struct Situation: Sendable {
   /// From the first line of the logs to the last; nil without timestamps, or if the user chose a period.
   package var period: ClosedRange<WallTime>?
 
+  var advisor = Advisor()
+
   package init() {}
 
   /// The failed connections whose other ends nothing shows to be peers, once for each reporter and cause.
@@ -57,6 +59,19 @@ package struct Situation: Sendable {
       !first.evidence.contains { $0.mainLine == fact.mainLine && !($0 is Problem) }
     }
     incidents[0].evidence.insert(contentsOf: fresh.prefix(2), at: min(first.evidence.count, 1))
+  }
+
+  /// Puts an incident that endangers the cluster's data before the others, in place of an earlier one with its impact.
+  ///
+  /// - Returns: the incident with its plan.
+  @discardableResult
+  package mutating func lead(with incident: Incident) -> Incident {
+    var planned = incident
+    planned.plan = advisor.planToSaveData(in: incident)
+    planned.plan.hosts = incidents.first?.plan.hosts ?? PartyHosts()
+    incidents.removeAll { $0.impact == incident.impact }
+    incidents.insert(planned, at: 0)
+    return planned
   }
 
   package mutating func withholdRepairs(during risk: DataRisk) {

@@ -21,6 +21,9 @@ extension Cause {
   package static var neverStarted: Cause? { CauseTable.builtIn["NeverStarted"] }
   static var stoppedAfterStart: Cause? { CauseTable.builtIn["StoppedAfterStart"] }
   package static var duplicateIdentity: Cause? { CauseTable.builtIn["DuplicateIdentity"] }
+  static var splitCluster: Cause? { CauseTable.builtIn["SplitCluster"] }
+  package static var lostWrites: Cause? { CauseTable.builtIn["LostWrites"] }
+  static var divergentData: Cause? { CauseTable.builtIn["DivergentData"] }
   static var peerSeen: Cause? { CauseTable.builtIn["PeerSeen"] }
   package static var memberRemoved: Cause? { CauseTable.builtIn["MemberRemoved"] }
 

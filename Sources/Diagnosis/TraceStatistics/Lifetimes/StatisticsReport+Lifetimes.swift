@@ -8,8 +8,8 @@ extension StatisticsReport.Group {
     let beginning = LifetimeBeginning(lifetime)
     let losses = lifetime.loss.map { RecoveryLoss($0, returning: lifetime.returningServers) }.asList
     if let split = lifetime.split {
-      let incident = Incident(split, of: beginning, losses: losses)
-      situation?.incidents.insert(incident, at: 0)
+      let unplanned = Incident(split, of: beginning, losses: losses)
+      let incident = situation?.lead(with: unplanned) ?? unplanned
       warnings.append(ClusterWarning(.splitCluster, group: group, facts: [incident]))
     }
     if period.overlaps(beginning.lines), lifetime.split == nil || lifetime.origin != .wipe {

@@ -55,7 +55,7 @@ struct FinalPhase {
 
   private var leader: Phase.Leader {
     if outages.contains(where: { $0.kind == .noLeader }) { return .nobody }
-    guard !open.isAboutSplit, !isAboutSuspectedViolation else { return .unknown }
+    guard !open.isAboutSplit, !open.isAboutLostData, !isAboutSuspectedViolation else { return .unknown }
     if let claim = ownLeader ?? leaderOfOtherSide, let server = claim.subject {
       return .server(server, claim.says.term, isGuess: claim.isGuess)
     }
@@ -88,7 +88,14 @@ struct FinalPhase {
   }
 
   private var blindness: Phase.Blindness? {
-    hasUnexplainedSigns ? .unexplained : .ofInput(statistics, isPaste: open.isPaste)
+    if hasUnexplainedSigns { return .unexplained }
+    return .ofInput(statistics, isPaste: open.isPaste) ?? (isRecoveryUnfinished ? .noLeader : nil)
+  }
+
+  /// Whether an operator began a new lifetime of the cluster, in which no line shows a leader yet.
+  private var isRecoveryUnfinished: Bool {
+    symbols.run.lifetimes.beginning(of: group.group) != nil && group.history.leaderships.isEmpty
+      && leader == .unknown
   }
 
   /// Whether servers log errors, or symptoms that may be all there is to see.

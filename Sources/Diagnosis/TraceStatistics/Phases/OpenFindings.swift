@@ -20,6 +20,9 @@ package struct OpenFindings: Sendable {
   /// The servers that the cluster removed because they had failed, and that nobody has replaced.
   package private(set) var evicted: [Party] = []
 
+  /// For each side of a split, the servers that it misses because they run as the other side.
+  package private(set) var departed: [GroupID: [Party]] = [:]
+
   /// The time of the last line on the common clock; nil without timestamps.
   package let end: WallTime?
   package let isPaste: Bool
@@ -31,9 +34,11 @@ package struct OpenFindings: Sendable {
     isPaste = clusters.allSatisfy { $0.situation?.paste != nil }
     var open: [Incident] = []
     for group in clusters {
+      let left = clusters.filter { $0.group != group.group }.flatMap(\.foundersOfSplit)
+      if !left.isEmpty { departed[group.group] = left }
       let formerMembers = FormerMembers(group)
       if !group.isOver { evicted += formerMembers.evicted }
-      for incident in group.incidents {
+      for incident in group.incidents where !incident.isOnlyAbsence(of: left) {
         if isOpen(incident, in: group, formerMembers) {
           open.append(incident)
         } else {
@@ -57,6 +62,9 @@ package struct OpenFindings: Sendable {
   /// Whether the most serious incident is that two lifetimes of the cluster run at the same time.
   var isAboutSplit: Bool { incidents.first?.impact == .split }
 
+  /// Whether the most serious incident is that writes may be lost, so that a leader is no sign of health.
+  var isAboutLostData: Bool { incidents.first?.impact == .dataAtRisk }
+
   /// Whether the most serious incident is that a server began a cluster of its own.
   var isAboutStray: Bool { incidents.first?.isStray == true }
 
@@ -69,6 +77,7 @@ package struct OpenFindings: Sendable {
     -> Bool
   {
     guard !group.history.isReplaced else { return false }
+    if incident.impact == .dataAtRisk { return true }
     // The last servers of a cluster that is shut down lose their quorum, and time out.
     if group.history.finalState.hasShutDown { return incident.isOngoing && !incident.isSign }
     if let isOpen = formerMembers.isOpen(incident) { return isOpen }
@@ -161,6 +170,12 @@ package struct OpenFindings: Sendable {
 extension Incident {
   fileprivate var rankWithStraysFirst: Int { isStray ? -1 : rank }
 
+  /// Whether it lasts only because some servers have left for another cluster, where they may work well.
+  fileprivate func isOnlyAbsence(of departed: [Party]) -> Bool {
+    isOngoing && [.down, .cutOff, .none].contains(impact) && !culprits.isEmpty
+      && culprits.allSatisfy(departed.contains)
+  }
+
   /// Whether the logs name more than a symptom, and no operator asked for it.
   fileprivate var isDefiniteFault: Bool { !isVague && !isPlanned }
 
@@ -187,6 +202,7 @@ extension Incident {
     // A server that has yet to join has no state, and one that began a cluster of its own never answered.
     if cause?.effect == .empty, other.impact == .cannotJoin, other.victims == victims { return true }
     if cause == Cause.neverStarted, other.isStray { return true }
+    if impact == .lostState, other.cause == Cause.lostWrites { return true }
     return repeatsCause(of: other) || mayBeSign(of: other) || repeatsFailedLink(of: other)
   }
 
@@ -226,6 +242,11 @@ extension StatisticsReport.Group {
 
   /// The same, or none if the logs have no timestamps.
   package var datedLogs: [Claim] { ledger?.isDated == true ? logs : [] }
+
+  /// The servers that began this lifetime, if the earlier one still runs.
+  fileprivate var foundersOfSplit: [Party] {
+    incidents.filter { $0.impact == .split && $0.isOngoing }.flatMap(\.culprits)
+  }
 
   /// Whether the cluster was shut down, or a later lifetime has replaced it.
   fileprivate var isOver: Bool { history.isReplaced || history.finalState.hasShutDown }

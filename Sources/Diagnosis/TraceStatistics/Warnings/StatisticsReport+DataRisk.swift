@@ -1,29 +1,78 @@
 package import TraceCore
 
-extension StatisticsReport {
-  /// What endangers the data of the lifetimes that still run; nil if nothing is suspected.
-  ///
-  /// - Parameter losses: the groups in which a check has found or suspects a loss of committed entries.
-  package func dataRisk(losses: Set<GroupID> = []) -> DataRisk? {
-    let current = (groups + groupWithoutEvents.asList).filter { !$0.history.isReplaced }
-    if current.contains(where: \.isSplit) { return .split }
-    let mayHaveLostData = current.contains { losses.contains($0.group) || $0.mayHaveLostData }
-    return mayHaveLostData ? .lostData : nil
-  }
+/// What a check has found about the data of a group.
+package struct CheckedData {
+  /// The last line of a proof that safety is violated.
+  package var violation: SourcePosition?
+  /// Whether a loss of committed entries is proven or suspected.
+  package var mayLackCommits = false
+  /// The last committed entry that is proven to be lost, and the line that shows it committed.
+  package var lostCommit: (index: LogIndex, line: SourcePosition)?
+  /// The servers that were elected without such entries.
+  package var lackingLeaders: [ServerID] = []
 
-  /// Leaves out the repairs of symptoms in all groups, because each side of a split is a group of its own.
-  package mutating func withholdRepairs(during risk: DataRisk) {
+  package init() {}
+}
+
+extension StatisticsReport {
+  /// Names the data that is at risk, and leaves out the repairs of symptoms while it is.
+  ///
+  /// That holds for all groups, because each side of a split is a group of its own.
+  package mutating func protectData(given checked: [GroupID: CheckedData] = [:]) {
+    let current = groups.indices.filter { !groups[$0].history.isReplaced }
+    // A process keeps the data of all its groups in one place.
+    let sideViolation = current.lazy.filter { [groups] in groups[$0].situation == nil }
+      .compactMap { [groups] in checked[groups[$0].group]?.violation }.first
+    let mains = current.filter { groups[$0].situation != nil }
+    for i in mains {
+      var own = checked[groups[i].group] ?? CheckedData()
+      if mains.count == 1 { own.violation = own.violation ?? sideViolation }
+      if let incident = groups[i].endangeredData(given: own) { groups[i].situation?.lead(with: incident) }
+    }
+    guard let risk = dataRisk(given: checked) else { return }
     for i in groups.indices { groups[i].withholdRepairs(during: risk) }
     groupWithoutEvents?.withholdRepairs(during: risk)
+  }
+
+  /// What endangers the data of the lifetimes that still run; nil if nothing is suspected.
+  private func dataRisk(given checked: [GroupID: CheckedData]) -> DataRisk? {
+    let current = (groups + groupWithoutEvents.asList).filter { !$0.history.isReplaced }
+    let incidents = current.flatMap(\.incidents).filter(\.endangersData)
+    if incidents.contains(where: { $0.impact == .split }) { return .split }
+    if incidents.contains(where: { $0.cause == Cause.lostWrites }) { return .lostWrites }
+    let mayHaveLostData = current.contains { checked[$0.group]?.mayLackCommits == true || $0.mayHaveLostData }
+    return mayHaveLostData || !incidents.isEmpty ? .lostData : nil
   }
 }
 
 extension StatisticsReport.Group {
-  fileprivate var isSplit: Bool { incidents.contains { $0.impact == .split && $0.isOngoing } }
+  private var suspectedLosses: [ClusterWarning] { warnings.filter { $0.kind == .suspectedLostWrites } }
 
   fileprivate var mayHaveLostData: Bool {
-    let suspectsLostWrites = warnings.contains { $0.kind == .suspectedLostWrites }
-    return suspectsLostWrites || incidents.contains(where: isUnsettledLoss)
+    !suspectedLosses.isEmpty || incidents.contains(where: isUnsettledLoss)
+  }
+
+  /// The incident for an operator whose data is in doubt; nil unless a known program wrote the logs.
+  fileprivate func endangeredData(given checked: CheckedData) -> Incident? {
+    guard situation?.programs.isEmpty == false else { return nil }
+    return lostWrites(given: checked) ?? checked.violation.map(Incident.init(violationAt:))
+  }
+
+  /// Nil unless servers lost their data, and either a leader lacks entries or they may have formed a majority.
+  private func lostWrites(given checked: CheckedData) -> Incident? {
+    let losses = incidents.filter { $0.impact == .lostState }
+    let members = history.finalState.voters ?? history.servers.filter { $0.state != .removed }.map(\.id)
+    func areMajority(_ losses: [Incident]) -> Bool {
+      let emptied = losses.flatMap(\.culprits)
+      return members.count { emptied.contains(.server($0)) } >= Quorum.majority(of: members.count)
+    }
+    let lacksEntries = checked.mayLackCommits || !suspectedLosses.isEmpty
+    let inDoubt = checked.violation == nil ? losses.filter(isUnsettledLoss) : losses
+    guard !losses.isEmpty, lacksEntries || areMajority(inDoubt) else { return nil }
+    let leaders = suspectedLosses.flatMap(\.facts).all(ElectionWithoutEntries.self).map(\.server)
+    let lacking = losses.flatMap(\.culprits).compactMap(\.server) + leaders + checked.lackingLeaders
+    let holders = members.filter { !lacking.contains($0) }
+    return holders.isEmpty ? nil : Incident(outvoting: holders, after: losses, lostCommit: checked.lostCommit)
   }
 
   /// Whether a server restarted without its state, and may not have received all of it again.

@@ -25,11 +25,12 @@ public struct ReportMarkdown {
   public var text: String {
     let headline = Headline(report, context: context)
     let word = ([headline.word] + headline.name.asList).joined(separator: " ")
-    var blocks = ["**\(word)** – \(MarkdownText.escaped(headline.clause))"]
+    var blocks = ["**\(word)** – \(MarkdownText.escaped(headline.opening))"]
     if let behavior = headline.behavior {
       blocks += self.blocks(of: behavior)
     } else {
-      blocks += headline.cluster.map(self.blocks(of:)) ?? paragraphs(headline.finding.asList)
+      let cluster = headline.cluster ?? headline.violatedCluster
+      blocks += cluster.map(self.blocks(of:)) ?? paragraphs(headline.finding.asList)
       blocks += headline.story.map(self.blocks(of:)) ?? []
       blocks += [warnings(besides: headline.story?.warning)] + paragraphs(caveats)
     }
@@ -45,6 +46,7 @@ public struct ReportMarkdown {
     let servers = account.rows.map { paragraphs([$0.servers, $0.condition, $0.reason]) + [place($0.line)] }
     blocks.append(table(["server", "condition", "reason", "line"], servers))
     for says in account.current.map({ IncidentSentences($0, words) }) {
+      blocks += says.dataAtRisk.map { labelled(IncidentSentences.dataLabel, $0) }.asList
       blocks += says.cause.map { labelled("\(says.label):", $0) }.asList
       blocks += says.decidingLine.map { "> \(MarkdownText.escaped($0.text)) (\(place($0.position)))" }.asList
       blocks += says.fullAdvice.map {

@@ -16,6 +16,25 @@ struct SituationJSON {
       }
     }
     writer.objects("situations", clusters) { write(situationOf: $1, course, to: &$0) }
+    if let incident = clusters.flatMap(\.incidents).first(where: \.endangersData) {
+      writer.object("dataAtRisk") { write(dataAtRiskIn: incident, to: &$0) }
+    }
+  }
+
+  private func write(dataAtRiskIn incident: Incident, to writer: inout JSONWriter) {
+    let loss = incident.cause == Cause.lostWrites ? "lostWrites" : "divergence"
+    writer.member("kind", incident.impact == .split ? "split" : loss)
+    writer.member("holders", incident.holders.map(name))
+    writer.member("sentence", IncidentSentences(incident, words).dataAtRisk)
+    writeSteps(of: incident, to: &writer)
+  }
+
+  private func writeSteps(of incident: Incident, to writer: inout JSONWriter) {
+    writer.objects("steps", incident.plan.steps) { element, step in
+      element.member("kind", (step.kind == .precaution ? .backup : step.kind).rawValue)
+      element.member("text", incident.sentence(of: step, words))
+      element.member("destructive", step.isDestructive)
+    }
   }
 
   func write(_ incident: Incident, of group: StatisticsReport.Group, to writer: inout JSONWriter) {
@@ -45,11 +64,7 @@ struct SituationJSON {
       advice.member("program", incident.plan.program)
       advice.member("source", incident.plan.source)
       if incident.plan.isConditional { advice.member("isConditional", true) }
-      advice.objects("steps", incident.plan.steps) { element, step in
-        element.member("kind", step.kind.rawValue)
-        element.member("text", incident.sentence(of: step, words))
-        element.member("destructive", step.isDestructive)
-      }
+      writeSteps(of: incident, to: &advice)
     }
     writer.member("claims", (incident.effects + incident.explanations).map(\.id).uniqued)
     writer.guessed([

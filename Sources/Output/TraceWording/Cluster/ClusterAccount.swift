@@ -67,6 +67,8 @@ package struct ClusterAccount {
   package var state: Phase.State? { course.phase.state }
   /// Whether something is wrong, so that further logs and the server to recover from matter.
   package var needsMore: Bool { !course.phase.faults.isEmpty || !current.isEmpty }
+  /// The open incident that endangers the cluster's data.
+  package var endangering: Incident? { current.first(where: \.endangersData) }
   /// The group that the sentence is about.
   package var group: StatisticsReport.Group { course.group }
 
@@ -114,6 +116,19 @@ package struct ClusterAccount {
     }
     (claims, stated) = (text.claims, text.stated)
     (sentence, remarks) = (text.sentences.first ?? "", Array(text.sentences.dropFirst()))
+  }
+
+  /// What the first line says if the cluster is split or does not work when the logs end.
+  var alarm: String? {
+    guard course.chosenPhase == nil else { return nil }
+    if let split = endangering, split.impact == .split {
+      return "the cluster is \(split.isEffectGuess ? "probably " : "")split"
+    }
+    guard state == .outage else { return nil }
+    let outages = course.ledger.current(.noLeader, .noQuorum)
+    let claims = outages.isEmpty ? course.ledger.current(.refusesWrites) : outages
+    let probably = claims.allSatisfy(\.isGuess) ? "probably " : ""
+    return outages.isEmpty ? "the cluster \(probably)refuses writes" : "the cluster is \(probably)down"
   }
 
   package var paragraph: String { ([sentence] + remarks).joined(separator: " ") }

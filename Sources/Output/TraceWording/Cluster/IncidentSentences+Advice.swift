@@ -2,6 +2,11 @@ package import RaftTraceChecker
 import TraceFormat
 
 extension IncidentSentences {
+  package static let precautionLabel = "First:"
+
+  /// What to back up, and what not to start or wipe.
+  package var precaution: String? { steps.first { $0.kind == .precaution }.map(sentence) }
+
   /// The harmless step that confirms the cause.
   package var confirmation: String? { steps.first { $0.kind == .confirm }.map(sentence) }
 
@@ -29,12 +34,13 @@ extension IncidentSentences {
     let repairLabel = isConditional ? "If confirmed, to fix it:" : "To fix it:"
     let usual = usualCauses
     var paragraphs: [(String, String?)] = [
+      (Self.precautionLabel, precaution),
       (usual.isEmpty ? "To confirm it:" : "To find out why:", confirmation),
       (incident.plan.isRepairWithheld ? "Before any repair:" : repairLabel, usual.isEmpty ? repair : nil),
     ]
     paragraphs += usual
     if procedure != nil, !isBrief, usual.isEmpty {
-      paragraphs[1].1 = "Read all \(repairSteps.count) steps before you begin."
+      paragraphs[2].1 = "Read all \(repairSteps.count) steps before you begin."
       for (number, text) in zip(1..., repairSteps) { paragraphs.append(("(\(number))", text)) }
     }
     paragraphs.append(("See", source))
@@ -58,7 +64,7 @@ extension IncidentSentences {
     return isOver && !lacksSuccessor ? [] : incident.plan.steps
   }
 
-  private var repairSteps: [String] { steps.filter { $0.kind != .confirm }.map(sentence) }
+  private var repairSteps: [String] { steps.filter { [.backup, .repair].contains($0.kind) }.map(sentence) }
 
   private var procedure: Plan.Step? { steps.first { !$0.advice.details.isEmpty } }
 
@@ -129,7 +135,8 @@ extension Incident {
   /// All steps as one text; nil if there are none.
   package func action(_ words: StatisticsSentences) -> String? {
     var texts = plan.steps.map { sentence(of: $0, words) }
-    if plan.isConditional, texts.count > 1 { texts.insert("If so:", at: 1) }
+    let repair = plan.hasPrecaution ? 2 : 1
+    if plan.isConditional, texts.count > repair { texts.insert("If so:", at: repair) }
     return String(joining: texts)
   }
 }

@@ -88,7 +88,7 @@ package struct IncidentSentences {
   /// Whether `state` says all that `cause` does.
   var stateIncludesCause: Bool {
     guard let statement = statement(isGuess: false), statement.remarks.isEmpty, repetition == nil,
-      !incident.isStray, incident.impact != .split
+      !incident.isStray, incident.impact != .split, incident.cause != Cause.lostWrites
     else { return false }
     let missing = incident.missingVoters.map(\.party).uniqued
     let namesOnlyVoters = missing.count > 1 && !missing.allSatisfy(incident.culprits.contains)
@@ -98,6 +98,11 @@ package struct IncidentSentences {
 
   /// An incident that is over, and then the change of leader that it led to.
   var past: [String] {
+    let alone = incident.statedTimeAlone.map { "\(words.names(incident.victims)) had no leader for \($0)." }
+    return course + alone.map(\.asSentenceStart).asList
+  }
+
+  private var course: [String] {
     if let shortage = incident.evidence.all(ClusterHistory.VoterShortage.self).first {
       let reason = statement(isGuess: false)?.clause() ?? "\(words.names(shortage.down)) were down"
       let because = incident.isGuess && !shortage.isGuess ? "probably because" : "because"
@@ -135,10 +140,7 @@ package struct IncidentSentences {
 
   /// What happened to the cluster, as a clause; nil if the logs show no effect.
   var effect: String? {
-    guard incident.impact != .split else {
-      return
-        "the cluster \(incident.isOngoing ? "is" : "was") \(incident.isEffectGuess ? "probably " : "")split in two"
-    }
+    if let effectOnData { return effectOnData }
     let (effects, victims) = (incident.effects, incident.victims)
     guard let claim = effects.first(where: { $0.isGuess == incident.isEffectGuess }) ?? effects.first else {
       return nil
@@ -235,6 +237,9 @@ package struct IncidentSentences {
 
   /// The quoted message that ended the process or names the cause; nil if the cause follows from events alone.
   package var decidingLine: (position: SourcePosition, text: String, isFatal: Bool)? {
+    if let beginning = incident.evidence.all(LifetimeBeginning.self).first, let line = beginning.mainLine {
+      return (line, words.sentence(beginning), false)
+    }
     let own = problems.filter { $0.cause == incident.cause && $0.cause != nil }
     if let problem = (own + problems).first(where: { $0.level == .fatal }) ?? own.first {
       var text = problem.quotation(words)
@@ -254,10 +259,16 @@ package struct IncidentSentences {
 extension Incident {
   /// How long an incident that is over lasted: "about 6 s" if the logs show both of its ends closely enough.
   package var statedLength: String? {
-    guard let least = atLeast, least >= .seconds(1) else { return nil }
+    guard let least = atLeast, least >= .seconds(1), statedTimeAlone == nil else { return nil }
     let most = interval.length
     return isEndShown && most - least <= max(least / 4, .seconds(1))
       ? DurationWords.about(least) : "at least \(DurationWords.whole(least))"
+  }
+
+  /// How long its victim had no leader; nil unless the errors about the link cover only a small part of that.
+  fileprivate var statedTimeAlone: String? {
+    guard let timeAlone, timeAlone > (atLeast ?? .zero) * 2 else { return nil }
+    return DurationWords.about(timeAlone)
   }
 
   /// What to put before the cause's sentence.

@@ -23,10 +23,14 @@ struct ServerRows {
   var rows: [ClusterAccount.Row] {
     // A stray server and the others know each other only by IDs that are no longer valid.
     let hasStray = course.open.incidents.contains(where: \.isStray)
-    let ledgers = course.clusters.filter { !$0.history.finalState.hasShutDown && !hasStray }.compactMap(
-      \.ledger)
+    let clusters = course.clusters.filter { !$0.history.finalState.hasShutDown && !hasStray }
+    let ownFaults = clusters.flatMap { group in
+      let departed = course.open.departed[group.group, default: []]
+      return (group.ledger.map(faults) ?? []).filter { !departed.contains($0.party) }
+    }
     let entries =
-      (ledgers.flatMap(faults) + course.open.incidents.flatMap(culprits) + ledgers.flatMap(withoutLeader))
+      (ownFaults + course.open.incidents.flatMap(culprits)
+      + clusters.compactMap(\.ledger).flatMap(withoutLeader))
       .uniqued { words.name($0.party) }
     guard entries.count > 1 || entries.contains(where: { times.span(since: $0.since) != nil }) else {
       return []

@@ -100,6 +100,7 @@ struct StateParagraph {
       say(warning.sentence(words))
       stated.warnings.append(warning.kind)
     }
+    addFormerMembers()
     if phase.faults.isEmpty { addAbsenceOfFaults(past, quietSince: quietSince, end: end) }
     for claim in ledger.current(.lacksLeader) where !ledger.current(.removed, about: claim.subject).isEmpty {
       say(
@@ -145,6 +146,20 @@ struct StateParagraph {
   private var hasIDsAndAddresses: Bool {
     let peers = open.incidents.filter { $0.cause?.effect.isAboutLink == true }.flatMap(\.culprits)
     return Set(peers.map { words.name($0).isLongID }).count == 2
+  }
+
+  /// After a recent recovery, names the servers that it left out, unless a line shows that they have stopped.
+  private mutating func addFormerMembers() {
+    let lifetimes = words.sentences.symbols.run.lifetimes
+    guard !open.interventions.isEmpty, let lifetime = lifetimes.beginning(of: group.group),
+      lifetime.split == nil, let earlier = course.groups.first(where: { $0.group == lifetime.predecessor })
+    else { return }
+    let running = earlier.history.servers.filter { server in
+      lifetimes.formerServers.contains(server.id) && !server.files.isEmpty
+        && server.processes.last?.end == nil
+    }.map(\.id)
+    guard !running.isEmpty else { return }
+    say("If \(words.few(running)) still \(running.count == 1 ? "runs" : "run"), the cluster is split.")
   }
 
   private mutating func addEvictions() {
@@ -221,10 +236,13 @@ struct StateParagraph {
         && !(open.isPaste && $0.impact == .none && $0 != open.incidents.first)
     }
     let hasIncident = open.incidents.contains { !$0.isVague && $0.impact != .none }
+    let tellsLoss = open.incidents.contains { $0.cause == Cause.lostWrites }
     // Beside an incident, only a warning of another nature is a fault of its own.
     let warnings = open.warnings.uniqued(by: \.kind).filter {
       ![.leaderless, .noQuorum].contains($0.kind) || !open.incidents.contains { $0.impact == .noLeader }
-    }.filter { !hasIncident || $0.kind.category != .unstableLeader }.uniqued(by: \.kind.category)
+    }.filter { !hasIncident || $0.kind.category != .unstableLeader }
+      .filter { !tellsLoss || ![.suspectedLostWrites, .stateLost].contains($0.kind) }.uniqued(
+        by: \.kind.category)
     let leading = warnings.prefix { $0.kind < .panic || open.incidents.allSatisfy { $0.impact == .none } }
     for warning in leading { say(warning) }
     for incident in incidents.prefix(Self.faultMaximum) { say(incident) }

@@ -28,16 +28,19 @@ struct CheckedParts {
   }
 
   /// What the verdict CONFORMS covers, as words that follow "no safety violation".
-  var extent: String {
+  var extent: String { words.checked + (words.unchecked.map { "; \($0)" } ?? "") }
+
+  /// The same in two parts.
+  var words: (checked: String, unchecked: String?) {
     switch (elections, replication, clients) {
-    case (true, true, false) where !commits: " in elections or logs; commits were not checked"
-    case (false, true, false) where !commits: " in logs; elections and commits were not checked"
-    case (true, true, true): " in elections, replication or clients' results"
-    case (true, true, false): " in elections or replication"
-    case (true, false, _): " in elections; replication was not checked"
-    case (false, true, _): " in replication; elections were not checked"
-    case (false, false, true): " in clients' results; servers were not checked"
-    case (false, false, false): ", but elections and replication were not checked"
+    case (true, true, false) where !commits: (" in elections or logs", "commits were not checked")
+    case (false, true, false) where !commits: (" in logs", "elections and commits were not checked")
+    case (true, true, true): (" in elections, replication or clients' results", nil)
+    case (true, true, false): (" in elections or replication", nil)
+    case (true, false, _): (" in elections", "replication was not checked")
+    case (false, true, _): (" in replication", "elections were not checked")
+    case (false, false, true): (" in clients' results", "servers were not checked")
+    case (false, false, false): (", but elections and replication were not checked", nil)
     }
   }
 }

@@ -47,7 +47,13 @@ package struct DeviationSentences {
   }
 
   /// How to accept the steps; nil if no dialect parameter does.
-  package var advice: String? { deviation.dialect.map { "If this is intended, pass --dialect \($0)." } }
+  package var advice: String? {
+    // That rule's parameter also excuses every loss of a server's state.
+    let condition =
+      deviation.rule.name == RuleTable.matchDoesNotFall.name
+      ? "servers may return with empty disks" : "this is intended"
+    return deviation.dialect.map { "If \(condition), pass --dialect \($0)." }
+  }
 
   /// What the server did on a line, with the values, without a full stop.
   package func sentence(_ line: Refutation) -> String {

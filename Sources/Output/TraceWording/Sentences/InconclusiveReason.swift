@@ -13,6 +13,9 @@ package struct InconclusiveReason {
 
   private static let tooFewLines = "these lines cannot show whether Raft was safe"
 
+  /// The clause for a first line that has more to say.
+  var briefClause: String { clause == Self.tooFewLines ? "safety is not decided" : clause }
+
   /// The machine-readable name.
   let kind: String
   /// The clause after the verdict, without a full stop.
@@ -314,7 +317,7 @@ package struct InconclusiveReason {
     case .uncheckedVote where records?.showSecondVote == true:
       "a line that was not checked seems to show a second vote"
     case .uncheckedVote: "the log seems to show votes, but none was checked"
-    case .uncheckedApply:
+    case .uncheckedLogStep:
       "the log seems to show \(records?.step.flatMap { changesOfLog[$0] } ?? "applied commands"), but none was checked"
     default: "\(Numerals.count(count, cause == .onlyInCopy ? "line" : "election line")) could not be checked"
     }
@@ -340,7 +343,7 @@ package struct InconclusiveReason {
     case .mergedServers:
       "repeats the win of a term, and no server's name was found in it. Say where the name is, as in --line 'any=[{server}]'."
     case .reportedDamage: "reports it. Print each server's term, role, log and commit index to find the step."
-    case .uncheckedVote, .uncheckedApply: "is the likeliest such line."
+    case .uncheckedVote, .uncheckedLogStep: "is the likeliest such line."
     case .noServer:
       "names no server, and the file seems to hold several servers' logs. "
         + "Pass one file per server, or keep the pod or host name on each line."

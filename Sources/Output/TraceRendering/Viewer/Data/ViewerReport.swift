@@ -35,7 +35,9 @@ struct ViewerReport {
       add(behavior)
     } else if let story = headline.story {
       add(story, values: values)
-      if diagnosis.story != nil, symbols.run.kind != .test { addRepair(diagnosis.cluster?.incidents ?? []) }
+      let incidents = diagnosis.story != nil && symbols.run.kind != .test ? diagnosis.cluster?.incidents : nil
+      if let account = headline.violatedCluster { addDataAtRisk(in: account) }
+      if headline.violatedCluster?.endangering?.holders.isEmpty != false { addRepair(incidents ?? []) }
     } else if let cluster = headline.cluster {
       add(cluster)
     }
@@ -116,6 +118,16 @@ struct ViewerReport {
     opening = steps.first { $0.kind == .wrongStep } ?? failures.first ?? steps.last
   }
 
+  /// Puts the cluster's state, the data at risk and the action before the story of a violation.
+  private mutating func addDataAtRisk(in account: ClusterAccount) {
+    guard let incident = account.endangering else { return }
+    let state = text("\(account.state.word):", account.paragraph)
+    let data = text(IncidentSentences.dataLabel, IncidentSentences(incident, words).dataAtRisk)
+    let steps = advice(for: incident)
+    sections.insert(("", state + data + steps.prefix(1)), at: 0)
+    if !incident.holders.isEmpty { sections.append(("What to do", Array(steps.dropFirst()))) }
+  }
+
   /// Adds what an operator can do about the loss of state that led to a violation.
   private mutating func addRepair(_ incidents: [Incident]) {
     guard let loss = incidents.lossOfState else { return }
@@ -171,8 +183,9 @@ struct ViewerReport {
         finding.quotations.isEmpty ? deciding.asList : evidence(finding.quotations.map { $0 as any Fact })
       let steps = says.fullAdvice.filter { finding.isAdvised && !finding.earlierAdvice.contains($0.text) }
       let shown = paragraph(lead, quoted + evidence(finding.support), isSaid: finding.isStated)
+      let data = text(IncidentSentences.dataLabel, says.dataAtRisk)
       // The page sets commands as code only in a text, and not in its label.
-      return (lead, shown + steps.map { item(.advice, $0.label.filter { $0 != "`" }, $0.text) })
+      return (lead, data + shown + steps.map { item(.advice, $0.label.filter { $0 != "`" }, $0.text) })
     case .warning(let warning):
       var lead = placed(
         item(.text, label, finding.heading?.text ?? "", line: warning.facts[0].mainLine),

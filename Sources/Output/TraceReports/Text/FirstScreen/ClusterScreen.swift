@@ -103,6 +103,7 @@ struct ClusterScreen {
     }
     var sections = shown.map { i, finding in
       frame.section { page in
+        if let says = finding.says { page.dataAtRisk(in: says.incident, words) }
         if let heading = finding.heading, !finding.isStated {
           page.labelled(heading.label, heading.text, .heading)
         }
@@ -240,6 +241,12 @@ struct ClusterScreen {
 }
 
 extension TextPage {
+  /// Which data an incident endangers, and who holds it.
+  mutating func dataAtRisk(in incident: Incident, _ words: StatisticsSentences) {
+    guard let text = IncidentSentences(incident, words).dataAtRisk else { return }
+    labelled(IncidentSentences.dataLabel, text, .heading)
+  }
+
   /// The word for a cluster's state, and the paragraph beside it.
   mutating func state(of account: ClusterAccount) {
     entry(

@@ -20,6 +20,7 @@ struct IncidentSections {
 
   /// The cause, the lines that show it and its effects, and the advice.
   func write(_ incident: Incident, to page: inout TextPage) {
+    page.dataAtRisk(in: incident, words)
     let explained = group.warnings.filter { $0.isExplained(by: [incident]) }.map(\.kind.name)
     let tags = ((incident.cause?.name).asList + explained).uniqued.prefix(3).map {
       TextSpan("[\($0)]", .remark)
@@ -40,7 +41,10 @@ struct IncidentSections {
     for incident: Incident, _ words: StatisticsSentences, _ limits: ScreenLimits,
     besides said: Set<String> = [], to page: inout TextPage
   ) {
-    let advice = incident.advice(words, isBrief: limits.advice != .max)
+    var advice = incident.advice(words, isBrief: limits.advice != .max)
+    // What follows a precaution can wait for --details.
+    let hasOnlyPrecaution = incident.plan.hasPrecaution && limits.advice < ScreenLimits.standard.advice
+    if hasOnlyPrecaution { advice = Array(advice.prefix(1)) }
     // The usual causes of an error are one piece of advice, which takes the place of the fix.
     let usual = IncidentSentences(incident, words).usualCauseCount
     let count = limits.advice == .max || limits.advice < 2 ? limits.advice : limits.advice + max(usual - 1, 0)
@@ -52,7 +56,7 @@ struct IncidentSections {
       let indent = i > 0 && i <= usual ? 2 : 0
       page.flow(start + spans, indent: indent, hanging: (0..<2).contains(room) ? 0 : indent + 2)
     }
-    if limits.advice == 1, incident.plan.steps.count + usual > 1 {
+    if limits.advice == 1 || hasOnlyPrecaution, incident.plan.steps.count + usual > 1 {
       page.flow([TextSpan("To fix it:", .heading), TextSpan("--details has the steps.")])
     }
   }

@@ -35,21 +35,43 @@ extension ScreenFrame {
     case .separateRuns?: break
     case .undecidedRestart(let restart, _)?:
       if case .unseen = restart.kind { break }
-      return fitted { [verdict, warnings($0)] + leaders($0) + [ending($0)] }
+      return fitted { [verdict, precaution, warnings($0)] + leaders($0) + [ending($0)] }
     default: return nil
     }
     return fitted { [verdict, ending($0)] }
   }
 
+  /// The data that is at risk if servers have lost theirs, and what to do first.
+  private var precaution: TextPage {
+    section { page in
+      guard let incident = diagnosis.incidents.first(where: \.endangersData) else { return }
+      page.dataAtRisk(in: incident, words)
+      if let text = IncidentSentences(incident, words).precaution {
+        page.labelled(IncidentSentences.precautionLabel, text)
+      }
+    }
+  }
+
   /// What to do to a cluster whose violation comes from a server's lost or damaged data.
   func repair(_ limits: ScreenLimits) -> TextPage {
     section { page in
-      guard let loss = diagnosis.cluster?.incidents.lossOfState else { return }
+      let (loss, endangering) = (
+        diagnosis.cluster?.incidents.lossOfState, headline.violatedCluster?.endangering
+      )
       let lacksCause = diagnosis.story.map { if case .lostState = $0.cause { false } else { true } } ?? false
-      if lacksCause || loss.isGuess && limits.notes > 0, let cause = IncidentSentences(loss, words).cause {
+      if let loss, lacksCause || loss.isGuess && limits.notes > 0,
+        let cause = IncidentSentences(loss, words).cause
+      {
         page.paragraph(cause, hanging: 2)
       }
-      if limits.notes > 0 || lacksCause { IncidentSections.writeAdvice(for: loss, words, limits, to: &page) }
+      if let endangering, loss == nil || !endangering.holders.isEmpty {
+        return IncidentSections.writeAdvice(for: endangering, words, limits, to: &page)
+      }
+      if let text = endangering.flatMap({ IncidentSentences($0, words).precaution }) {
+        page.labelled(IncidentSentences.precautionLabel, text)
+      }
+      guard let loss, limits.notes > 0 || lacksCause else { return }
+      IncidentSections.writeAdvice(for: loss, words, limits, to: &page)
     }
   }
 
@@ -77,10 +99,12 @@ extension ScreenFrame {
   /// Nil unless the group is a test's, and has chapters.
   private func chapters(of group: GroupID, _ limits: ScreenLimits) -> TextPage? {
     guard let whole = report.chaptersOfTest(in: group, context.symbols) else { return nil }
-    let told = ChapterWords(whole.fitted(toLines: limits.chapterLines), sentences)
-    return section { page in
-      StoryList(rows: rows, symbols: context.symbols, hasChapters: true).write(told.steps, to: &page)
-      page.paragraph(told.conclusion)
+    return cache.page(.chapters(group, lines: limits.chapterLines)) {
+      let told = ChapterWords(whole.fitted(toLines: limits.chapterLines), sentences)
+      return section { page in
+        StoryList(rows: rows, symbols: context.symbols, hasChapters: true).write(told.steps, to: &page)
+        page.paragraph(told.conclusion)
+      }
     }
   }
 

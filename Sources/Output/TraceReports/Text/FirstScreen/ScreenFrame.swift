@@ -10,6 +10,7 @@ struct ScreenFrame {
   @Indirect private(set) var input: InputAccount
   let words: StatisticsSentences
   let rows: EventRows
+  let cache = SectionCache()
 
   var report: CheckReport { whole.report }
   var context: ReportContext { whole.context }
@@ -54,6 +55,13 @@ struct ScreenFrame {
   ///
   /// - Parameter request: the command that collects more input, which takes the place of the next one.
   func ending(_ limits: ScreenLimits, request: (text: String, command: String)? = nil) -> TextPage {
+    guard request == nil else { return newEnding(limits, request: request) }
+    return cache.page(.ending(remarks: limits.remarks, wrapsCommand: limits.wrapsCommand)) {
+      newEnding(limits, request: nil)
+    }
+  }
+
+  private func newEnding(_ limits: ScreenLimits, request: (text: String, command: String)?) -> TextPage {
     section { page in
       if let failure = input.failure { page.paragraph(failure, .violated, hanging: 2) }
       for caveat in input.qualifications + input.caveats(atMost: limits.remarks) {

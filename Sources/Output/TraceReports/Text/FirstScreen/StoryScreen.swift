@@ -40,6 +40,7 @@ struct StoryScreen {
       Self.writeRest(story.failures.count - shown.count, "more failed test", to: &page)
     }
     let (lines, conclusion) = ([failures, steps(of: story, limits)], conclusion(of: story, limits))
+    if let account = frame.headline.violatedCluster { return body(of: story, in: account, limits) }
     guard !isViolation else {
       let needsRepair = frame.context.symbols.run.kind != .test && frame.report.verdict == .violates
       return lines + [conclusion] + (needsRepair ? [frame.repair(limits)] : [])
@@ -51,6 +52,18 @@ struct StoryScreen {
     let quotesLeaders =
       frame.report.guess != nil && story.chapters == nil && story.warning == nil && story.failures.isEmpty
     return lines + (showsLeaders && !quotesLeaders ? frame.leaders(limits) : []) + [conclusion]
+  }
+
+  /// An operator needs the cluster's state, the data at risk, the cause and the action; the proof follows.
+  private func body(of story: RunStory, in account: ClusterAccount, _ limits: ScreenLimits) -> [TextPage] {
+    let action = frame.section { page in
+      if let incident = account.endangering { page.dataAtRisk(in: incident, frame.words) }
+      writeCause(of: story, to: &page)
+      page.append(frame.repair(limits))
+    }
+    var proof = steps(of: story, limits)
+    proof.append(frame.section { writeRule(of: story, limits, to: &$0) })
+    return [frame.section { $0.state(of: account) }, action, proof]
   }
 
   func steps(of story: RunStory, _ limits: ScreenLimits) -> TextPage {
@@ -70,23 +83,27 @@ struct StoryScreen {
   func conclusion(of story: RunStory, _ limits: ScreenLimits) -> TextPage {
     frame.section { page in
       writeCause(of: story, to: &page)
-      if let rule = story.rule { page.labelled("Rule:", rule) }
-      if let damage = story.damage { page.labelled("Damage:", damage) }
-      if let advice = story.advice { page.labelled("Hint:", advice) }
-      if !story.alsoViolated.isEmpty {
-        page.flow(
-          [
-            TextSpan(story.alsoViolatedLabel, .heading), TextSpan(story.alsoViolated.joined(separator: ", ")),
-          ],
-          hanging: 2,
-          maximum: max(limits.textLines, 2))
-      }
-      let seen = story.alsoSeen.prefix(limits.warnings)
-      let rest = story.alsoSeen.count - seen.count
-      guard !seen.isEmpty else { return }
-      page.labelled(
-        "Also seen:", seen.joined(separator: " ") + (rest > 0 ? " --details lists \(rest) more." : ""))
+      writeRule(of: story, limits, to: &page)
     }
+  }
+
+  private func writeRule(of story: RunStory, _ limits: ScreenLimits, to page: inout TextPage) {
+    if let rule = story.rule { page.labelled("Rule:", rule) }
+    if let damage = story.damage { page.labelled("Damage:", damage) }
+    if let advice = story.advice { page.labelled("Hint:", advice) }
+    if !story.alsoViolated.isEmpty {
+      page.flow(
+        [
+          TextSpan(story.alsoViolatedLabel, .heading), TextSpan(story.alsoViolated.joined(separator: ", ")),
+        ],
+        hanging: 2,
+        maximum: max(limits.textLines, 2))
+    }
+    let seen = story.alsoSeen.prefix(limits.warnings)
+    let rest = story.alsoSeen.count - seen.count
+    guard !seen.isEmpty else { return }
+    page.labelled(
+      "Also seen:", seen.joined(separator: " ") + (rest > 0 ? " --details lists \(rest) more." : ""))
   }
 
   private func writeCause(of story: RunStory, to page: inout TextPage) {

@@ -1,0 +1,54 @@
+import TraceCore
+
+/// The advice for the program that wrote some logs.
+struct Advisor: Sendable {
+  private var program: Program?
+  /// That of the mapping, then that of the program.
+  private var systems: [SystemAdvice] = []
+
+  init() {}
+
+  /// - Parameter lines: those whose files decide, if the logs are of several programs.
+  init(_ files: [FileErrors], citing lines: [SourcePosition] = []) {
+    let cited = Set(lines.map(\.file))
+    let own = files.filter { $0.first.map { cited.contains($0.position.file) } == true }
+    let counts = Dictionary(files.compactMap(\.program).map { ($0, 1) }, uniquingKeysWith: +)
+    let shown = own.compactMap(\.program)
+    // The logs of a cluster's other servers may show more, such as that its etcd runs in k3s.
+    let related = counts.filter { other, _ in
+      shown.isEmpty || shown.contains { $0 == other || other.parts.contains($0.name) }
+    }
+    program = Program.likeliest(of: related)
+    systems = (own + files).lazy.compactMap(\.advice).first.asList + (program?.advice ?? [])
+  }
+
+  /// The text is empty if the system has no command for it.
+  var backup: Advice.Step { Advice.Step(text: systems.lazy.compactMap(\.backup).first ?? "") }
+
+  /// The advice for a cause, and a plan without steps that says whose it is.
+  func advice(for cause: Cause) -> (advice: Advice, plan: Plan) {
+    let own = cause.hasOwnAdvice ? nil : systems.lazy.compactMap { $0.entries[cause.name] }.first
+    var advice = own ?? cause.advice
+    advice.precaution = advice.precaution ?? cause.advice.precaution
+    return (advice, Plan(program: own == nil ? nil : program?.name, source: advice.source))
+  }
+
+  /// The plan for an incident that endangers the data of the whole cluster.
+  ///
+  /// Nothing shows which copy the operator needs, so the plan ends before any step that destroys one.
+  func planToSaveData(in incident: Incident) -> Plan {
+    guard let cause = incident.cause else { return Plan() }
+    var (advice, plan) = advice(for: cause)
+    if !incident.isOngoing { advice.precaution = nil }
+    for (kind, text) in [(Plan.Step.Kind.precaution, advice.precaution), (.confirm, advice.confirmation)] {
+      if let text { plan.add(kind, Advice.Step(text: text), about: incident.culprits) }
+    }
+    guard incident.isOngoing else { return plan }
+    plan.isConditional = incident.isGuess
+    for step in advice.repair.prefix(while: { !$0.isDestructive }) {
+      plan.add(.repair, step, about: incident.culprits)
+      for text in step.details { plan.add(.repair, Advice.Step(text: text), about: incident.culprits) }
+    }
+    return plan
+  }
+}
