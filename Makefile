@@ -133,8 +133,8 @@ images: release tools
 	$(PYTOOL)/python Tests/Browser/screenshot.py .build/viewer.html $(IMAGES)/viewer.png
 	$(RELEASE) render $(MODEL) -o $(IMAGES)/storyboard.svg
 	$(RELEASE) render Documentation/PrintedStates/states.jsonl -o $(IMAGES)/printed-states.svg
-	$(RELEASE) render Tests/Fixtures/Phases/etcd-outage-over/*.log.gz -o $(IMAGES)/timeline.svg
-	$(RELEASE) render Tests/Fixtures/Labs/vote-refused-to-later-last-term/trace.ndjson.gz -o $(IMAGES)/loop.svg
+	$(RELEASE) render Tests/Fixtures/Diagnosis/OperationsAndFaults/etcd-outage-over/*.log.gz -o $(IMAGES)/timeline.svg
+	$(RELEASE) render Tests/Fixtures/Verdict/LabRuns/vote-refused-to-later-last-term/trace.ndjson.gz -o $(IMAGES)/loop.svg
 	$(RELEASE) render $(INCIDENT) -o .build/overview.html
 	$(PYTOOL)/python Tests/Browser/screenshot.py .build/overview.html $(IMAGES)/overview.png
 	$(RELEASE) render samples/vote-forgotten/trace.ndjson -o $(IMAGES)/vote-forgotten.svg

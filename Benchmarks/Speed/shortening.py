@@ -12,7 +12,7 @@ from statistics import median
 ROOT = Path(__file__).resolve().parents[2]
 SEARCH_SECONDS = 30
 SAMPLES = {
-    "SmallRaft": (ROOT / "Tests/Fixtures/Behaviors/SmallRaft.tla", ROOT / "samples/tlc-stale-log/MC.out"),
+    "SmallRaft": (ROOT / "Tests/Fixtures/Verdict/SpecBehaviors/SmallRaft.tla", ROOT / "samples/tlc-stale-log/MC.out"),
     "TwoPhase": (ROOT / "Documentation/Guides/TwoPhase/TwoPhase.tla", ROOT / "Documentation/Guides/TwoPhase/MC.out"),
 }
 

@@ -140,7 +140,7 @@ def states(setup: Setup) -> Iterator[Row]:
 
 def minimizing(setup: Setup) -> Iterator[Row]:
     """Wall time of `minimize` on each faulty run of a library, beside `check` of the same run."""
-    folder = ROOT / "Tests/Fixtures/Libraries"
+    folder = ROOT / "Tests/Fixtures/Verdict/LibraryRuns"
     setup.folder.mkdir(parents=True, exist_ok=True)
     yield ["run", "events", "left", "`minimize`", "ratio to `check`"]
     for name, run in json.loads((folder / "truth.json").read_text()).items():

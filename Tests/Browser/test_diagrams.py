@@ -10,7 +10,7 @@ SAMPLES = samples()
 RUNS = {
     **SAMPLES,
     **{path.name: sorted(path.glob("*.log.gz")) for path in sorted(ROOT.glob("Tests/Clusters/*/*-*/"))},
-    **{path.name: [path] for path in sorted(ROOT.glob("Tests/Fixtures/Behaviors/*.gz"))},
+    **{path.name: [path] for path in sorted(ROOT.glob("Tests/Fixtures/Verdict/SpecBehaviors/*.gz"))},
     **{path.name: [path] for path in sorted(ROOT.glob("Documentation/Bugs/*.ndjson*"))},
 }
 

@@ -14,8 +14,8 @@ TWO_LEADERS = [f"samples/etcd-two-leaders/{name}.log" for name in ("n1", "n2", "
 LEADER_KILLED = [f"samples/etcd-leader-killed/{name}.log" for name in ("n1", "n2", "n3")]
 OLD_TERM = "samples/commit-old-term-minimized/small.ndjson"
 FORGOTTEN = "samples/vote-forgotten/trace.ndjson"
-KEPT = "Tests/Fixtures/Comparing/vote-kept.ndjson"
-STALE_READ = "Tests/Fixtures/Histories/stale-read.edn"
+KEPT = "Tests/Fixtures/Tools/RunsToCompare/vote-kept.ndjson"
+STALE_READ = "Tests/Fixtures/Verdict/ClientHistories/stale-read.edn"
 
 
 @pytest.fixture(scope="session")

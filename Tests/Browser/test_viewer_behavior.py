@@ -7,7 +7,7 @@ from pathlib import Path
 
 from playwright.sync_api import Page, expect
 
-BEHAVIOR = Path(__file__).resolve().parents[1] / "Fixtures/Behaviors/stale-log.out.gz"
+BEHAVIOR = Path(__file__).resolve().parents[1] / "Fixtures/Verdict/SpecBehaviors/stale-log.out.gz"
 
 
 def test_the_page_opens_at_the_wrong_step(

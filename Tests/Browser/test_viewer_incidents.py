@@ -8,9 +8,9 @@ from playwright.sync_api import expect
 
 TESTS = Path(__file__).resolve().parents[1]
 PARTITION = sorted((TESTS / "Clusters/Recordings/etcd-105-partition+quota").glob("*.log.gz"))
-LONG_NAMES = TESTS / "Fixtures/Pictures/long-names"
-DUPLICATE_NAME = TESTS / "Fixtures/Pictures/vault-duplicate-name"
-FORCED = TESTS / "Fixtures/Pictures/etcd-forced-new-cluster"
+LONG_NAMES = TESTS / "Fixtures/Output/RunsToDraw/long-names"
+DUPLICATE_NAME = TESTS / "Fixtures/Output/RunsToDraw/vault-duplicate-name"
+FORCED = TESTS / "Fixtures/Output/RunsToDraw/etcd-forced-new-cluster"
 
 
 def drag(page, first, last):

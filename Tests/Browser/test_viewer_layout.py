@@ -9,6 +9,7 @@ import pytest
 from playwright.sync_api import expect
 
 TESTS = Path(__file__).resolve().parents[1]
+DUPLICATE_NAME = TESTS / "Fixtures/Output/RunsToDraw/vault-duplicate-name"
 PARTITION = sorted((TESTS / "Clusters/Recordings/etcd-105-partition+quota").glob("*.log.gz"))
 TWO_LEADERS = sorted((TESTS.parent / "samples/etcd-two-leaders").glob("*.log"))
 WHOLE_ROWS = """list => {
@@ -75,7 +76,7 @@ def test_a_laptop_shows_the_state_the_cause_the_timeline_and_the_deciding_line(p
     assert page.evaluate("[document.documentElement.scrollWidth, document.documentElement.scrollHeight]") == [1280, 720]
 
 
-@pytest.mark.parametrize("files", [PARTITION, TWO_LEADERS, [TESTS / "Fixtures/Behaviors/stale-log.out.gz"]])
+@pytest.mark.parametrize("files", [PARTITION, TWO_LEADERS, [TESTS / "Fixtures/Verdict/SpecBehaviors/stale-log.out.gz"]])
 def test_a_phone_has_the_whole_headline_and_does_not_scroll_sideways(page, viewer, files):
     page.set_viewport_size({"width": 360, "height": 740})
     show(page, viewer(*files))
@@ -130,7 +131,7 @@ def test_opens_on_the_group_and_the_period_of_the_incident(page, viewer, days):
 
 
 def test_the_final_state_is_that_of_the_selected_test(page, viewer):
-    show(page, viewer(TESTS / "Fixtures/Implementers/three-tests.log"))
+    show(page, viewer(TESTS / "Fixtures/Verdict/ImplementationTraces/three-tests.log"))
     expect(page.get_by_label("Group", exact=True)).to_have_value("Group TestB")
     for name in ["TestA", "TestB", "TestC"]:
         page.get_by_label("Group", exact=True).select_option(f"Group {name}")
@@ -138,7 +139,7 @@ def test_the_final_state_is_that_of_the_selected_test(page, viewer):
 
 
 def test_the_output_of_several_tests_keeps_its_order(page, viewer):
-    show(page, viewer(TESTS / "Fixtures/Implementers/three-tests.log") + "#repeats=all")
+    show(page, viewer(TESTS / "Fixtures/Verdict/ImplementationTraces/three-tests.log") + "#repeats=all")
     expect(current(page)).to_contain_text("failed to reach agreement")
     lines = page.locator(".log-row").evaluate_all("all => all.map(row => Number(row.dataset.line))")
     assert lines == sorted(lines)
@@ -233,7 +234,7 @@ def test_times_can_be_shown_in_the_readers_zone(page_in_india, viewer, days):
 
 def test_no_time_of_the_report_stays_in_utc(page_in_india, viewer):
     page = page_in_india
-    show(page, viewer(TESTS / "Fixtures/Pictures/vault-duplicate-name"))
+    show(page, viewer(DUPLICATE_NAME))
     page.get_by_label("Time zone").select_option(index=1)
     expect(page.locator(".item.change").first).to_contain_text(re.compile(r"14:1\d:\d\d\S*: "))
     sentences = [re.sub("“[^”]*”", "", text) for text in page.locator(".report .item > p:not(.quotation)").all_text_contents()]
@@ -242,7 +243,7 @@ def test_no_time_of_the_report_stays_in_utc(page_in_india, viewer):
 
 def test_the_title_of_the_tab_follows_the_zone(page_in_india, viewer):
     page = page_in_india
-    show(page, viewer("--since", "2026-12-27T08:46:10Z", "--until", "2026-12-27T08:46:15Z", TESTS / "Fixtures/Pictures/vault-duplicate-name"))
+    show(page, viewer("--since", "2026-12-27T08:46:10Z", "--until", "2026-12-27T08:46:15Z", DUPLICATE_NAME))
     expect(page).to_have_title(re.compile("08:46:1"))
     page.get_by_label("Time zone").select_option(index=1)
     expect(page).to_have_title(re.compile("^(?!.*08:46).*14:16:1"))

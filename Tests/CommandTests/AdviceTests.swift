@@ -44,7 +44,8 @@ struct AdviceTests {
     ("vault-left-sealed", "`vault operator unseal", "Start n2"),
   ])
   func recordedSituation(folder: String, said: String, unsaid: String) throws {
-    let output = try Sandbox().run("cd Tests/Fixtures/Advice/\(folder) && raft-trace check *").output
+    let output = try Sandbox().run("cd Tests/Fixtures/Diagnosis/RiskyRepairs/\(folder) && raft-trace check *")
+      .output
     #expect(words(output).contains(said) && !words(output).contains(unsaid), "\(output)")
     let needsRoom = output.contains(/\n(Also|Error|To find out why):/)
     #expect(output.count { $0 == "\n" } <= (needsRoom ? 36 : 24), "\(output)")
@@ -205,7 +206,8 @@ struct AdviceTests {
 
   @Test(arguments: ["m1.log m2.log m3.log", "m3.log", "m1.log m2.log"])
   func aStrayServerIsReplacedOnlyIfBothSidesAreShown(files: String) throws {
-    let command = "cd Tests/Fixtures/Quorum/two-cluster-ids && raft-trace check --details \(files)"
+    let command =
+      "cd Tests/Fixtures/Diagnosis/LostQuorums/two-cluster-ids && raft-trace check --details \(files)"
     let text = words(try Sandbox().run(command).output)
     let hasBothSides = files.contains("m2.log m3.log")
     #expect(text.contains("cluster ID") && text.contains("member remove") == hasBothSides, "\(text)")

@@ -61,7 +61,7 @@ struct BadInputTests {
 
   @Test("The loop of a test without timestamps is drawn along line numbers")
   func loopWithoutTimestamps() throws {
-    let trace = PackageFile.root + "/Tests/Fixtures/Labs/entry-not-applied/trace.ndjson"
+    let trace = PackageFile.root + "/Tests/Fixtures/Verdict/LabRuns/entry-not-applied/trace.ndjson"
     let outcome = try Sandbox().run(
       #"sed -E 's/,"time":("[^"]*"|[0-9.]+)//; s/"time":("[^"]*"|[0-9.]+),//' '\#(trace)' > t.ndjson; "#
         + "raft-trace render t.ndjson -o x.svg; cat x.svg")

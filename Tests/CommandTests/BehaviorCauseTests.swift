@@ -4,7 +4,7 @@ import Testing
 
 @Suite("A behavior's verdict and cause rest on its states", .long)
 struct BehaviorCauseTests {
-  private static let folder = "\(PackageFile.root)/Tests/Fixtures/Behaviors"
+  private static let folder = "\(PackageFile.root)/Tests/Fixtures/Verdict/SpecBehaviors"
   private static let fixtures = ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? [])
     .filter { $0.hasSuffix(".out.gz") && !$0.hasPrefix("quint") && !$0.hasPrefix("apalache") }
     .map { String($0.dropLast(".out.gz".count)) }.sorted()

@@ -147,7 +147,7 @@ struct BehaviorValueTests {
     ("apalache-wrapped-values", 21, "The step"),
   ])
   func textAndJSONBlameTheFaultyStep(name: String, state: Int, action: String) throws {
-    let file = "Tests/Fixtures/Behaviors/\(name).out.gz"
+    let file = "Tests/Fixtures/Verdict/SpecBehaviors/\(name).out.gz"
     let text = try run("raft-trace check \(file)").text
     #expect(text.contains("> \(state) ") && text.contains("Cause: \(action)"), "\(text)")
     let report = try JSONValue(try Sandbox().run("raft-trace check --json \(file)").output)
@@ -158,7 +158,8 @@ struct BehaviorValueTests {
   }
 
   @Test func unreadVotesProveNoLackOfQuorum() throws {
-    let (text, status) = try run("raft-trace check Tests/Fixtures/Behaviors/votes-in-unread-variable.out.gz")
+    let (text, status) = try run(
+      "raft-trace check Tests/Fixtures/Verdict/SpecBehaviors/votes-in-unread-variable.out.gz")
     #expect(status == 0 && text.contains("promised[b][a]: 0 → 2"))
   }
 }

@@ -47,16 +47,17 @@ struct BundleTests {
   }
 
   @Test func `The data directory of etcd is read inside an archive`() throws {
-    let root = "\(PackageFile.root)/Tests/Fixtures/EtcdData"
+    let root = "\(PackageFile.root)/Tests/Fixtures/Input/EtcdDataDirectory"
     let files = try FileManager.default.subpathsOfDirectory(atPath: root).sorted().compactMap { path in
       (try? Data(contentsOf: URL(filePath: "\(root)/\(path)"))).map { StoredFile("etcd/\(path)", Array($0)) }
     }
     let sandbox = try Sandbox()
     try Data(StoredFile("d", .zip, of: files).bytes).write(to: URL(filePath: sandbox.path("d.zip")))
     let packed = try sandbox.run("raft-trace convert d.zip")
-    let plain = try sandbox.run("raft-trace convert Tests/Fixtures/EtcdData")
+    let plain = try sandbox.run("raft-trace convert Tests/Fixtures/Input/EtcdDataDirectory")
     #expect(packed.status == 0, "\(packed.errors)")
-    #expect(packed.output.replacing("d.zip/etcd", with: "Tests/Fixtures/EtcdData") == plain.output)
+    #expect(
+      packed.output.replacing("d.zip/etcd", with: "Tests/Fixtures/Input/EtcdDataDirectory") == plain.output)
   }
 
   @Test func `More files are read than may be open at once`() throws {

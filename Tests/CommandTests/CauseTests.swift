@@ -3,7 +3,7 @@ import Testing
 
 @Suite("The first screen names the cause and says what to do", .long, .serialized)
 struct CauseTests {
-  private static let quota = "Tests/Fixtures/Causes/etcd-nospace-alarm"
+  private static let quota = "Tests/Fixtures/Diagnosis/KnownCauses/etcd-nospace-alarm"
 
   private func words(_ text: String) -> String {
     text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
@@ -82,7 +82,8 @@ struct CauseTests {
     ),
   ])
   func recordedIncident(folder: String, said: [String], unsaid: String) throws {
-    let output = try Sandbox().run("cd Tests/Fixtures/Causes/\(folder) && raft-trace check *").output
+    let output = try Sandbox().run("cd Tests/Fixtures/Diagnosis/KnownCauses/\(folder) && raft-trace check *")
+      .output
     let text = words(output)
     for phrase in said { #expect(text.contains(phrase), "\(output)") }
     #expect(text.contains(/To (confirm it|find out why):/), "\(output)")
@@ -126,7 +127,8 @@ struct CauseTests {
     ("nomad-follower-removed", "n1.global", "bootstrapped"),
   ])
   func aRemovalIsOnlyHistory(folder: String, server: String, unsaid: String) throws {
-    let text = words(try Sandbox().run("cd Tests/Fixtures/Causes/\(folder) && raft-trace check *").output)
+    let text = words(
+      try Sandbox().run("cd Tests/Fixtures/Diagnosis/KnownCauses/\(folder) && raft-trace check *").output)
     #expect(text.contains("\(server) was removed from the cluster"), "\(text)")
     #expect(!text.contains(unsaid) && !text.contains("To fix it"), "\(text)")
   }
@@ -269,8 +271,10 @@ struct CauseTests {
   }
 
   @Test func eachShowsTheCauseOfEveryCluster() throws {
-    let text = try Sandbox().run("raft-trace check --each \(Self.quota) Tests/Fixtures/Causes/etcd-disk-full")
-      .output
+    let text = try Sandbox().run(
+      "raft-trace check --each \(Self.quota) Tests/Fixtures/Diagnosis/KnownCauses/etcd-disk-full"
+    )
+    .output
     #expect(
       words(text).contains("reached its size quota") && words(text).contains("its disk is full"), "\(text)")
   }

@@ -3,7 +3,7 @@ import Testing
 
 @Suite("A correct run is told in chapters")
 struct ChapterTests {
-  private static let folder = "Tests/Fixtures/Chapters"
+  private static let folder = "Tests/Fixtures/Story/RunsInChapters"
   private static let sample = "samples/partition-and-crash/trace.ndjson"
   private static let outputs = [
     "check", "check --output-format markdown", "render --as svg -o -", "render --as dot -o -",
@@ -75,7 +75,8 @@ struct ChapterTests {
     "A log that is truncated in several steps has one loss, which stays open in a long run",
     arguments: outputs.dropFirst())
   func longRun(output: String) throws {
-    let text = try text("raft-trace \(output) Tests/Fixtures/Libraries/noraft-base-fixed-01.ndjson.xz")
+    let text = try text(
+      "raft-trace \(output) Tests/Fixtures/Verdict/LibraryRuns/noraft-base-fixed-01.ndjson.xz")
     #expect(
       text.contains("n2 loses 12 uncommitted entries") && text.contains("drops entries 45–56"), "\(text)")
   }

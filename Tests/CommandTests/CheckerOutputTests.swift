@@ -11,7 +11,7 @@ struct CheckerOutputTests {
       ("unknown-request.out", "r2 removed entries without a conflict"), ("returns.txt", "VIOLATES"),
     ])
   func report(file: String, says: String) throws {
-    let path = PackageFile.root + "/Tests/Fixtures/Checkers/\(file)"
+    let path = PackageFile.root + "/Tests/Fixtures/Input/ModelCheckerOutputs/\(file)"
     let outcome = try Sandbox().run("raft-trace check \(path)")
     #expect(outcome.output.replacing(/\s+/, with: " ").contains(says))
     #expect(!outcome.output.contains("restart"))

@@ -6,9 +6,9 @@ struct ClusterScreenTests {
   private static let expired = "samples/etcd-certificate-expired"
 
   @Test(arguments: [
-    (expired, "DEGRADED", 24), ("Tests/Fixtures/Quorum/three-faults", "OUTAGE", 36),
-    ("Tests/Fixtures/Quorum/tally", "OUTAGE", 36),
-    ("Tests/Fixtures/Causes/etcd-address-not-local", "FAULT", 24),
+    (expired, "DEGRADED", 24), ("Tests/Fixtures/Diagnosis/LostQuorums/three-faults", "OUTAGE", 36),
+    ("Tests/Fixtures/Diagnosis/LostQuorums/tally", "OUTAGE", 36),
+    ("Tests/Fixtures/Diagnosis/KnownCauses/etcd-address-not-local", "FAULT", 24),
   ])
   func theStateIsTheSecondParagraph(folder: String, state: String, height: Int) throws {
     let text = try Sandbox().run("cd \(folder) && raft-trace check .").output
@@ -30,7 +30,8 @@ struct ClusterScreenTests {
   }
 
   @Test func aCauseIsStatedOnce() throws {
-    let text = try Sandbox().run("raft-trace Tests/Fixtures/Causes/etcd-address-not-local").output
+    let text = try Sandbox().run("raft-trace Tests/Fixtures/Diagnosis/KnownCauses/etcd-address-not-local")
+      .output
     #expect(text.ranges(of: "configured").count == 1, "\(text)")
   }
 

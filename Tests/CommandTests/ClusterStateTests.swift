@@ -16,47 +16,57 @@ struct ClusterStateTests {
 
   @Test(arguments: [
     (
-      "Weeks/week-healthy-now", ["NO FAULT n3 leads term 5", "all 3 voters", "last 30 hours"],
+      "Diagnosis/MultiDayLogs/week-healthy-now",
+      ["NO FAULT n3 leads term 5", "all 3 voters", "last 30 hours"],
       "31 h ago The cluster refused writes", "To fix"
     ),
     (
-      "Weeks/replaced-members-replaced", ["NO FAULT n2 leads term 3", "all 5 voters"],
+      "Diagnosis/MultiDayLogs/replaced-members-replaced", ["NO FAULT n2 leads term 3", "all 5 voters"],
       "2 days ago n1 was removed", "To confirm"
     ),
     (
-      "Weeks/nomad-week-healthy-now", ["NO FAULT n3.global leads term 4"],
+      "Diagnosis/MultiDayLogs/nomad-week-healthy-now", ["NO FAULT n3.global leads term 4"],
       "5 servers were restarted, one after another", "RPC byte"
     ),
     (
-      "Weeks/consul-week-healthy-now-last-day", ["NO FAULT", "Check that these 2 are all the servers"],
+      "Diagnosis/MultiDayLogs/consul-week-healthy-now-last-day",
+      ["NO FAULT", "Check that these 2 are all the servers"],
       "23 hours", "leads"
     ),
     (
-      "Weeks/nomad-week-two-faults", ["DEGRADED n2.global is down", "disk of n1.global is full"], "5 times",
+      "Diagnosis/MultiDayLogs/nomad-week-two-faults",
+      ["DEGRADED n2.global is down", "disk of n1.global is full"], "5 times",
       "keeps losing"
     ),
     (
-      "Weeks/down-and-starved-crash-loop", ["DEGRADED n2 is down", "read-only", "One more failure"],
+      "Diagnosis/MultiDayLogs/down-and-starved-crash-loop",
+      ["DEGRADED n2 is down", "read-only", "One more failure"],
       "down for 60 min", "was down"
     ),
     (
-      "Quorum/three-faults",
+      "Diagnosis/LostQuorums/three-faults",
       ["OUTAGE The cluster has had no leader since 01:04:29, because n3, n4 and n5 are out"],
       "n3 down for 26 min", "too long"
     ),
     (
-      "Quorum/down-and-starved", ["DEGRADED", "keeps losing its leader", "n2 is down"], "n3 unstable",
+      "Diagnosis/LostQuorums/down-and-starved", ["DEGRADED", "keeps losing its leader", "n2 is down"],
+      "n3 unstable",
       "n3 is down"
     ),
     (
-      "Quorum/two-cluster-ids", ["DEGRADED m3 is outside the cluster", "m2 leads term 3"], "cluster ID",
+      "Diagnosis/LostQuorums/two-cluster-ids", ["DEGRADED m3 is outside the cluster", "m2 leads term 3"],
+      "cluster ID",
       "unreachable for"
     ),
     (
-      "Recoveries/ovn-northbound-and-southbound", ["NO FAULT n1-nb leads", "In another cluster"], "-sb leads",
+      "Diagnosis/DisasterRecoveries/ovn-northbound-and-southbound",
+      ["NO FAULT n1-nb leads", "In another cluster"], "-sb leads",
       "split"
     ),
-    ("Recoveries/etcd-force-removes-others", ["n2 leads term 3"], "Read 3 etcd logs", "No other server"),
+    (
+      "Diagnosis/DisasterRecoveries/etcd-force-removes-others", ["n2 leads term 3"], "Read 3 etcd logs",
+      "No other server"
+    ),
     ("../Clusters/Recordings/consul-5306-partition", ["DEGRADED", "n3 was removed"], "cut off", "NO FAULT"),
     (
       "../Clusters/Recordings/etcd-7-kill", ["NO FAULT n1 leads term 3", "Shortly before, n2 crashed"],
@@ -77,7 +87,8 @@ struct ClusterStateTests {
     ("--since 2h", "no incident in their last 2 hours"),
   ])
   func aPeriodTakesThePlaceOfTheEnd(options: String, expected: String) throws {
-    #expect(try screen("Fixtures/Weeks/nomad-week-healthy-now", options).top.contains(expected))
+    #expect(
+      try screen("Fixtures/Diagnosis/MultiDayLogs/nomad-week-healthy-now", options).top.contains(expected))
   }
 
   @Test(arguments: [

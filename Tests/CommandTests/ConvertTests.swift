@@ -24,7 +24,8 @@ struct ConvertTests {
   @Test("A gap survives the conversion", arguments: ["native", "shiviz"])
   func gap(_ format: String) throws {
     let outcome = try Sandbox().run(
-      "raft-trace convert Tests/Fixtures/Gaps/n2.log --to \(format) -o t && raft-trace check t")
+      "raft-trace convert Tests/Fixtures/Input/UnreadableLines/n2.log --to \(format) -o t && raft-trace check t"
+    )
     #expect(outcome.status == 0)
     #expect(outcome.output.contains("1 line could not be parsed"))
   }
@@ -40,7 +41,7 @@ struct ConvertTests {
   @Test("A report on a converted history prints values, not hashes")
   func values() throws {
     let outcome = try Sandbox().run(
-      "raft-trace convert Tests/Fixtures/Histories/two-swaps.edn | raft-trace check -")
+      "raft-trace convert Tests/Fixtures/Verdict/ClientHistories/two-swaps.edn | raft-trace check -")
     #expect(outcome.output.contains("swap of 1 for 3 in the register"))
   }
 

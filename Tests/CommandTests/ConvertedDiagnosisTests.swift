@@ -7,7 +7,7 @@ struct ConvertedDiagnosisTests {
     folder in
     PackageFile.names(in: folder) { !$0.hasSuffix(".md") }.map { "\(folder)/\($0)" }
   }
-  private static let quota = "Tests/Fixtures/Public/converted-outage-becomes-a-crash"
+  private static let quota = "Tests/Fixtures/Input/BugReportLogs/converted-outage-becomes-a-crash"
 
   /// The verdict, the state and the cause of each incident.
   private func answer(to input: String, in sandbox: Sandbox) throws -> [JSONValue?] {
@@ -43,7 +43,7 @@ struct ConvertedDiagnosisTests {
 
   @Test func redactionCoversTheErrors() throws {
     let outcome = try Sandbox().run(
-      "raft-trace convert --redact Tests/Fixtures/Public/vault-join-fails-on-certificate/*")
+      "raft-trace convert --redact Tests/Fixtures/Input/BugReportLogs/vault-join-fails-on-certificate/*")
     #expect(outcome.output.contains("x509: certificate is valid for"))
     #expect(!outcome.output.contains("safe"), "\(outcome.output)")
   }
@@ -90,7 +90,7 @@ struct ConvertedDiagnosisTests {
   }
 
   @Test func redactionKeepsNumberedPeers() throws {
-    let paste = "Tests/Fixtures/Public/own-address-called-the-lost-peer/paste.log"
+    let paste = "Tests/Fixtures/Input/BugReportLogs/own-address-called-the-lost-peer/paste.log"
     let screen = try Sandbox().run("raft-trace convert --redact \(paste) | raft-trace check -").words
     #expect(screen.contains("reach server 0 and server 1"), "\(screen)")
   }

@@ -3,7 +3,7 @@ import Testing
 
 @Suite("No symptom is repaired while data is at risk")
 struct DataRiskTests {
-  private static let split = "Tests/Fixtures/Recoveries/etcd-force-on-other-port"
+  private static let split = "Tests/Fixtures/Diagnosis/DisasterRecoveries/etcd-force-on-other-port"
   private static let precaution = "can now destroy data"
 
   @Test(arguments: [
@@ -25,15 +25,15 @@ struct DataRiskTests {
   }
 
   @Test func theOnlyCopyIsNotStartedBesideAWipedMajority() throws {
-    let logs = "Tests/Fixtures/Recoveries/etcd-third-not-restarted/*"
+    let logs = "Tests/Fixtures/Diagnosis/DisasterRecoveries/etcd-third-not-restarted/*"
     let report = try Sandbox().run("raft-trace check --json \(logs)").words
     #expect(!report.contains("Start n3"))
     #expect(report.contains(Self.precaution))
   }
 
   @Test(arguments: [
-    ("Recoveries/etcd-founder-alone", "Find out which cluster has the data"),
-    ("Advice/etcd-wal-owned-by-root", "Start n2 with its data directory"),
+    ("Diagnosis/DisasterRecoveries/etcd-founder-alone", "Find out which cluster has the data"),
+    ("Diagnosis/RiskyRepairs/etcd-wal-owned-by-root", "Start n2 with its data directory"),
   ])
   func otherRepairsRemain(folder: String, repair: String) throws {
     let report = try Sandbox().run("raft-trace check --json Tests/Fixtures/\(folder)/*").words

@@ -3,7 +3,7 @@ import Testing
 
 @Suite("A deviation is a warning in every output", .long, .serialized)
 struct DeviationReportTests {
-  private static let trace = "Tests/Fixtures/Verdicts/late-rejection.ndjson"
+  private static let trace = "Tests/Fixtures/Verdict/BorderlineTraces/late-rejection.ndjson"
 
   @Test(
     "It is cited with its line, and fails the command only on request",

@@ -3,7 +3,7 @@ import Testing
 
 @Suite("The first screen says what happened, when and why", .long, .serialized)
 struct DiagnosisTests {
-  private static let stuck = "Tests/Fixtures/Reports/check-silent-on-outage/ts.log"
+  private static let stuck = "Tests/Fixtures/Diagnosis/MisleadingLogs/check-silent-on-outage/ts.log"
 
   private func words(_ text: String) -> String {
     text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
@@ -33,7 +33,8 @@ struct DiagnosisTests {
   ])
   func report(folder: String, command: String, said: String, unsaid: String) throws {
     let text = words(
-      try Sandbox().run("cd Tests/Fixtures/Reports/\(folder) && raft-trace \(command) *").output)
+      try Sandbox().run("cd Tests/Fixtures/Diagnosis/MisleadingLogs/\(folder) && raft-trace \(command) *")
+        .output)
     #expect(text.contains(said), "\(text)")
     #expect(!text.contains(unsaid), "\(text)")
   }
@@ -58,13 +59,13 @@ struct DiagnosisTests {
     ("hashicorp-1.7", "The time without a leader was probably at most 3.42 s."),
   ])
   func aFailoverSaysWhatItsDurationMeasures(system: String, sentence: String) throws {
-    let logs = "Tests/Fixtures/RealClusters/\(system)/s2-kill9-leader"
+    let logs = "Tests/Fixtures/Verdict/RealClusters/\(system)/s2-kill9-leader"
     let text = try Sandbox().run("raft-trace stats --output json \(logs)").output
     #expect(text.contains("as leader in term 3. \(sentence)"), "\(text)")
   }
 
   @Test func aServerCanBeSelectedByTheNameThatTheReportUses() throws {
-    let logs = "Tests/Fixtures/Reports/two-rounds-told-as-one-outage/*.log"
+    let logs = "Tests/Fixtures/Diagnosis/MisleadingLogs/two-rounds-told-as-one-outage/*.log"
     let outcome = try Sandbox().run("raft-trace render --server m1 --as mmd -o - \(logs)")
     #expect(outcome.status == 0 && outcome.output.contains("participant m1\n"), "\(outcome)")
   }

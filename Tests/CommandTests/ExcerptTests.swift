@@ -4,7 +4,7 @@ import Testing
 
 @Suite("An excerpt keeps its cause, and gives a failing case")
 struct ExcerptTests {
-  private static let folder = PackageFile.root + "/Tests/Fixtures/Minimizing"
+  private static let folder = PackageFile.root + "/Tests/Fixtures/Tools/RunsToMinimize"
 
   @Test(
     "The cause stays, and a second run changes nothing",

@@ -19,7 +19,7 @@ struct ExtremeNumberTests {
   private let suffix: String
 
   init() throws {
-    let text = try PackageFile.text("Tests/Fixtures/Verdicts/every-number.ndjson")
+    let text = try PackageFile.text("Tests/Fixtures/Verdict/BorderlineTraces/every-number.ndjson")
     header = String(text.prefix { $0 != "\n" }) + "\n"
     var rest = text.dropFirst(header.count)
     while let match = rest.firstMatch(of: /"(\w+)":(\d+)/) {

@@ -14,7 +14,7 @@ struct HeadlineTests {
     ("Tests/Clusters/Recordings/etcd-7-kill", "NO FAULT", "leads term"),
     ("samples/etcd-certificate-expired", "DEGRADED", "certificate"),
     ("samples/vote-forgotten", nil, "n3 forgot its vote"),
-    ("Tests/Fixtures/Labs/commit-stalled", nil, "did not commit"),
+    ("Tests/Fixtures/Verdict/LabRuns/commit-stalled", nil, "did not commit"),
     ("samples/tlc-stale-log", nil, "s2 voted"),
   ])
   func everyTitleIsTheSame(input: String, state: String?, subject: String) throws {

@@ -61,7 +61,7 @@ struct ImplementerTests {
 
   private static func sandbox() throws -> Sandbox {
     let sandbox = try Sandbox()
-    _ = try sandbox.run("cp Tests/Fixtures/Implementers/* .")
+    _ = try sandbox.run("cp Tests/Fixtures/Verdict/ImplementationTraces/* .")
     return sandbox
   }
 

@@ -3,7 +3,7 @@ import Testing
 
 @Suite("A minimized trace still fails in the same way")
 struct KeptDamageTests {
-  private static let folder = "Tests/Fixtures/Minimizing"
+  private static let folder = "Tests/Fixtures/Tools/RunsToMinimize"
   private static let idleRun = "Documentation/Minimizing/run.ndjson"
 
   private func wrongLines(_ report: String) -> [Substring] { report.matches(of: /\n> (\S+)/).map(\.1) }

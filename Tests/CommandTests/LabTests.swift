@@ -3,7 +3,7 @@ import Testing
 
 @Suite("The recording of a test", .long, .serialized)
 struct LabTests {
-  private static let stalled = "Tests/Fixtures/Labs/commit-stalled/trace.ndjson"
+  private static let stalled = "Tests/Fixtures/Verdict/LabRuns/commit-stalled/trace.ndjson"
   private static let declareComplete = #"sed '1s/"coverage": *"whole"/"isComplete":true/'"#
 
   private func screen(_ command: String, appending notes: [String]) throws -> (status: Int32, text: String) {
@@ -73,7 +73,8 @@ struct LabTests {
   func minimize() throws {
     let sandbox = try Sandbox()
     _ = try sandbox.run(
-      "raft-trace minimize -o small.ndjson Tests/Fixtures/Labs/deposed-leader-retries/trace.ndjson")
+      "raft-trace minimize -o small.ndjson Tests/Fixtures/Verdict/LabRuns/deposed-leader-retries/trace.ndjson"
+    )
     #expect(try sandbox.text(of: "small.ndjson").split(separator: "\n").count <= 30)
     let outcome = try sandbox.run("raft-trace check small.ndjson")
     #expect(outcome.status == 1 && outcome.output.contains("n1 receives n3's reply"), "\(outcome)")
@@ -86,7 +87,7 @@ struct LabTests {
       "commit-after-rejected-request", "term-never-adopted",
     ])
   func minimizeKeepsCause(_ name: String) throws {
-    let (sandbox, trace) = (try Sandbox(), "Tests/Fixtures/Labs/\(name)/trace.ndjson")
+    let (sandbox, trace) = (try Sandbox(), "Tests/Fixtures/Verdict/LabRuns/\(name)/trace.ndjson")
     let causes = try ["check", "minimize -o small.ndjson"].map { command in
       let text = try sandbox.run("raft-trace \(command) \(trace)").output
       return try #require(text.firstMatch(of: /(?s)\nCause: (.+?)\nRule:/)).1
@@ -106,7 +107,7 @@ struct LabTests {
     ])
   func failOnStep(_ name: String, _ options: String, _ status: Int32) throws {
     let outcome = try Sandbox().run(
-      "raft-trace check --fail-on step \(options) Tests/Fixtures/Labs/\(name)/trace.*")
+      "raft-trace check --fail-on step \(options) Tests/Fixtures/Verdict/LabRuns/\(name)/trace.*")
     #expect(
       outcome.status == status && outcome.output.contains("The check fails") == (status == 1), "\(outcome)")
   }
@@ -123,7 +124,7 @@ struct LabTests {
   func relayInSeparateFiles() throws {
     let outcome = try Sandbox().run(
       #"""
-      zcat Tests/Fixtures/Labs/correct-follower-serves-snapshot/trace.ndjson.gz > all.txt
+      zcat Tests/Fixtures/Verdict/LabRuns/correct-follower-serves-snapshot/trace.ndjson.gz > all.txt
       for n in n1 n2 n3; do { head -n 1 all.txt; grep "\"server\":\"$n\"" all.txt; } > $n.ndjson; done
       raft-trace check n2.ndjson n3.ndjson n1.ndjson
       """#)
@@ -146,7 +147,7 @@ struct LabTests {
   func stuckFollowerInJSON() throws {
     let outcome = try Sandbox().run(
       #"""
-      sed '/"success":false/s/^{/{"after":{"lastLogIndex":7},/' Tests/Fixtures/Labs/partial-rejections-of-follower/trace.ndjson > t.ndjson
+      sed '/"success":false/s/^{/{"after":{"lastLogIndex":7},/' Tests/Fixtures/Verdict/LabRuns/partial-rejections-of-follower/trace.ndjson > t.ndjson
       raft-trace stats --json t.ndjson
       """#)
     #expect(outcome.output.contains("n3 rejected 40 consecutive"), "\(outcome)")
@@ -156,7 +157,7 @@ struct LabTests {
   @Test("A deadlock is named if the server's own code keeps receiving requests")
   func deadlock() throws {
     let outcome = try Sandbox().run(
-      #"sed '/"messageReceived"/s/^{/{"caller":"raft.go:10",/' Tests/Fixtures/Labs/deadlock/trace.ndjson | raft-trace check -"#
+      #"sed '/"messageReceived"/s/^{/{"caller":"raft.go:10",/' Tests/Fixtures/Verdict/LabRuns/deadlock/trace.ndjson | raft-trace check -"#
     )
     #expect(outcome.output.contains("probably a deadlock"), "\(outcome)")
   }
@@ -164,7 +165,7 @@ struct LabTests {
   @Test("A trace that declares isComplete keeps its missing step")
   func complete() throws {
     let outcome = try Sandbox().run(
-      "\(Self.declareComplete) Tests/Fixtures/Labs/leader-ignores-later-leader/trace.ndjson > t.ndjson; raft-trace check t.ndjson"
+      "\(Self.declareComplete) Tests/Fixtures/Verdict/LabRuns/leader-ignores-later-leader/trace.ndjson > t.ndjson; raft-trace check t.ndjson"
     )
     #expect(outcome.output.contains("n1 did not step down"), "\(outcome)")
   }
@@ -174,7 +175,7 @@ struct LabTests {
   func minimizeComplete(_ name: String) throws {
     let sandbox = try Sandbox()
     _ = try sandbox.run(
-      "\(Self.declareComplete) Tests/Fixtures/Labs/\(name)/trace.ndjson > t.ndjson; raft-trace minimize -o small.ndjson t.ndjson"
+      "\(Self.declareComplete) Tests/Fixtures/Verdict/LabRuns/\(name)/trace.ndjson > t.ndjson; raft-trace minimize -o small.ndjson t.ndjson"
     )
     #expect(try sandbox.text(of: "small.ndjson").split(separator: "\n").count <= 73)
     // The damage needs two elections and a commit among five servers, each with its messages.
@@ -192,7 +193,7 @@ struct LabTests {
   @Test("A truncated message of Python's demo is reported with its line")
   func cutMessage() throws {
     let outcome = try Sandbox().run(
-      "head -n 36 Tests/Fixtures/Labs/maelstrom-python/n2.log > n2.log; raft-trace check n2.log")
+      "head -n 36 Tests/Fixtures/Verdict/LabRuns/maelstrom-python/n2.log > n2.log; raft-trace check n2.log")
     #expect(
       outcome.output.contains("could not be parsed")
         && outcome.errors.contains("n2.log:34: found an incomplete message"), "\(outcome)")

@@ -3,7 +3,7 @@ import Testing
 
 @Suite("Runs of public libraries, and what their maintainers accept", .serialized)
 struct LibraryRunTests {
-  private static let folder = "Tests/Fixtures/Libraries"
+  private static let folder = "Tests/Fixtures/Verdict/LibraryRuns"
 
   @Test("Each run gets its label", .long, arguments: PackageFile.names(in: folder) { $0.hasSuffix(".xz") })
   func label(name: String) throws {
@@ -18,5 +18,5 @@ struct LibraryRunTests {
   }
 
   @Test("Every command says what is allowed and what was not checked", .long)
-  func transcript() throws { try expectTranscript("Tests/Fixtures/Libraries/commands.txt") }
+  func transcript() throws { try expectTranscript("Tests/Fixtures/Verdict/LibraryRuns/commands.txt") }
 }

@@ -49,7 +49,7 @@ struct LogTreeTests {
 
   @Test("What a restarted server shows to be committed is not abandoned")
   func committedAtRestart() throws {
-    let paths = try paths(in: "Tests/Fixtures/Pictures/etcd-two-wiped", Sandbox())
+    let paths = try paths(in: "Tests/Fixtures/Output/RunsToDraw/etcd-two-wiped", Sandbox())
     let intact = try #require(paths["the last entry shown of oak"])
     #expect(intact.contains { $0.hasPrefix("entry 19 ") && $0.contains("| committed") })
     #expect(intact.filter { $0.contains("abandoned") }.allSatisfy { $0.hasPrefix("entry 20 ") })

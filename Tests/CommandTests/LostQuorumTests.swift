@@ -5,7 +5,7 @@ import Testing
 @Suite("Lost quorums, recurring faults and two cluster IDs", .long, .serialized)
 struct LostQuorumTests {
   private func run(_ command: String, in folder: String) throws -> String {
-    try Sandbox().run("cd Tests/Fixtures/Quorum/\(folder) && \(command)").output
+    try Sandbox().run("cd Tests/Fixtures/Diagnosis/LostQuorums/\(folder) && \(command)").output
       .split(whereSeparator: \.isWhitespace).joined(separator: " ")
   }
 
@@ -19,7 +19,7 @@ struct LostQuorumTests {
       "8201 is unreachable"
     ),
     (
-      "../Reports/quote-shows-prefix-not-message", ["Server 5 needs 2 of at most 3 voters"],
+      "../MisleadingLogs/quote-shows-prefix-not-message", ["Server 5 needs 2 of at most 3 voters"],
       "the cluster has no"
     ),
     ("two-voters", ["no leader, because 3fa1c07be2d94a15 has no route", "needs both voters"], "Also seen"),

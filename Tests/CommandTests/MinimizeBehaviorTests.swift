@@ -1,16 +1,16 @@
 import RaftTraceTestSupport
 import Testing
 
-/// TLC's simulations of `Fixtures/Behaviors/SmallRaft.tla`, each with one planted bug.
+/// TLC's simulations of `Fixtures/Verdict/SpecBehaviors/SmallRaft.tla`, each with one planted bug.
 @Suite("minimize shortens a model checker's counterexample", .long)
 struct MinimizeBehaviorTests {
-  private static let staleLog = "Tests/Fixtures/Behaviors/stale-log.out.gz"
+  private static let staleLog = "Tests/Fixtures/Verdict/SpecBehaviors/stale-log.out.gz"
   private static let bugs = [
     (staleLog, "HandleVoteRequest"),
     // Timeout keeps the votes of the earlier term.
-    ("Tests/Fixtures/Minimizing/votes-kept.out.gz", "Timeout"),
+    ("Tests/Fixtures/Tools/RunsToMinimize/votes-kept.out.gz", "Timeout"),
     // AdvanceCommitIndex asks for no majority.
-    ("Tests/Fixtures/Minimizing/minority-commit.out.gz", "AdvanceCommitIndex"),
+    ("Tests/Fixtures/Tools/RunsToMinimize/minority-commit.out.gz", "AdvanceCommitIndex"),
   ]
   private static let rules = [
     "HandleVoteRequest": "VoteUpToDate", "Timeout": "countedVotesArrived",

@@ -4,7 +4,7 @@ import Testing
 /// Traces of a simulator that shares no code with the model, each with one wrong line.
 @Suite("minimize shows the fault of the original trace", .long)
 struct MinimizeFaithfulnessTests {
-  private static let folder = "Tests/Fixtures/Minimizing"
+  private static let folder = "Tests/Fixtures/Tools/RunsToMinimize"
 
   @Test(
     "A vote for a shorter log with the same last term stays that vote",

@@ -25,8 +25,10 @@ struct OperatorScreenTests {
         ("candidate-after-failed-join", ["no leader"], "cannot join"),
       ], quick: 2))
   func screen(folder: String, said: [String], unsaid: String) throws {
-    let output = try Sandbox().run("cd Tests/Fixtures/Operators/\(folder) && raft-trace check *.log.gz")
-      .output
+    let output = try Sandbox().run(
+      "cd Tests/Fixtures/Diagnosis/AmbiguousLogs/\(folder) && raft-trace check *.log.gz"
+    )
+    .output
     let text = output.replacing(/\s+/, with: " ")
     #expect(said.allSatisfy(text.contains) && !text.contains(unsaid), "\(output)")
   }

@@ -4,7 +4,7 @@ import Testing
 @Suite("A paste is a sample, and a damaged line proves nothing", .long)
 struct PasteTests {
   private func screen(_ folder: String) throws -> String {
-    try Sandbox().run("cd Tests/Fixtures/Pastes/\(folder) && raft-trace check *.log").output
+    try Sandbox().run("cd Tests/Fixtures/Input/PastedLogs/\(folder) && raft-trace check *.log").output
   }
 
   private func words(_ text: String) -> String {

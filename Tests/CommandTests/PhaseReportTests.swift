@@ -4,7 +4,7 @@ import Testing
 @Suite("Operations, and the state for scripts", .long)
 struct PhaseReportTests {
   private func run(_ command: String, in folder: String) throws -> Sandbox.Outcome {
-    try Sandbox().run("cd Tests/Fixtures/Phases/\(folder) && \(command)")
+    try Sandbox().run("cd Tests/Fixtures/Diagnosis/OperationsAndFaults/\(folder) && \(command)")
   }
 
   @Test(arguments: [
@@ -62,7 +62,7 @@ struct PhaseReportTests {
   @Test func twoMachinesInOneFileKeepTheirNames() throws {
     let outcome = try Sandbox().run(
       """
-      late() { zcat Tests/Fixtures/Phases/etcd-flapping-link/$1.log.gz | tail -n +60; }
+      late() { zcat Tests/Fixtures/Diagnosis/OperationsAndFaults/etcd-flapping-link/$1.log.gz | tail -n +60; }
       (late n1; late n3) >rack-a.log; late n2 >rack-b.log
       raft-trace check rack-?.log
       """)
@@ -82,7 +82,7 @@ struct PhaseReportTests {
   @Test func followPrintsALineForEachChangeOfState() throws {
     let outcome = try Sandbox().run(
       """
-      for n in n1 n2 n3; do zcat Tests/Fixtures/Phases/etcd-outage-over/$n.log.gz >$n.log; done
+      for n in n1 n2 n3; do zcat Tests/Fixtures/Diagnosis/OperationsAndFaults/etcd-outage-over/$n.log.gz >$n.log; done
       raft-trace check --follow n?.log >out 2>err &
       until grep -qs 'NO FAULT  n2 leads term 4' out; do sleep 0.05; done
       cat out

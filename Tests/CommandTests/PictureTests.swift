@@ -3,7 +3,7 @@ import Testing
 
 @Suite("The diagrams of an incident", .long, .serialized)
 struct PictureTests {
-  private static let inputs = "Tests/Fixtures/Pictures"
+  private static let inputs = "Tests/Fixtures/Output/RunsToDraw"
   private static let recordings = "Tests/Clusters/Recordings"
 
   private func render(_ options: String, _ input: String) throws -> String {
@@ -37,7 +37,7 @@ struct PictureTests {
       ("etcd-3.4/s8b-wipe-one-loses-commits", 147), ("nats-2.15/s8c-restored-backup-loses-commits", 64),
     ])
   func citedEntries(run: String, index: Int) throws {
-    let svg = try render("--as svg", "Tests/Fixtures/RealClusters/\(run)/n?.log.gz")
+    let svg = try render("--as svg", "Tests/Fixtures/Verdict/RealClusters/\(run)/n?.log.gz")
     #expect(svg.contains(try Regex(#"font-weight="bold"[^>]*>\#(index)</text>"#)))
   }
 
@@ -59,7 +59,8 @@ struct PictureTests {
 
   @Test("A candidate that sends entries is drawn as leader if only messages show its role")
   func leaderOfMessages() throws {
-    let svg = try render("--view timeline --as svg", "Tests/Fixtures/Implementers/rpc-per-peer.ndjson")
+    let svg = try render(
+      "--view timeline --as svg", "Tests/Fixtures/Verdict/ImplementationTraces/rpc-per-peer.ndjson")
     #expect(svg.contains("<title>n1: leader, term 1</title>"))
   }
 
@@ -120,7 +121,7 @@ struct PictureTests {
       ("-o x.svg samples/etcd-leader-killed", "the phases of 3 servers"),
       ("-o x.png samples/etcd-leader-killed", "the phases of 3 servers"),
       ("-o x.svg samples/etcd-two-leaders", "3 steps of 113 events"),
-      ("-o x.svg Tests/Fixtures/Labs/commit-stalled/trace.ndjson", "the test of 3 servers"),
+      ("-o x.svg Tests/Fixtures/Verdict/LabRuns/commit-stalled/trace.ndjson", "the test of 3 servers"),
       ("-o x.dot samples/etcd-leader-killed", "events"), ("-o x.pdf samples/etcd-leader-killed", "events"),
       ("--max-nodes 4 -o x.svg samples/etcd-leader-killed", "events"),
     ])

@@ -3,7 +3,7 @@ import Testing
 
 @Suite("A picture shows what its run shows")
 struct PictureTruthTests {
-  private static let folder = "Tests/Fixtures/Pictures"
+  private static let folder = "Tests/Fixtures/Output/RunsToDraw"
 
   private func mermaid(_ arguments: String) throws -> String {
     try Sandbox().run("raft-trace render --as mmd -o - \(arguments)").output

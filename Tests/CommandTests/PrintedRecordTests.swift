@@ -8,7 +8,7 @@ struct PrintedRecordTests {
     "VIOLATES LeaderCompleteness – server 3 was elected without a committed entry"
 
   private func run(_ command: String, on name: String) throws -> Sandbox.Outcome {
-    try Sandbox().run("cp Tests/Fixtures/Records/\(name).log run.log; \(command)")
+    try Sandbox().run("cp Tests/Fixtures/Input/PrintedRecords/\(name).log run.log; \(command)")
   }
 
   private func run(_ command: String, _ lines: [String]) throws -> Sandbox.Outcome {
@@ -82,7 +82,7 @@ struct PrintedRecordTests {
     ["Id": "rank", "VotedFor": "ballot", "Log:": "Journal:"],
   ])
   func `The suggested command reads the fields of states`(names: [String: String]) throws {
-    let text = names.reduce(try PackageFile.text("Tests/Fixtures/Records/go-struct.log")) {
+    let text = names.reduce(try PackageFile.text("Tests/Fixtures/Input/PrintedRecords/go-struct.log")) {
       $0.replacing($1.key, with: $1.value)
     }
     let lines = text.split(separator: "\n").map(String.init)
@@ -136,7 +136,7 @@ struct PrintedRecordTests {
   }
 
   @Test func `The suggested command reads a kind of record, and a draft saves it`() throws {
-    let text = try PackageFile.text("Tests/Fixtures/Records/appends-under-own-names.log")
+    let text = try PackageFile.text("Tests/Fixtures/Input/PrintedRecords/appends-under-own-names.log")
     let lines = text.split(separator: "\n").map { line in
       String(
         line.contains("append")

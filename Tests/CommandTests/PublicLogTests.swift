@@ -4,7 +4,7 @@ import Testing
 @Suite("Each line has one process and one clock, and a report says no more than the lines show", .long)
 struct PublicLogTests {
   private func check(_ folder: String) throws -> Sandbox.Outcome {
-    try Sandbox().run("cd Tests/Fixtures/Public/\(folder) && raft-trace check *")
+    try Sandbox().run("cd Tests/Fixtures/Input/BugReportLogs/\(folder) && raft-trace check *")
   }
 
   @Test(arguments: [
@@ -74,7 +74,7 @@ struct PublicLogTests {
     try sandbox.write(
       #"{"level":"fatal","ts":"2025-04-08T11:00:00.1Z","caller":"etcdmain/etcd.go:1","msg":"discovery failed","#
         + #""error":"listen tcp 127.0.0.1:2380: bind: address already in use"}"# + "\n", to: "second.log")
-    let first = "sed -n 2,11p Tests/Fixtures/Public/newer-container-listed-first/minikube.txt"
+    let first = "sed -n 2,11p Tests/Fixtures/Input/BugReportLogs/newer-container-listed-first/minikube.txt"
     let screen = try sandbox.run("\(first) | cat - second.log | raft-trace check -").words
     #expect(screen.contains("is probably down"), "\(screen)")
   }
@@ -100,7 +100,7 @@ struct PublicLogTests {
   func aFewStrayDatesMoveNoEnd(lines: String) throws {
     let stray = "sed -e s/^2106-02-07/2026-03-02/ -e '\(lines)s/^2026/2106/' n1.log"
     let screen = try Sandbox().run(
-      "cd Tests/Fixtures/Public/one-stray-date && \(stray) | raft-trace check - n2.log n3.log"
+      "cd Tests/Fixtures/Input/BugReportLogs/one-stray-date && \(stray) | raft-trace check - n2.log n3.log"
     ).words
     #expect(screen.contains("span 2 minutes"), "\(screen)")
   }

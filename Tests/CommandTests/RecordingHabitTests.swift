@@ -4,8 +4,9 @@ import Testing
 @Suite("A habit of recording neither accuses a program nor excuses one")
 struct RecordingHabitTests {
   private func run(_ command: String, in folder: String) throws -> String {
-    try Sandbox().run("cd Tests/Fixtures/Habits/\(folder) && \(command) 2>&1").output.replacing(
-      /\s+/, with: " ")
+    try Sandbox().run("cd Tests/Fixtures/Verdict/RecordingHabits/\(folder) && \(command) 2>&1").output
+      .replacing(
+        /\s+/, with: " ")
   }
 
   @Test(arguments: [

@@ -3,7 +3,7 @@ import Testing
 
 @Suite("A restored, forced or re-created cluster begins a new lifetime", .long, .serialized)
 struct RecoveryTests {
-  private static let recoveries = "Tests/Fixtures/Recoveries"
+  private static let recoveries = "Tests/Fixtures/Diagnosis/DisasterRecoveries"
   private static let wipe = "samples/etcd-two-leaders"
 
   /// The output of a shell command, on one line.
@@ -70,7 +70,7 @@ struct RecoveryTests {
   @Test("A minimized proof does not blame the survivor's restart")
   func survivorIsNoCause() throws {
     let (text, status) = try report(
-      "raft-trace minimize Tests/Fixtures/RealClusters/etcd-3.5/s8-wipe-majority/n?.log* -o small.ndjson"
+      "raft-trace minimize Tests/Fixtures/Verdict/RealClusters/etcd-3.5/s8-wipe-majority/n?.log* -o small.ndjson"
         + " > /dev/null 2>&1; raft-trace check small.ndjson")
     #expect(status == 1)
     #expect(!text.contains("n1 restarted with less state"), "\(text)")
@@ -128,7 +128,7 @@ struct RecoveryTests {
     "With a survivor's log, a wipe violates whatever that server's clock shows",
     arguments: [
       ("\(recoveries)/etcd-wipe-two", "n1"),
-      ("Tests/Fixtures/RealClusters/hashicorp-1.7/s8b-wipe-majority", "n2"),
+      ("Tests/Fixtures/Verdict/RealClusters/hashicorp-1.7/s8b-wipe-majority", "n2"),
     ], ["2025", "2026", "2027"])
   func survivor(run: (folder: String, survivor: String), year: String) throws {
     let sandbox = try Sandbox()

@@ -11,8 +11,10 @@ struct ReplyPairingTests {
     ("duplicated-request", "StaleLeader", "VIOLATES"),
   ])
   func report(name: String, said: String, unsaid: String) throws {
-    let output = try Sandbox().run("raft-trace check Tests/Fixtures/Recordings/pairing/\(name).ndjson.gz")
-      .output
+    let output = try Sandbox().run(
+      "raft-trace check Tests/Fixtures/Verdict/PartialTraces/pairing/\(name).ndjson.gz"
+    )
+    .output
     #expect(output.contains(said), "\(output)")
     #expect(!output.contains(unsaid), "\(output)")
   }

@@ -4,7 +4,7 @@ import Testing
 @Suite("A cluster's state follows from the servers that take part", .long)
 struct RollCallTests {
   private func run(_ options: String, in folder: String) throws -> Sandbox.Outcome {
-    try Sandbox().run("cd Tests/Fixtures/RollCall/\(folder) && raft-trace check \(options) *")
+    try Sandbox().run("cd Tests/Fixtures/Diagnosis/AbsentServers/\(folder) && raft-trace check \(options) *")
   }
 
   @Test(arguments: [
@@ -36,7 +36,7 @@ struct RollCallTests {
   }
 
   @Test func aRemovalOnRequestIsNoEviction() throws {
-    let folder = "Tests/Fixtures/RollCall/dead-server-removed-on-request"
+    let folder = "Tests/Fixtures/Diagnosis/AbsentServers/dead-server-removed-on-request"
     #expect(try Sandbox().run("raft-trace check \(folder)/*").output.contains("NO FAULT"))
   }
 

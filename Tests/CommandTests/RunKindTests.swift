@@ -3,7 +3,7 @@ import Testing
 
 @Suite("The kind of a run, and the forms of a behavior", .long, .serialized)
 struct RunKindTests {
-  private static let behavior = "Tests/Fixtures/Behaviors/stale-log"
+  private static let behavior = "Tests/Fixtures/Verdict/SpecBehaviors/stale-log"
 
   private func report(_ command: String) throws -> JSONValue {
     try JSONValue(Sandbox().run("\(command) | raft-trace check --json").output)

@@ -31,7 +31,8 @@ struct StoryTests {
 
   @Test("It begins from the tester's failure")
   func failure() throws {
-    let text = try words("raft-trace check \(Self.trace) Tests/Fixtures/Labs/tester-output/run.log")
+    let text = try words(
+      "raft-trace check \(Self.trace) Tests/Fixtures/Verdict/LabRuns/tester-output/run.log")
     #expect(text.contains("when it restarted run.log:3 TestRejoin3B failed."))
     #expect(text.ranges(of: "failed to reach agreement").count == 1)
   }
@@ -42,7 +43,8 @@ struct StoryTests {
   func caller(_ place: String) throws {
     let text = try words(
       #"sed '1s/"version":1/"version":3/; $s/}$/,"caller":"\#(place)"}/' "#
-        + "Tests/Fixtures/Implementers/old-term-commit.ndjson > t.ndjson; raft-trace check t.ndjson")
+        + "Tests/Fixtures/Verdict/ImplementationTraces/old-term-commit.ndjson > t.ndjson; raft-trace check t.ndjson"
+    )
     #expect(text.contains("n2's commit index is now 1.") && text.ranges(of: place).count == 1)
   }
 

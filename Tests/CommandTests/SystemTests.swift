@@ -11,7 +11,7 @@ struct SystemTests {
   }
 
   private static func situations() throws -> [String] {
-    try ["Tests/Fixtures/Systems", "Tests/Fixtures/Labs"].flatMap { folder in
+    try ["Tests/Fixtures/Diagnosis/SituationsBySystem", "Tests/Fixtures/Verdict/LabRuns"].flatMap { folder in
       try FileManager.default.contentsOfDirectory(atPath: "\(PackageFile.root)/\(folder)").sorted()
         .filter { !$0.hasSuffix(".md") }.map { "\(folder)/\($0)" }
     }

@@ -6,7 +6,7 @@ struct TestRunTests {
   private static let mapping = "--mapping killed-instance-commits.yaml"
 
   private func run(_ command: String) throws -> String {
-    try Sandbox().run("cp Tests/Fixtures/Implementers/* . && " + command).output
+    try Sandbox().run("cp Tests/Fixtures/Verdict/ImplementationTraces/* . && " + command).output
   }
 
   @Test("The files of plain prints name their servers, also one that never voted; other files are skipped")

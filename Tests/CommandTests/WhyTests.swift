@@ -22,7 +22,8 @@ struct WhyTests {
   @Test(arguments: ["", "--details"])
   func eachSideOfASplitIsDerivedFromItsOwnLedger(option: String) throws {
     let outcome = try Sandbox().run(
-      "raft-trace check --why \(option) Tests/Fixtures/Recoveries/etcd-force-beside-majority")
+      "raft-trace check --why \(option) Tests/Fixtures/Diagnosis/DisasterRecoveries/etcd-force-beside-majority"
+    )
     #expect(outcome.errors.isEmpty)
     #expect(
       words(outcome.output).contains("n2 is unreachable – inferred by FailedLinks"), "\(outcome.output)")

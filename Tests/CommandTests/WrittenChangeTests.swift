@@ -6,7 +6,7 @@ struct WrittenChangeTests {
   private static let declared = "--complete --dialect isOrdered=true"
 
   private func report(_ name: String, _ options: String = "", edit: String = "") throws -> String {
-    let input = "sed '\(edit)' Tests/Fixtures/Recordings/changes/\(name).ndjson"
+    let input = "sed '\(edit)' Tests/Fixtures/Verdict/PartialTraces/changes/\(name).ndjson"
     return try Sandbox().run("\(input) | raft-trace check \(options) -").output.replacing(/\s+/, with: " ")
   }
 

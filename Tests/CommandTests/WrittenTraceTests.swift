@@ -3,8 +3,8 @@ import Testing
 
 @Suite("Reports on traces that say only what changed")
 struct WrittenTraceTests {
-  private static let figure8 = "Tests/Fixtures/Verdicts/figure-8-with-bare-starts.ndjson"
-  private static let twoEntries = "Tests/Fixtures/Verdicts/two-entries-committed.ndjson"
+  private static let figure8 = "Tests/Fixtures/Verdict/BorderlineTraces/figure-8-with-bare-starts.ndjson"
+  private static let twoEntries = "Tests/Fixtures/Verdict/BorderlineTraces/two-entries-committed.ndjson"
 
   @Test func figure8IsBlamedOnItsCommitAndCannotBeAllowed() throws {
     for options in ["", "--allow CommitCurrentTerm"] {
@@ -37,7 +37,8 @@ struct WrittenTraceTests {
   }
 
   @Test func restartsInTermZeroBeginNoLifetime() throws {
-    let outcome = try Sandbox().run("raft-trace check Tests/Fixtures/Verdicts/restarts-in-term-zero.ndjson")
+    let outcome = try Sandbox().run(
+      "raft-trace check Tests/Fixtures/Verdict/BorderlineTraces/restarts-in-term-zero.ndjson")
     #expect(outcome.output.hasPrefix("VIOLATES LeaderCompleteness"))
   }
 

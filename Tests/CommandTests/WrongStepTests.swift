@@ -4,7 +4,7 @@ import Testing
 @Suite("A report marks the first wrong step, or says what would decide")
 struct WrongStepTests {
   private func run(_ command: String, in folder: String) throws -> String {
-    try Sandbox().run("cd Tests/Fixtures/WrongSteps/\(folder) && raft-trace \(command) 2>&1").output
+    try Sandbox().run("cd Tests/Fixtures/Verdict/WrongSteps/\(folder) && raft-trace \(command) 2>&1").output
       .replacing(/\s+/, with: " ")
   }
 

@@ -48,7 +48,7 @@ struct ConversionTests {
 
   @Test("A truncated line that may have been a restart stays a gap")
   func gap() throws {
-    let log = try files("Tests/Fixtures/Gaps/n2.log")
+    let log = try files("Tests/Fixtures/Input/UnreadableLines/n2.log")
     #expect(try expectSameVerdict(log, "the cut line") == .conforms)
     var withoutGap = try log.converted()
     withoutGap.files[0].text = withoutGap.files[0].text.split(separator: "\n").filter {
@@ -61,7 +61,8 @@ struct ConversionTests {
   @Test("A compare-and-swap keeps the value that it expects")
   func expectedValue() throws {
     #expect(
-      try expectSameVerdict(try files("Tests/Fixtures/Histories/two-swaps.edn"), "two swaps") == .violates)
+      try expectSameVerdict(try files("Tests/Fixtures/Verdict/ClientHistories/two-swaps.edn"), "two swaps")
+        == .violates)
   }
 
   @Test(
@@ -119,7 +120,9 @@ struct ConversionTests {
     #expect(
       try TextFiles(#"{"event":"start","server":"a"}"#).converted(header: .undeclared).files[0].text.contains(
         #""version":1"#))
-    #expect(try files("Tests/Fixtures/Gaps/n2.log").converted().files[0].text.contains(#""version":7"#))
+    #expect(
+      try files("Tests/Fixtures/Input/UnreadableLines/n2.log").converted().files[0].text.contains(
+        #""version":7"#))
     let gap = TextFiles(#"{"event":"start","server":"a"}"# + "\n" + #"{"directive":"gap"}"#)
     #expect(try gap.converted(header: .undeclared).files[0].text.contains(#""version":2"#))
   }

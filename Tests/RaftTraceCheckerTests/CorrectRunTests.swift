@@ -51,10 +51,10 @@ struct CorrectRunTests {
 
 /// The fixtures, one trace a file.
 private enum CorrectRuns {
-  static let folder = "\(PackageFile.root)/Tests/Fixtures/CorrectRuns"
+  static let folder = "\(PackageFile.root)/Tests/Fixtures/Verdict/CorrectRuns"
 
   /// The runs that show too little for any check.
   static let undecided = ["persistent-sm.ndjson", "reused-identity-term-not-shown.ndjson"]
 
-  static let names = PackageFile.names(in: "Tests/Fixtures/CorrectRuns") { $0.hasSuffix(".ndjson") }
+  static let names = PackageFile.names(in: "Tests/Fixtures/Verdict/CorrectRuns") { $0.hasSuffix(".ndjson") }
 }

@@ -21,12 +21,12 @@ struct LogPeriodTests {
   @Test(
     "No pairing of one run's logs with a later run's violates", .long,
     arguments: [
-      ("RealClusters/etcd-3.5/", ["s1b-default-level", "s2-kill9-leader", "s3-partition-leader"]),
-      ("RealClusters/hashicorp-1.7/", ["s1-clean", "s2-kill9-leader", "s3-partition-leader"]),
-      ("RealClusters/dqlite/", ["s1-clean", "s2-kill9-leader"]),
-      ("RealClusters/pysyncobj/", ["s1-clean", "s2-kill9-leader"]),
-      ("Recoveries/etcd-", ["wipe-all", "restore", "third-not-restarted"]),
-      ("Recoveries/etcd-", ["force-new-cluster", "wipe-all"]),
+      ("Verdict/RealClusters/etcd-3.5/", ["s1b-default-level", "s2-kill9-leader", "s3-partition-leader"]),
+      ("Verdict/RealClusters/hashicorp-1.7/", ["s1-clean", "s2-kill9-leader", "s3-partition-leader"]),
+      ("Verdict/RealClusters/dqlite/", ["s1-clean", "s2-kill9-leader"]),
+      ("Verdict/RealClusters/pysyncobj/", ["s1-clean", "s2-kill9-leader"]),
+      ("Diagnosis/DisasterRecoveries/etcd-", ["wipe-all", "restore", "third-not-restarted"]),
+      ("Diagnosis/DisasterRecoveries/etcd-", ["force-new-cluster", "wipe-all"]),
     ])
   func pairings(prefix: String, names: [String]) throws {
     let runs = try names.map { try logs(prefix + $0) }

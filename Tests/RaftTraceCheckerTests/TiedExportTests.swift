@@ -46,8 +46,9 @@ struct TiedExportTests {
   @Test(
     .long,
     arguments: [
-      "samples/etcd-leader-killed", "samples/etcd-two-leaders", "Tests/Fixtures/Forms/hashicorp-healthy",
-      "Tests/Fixtures/Forms/hashicorp-two-leaders",
+      "samples/etcd-leader-killed", "samples/etcd-two-leaders",
+      "Tests/Fixtures/Input/LogsToReformat/hashicorp-healthy",
+      "Tests/Fixtures/Input/LogsToReformat/hashicorp-two-leaders",
     ], [1_000_000, 1_000_000_000] as [Int64])
   func `Shuffled and reversed ties change neither the verdict nor the warnings`(run: String, tick: Int64)
     throws

@@ -3,12 +3,13 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
-/// A native trace of `Tests/Fixtures` that a test edits line by line; lines are numbered from 1.
+/// A native trace of `Tests/Fixtures/Verdict` that a test edits line by line; lines are numbered from 1.
 struct VerdictFixture {
   private var lines: [String]
 
-  init(_ name: String, in folder: String = "Verdicts") throws {
-    lines = try PackageFile.text("Tests/Fixtures/\(folder)/\(name).ndjson").split(separator: "\n").map {
+  init(_ name: String, in folder: String = "BorderlineTraces") throws {
+    lines = try PackageFile.text("Tests/Fixtures/Verdict/\(folder)/\(name).ndjson").split(separator: "\n").map
+    {
       String($0)
     }
   }

@@ -1,6 +1,6 @@
-/// One run of a real cluster in `Tests/Fixtures/RealClusters`, whose `PROVENANCE.md` gives the right verdict of each run.
+/// One run of a real cluster in `Tests/Fixtures/Verdict/RealClusters`, whose `PROVENANCE.md` gives the right verdict of each run.
 public struct RealCluster: Sendable, CustomStringConvertible {
-  private static let parent = "Tests/Fixtures/RealClusters"
+  private static let parent = "Tests/Fixtures/Verdict/RealClusters"
 
   /// All runs, sorted by name.
   public static let all = PackageFile.names(in: parent) { $0 != "PROVENANCE.md" }.flatMap(runs(of:))

@@ -18,8 +18,11 @@ public struct RearrangedSample: CustomStringConvertible {
     /// A healthy and a violating run of three systems; that of NATS violates only if its logs are declared complete.
     private static let single = [
       ("samples/etcd-leader-killed", "samples/etcd-two-leaders"),
-      ("Tests/Fixtures/Forms/hashicorp-healthy", "Tests/Fixtures/Forms/hashicorp-two-leaders"),
-      ("Tests/Fixtures/Forms/nats-healthy", "samples/nats-double-vote"),
+      (
+        "Tests/Fixtures/Input/LogsToReformat/hashicorp-healthy",
+        "Tests/Fixtures/Input/LogsToReformat/hashicorp-two-leaders"
+      ),
+      ("Tests/Fixtures/Input/LogsToReformat/nats-healthy", "samples/nats-double-vote"),
     ].flatMap {
       [Run(kind: .healthy, folders: [$0], twin: $0), Run(kind: .violating, folders: [$1], twin: $0)]
     }
@@ -30,7 +33,7 @@ public struct RearrangedSample: CustomStringConvertible {
       ["etcd-3.4/s1b-default-level", "etcd-3.4/s3-partition-leader"],
       ["hashicorp-1.7/s1-clean", "hashicorp-1.7/s2-kill9-leader"],
       ["hashicorp-1.7/s3-partition-leader", "hashicorp-1.7/s1-clean"],
-    ].map { $0.map { "Tests/Fixtures/RealClusters/\($0)" } }.map {
+    ].map { $0.map { "Tests/Fixtures/Verdict/RealClusters/\($0)" } }.map {
       Run(kind: .recovered, folders: $0, twin: $0[0])
     }
 
@@ -38,7 +41,9 @@ public struct RearrangedSample: CustomStringConvertible {
       "etcd-restore", "etcd-restore-new-token", "etcd-force-new-cluster", "etcd-wipe-all", "nomad-peers-file",
       "nomad-peers-file-on-all", "nomad-wipe-all-and-restore", "vault-peers-file",
       "vault-wipe-all-and-restore",
-    ].map { "Tests/Fixtures/Recoveries/\($0)" }.map { Run(kind: .recovered, folders: [$0], twin: $0) }
+    ].map { "Tests/Fixtures/Diagnosis/DisasterRecoveries/\($0)" }.map {
+      Run(kind: .recovered, folders: [$0], twin: $0)
+    }
 
     public static let all = single + joined + recoveries
   }

@@ -15,6 +15,7 @@ from pathlib import Path
 import pytest
 
 ROOT = Path(__file__).resolve().parents[2]
+BEHAVIORS = ROOT / "Tests/Fixtures/Verdict/SpecBehaviors"
 BINARY = Path(os.environ.get("RAFT_TRACE", ROOT / ".build/release/raft-trace")).resolve()
 JAR = os.environ["TLA2TOOLS"]
 FAST = "INIT Init\nNEXT Next\n"
@@ -86,9 +87,9 @@ def climb(tmp_path, climbs):
 @pytest.fixture
 def raft(tmp_path):
     for name in ("SmallRaft.tla", "SmallRaft.cfg"):
-        shutil.copy(ROOT / "Tests/Fixtures/Behaviors" / name, tmp_path)
+        shutil.copy(BEHAVIORS / name, tmp_path)
     for name, form in {"MC.out": "out", "MC.json": "json"}.items():
-        (tmp_path / name).write_bytes(gzip.decompress((ROOT / f"Tests/Fixtures/Behaviors/stale-log.{form}.gz").read_bytes()))
+        (tmp_path / name).write_bytes(gzip.decompress((BEHAVIORS / f"stale-log.{form}.gz").read_bytes()))
     return tmp_path
 
 

@@ -8,7 +8,7 @@ import TraceFormat
 @Suite("Histories of clients")
 struct HistoryTests {
   private func fixture(_ name: String) throws -> TextFiles {
-    TextFiles(try PackageFile.text("Tests/Fixtures/Histories/\(name)"), name: name)
+    TextFiles(try PackageFile.text("Tests/Fixtures/Verdict/ClientHistories/\(name)"), name: name)
   }
 
   /// A history in Jepsen's console format, from lines such as `0 :invoke :write 1`.

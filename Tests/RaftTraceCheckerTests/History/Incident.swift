@@ -8,7 +8,7 @@ import TraceFormat
 struct Incident {
   let result: CheckResult
 
-  init(_ name: String, in parent: String = "Tests/Fixtures/Incidents") throws {
+  init(_ name: String, in parent: String = "Tests/Fixtures/Diagnosis/InjectedFaults") throws {
     let directory = "\(PackageFile.root)/\(parent)/\(name)"
     let logs = try FileManager.default.contentsOfDirectory(atPath: directory).filter {
       $0.hasSuffix(".log.gz")

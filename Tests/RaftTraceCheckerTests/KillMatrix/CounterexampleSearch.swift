@@ -6,7 +6,7 @@ import Testing
 /// Searches for counterexamples anew and writes them to Tests/Goldens/Counterexamples.
 ///
 /// `EXPLORE=300000 ONLY=vote-twice,commit-regress swift test --filter CounterexampleSearch`: without `ONLY`, those that
-/// were searched less far. What is too deep begins with the steps of Tests/Fixtures/Directions.
+/// were searched less far. What is too deep begins with the steps of Tests/Fixtures/Model/CounterexamplePrefixes.
 @Suite(
   "Counterexample search",
   .enabled(
@@ -32,7 +32,8 @@ struct CounterexampleSearch {
 
   /// Adds what is found behind the steps of a direction, where there is one.
   private func direct(_ file: inout CounterexampleFile, _ mutation: any Mutation.Type) throws {
-    guard let text = try? PackageFile.text("Tests/Fixtures/Directions/\(mutation.name).txt") else { return }
+    guard let text = try? PackageFile.text("Tests/Fixtures/Model/CounterexamplePrefixes/\(mutation.name).txt")
+    else { return }
     let directed = try Counterexample.search(mutation, after: Direction(text), distinctMaximum: 30_000)
     for (k, found) in directed.enumerated()
     where file.counterexamples[k].lines.isEmpty && !found.lines.isEmpty {

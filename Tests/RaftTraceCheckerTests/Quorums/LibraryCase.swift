@@ -2,12 +2,14 @@ import RaftTraceChecker
 import RaftTraceTestSupport
 import TraceFormat
 
-/// A short recording from Fixtures/Libraries/Cases, which a test may edit.
+/// A short recording from Fixtures/Verdict/LibraryRuns/Cases, which a test may edit.
 struct LibraryCase {
   var lines: [String]
 
   init(_ name: String) throws {
-    lines = try PackageFile.text("Tests/Fixtures/Libraries/Cases/\(name).ndjson").split(separator: "\n").map(
+    lines = try PackageFile.text("Tests/Fixtures/Verdict/LibraryRuns/Cases/\(name).ndjson").split(
+      separator: "\n"
+    ).map(
       String.init)
   }
 

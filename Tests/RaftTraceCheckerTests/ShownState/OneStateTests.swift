@@ -6,7 +6,7 @@ import TraceFormat
 @Suite("A picture never contradicts what the rules know about a correct server")
 struct OneStateTests {
   private static let clusters = "Tests/Clusters/Recordings"
-  private static let correctRuns = "Tests/Fixtures/CorrectRuns"
+  private static let correctRuns = "Tests/Fixtures/Verdict/CorrectRuns"
   /// etcd logs each change of term, so the rules know its terms.
   private static let logs = PackageFile.names(in: clusters) { $0.hasPrefix("etcd") }.map { name in
     PackageFile.names(in: "\(clusters)/\(name)") { $0.hasSuffix(".log.gz") }.map {

@@ -166,7 +166,7 @@ struct BehaviorStoryTests {
   @Test("A simulation by TLC")
   func simulation() throws {
     let result = try TraceChecker.check(paths: [
-      "\(PackageFile.root)/Tests/Fixtures/Behaviors/stale-log.out.gz"
+      "\(PackageFile.root)/Tests/Fixtures/Verdict/SpecBehaviors/stale-log.out.gz"
     ])
     let story = try #require(result.diagnosis.behaviorStory)
     #expect(story.wrongStep?.state == 49)

@@ -28,7 +28,9 @@ struct TraceSource: Sendable, CustomTestStringConvertible {
     return (logs.isEmpty ? [] : [TraceSource("samples/\(name)", logs)]) + traces.map { TraceSource($0, [$0]) }
   }
 
-  private static let correctRuns = files(in: "Tests/Fixtures/CorrectRuns").map { TraceSource($0, [$0]) }
+  private static let correctRuns = files(in: "Tests/Fixtures/Verdict/CorrectRuns").map {
+    TraceSource($0, [$0])
+  }
 
   private static let etcdLogs = ["etcd-3.4", "etcd-3.4-capnslog", "etcd-3.5"].flatMap(RealCluster.runs(of:))
     .map { TraceSource($0.name, $0.logs) }

@@ -17,11 +17,14 @@ public struct InputSample: Sendable, CustomStringConvertible {
     InputSample(
       .etcd, violates: false, "samples/etcd-leader-killed", ["n1.log", "n2.log"], keeping: isFromEtcdRaft),
     InputSample(
-      .hashicorp, violates: true, "Tests/Fixtures/Forms/hashicorp-two-leaders",
+      .hashicorp, violates: true, "Tests/Fixtures/Input/LogsToReformat/hashicorp-two-leaders",
       ["n1.log", "n2.log", "n3.log"]),
-    InputSample(.hashicorp, violates: false, "Tests/Fixtures/Forms/hashicorp-healthy", ["n1.log", "n2.log"]),
+    InputSample(
+      .hashicorp, violates: false, "Tests/Fixtures/Input/LogsToReformat/hashicorp-healthy",
+      ["n1.log", "n2.log"]),
     InputSample(.native, violates: true, "samples/vote-forgotten", ["trace.ndjson"]),
-    InputSample(.native, violates: false, "Tests/Fixtures/CorrectRuns", ["candidate-line-twice.ndjson"]),
+    InputSample(
+      .native, violates: false, "Tests/Fixtures/Verdict/CorrectRuns", ["candidate-line-twice.ndjson"]),
   ]
 
   private init(

@@ -6,8 +6,8 @@ import Testing
 @Suite("An unknown log has one reading")
 struct OneReadingTests {
   private static let fixtures =
-    PackageFile.names(in: "Tests/Fixtures/Guessed") { $0 != "PROVENANCE.md" }.map {
-      ["Tests/Fixtures/Guessed/\($0)"]
+    PackageFile.names(in: "Tests/Fixtures/Input/UnmappedLogs") { $0 != "PROVENANCE.md" }.map {
+      ["Tests/Fixtures/Input/UnmappedLogs/\($0)"]
     }
     + (1...2).map { ["Documentation/Guides/Lab/run-\($0).log"] }
     + [(1...3).map { "Documentation/Mappings/n\($0).log" }]
@@ -67,7 +67,7 @@ struct OneReadingTests {
 
   @Test(arguments: ["events.csv", "states.jsonl"], savings.keys.sorted())
   func `Named fields are read however the file was saved`(name: String, saving: String) throws {
-    let clean = try PackageFile.text("Tests/Fixtures/Guessed/\(name)")
+    let clean = try PackageFile.text("Tests/Fixtures/Input/UnmappedLogs/\(name)")
     let save = try #require(Self.savings[saving])
     let expected = try events(clean)
     #expect(expected.count { $0.contains(/currentTerm=. role=leader/) } == 2)
@@ -100,7 +100,8 @@ struct OneReadingTests {
 
   @Test(arguments: ["\n", " "])
   func `A return in a Mermaid diagram answers the latest call`(separator: String) throws {
-    let diagram = try PackageFile.text("Tests/Fixtures/Guessed/calls.mmd").replacing("\n", with: separator)
+    let diagram = try PackageFile.text("Tests/Fixtures/Input/UnmappedLogs/calls.mmd").replacing(
+      "\n", with: separator)
     #expect(
       try events(diagram + "\n").compactMap { $0.firstMatch(of: /type=(.*)/)?.1 } == [
         "RequestVoteRequest", "RequestVoteResponse voteGranted=true", "AppendEntriesRequest",
@@ -109,7 +110,7 @@ struct OneReadingTests {
   }
 
   @Test func `Servers may have plain names, and t may be a time`() throws {
-    let leaders = try events(PackageFile.text("Tests/Fixtures/Guessed/names.log")).filter {
+    let leaders = try events(PackageFile.text("Tests/Fixtures/Input/UnmappedLogs/names.log")).filter {
       $0.hasSuffix("=leader")
     }
     #expect(

@@ -7,7 +7,7 @@ import Testing
 /// The keyword searches must never change which lines and mappings are recognized.
 @Suite struct MappingDetectionTests {
   static func fixture(_ name: String) throws -> [UInt8] {
-    Array(try PackageFile.text("Tests/Fixtures/Mappings/\(name).log").utf8)
+    Array(try PackageFile.text("Tests/Fixtures/Input/MappedLogs/\(name).log").utf8)
   }
 
   @Test("Detection by keywords chooses each fixture's own mapping", arguments: LogMappings.names)

@@ -12,16 +12,16 @@ import Testing
     "Each line of a mapping's log is read as written down beside it",
     arguments: TestScale.sample(names, quick: 4))
   func lines(name: String) throws {
-    let log = try PackageFile.text("Tests/Fixtures/Mappings/\(name).log")
+    let log = try PackageFile.text("Tests/Fixtures/Input/MappedLogs/\(name).log")
     let mapping = try #require(LogMappings.guess(Array(log.utf8)))
     #expect(mapping.name == name)
     let lines = try TextLogFixtures.lines(String(log.dropLast(log.hasSuffix("\n") ? 1 : 0)), mapping)
     if ScenarioFile.isRecording {
       try lines.map { $0 + "\n" }.joined().write(
-        toFile: "\(PackageFile.root)/Tests/Fixtures/Mappings/\(name).expected", atomically: true,
+        toFile: "\(PackageFile.root)/Tests/Fixtures/Input/MappedLogs/\(name).expected", atomically: true,
         encoding: .utf8)
     }
-    let expected = try PackageFile.text("Tests/Fixtures/Mappings/\(name).expected")
+    let expected = try PackageFile.text("Tests/Fixtures/Input/MappedLogs/\(name).expected")
     for (line, expected) in zip(lines, expected.split(separator: "\n")) { #expect(line == expected) }
     #expect(lines.count == expected.split(separator: "\n").count)
   }
@@ -29,7 +29,7 @@ import Testing
   @Test(
     "No rule of such a mapping is without a line in its log", arguments: TestScale.sample(names, quick: 4))
   func rules(name: String) throws {
-    let log = try PackageFile.text("Tests/Fixtures/Mappings/\(name).log")
+    let log = try PackageFile.text("Tests/Fixtures/Input/MappedLogs/\(name).log")
     let mapping = try #require(LogMappings.builtIn.first { $0.name == name })
     #expect(try TextLogFixtures.rulesWithoutLine(log, mapping) == [])
   }

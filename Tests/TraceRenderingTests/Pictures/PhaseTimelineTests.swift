@@ -17,35 +17,49 @@ struct PhaseTimelineTests {
       ),
       ("Clusters/Recordings/etcd-105-partition+quota", ["|writes refused|", "quota"], "no fault"),
       (
-        "Fixtures/Phases/etcd-outage-over",
+        "Fixtures/Diagnosis/OperationsAndFaults/etcd-outage-over",
         ["|2 of 3 work|", "|1 of 3 left: no quorum|", "|n1 is down", "|n2 is down"], "n1 and n2 are"
       ),
-      ("Fixtures/Phases/etcd-flapping-link", ["|All logs|", "The last 3 of 5 episodes"], "no fault"),
-      ("Fixtures/Phases/consul-indented-json", ["|1 of 4 left: no quorum|", "|11:24:30|"], "no answer"),
       (
-        "Fixtures/Phases/vault-all-killed",
+        "Fixtures/Diagnosis/OperationsAndFaults/etcd-flapping-link",
+        ["|All logs|", "The last 3 of 5 episodes"], "no fault"
+      ),
+      (
+        "Fixtures/Diagnosis/OperationsAndFaults/consul-indented-json",
+        ["|1 of 4 left: no quorum|", "|11:24:30|"], "no answer"
+      ),
+      (
+        "Fixtures/Diagnosis/OperationsAndFaults/vault-all-killed",
         ["|probably an outage from an unknown time|", "|stops at an unknown time|"], "2 of 2 work"
       ),
       (
-        "Fixtures/Phases/vault-leader-paused", ["|leader, term 4|unreachable: no answer|", "so far|"],
+        "Fixtures/Diagnosis/OperationsAndFaults/vault-leader-paused",
+        ["|leader, term 4|unreachable: no answer|", "so far|"],
         "No fault is open"
       ),
-      ("Fixtures/Phases/etcd-leader-stalled", ["|2 of 3 work|7 s|"], "|stalled|"),
+      ("Fixtures/Diagnosis/OperationsAndFaults/etcd-leader-stalled", ["|2 of 3 work|7 s|"], "|stalled|"),
       (
-        "Fixtures/Phases/etcd-certificate-replaced", ["|n2 was unreachable", "certificate expired"],
+        "Fixtures/Diagnosis/OperationsAndFaults/etcd-certificate-replaced",
+        ["|n2 was unreachable", "certificate expired"],
         "|n2 crashed"
       ),
-      ("Fixtures/Systems/tikv-two-regions", ["|server 43|", "1 other group not drawn"], "|server 52|"),
+      (
+        "Fixtures/Diagnosis/SituationsBySystem/tikv-two-regions", ["|server 43|", "1 other group not drawn"],
+        "|server 52|"
+      ),
       ("../samples/etcd-leader-killed", ["|shut down"], "no quorum"),
       (
-        "Fixtures/Labs/vote-refused-to-later-last-term",
+        "Fixtures/Verdict/LabRuns/vote-refused-to-later-last-term",
         ["refused: 30 times, terms 3–32|", "|n1 must grant the vote:|"], "crash"
       ),
       (
-        "Fixtures/Labs/slow-backoff-across-leaders",
+        "Fixtures/Verdict/LabRuns/slow-backoff-across-leaders",
         ["|prevLog-|Index|11|9|", "|AppendEntries, prevLogIndex 10|"], "crash"
       ),
-      ("Fixtures/Labs/commit-stalled", ["|does not commit entry 2|", "|the trace ends|"], "the test fails"),
+      (
+        "Fixtures/Verdict/LabRuns/commit-stalled", ["|does not commit entry 2|", "|the trace ends|"],
+        "the test fails"
+      ),
     ]))
   func texts(_ path: String, _ drawn: [String], _ absent: String) throws {
     let texts = try #require(try CheckedRun(at: "Tests/\(path)").timelineTexts)

@@ -14,7 +14,7 @@ struct StoryPictureTests {
     let storyboard: String
 
     init(_ name: String) throws {
-      let run = try CheckedRun(at: "Tests/Fixtures/Backings/\(name)")
+      let run = try CheckedRun(at: "Tests/Fixtures/Verdict/TracedDamage/\(name)")
       let selection = run.selection()
       mermaid = SequenceDiagram(selection, symbols: run.result.symbols).mermaid()
       graph = try #require(StoryGraph(selection, symbols: run.result.symbols)).drawing.dot
@@ -24,7 +24,7 @@ struct StoryPictureTests {
 
   @Test("A correct run shows an election, a commit, a change of leader and a repair")
   func correctRun() throws {
-    let run = try CheckedRun(at: "Tests/Fixtures/Backings/correct.ndjson")
+    let run = try CheckedRun(at: "Tests/Fixtures/Verdict/TracedDamage/correct.ndjson")
     let selection = run.selection()
     let states = EventSelection(
       of: run.events, dialect: run.dialect, checkedAs: run.result, for: .stateGraph, extent: .story)
@@ -71,7 +71,7 @@ struct StoryPictureTests {
 
   @Test("A follower that acknowledges entries and reports its old log is drawn with the old log")
   func unstoredEntries() throws {
-    let run = try CheckedRun(at: "Tests/Fixtures/Backings/entries-not-replaced.ndjson.gz")
+    let run = try CheckedRun(at: "Tests/Fixtures/Verdict/TracedDamage/entries-not-replaced.ndjson.gz")
     let wrong = try #require(run.selection().beats?.all.first { $0.part == .wrongStep })
     #expect(wrong.values[wrong.server]?.log[LogIndex(10)].term == .known(Term(7)))
   }

@@ -12,8 +12,9 @@ import TraceFormat
 struct StoryboardTruthTests {
   private static let traces =
     PackageFile.names(in: "Documentation/Bugs") { $0.contains(".ndjson") }.map { "Documentation/Bugs/\($0)" }
-    + PackageFile.names(in: "Tests/Fixtures/Labs") { !$0.contains(/^correct-|\.md$|^maelstrom|^tester/) }.map
-  { "Tests/Fixtures/Labs/\($0)" }
+    + PackageFile.names(in: "Tests/Fixtures/Verdict/LabRuns") {
+      !$0.contains(/^correct-|\.md$|^maelstrom|^tester/)
+    }.map { "Tests/Fixtures/Verdict/LabRuns/\($0)" }
     + [
       "etcd-two-leaders", "nats-double-vote", "commit-old-term-minimized/small.ndjson",
       "etcd-two-leaders-minimized/evidence.ndjson",
@@ -123,7 +124,7 @@ struct StoryboardTruthTests {
 
   @Test("Most of the traces have a storyboard, so that the comparison is not empty")
   func coverage() throws {
-    let board = try #require(try CheckedRun(at: "Tests/Fixtures/Labs/stale-vote").storyboard)
+    let board = try #require(try CheckedRun(at: "Tests/Fixtures/Verdict/LabRuns/stale-vote").storyboard)
     #expect(Drawn.all(in: board).contains { $0.term != nil } && Self.traces.count > 50)
   }
 

@@ -56,13 +56,13 @@ struct TracedCauseTests {
       ("disjoint", 10, "Probable cause: c moved to a configuration whose quorums need not overlap"),
     ] as [(String, UInt32, String)])
   func rows(name: String, line: UInt32, words: String) throws {
-    try expectCause("Tests/Fixtures/Backings/\(name).ndjson", line: line, words)
+    try expectCause("Tests/Fixtures/Verdict/TracedDamage/\(name).ndjson", line: line, words)
   }
 
   @Test("A model's leader that takes a term without stepping down is not said to have campaigned")
   func leaderStays() throws {
     let account = try #require(
-      Headline(try CheckedRun(at: "Tests/Fixtures/Backings/leader-stays.out").result).behavior)
+      Headline(try CheckedRun(at: "Tests/Fixtures/Verdict/TracedDamage/leader-stays.out").result).behavior)
     #expect(account.wrongStep?.state == 10)
     #expect(account.headline == "s1 did not step down when it saw a higher term")
     #expect(!account.lines.joined().contains(/started an election|both elected/), "\(account.lines)")

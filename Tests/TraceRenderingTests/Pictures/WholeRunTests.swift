@@ -25,13 +25,13 @@ struct WholeRunTests {
 
   @Test("A short counterexample has the exchange that causes it")
   func causalPast() throws {
-    let text = diagram(try CheckedRun(at: "Tests/Fixtures/Pictures/old-vote.out")).mermaid()
+    let text = diagram(try CheckedRun(at: "Tests/Fixtures/Output/RunsToDraw/old-vote.out")).mermaid()
     #expect(text.contains(/(?s)m1->>m2: RequestVote\(term 1.*m2-->>m1: vote granted.*Wrong:/))
   }
 
   @Test("A partition is one band, and a window keeps its leader and the fields of a rejection")
   func partition() throws {
-    let run = try CheckedRun(at: "Tests/Fixtures/Pictures/partition.ndjson")
+    let run = try CheckedRun(at: "Tests/Fixtures/Output/RunsToDraw/partition.ndjson")
     #expect(diagram(run, .all).mermaid().matches(of: /rect .*\n.*cut off ash/).count == 1)
     #expect(run.diagram(.all).layout.frames.count { $0.kind == .partition } == 1)
     #expect(diagram(run, .story).mermaid().matches(of: /rect .*\n.*\n.*ash: is cut off/).count == 1)
@@ -59,14 +59,14 @@ struct WholeRunTests {
 
   @Test("A leader that a request deposes is blamed as a follower")
   func deposedLeader() throws {
-    let run = try CheckedRun(at: "Tests/Fixtures/Pictures/deposed-leader-commits.out")
+    let run = try CheckedRun(at: "Tests/Fixtures/Output/RunsToDraw/deposed-leader-commits.out")
     let text = SequenceDiagram(run.selection(), symbols: run.result.symbols).mermaid()
     #expect(run.result.verdict == .violates && !text.contains("earlier term"))
   }
 
   @Test("The other leader of a term is drawn, although the wrong step does not depend on it")
   func rivalLeader() throws {
-    let run = try CheckedRun(at: "Tests/Fixtures/Pictures/vote-counted-twice.ndjson")
+    let run = try CheckedRun(at: "Tests/Fixtures/Output/RunsToDraw/vote-counted-twice.ndjson")
     #expect(
       SequenceDiagram(run.selection(), symbols: run.result.symbols).mermaid().contains(
         "server_5: leader in term 1"))
@@ -74,13 +74,13 @@ struct WholeRunTests {
 
   @Test("A log that violates Log Matching is not drawn as a path of the tree")
   func logOffPath() throws {
-    let run = try CheckedRun(at: "Tests/Fixtures/Pictures/unchecked-previous-entry.out")
+    let run = try CheckedRun(at: "Tests/Fixtures/Output/RunsToDraw/unchecked-previous-entry.out")
     #expect(LogTree(run.logSurvey, disputed: nil).serversOffPath.map { run.result.symbols[$0] } == ["r2"])
   }
 
   @Test("A graph names no request that the reply may not answer")
   func uncertainRequest() throws {
-    let run = try CheckedRun(at: "Tests/Fixtures/Pictures/overtaking-heartbeat.ndjson")
+    let run = try CheckedRun(at: "Tests/Fixtures/Output/RunsToDraw/overtaking-heartbeat.ndjson")
     let selection = run.selection(.all)
     let sentences = Sentences(forDiagrams: run.result.symbols)
     let rejections = selection.events.filter { $0.event.departingMessage?.body.isPositive == false }

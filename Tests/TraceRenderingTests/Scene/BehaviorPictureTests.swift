@@ -9,11 +9,11 @@ import TraceFormat
 @testable import TraceRendering
 
 @Suite struct BehaviorPictureTests {
-  private static let simulated = "Tests/Fixtures/Behaviors/stale-log.out.gz"
+  private static let simulated = "Tests/Fixtures/Verdict/SpecBehaviors/stale-log.out.gz"
 
   /// Every file of the project that holds a model checker's states.
   static let counterexamples =
-    files(in: "Tests/Fixtures/Behaviors") { $0.contains(/\.(gz|out|json)$/) }
+    files(in: "Tests/Fixtures/Verdict/SpecBehaviors") { $0.contains(/\.(gz|out|json)$/) }
     + files(in: "Tests/Fuzzing/Seeds") { $0.contains(/^(tlc|itf|fizzbee|quint|apalache)/) }
     + files(in: "Tests/Fixtures/Released") { $0.hasSuffix(".itf.json") }
     + files(in: "samples/tlc-stale-log") { $0.contains(".out") }

@@ -22,7 +22,7 @@ struct PastedPictureTests {
 
   private static func lab(_ name: String) throws -> CheckedRun {
     try CheckedRun(paths: [
-      packageRoot.appendingPathComponent("Tests/Fixtures/Labs/\(name)/trace.ndjson").path
+      packageRoot.appendingPathComponent("Tests/Fixtures/Verdict/LabRuns/\(name)/trace.ndjson").path
     ])
   }
 
@@ -108,7 +108,7 @@ struct PastedPictureTests {
       ("nomad-week-two-faults", 5, "failing for 31 min", "n1.log.gz:1410"),
     ])
   func currentFault(_ name: String, _ servers: Int, _ text: String, _ place: String) throws {
-    let folder = packageRoot.appendingPathComponent("Tests/Fixtures/Weeks/\(name)").path
+    let folder = packageRoot.appendingPathComponent("Tests/Fixtures/Diagnosis/MultiDayLogs/\(name)").path
     let result = try TraceChecker.check(paths: (1...servers).map { "\(folder)/n\($0).log.gz" })
     let group = try #require(result.diagnosis.cluster)
     let words = StatisticsSentences(forDiagrams: result.symbols)

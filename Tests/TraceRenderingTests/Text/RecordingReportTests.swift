@@ -8,7 +8,8 @@ import TraceRendering
 struct RecordingReportTests {
   private func screen(_ names: String...) throws -> String {
     let sources = try names.map {
-      ByteSource(bytes: Array(try PackageFile.text("Tests/Fixtures/Recordings/\($0)").utf8), name: $0)
+      ByteSource(
+        bytes: Array(try PackageFile.text("Tests/Fixtures/Verdict/PartialTraces/\($0)").utf8), name: $0)
     }
     let result = try TraceChecker.check(sources: sources, options: CheckOptions())
     return ReportText(result).text.split(whereSeparator: \.isWhitespace).joined(separator: " ")

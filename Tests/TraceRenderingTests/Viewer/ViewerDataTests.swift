@@ -133,7 +133,7 @@ struct ViewerDataTests {
 
   @Test("Calls are paired with their returns")
   func operations() throws {
-    let trace = try ViewedTrace(paths: ["Tests/Fixtures/Histories/stale-read.edn"])
+    let trace = try ViewedTrace(paths: ["Tests/Fixtures/Verdict/ClientHistories/stale-read.edn"])
     let run = ViewerTrace(trace.recording(), title: "").runs[0]
     #expect(run.operations.count == 11)
     for operation in run.operations {
