@@ -86,12 +86,16 @@ func library(
     exclude: exclude, swiftSettings: strict + optimized + settings, linkerSettings: linking)
 }
 
-func tests(_ name: String, _ dependencies: [Target.Dependency], exclude: [String] = []) -> Target {
+func tests(
+  _ name: String, _ dependencies: [Target.Dependency], exclude: [String] = [], packageAccess: Bool = true
+) -> Target {
   name == quickTarget
     ? .target(
-      name: name, dependencies: dependencies, path: "Tests/\(name)", exclude: exclude, swiftSettings: strict)
+      name: name, dependencies: dependencies, path: "Tests/\(name)", exclude: exclude,
+      packageAccess: packageAccess, swiftSettings: strict)
     : .testTarget(
-      name: name, dependencies: dependencies, exclude: exclude, swiftSettings: strict)
+      name: name, dependencies: dependencies, exclude: exclude, packageAccess: packageAccess,
+      swiftSettings: strict)
 }
 
 let package = Package(
@@ -219,6 +223,8 @@ let package = Package(
     tests(
       "TraceRenderingTests",
       rendering + ["TraceRendering", "RaftTraceTestSupport"]),
+    // The examples of the DocC guide may use only what another package can.
+    tests("LibraryGuideTests", rendering + ["TraceRendering", "RaftTraceTestSupport"], packageAccess: false),
     tests("GraphvizLayoutTests", [.target(name: "GraphvizLayout", condition: graphviz)]),
     tests("ExplorerServerTests", ["ExplorerServer", "RaftTraceTestSupport"]),
     // The command tests only run the program, which `swift test` and the Makefile build with them.
