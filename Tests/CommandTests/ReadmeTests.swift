@@ -56,7 +56,7 @@ struct ReadmeTests {
     "The commands of the guides print what they show, one after the other", .long,
     arguments: [
       "Mappings", "Lifetimes", "WrongSteps", "Minimizing", "Guides/AddALogFormat", "Guides/DebugARaftLab",
-      "Guides/ReadACounterexample",
+      "Guides/ReadACounterexample", "Contributing/Architecture",
     ])
   func guideToMappings(page: String) throws {
     let blocks = try Self.blocks(in: PackageFile.text("Documentation/\(page).md"))
