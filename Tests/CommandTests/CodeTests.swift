@@ -103,6 +103,16 @@ struct CodeTests {
     }
   }
 
+  @Test("The README of the tests lists each folder of fixtures")
+  func fixtureFolders() throws {
+    let readme = try PackageFile.text("Tests/README.md")
+    for stage in PackageFile.names(in: "Tests/Fixtures", where: { $0 != "Released" }) {
+      for folder in PackageFile.names(in: "Tests/Fixtures/\(stage)") {
+        #expect(readme.contains("| `\(stage)/\(folder)` |"), "\(stage)/\(folder)")
+      }
+    }
+  }
+
   @Test("Only the command line prints and exits")
   func output() throws {
     for file in try Self.files(in: "Sources") where !file.path.hasPrefix("Sources/raft-trace/") {
