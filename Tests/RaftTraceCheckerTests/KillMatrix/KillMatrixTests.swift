@@ -44,6 +44,17 @@ struct KillMatrixTests {
     } else {
       #expect(parts[1] == text, "README.md differs from Tests/Goldens/KillMatrix.txt")
     }
+    try expectRecordingTable(of: rows)
+  }
+
+  /// The manual's table is made from the runs of the matrix, which are too slow to find twice.
+  private func expectRecordingTable(of rows: [KillMatrix.Row]) throws {
+    let path = "Documentation/Properties.md"
+    let marker = "<!-- recordings -->\n"
+    let parts = try PackageFile.text(path).components(separatedBy: marker)
+    try #require(parts.count == 3)
+    let table = try RecordingTable(rows).markdown()
+    try expectGolden([parts[0], "\n\(table)\n\n", parts[2]].joined(separator: marker), path)
   }
 
   @Test(

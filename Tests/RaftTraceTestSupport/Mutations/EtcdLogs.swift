@@ -43,13 +43,15 @@ public struct EtcdLogs {
   /// The violation whose proof is complete first, with the number of that step; nil if there is none.
   public func firstViolation(isWhole: Bool) throws -> (name: String, step: Int)? {
     let found = try check(isWhole: isWhole).violations.map { violation in
-      let steps = violation.locations.map { location in
-        let numbers = location.split(separator: ":").compactMap { Int($0) }
-        return logs[numbers[0]][numbers[1] - 1].step
-      }
-      return (name: violation.name, step: steps.max() ?? 0)
+      (name: violation.name, step: violation.locations.map(step(at:)).max() ?? 0)
     }
     return found.min { $0.step < $1.step }
+  }
+
+  /// The number of the step that wrote the line at `file:line`; 0 for the first start.
+  func step(at location: String) -> Int {
+    let numbers = location.split(separator: ":").compactMap { Int($0) }
+    return logs[numbers[0]][numbers[1] - 1].step
   }
 
   private func id(_ server: ServerID?) -> Int { server.flatMap { Int(symbols[$0].dropFirst()) } ?? 0 }

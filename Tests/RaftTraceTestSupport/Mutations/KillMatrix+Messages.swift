@@ -21,12 +21,14 @@ extension KillMatrix {
   /// The cell of the column "messages only": the violation that `check` finds in the messages of a run or of a continuation.
   ///
   /// A fault inside a server shows only in its later messages, so a star marks a mutant that needs a continuation.
-  static func cellOfMessages(_ runs: [[Step]], of model: RaftModel) -> String {
-    func violation(_ steps: [Step]) -> String? {
-      finding(in: MessageRecording(steps, of: model, followsGuide: true).check())?.name
+  ///
+  /// - Returns: the cell and the run that shows the violation; nil if no run does.
+  static func cellOfMessages(_ runs: [[Step]], of model: RaftModel) -> (text: String, run: [Step])? {
+    func violation(_ steps: [Step]) -> (text: String, run: [Step])? {
+      finding(in: MessageRecording(steps, of: model, followsGuide: true).check()).map { ($0.name, steps) }
     }
     return runs.lazy.compactMap(violation).first
-      ?? continuations(of: runs, model).compactMap(violation).first.map { $0 + " \\*" } ?? "–"
+      ?? continuations(of: runs, model).compactMap(violation).first.map { ($0.text + " \\*", $0.run) }
   }
 
   /// The result for the longest run in which `check` finds a violation, or else for the first such continuation.

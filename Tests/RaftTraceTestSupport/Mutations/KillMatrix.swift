@@ -38,6 +38,10 @@ public struct KillMatrix: Sendable {
     public var withState: Recorded?
     /// The deviation in that recording, if it has no violation.
     public var deviationWithState: String?
+    /// The kept run that breaks a property of Figure 3.
+    public var damagingRun: [Step]?
+    /// The run in which the messages alone show a violation.
+    public var runOfMessages: [Step]?
     public var distinctCount: Int
 
     /// How a layer or an invariant sees it.
@@ -71,12 +75,16 @@ extension KillMatrix.Row {
           view: counterexample.view, depth: first.map { $0 + 1 }, isShortest: counterexample.isShortest,
           searchedDepth: counterexample.searchedDepth,
           firing: first.map { model.firing(view, in: steps[$0]) } ?? []))
-      if !steps.isEmpty { runs.append(steps) }
+      guard !steps.isEmpty else { continue }
+      runs.append(steps)
+      if counterexample.view == .figure3 { damagingRun = steps }
     }
     blame = KillMatrix.Refuted(runs.map { Blame($0, of: mutation.model) })
     inEtcdLogs = KillMatrix.cellOfEtcdLogs(runs, of: mutation.model)
     if withMessages {
-      inMessages = KillMatrix.cellOfMessages(runs, of: mutation.model)
+      let cell = KillMatrix.cellOfMessages(runs, of: mutation.model)
+      inMessages = cell?.text ?? "–"
+      runOfMessages = cell?.run
       withState = KillMatrix.recorded(runs, of: mutation.model)
       if withState == nil, blame.isDeviation {
         deviationWithState = KillMatrix.cellOfDeviation(runs, of: mutation.model)
