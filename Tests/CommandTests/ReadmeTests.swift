@@ -55,8 +55,8 @@ struct ReadmeTests {
   @Test(
     "The commands of the guides print what they show, one after the other", .long,
     arguments: [
-      "Mappings", "Lifetimes", "WrongSteps", "Minimizing", "Guides/AddALogFormat", "Guides/DebugARaftLab",
-      "Guides/ReadACounterexample",
+      "Mappings", "Lifetimes", "WrongSteps", "Minimizing", "TraceFormat", "PrintedStates", "Guessing",
+      "Properties", "Guides/AddALogFormat", "Guides/DebugARaftLab", "Guides/ReadACounterexample",
     ])
   func guideToMappings(page: String) throws {
     let blocks = try Self.blocks(in: PackageFile.text("Documentation/\(page).md"))
@@ -96,16 +96,29 @@ struct ReadmeTests {
     var output: String
   }
 
-  /// The console blocks that begin with a command.
+  /// The commands of the console blocks, each with the lines up to the next one.
+  ///
+  /// A command that is only `cd FOLDER` holds for the rest of the page, as it would in the reader's shell.
   private static func blocks(in text: String) throws -> [Block] {
-    text.components(separatedBy: "```console\n").dropFirst().compactMap { piece in
-      let block = piece.components(separatedBy: "```")[0]
-      guard block.hasPrefix("$ ") else { return nil }
-      var lines = block.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
-      var command = String(lines.removeFirst().dropFirst(2))
-      while command.hasSuffix("\\") { command = command.dropLast() + lines.removeFirst() }
-      return Block(command: command, output: lines.joined(separator: "\n"))
+    var blocks: [Block] = []
+    var folder = "."
+    for piece in text.components(separatedBy: "```console\n").dropFirst() {
+      var lines = piece.components(separatedBy: "```")[0].components(separatedBy: "\n").dropLast()
+      while lines.first?.hasPrefix("$ ") == true {
+        var command = String(lines.removeFirst().dropFirst(2))
+        while command.hasSuffix("\\") { command = command.dropLast() + lines.removeFirst() }
+        let shown = lines.prefix { !$0.hasPrefix("$ ") }
+        lines.removeFirst(shown.count)
+        let onlyChangesFolder = command.hasPrefix("cd ") && !command.contains("&&")
+        if onlyChangesFolder {
+          folder = String(command.dropFirst(3))
+        } else {
+          blocks.append(
+            Block(command: "cd \(folder) && \(command)", output: shown.map { $0 + "\n" }.joined()))
+        }
+      }
     }
+    return blocks
   }
 
   /// Whether the pieces between the lines … occur in the output, in order, the first at its start and the last at its end.

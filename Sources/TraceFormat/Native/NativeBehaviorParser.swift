@@ -1,4 +1,18 @@
 /// Parses the directives `behavior` and `state` into the behaviors of the symbols.
+///
+/// After the events of a model, each group has one `behavior`, and then one `state` per state.
+/// `Documentation/trace-format.schema.json` lists their keys. These need an explanation:
+///
+/// - `isCutOff`: the input may end before the failing state. `droppedStates`: the number of early states that were not kept.
+/// - `conjunct`: the part of the property that fails. `failingAction`: the action that raises an assertion or an error.
+/// - `qualifier`: the module that the names of all variables omit.
+/// - `unreadMembership`, `unreadFrom`: a variable that could hold a configuration, and the state from which quorums prove nothing.
+/// - `stutters`, `loopsTo`: the last state repeats forever, or `action` leads back to that state.
+/// - `origin`: `printed`, or `rerun`, `excerpt` or `shortened` after `minimize`.
+/// - `usedVariables`, `missingParts`: the variable for each part of Raft's state, and the parts without one.
+/// - `hasFixedMembers`: all servers are members throughout. `globalTerm`: the term, if all servers share one.
+/// - `followsGap`: the input omitted the previous state.
+/// - `differences`: the changed leaves, as `Documentation/report.schema.json` describes them.
 struct NativeBehaviorParser {
   private let file: FileID
   private var values: NativeEventParser

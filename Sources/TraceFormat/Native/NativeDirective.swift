@@ -1,6 +1,19 @@
 /// A line of a native trace that is not an event: it records what a verdict depends on besides the events.
 ///
-/// Normative: `Documentation/TraceFormat.md`.
+/// `Documentation/TraceFormat.md` defines the directives that a recorder writes. Only raft-trace writes these:
+///
+/// - `source`: the input with this number has this dialect from here on. A `gap` with `at` makes its input incomplete.
+/// - `unreadElection`: election lines were not read, so the trace cannot conform. `assumedStart`: a restart was assumed.
+/// - `unread`: some input was unreadable, so `check` exits with 65 unless it finds a violation.
+/// - `sameServer`: the server is called `other` from here on. `alias`: its peers know it by this name.
+/// - `ambiguous`: two servers used one name, so their lines prove no violation. `displayName`: a server's name in reports.
+/// - `reversed`: the original lists its newest line first.
+/// - `tied`, `unordered`: the order of a server's events with equal times, or of all its events, is not proven.
+/// - `serverLogs`: a member counts as a survivor only if a line shows that it kept its state.
+///
+/// Converted events have further keys. `source` is the number of the input, from 0, and `part` that of an unordered part of
+/// it, from 1. `joinedAt` is a joined log's oldest file with the line's number in the restored order. `contextLines` are the
+/// other lines that supplied values.
 struct NativeDirective: Equatable {
   enum Kind: String, CaseIterable {
     case source, gap, assumedStart, unread, unreadElection, sameServer, alias, ambiguous, displayName,

@@ -1,4 +1,15 @@
 /// Parses the directives `log`, `error`, `exit` and `version`.
+///
+/// They follow the events of a cluster, and `Documentation/trace-format.schema.json` lists their keys. A `log` has a file's
+/// first and last line, and what its program always logs. The other three belong to the latest `log`:
+///
+/// - `error`: the lines with one wording, their cause, and the peer that they name. A burst is a series of such lines without
+///   a long pause; its `longest` is the longest duration that a line states.
+/// - `exit`: systemd or the kernel logged the end of a process.
+/// - `version`: a process logged its version.
+///
+/// A line has either its own `time`, or that of an earlier line as `after`. Durations are in nanoseconds. A `log` is accepted
+/// under any version, because it may first appear after the header of a long trace was written.
 struct NativeLogParser {
   private static let directives = ["log", "error", "exit", "version"]
   private static let logKeys = LogKey.vocabulary
