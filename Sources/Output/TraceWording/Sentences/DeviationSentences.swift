@@ -50,7 +50,7 @@ package struct DeviationSentences {
   package var advice: String? {
     // That rule's parameter also excuses every loss of a server's state.
     let condition =
-      deviation.rule.name == RuleTable.matchDoesNotFall.name
+      deviation.rule.entry == .matchDoesNotFall
       ? "servers may return with empty disks" : "this is intended"
     return deviation.dialect.map { "If \(condition), pass --dialect \($0)." }
   }
