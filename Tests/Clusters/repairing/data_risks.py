@@ -57,6 +57,11 @@ class Scene:
         self.cluster.start(forced)
         self.store.force_membership(forced)
         self.cluster.await_leader([forced])
+        # A healthy member logs little. Only a line clearly after that election shows that the others went on.
+        self.cluster.wait(0.5)
+        sizes = {server.log: server.log.stat().st_size for server in self.cluster.members if server is not forced}
+        if not self.cluster.wait(LIMIT, lambda: any(log.stat().st_size > size for log, size in sizes.items())):
+            raise Failure(f"no member misses {forced.name}")
 
     def wipe_majority(self, holder: Server) -> Writes:
         """The others restart empty and elect a leader before the holder is back. Returns the writes that they lost."""

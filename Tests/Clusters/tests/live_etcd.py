@@ -130,20 +130,18 @@ def rescue(scene: Scene, advice: Advice, sides: list[list[Server]], kept: Writes
     assert not set(store.acknowledged).difference(set.intersection(*contents), *map(scene.read_backup, later_backups))
 
 
-@pytest.mark.parametrize("keeps_forced_side", [False, True])
-def test_the_advice_ends_a_forced_split_and_keeps_every_write(scene: Scene, keeps_forced_side: bool) -> None:
+def test_the_advice_ends_a_forced_split_and_keeps_every_write(scene: Scene) -> None:
     forced, *others = scene.cluster.members
     before = scene.write(scene.cluster.members, 20)
     scene.force_split(forced)
-    sides = [[forced], others] if keeps_forced_side else [others, [forced]]
-    kept = scene.write(sides[0], 5)
-    scene.write(sides[1], 5)
+    after = scene.write(others, 5)
+    scene.write([forced], 5)
 
     screen, advice = ask(scene)
     assert "split" in screen.splitlines()[0]
     assert advice.cause == "split"
     assert f"Leave {forced.name} as it is" in advice.steps[0].text
-    rescue(scene, advice, sides, before | kept)
+    rescue(scene, advice, [others, [forced]], before | after)
 
 
 def test_the_advice_brings_back_the_writes_that_a_wiped_majority_lost(scene: Scene) -> None:

@@ -97,7 +97,7 @@ advice:
 
   RecoveryFailed:
     source: https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
-    confirm: On {subject}, run `python3 -m json.tool DATA_DIR/raft/peers.json`. Validating the configuration does not read that file.
+    confirm: On {subject}, run `python3 -m json.tool DATA_DIR/raft/peers.json`. It must be an array of objects. Validating the configuration does not read it.
     repair:
       - step: Correct peers.json, and start it again.
         details:

@@ -115,7 +115,7 @@ advice:
 
   SplitCluster:
     source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
-    first: Back up each side with `etcdctl snapshot save NEW_FILE`. Wipe no server. Leave {subject} as it is, and do not restart or reconnect it.
+    first: Back up each side with `etcdctl snapshot save NEW_FILE` and etcd's certificates. Wipe no server. Leave {subject} as it is, with no restart or reconnection.
     confirm: Look for two leaders, with `curl -s 127.0.0.1:2381/metrics | grep is_leader` on each control plane node. The cluster IDs can be equal.
     repair:
       - step: Rebuild all members from one side's data.
@@ -132,7 +132,7 @@ advice:
 
   LostWrites:
     source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
-    first: Copy the data directory of {reporter}. Until then, do not start, stop or wipe any server. Back up the leader with `etcdctl snapshot save NEW_FILE`.
+    first: Copy the data directory of {reporter}. Until then, start, stop or wipe nothing. Back up the leader with `etcdctl snapshot save NEW_FILE` and its certificates.
     confirm: On {subject}, check with `findmnt -T /var/lib/etcd` and `lsblk` whether the original volume still exists. Keep it if it does.
     repair:
       - step: Rebuild all members from the old data.

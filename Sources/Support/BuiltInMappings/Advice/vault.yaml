@@ -128,7 +128,7 @@ advice:
 
   LostWrites:
     source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
-    first: Copy the data directory of {reporter}. Until then, do not start, stop or wipe any server. Run `vault operator raft snapshot save NEW_FILE` on the active server.
+    first: Copy the data directory of {reporter}. Until then, do not start, stop or wipe any server. Run `vault operator raft snapshot save NEW_FILE` on the leader.
     confirm: On {subject}, check with `findmnt -T DATA_DIR` and `lsblk` whether the original volume still exists. Keep it if it does.
     repair:
       - step: Rebuild all servers from the old data.
@@ -143,14 +143,14 @@ advice:
 
   RecoveryFailed:
     source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
-    confirm: On {subject}, run `python3 -m json.tool DATA_DIR/raft/peers.json`. Validating the configuration does not read that file.
+    confirm: On {subject}, run `python3 -m json.tool DATA_DIR/raft/peers.json`. It must be an array of objects. Validating the configuration does not read it.
     repair:
       - step: Correct peers.json, and start it again.
         details:
           - Copy the data directory. If the other servers have a leader, move peers.json away instead of correcting it, because it could split the cluster.
           - The file must be a JSON array with one object for each remaining server. Its "id" is the `node_id` or else the text of DATA_DIR/node-id, its "address" is the `cluster_addr` without https://, such as "10.0.0.1:8201", and "non_voter" is false.
           - The server's user must be able to read and delete the file. A server without Raft data cannot be recovered with it.
-          - Stop all remaining servers, give each the same file, and start them and unseal them. Keep the servers that it omits stopped.
+          - Stop all remaining servers, give each the same file, and start and unseal them. Keep the servers that it omits stopped.
 
   ClusterIDMismatch:
     source: https://developer.hashicorp.com/vault/docs/concepts/integrated-storage
