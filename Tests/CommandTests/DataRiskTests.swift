@@ -19,9 +19,9 @@ struct DataRiskTests {
 
   @Test func aProbableSplitAsksForABackup() throws {
     let report = try Sandbox().run("cd \(Self.split) && raft-trace check *").words
-    #expect(report.contains("back up the data of both"))
-    #expect(report.contains("ss -ltnp"))
-    #expect(report.contains(Self.precaution))
+    #expect(report.contains("First: Back up each side with `etcdctl snapshot save"))
+    #expect(report.contains("do not restart or reconnect it"))
+    #expect(!report.contains("ss -ltnp"), "the forced member's absence is no fault of its own")
   }
 
   @Test func theOnlyCopyIsNotStartedBesideAWipedMajority() throws {

@@ -42,9 +42,12 @@ struct SecretMaskTests {
       "token=-4069959284402364209 token= user=a", "s.processInternalRaftRequest", "dial vault-secret-0:8200",
       "http://10.0.0.1:2380/a@b", "rabbit@host1 akka://system@host:2552", "Encrypt: Gossip: true", "PWD=/srv",
       #"{"msg":"enter password=","next":"a"}"#, #"put:<key:"k1" value_size:3>"#, "auth/simple_token.go:123",
-      #"{"msg":"enter password="}"#,
+      #"{"msg":"enter password="}"#, "RequestHeader(apiKey=BEGIN_QUORUM_EPOCH, apiVersion=0, clientId=a)",
     ])
   func ordinary(_ line: String) { #expect(SecretMask.masked(line) == line) }
+
+  @Test("A key in capitals is a secret outside of Kafka's request header")
+  func keyInCapitals() { #expect(SecretMask.masked("apiKey=EXAMPLE, user=a") == "apiKey=[masked], user=a") }
 
   @Test("A secret is masked before a text is shortened")
   func shortening() {

@@ -186,7 +186,7 @@ public struct StatisticsCollector {
     } else if report.clusters.isEmpty {
       report.groupWithoutEvents = answered.first { $0.situation != nil }
     }
-    report.endAbandonedSides(tracks)
+    report.endAbandonedSides(tracks, symbols)
     symbols.run.lifetimes.strays = report.relateSides()
     report.protectData()
     return report

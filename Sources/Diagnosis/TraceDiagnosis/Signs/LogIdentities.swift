@@ -88,7 +88,8 @@ package struct LogIdentities {
       guard servers.count == 1, !leaders(own).contains(leader) else { continue }
       // A start gives the server's name, unless the log begins in the middle of it.
       let hasOtherName =
-        own.flatMap(\.milestones).contains(where: \.isStart) && !symbols.isNamedByFile(servers[0])
+        own.flatMap(\.milestones).contains(where: \.isStart)
+        && !symbols[servers[0]].hasPrefix(FileServers.prefix)
       guard !hasOtherName else { continue }
       symbols.unite(servers[0], leader)
     }

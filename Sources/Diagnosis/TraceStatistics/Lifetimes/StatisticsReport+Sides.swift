@@ -2,7 +2,7 @@ import TraceCore
 
 extension StatisticsReport {
   /// Ends each rejected cluster whose logs all go on as those of other members of another cluster.
-  mutating func endAbandonedSides(_ tracks: [ServerTrack]) {
+  mutating func endAbandonedSides(_ tracks: [ServerTrack], _ symbols: TraceSymbols) {
     func isSucceeded(_ track: ServerTrack) -> Bool {
       guard let last = track.last?.time.value else { return false }
       return tracks.contains {
@@ -14,7 +14,17 @@ extension StatisticsReport {
     guard tracks.contains(where: { $0.file != tracks[0].file }) else { return }
     for i in groups.indices where groups[i].hasClusterIDMismatch {
       let own = tracks.filter { $0.group == groups[i].group && $0.last != nil }
-      if !own.isEmpty, own.allSatisfy(isSucceeded) { groups[i].end() }
+      guard !own.isEmpty, own.allSatisfy(isSucceeded) else { continue }
+      groups[i].end()
+      let names = own.flatMap { symbols.everyName(of: $0.server) }
+      let parties = own.map { Party.server($0.server) } + names.map(Party.address)
+      // The other side of the mismatch is told with that cluster.
+      for j in groups.indices where j != i {
+        groups[j].situation?.incidents.removeAll { incident in
+          incident.cause?.name == "ClusterIDMismatch" && !incident.culprits.isEmpty
+            && incident.culprits.allSatisfy(parties.contains)
+        }
+      }
     }
   }
 

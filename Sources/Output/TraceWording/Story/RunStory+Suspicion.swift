@@ -34,7 +34,9 @@ extension SuspectedStep {
   private var declarations: [(options: [String], clause: (Sentences) -> String)] {
     let all: [(Assumptions, [String], (Sentences) -> String)] = [
       (.voters, ["--voters", "\(voters.count)"], { "\($0.names(voters)) are the voters" }),
-      (.completeness, ["--complete"], { _ in "no line is missing" }),
+      isPrinted
+        ? (.completeness, ["--dialect", "isComplete=true"], { _ in "every step has its line" })
+        : (.completeness, ["--complete"], { _ in "no line is missing" }),
       (.order, ["--dialect", "isOrdered=true"], { _ in "the lines are in order" }),
     ]
     return all.filter { deciding?.isDisjoint(with: $0.0) == false }.map { ($0.1, $0.2) }
