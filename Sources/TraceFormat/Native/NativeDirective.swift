@@ -10,6 +10,8 @@
 /// - `reversed`: the original lists its newest line first.
 /// - `tied`, `unordered`: the order of a server's events with equal times, or of all its events, is not proven.
 /// - `serverLogs`: a member counts as a survivor only if a line shows that it kept its state.
+/// - `log`, `error`, `exit`, `version`: the error lines of server logs, but not their rates.
+/// - `behavior`, `state`: a model checker's failure, and each state with its `differences`.
 ///
 /// Converted events have further keys. `source` is the number of the input, from 0, and `part` that of an unordered part of
 /// it, from 1. `joinedAt` is a joined log's oldest file with the line's number in the restored order. `contextLines` are the

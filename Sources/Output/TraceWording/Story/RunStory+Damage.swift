@@ -3,6 +3,8 @@ import TraceFormat
 
 extension RunStory {
   /// Nil if the headline states the only damage, or if damage was not looked for.
+  ///
+  /// It suggests `--allow` only if the trace shows enough of the logs and commits to rule out damage.
   static func damage(in report: CheckReport, _ story: ViolationStory) -> String? {
     let shown = report.damage
     if shown.count == 1, let violation = story.subject.violation, Damage(violation.kind) != nil { return nil }

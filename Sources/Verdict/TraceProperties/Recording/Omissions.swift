@@ -2,6 +2,7 @@ import TraceCore
 
 /// Where the lines of one group show that changes of a log have no line.
 ///
+/// The signs are an append that skips an index, a commit beyond the log, and a state with an entry that was never appended.
 /// An omission puts in doubt one server's lines since its log was last exact. If several servers omit changes, the program
 /// does so by habit, and then also where no later line shows it.
 struct Omissions: Sendable {
