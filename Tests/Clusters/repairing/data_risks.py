@@ -70,13 +70,16 @@ class Scene:
         store.set_clients(are_running=False)
         lost = set(store.acknowledged)
         self.contents(holder)
-        for server in [holder, *wiped]:
-            server.stop()
+        holder.stop()
+        for server in wiped:
+            server.kill()
+        old_logs = b"".join(server.log.read_bytes() for server in cluster.members)
+        old_term = max(map(int, re.findall(rb"became \w+ at term (\d+)", old_logs)))
         for server in wiped:
             shutil.rmtree(server.data)
             cluster.start(server)
-        # With a later term than theirs, the holder would depose their leader, and might win.
-        old_term = max(map(int, re.findall(rb"became \w+ at term (\d+)", holder.log.read_bytes())))
+        # In an earlier term than its own, the holder would depose their leader, and might win. And in a term that was used
+        # before, the logs might not show which of two equal elections it follows.
         cluster.insist(partial(self._pass_term, wiped, old_term), LIMIT)
         store.set_clients(are_running=True)
         self.write(wiped, 1)

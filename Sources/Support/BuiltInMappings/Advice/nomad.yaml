@@ -99,7 +99,7 @@ advice:
     source: https://developer.hashicorp.com/nomad/docs/manage/outage-recovery
     confirm: On {subject}, run `python3 -m json.tool DATA_DIR/server/raft/peers.json`. It must be an array of objects. Validating the configuration does not read it.
     repair:
-      - step: Correct peers.json, and start it again.
+      - step: Correct peers.json, and recover again.
         details:
           - Copy the data directory. If the other servers have a leader, move peers.json away instead of correcting it, because it could split the cluster.
           - The file must be a JSON array with one object for each remaining server. Its "id" is the text of DATA_DIR/server/node-id, its "address" is the advertised RPC address, such as "10.0.0.1:4647", and "non_voter" is false. An array of bare addresses is only for Raft protocol 2.

@@ -145,7 +145,7 @@ advice:
     source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
     confirm: On {subject}, run `python3 -m json.tool DATA_DIR/raft/peers.json`. It must be an array of objects. Validating the configuration does not read it.
     repair:
-      - step: Correct peers.json, and start it again.
+      - step: Correct peers.json, and recover again.
         details:
           - Copy the data directory. If the other servers have a leader, move peers.json away instead of correcting it, because it could split the cluster.
           - The file must be a JSON array with one object for each remaining server. Its "id" is the `node_id` or else the text of DATA_DIR/node-id, its "address" is the `cluster_addr` without https://, such as "10.0.0.1:8201", and "non_voter" is false.
