@@ -54,7 +54,8 @@ struct EndangeredDataTests {
     #expect(risk["kind"] as? String == "lostWrites")
     #expect(risk["holders"] as? [String] == ["oak"])
     #expect(steps.first?["kind"] as? String == "backup")
-    #expect(steps.allSatisfy { $0["destructive"] as? Bool == false })
+    #expect(steps.prefix(3).allSatisfy { $0["destructive"] as? Bool == false })
+    #expect(steps.last?["destructive"] as? Bool == true)
   }
 
   @Test func aConvertedTraceNamesTheSameHolder() throws {
@@ -63,8 +64,9 @@ struct EndangeredDataTests {
     #expect(report.contains("Data at risk: oak probably has the only copy"))
   }
 
-  @Test func anUndecidedWipeStillAsksForTheCopy() throws {
-    let report = try run(in: "DisasterRecoveries/etcd-third-not-restarted").words
+  @Test(arguments: ["etcd-third-not-restarted", "etcd-wiped-pair-repeats-terms"])
+  func anUndecidedWipeStillAsksForTheCopy(folder: String) throws {
+    let report = try run(in: "DisasterRecoveries/\(folder)").words
     expect(
       ["INCONCLUSIVE", "Data at risk: n3 may have the only copy", "First: Copy the data directory of n3."],
       inOrderIn: report)
@@ -122,7 +124,8 @@ struct EndangeredDataTests {
   func aFailedStartLastsUntilTheNextStart(folder: String) throws {
     let report = try run(in: folder).words
     #expect(report.contains("is down, because it could not apply its recovery file"), "\(report)")
-    #expect(report.contains("Correct peers.json"))
+    #expect(report.contains("python3 -m json.tool FILE"))
+    #expect(!report.contains("replaced the membership"))
   }
 
   @Test func aRecoveryWithoutALeaderIsNoAllClear() throws {

@@ -14,6 +14,8 @@ package struct Advice: Sendable {
     case subjectNotRunning
     /// The cluster has added the subject as a new member, which has yet to join.
     case subjectWasAdded
+    /// The advice has begun with a backup of all data that is at risk.
+    case dataIsSaved
   }
 
   package struct Step: Sendable {
@@ -68,7 +70,8 @@ extension Advice.Step {
     self.init(text: text, isDestructive: try fields["destructive"]?.boolean() ?? false)
     for condition in try fields["requires"]?.list() ?? [] { conditions.append(try condition.choice()) }
     for detail in try fields["details"]?.list() ?? [] { details.append(try detail.sentence()) }
-    if isDestructive, !conditions.contains(.quorumWithoutSubject), !conditions.contains(.quorumLost) {
+    let safeguards: [Advice.Condition] = [.quorumWithoutSubject, .quorumLost, .dataIsSaved]
+    if isDestructive, !conditions.contains(where: safeguards.contains) {
       throw node.error(
         found: "a destructive step without a condition on the quorum",
         expected: "requires: quorumWithoutSubject or quorumLost")

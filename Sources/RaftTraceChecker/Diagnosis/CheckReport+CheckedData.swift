@@ -8,6 +8,9 @@ extension CheckReport {
       found[loss.group, default: CheckedData()].mayLackCommits = true
       found[loss.group]?.lackingLeaders.append(loss.leader)
     }
+    if case .undecidedRestart(let restart, _)? = reservation {
+      found[restart.group, default: CheckedData()].mayBeViolated = true
+    }
     for violation in violations {
       found[violation.group, default: CheckedData()].add(violation, isProven: verdict == .violates)
     }

@@ -294,7 +294,7 @@
   effect: excludes
   summary: the servers' data may differ
   says: A safety rule of Raft was broken, so the servers' data may differ.
-  first: Copy the data directories of all servers. Until then, do not restart or wipe any.
+  first: Copy the data directories of all servers. Until then, do not start, stop or wipe any.
   confirm: Compare the data of the servers.
   repair: If it differs, follow the system's procedure for recovering from the copy that has the writes you need.
 

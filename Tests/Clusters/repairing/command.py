@@ -19,6 +19,8 @@ from scoring.summary import find_executable
 CLUSTERS = Path(__file__).resolve().parents[1]
 # The destructive sentences that repaired each pair. BuiltInAdviceTests allows no others in the advice.
 FOLLOWED = Path(__file__).with_name("followed.json")
+# The trials of `make test-live-etcd`, by the kind of data at risk.
+LIVE_TRIALS = ["etcd:split", "etcd:lostWrites"]
 TIME_LIMIT = 600
 
 
@@ -63,15 +65,15 @@ def try_pair(pair: Pair, binary: str, keep: Path | None) -> bool:
         except subprocess.TimeoutExpired:
             is_repaired, outcome = False, f"the trial took more than {TIME_LIMIT} s"
         print(f"{'repaired' if is_repaired else 'FAILED':8}  {pair.name:28}  {outcome}", flush=True)
-        record(pair, Path(folder, "followed.txt").read_text().splitlines() if is_repaired else [])
+        record(pair.name, Path(folder, "followed.txt").read_text().splitlines() if is_repaired else [])
         if keep:
             save(Path(folder), keep / pair.name.replace(":", "-"))
     return is_repaired
 
 
-def record(pair: Pair, sentences: list[str]) -> None:
-    followed = json.loads(FOLLOWED.read_text()) | {pair.name: sentences}
-    kept = {known.name: followed[known.name] for known in PAIRS if followed.get(known.name)}
+def record(name: str, sentences: list[str]) -> None:
+    followed = json.loads(FOLLOWED.read_text()) | {name: sentences}
+    kept = {known: followed[known] for known in [*(pair.name for pair in PAIRS), *LIVE_TRIALS] if followed.get(known)}
     FOLLOWED.write_text(json.dumps(kept, indent=2) + "\n")
 
 

@@ -27,7 +27,7 @@ def advice_on_risk(report: str) -> Advice:
     parsed = json.loads(report)
     if not (risk := parsed.get("dataAtRisk")):
         raise Failure("the report says nothing about data at risk")
-    steps = [Step(step["kind"], step["text"]) for step in risk["steps"]]
+    steps = [Step(step["kind"], step["text"], step["destructive"]) for step in risk["steps"]]
     if risk["kind"] == "split":
         steps += [step for step in first_advice(report).steps if step not in steps]
     return Advice(risk["kind"], risk["holders"], steps, [])

@@ -15,6 +15,7 @@ from pathlib import Path
 import pytest
 
 from recording.server import Server
+from repairing.command import FOLLOWED, record
 from repairing.data_risks import LIMIT, Scene, Writes
 from repairing.follower import confirm_again, follow
 from repairing.health import ailment
@@ -118,7 +119,7 @@ def rescue(scene: Scene, advice: Advice, sides: list[list[Server]], kept: Writes
     for side in sides:
         scene.write(side, 3)
     scene.keep_writing()
-    follow(replace(advice, steps=advice.steps[1:]), site)
+    followed = follow(replace(advice, steps=advice.steps[1:]), site)
     assert ailment(cluster, store, LIMIT) is None
     confirm_again(advice, site)
 
@@ -128,6 +129,10 @@ def rescue(scene: Scene, advice: Advice, sides: list[list[Server]], kept: Writes
     assert all(kept <= own for own in contents)
     later_backups = [file for file in site.snapshots if file not in first_backups]
     assert not set(store.acknowledged).difference(set.intersection(*contents), *map(scene.read_backup, later_backups))
+
+    if os.environ.get("RECORD"):
+        record(f"etcd:{advice.cause}", followed)
+    assert json.loads(FOLLOWED.read_text())[f"etcd:{advice.cause}"] == followed
 
 
 def test_the_advice_ends_a_forced_split_and_keeps_every_write(scene: Scene) -> None:

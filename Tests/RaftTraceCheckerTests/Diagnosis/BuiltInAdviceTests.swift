@@ -24,11 +24,21 @@ import Testing
   }
 
   @Test func onlyUnusableDataIsEverDestroyed() {
-    let causes = Self.entries.filter { $0.advice.repair.contains(where: \.isDestructive) }.map(\.cause)
+    let causes = Self.entries.filter { entry in
+      entry.advice.repair.contains { $0.isDestructive && $0.conditions != [.dataIsSaved] }
+    }.map(\.cause)
     #expect(
       Set(causes) == [
         "ClusterIDMismatch", "DamagedData", "EmptyDataDirectory", "InconsistentData", "NeverStarted",
       ])
+  }
+
+  @Test func usableDataIsReplacedOnlyAfterABackupOfWhatIsAtRisk() {
+    let entries = Self.entries.filter { $0.advice.repair.contains { $0.conditions.contains(.dataIsSaved) } }
+    #expect(Set(entries.map(\.cause)) == ["SplitCluster", "LostWrites"])
+    for entry in entries {
+      #expect(entry.advice.precaution?.contains(/Back up|Copy/) == true, "\(entry.place)")
+    }
   }
 
   @Test func everyStepThatRemovesSomethingIsMarked() {
@@ -42,13 +52,13 @@ import Testing
       + Self.shared.map({ ($0.name, $0.advice) })
     {
       let harmless =
-        [advice.confirmation ?? ""]
+        [advice.precaution ?? "", advice.confirmation ?? ""]
         + advice.repair.filter { !$0.isDestructive }.flatMap { [$0.text] + $0.details }
       #expect(!harmless.contains { text in removals.contains { text.contains($0) } }, "\(place)")
     }
   }
 
-  /// `python3 Tests/Clusters repair` records the sentences with which it repaired each cluster.
+  /// `python3 Tests/Clusters repair` and the live test of etcd record the sentences with which they repaired each cluster.
   @Test func aDestructiveProcedureWasFollowedInTheLabOrIsOnlyALink() throws {
     let record = Data(try PackageFile.text("Tests/Clusters/repairing/followed.json").utf8)
     let trials = try JSONDecoder().decode([String: [String]].self, from: record)

@@ -35,7 +35,7 @@ struct Advisor: Sendable {
 
   /// The plan for an incident that endangers the data of the whole cluster.
   ///
-  /// Nothing shows which copy the operator needs, so the plan ends before any step that destroys one.
+  /// It has a destructive step only if that is written to follow the backup with which the plan begins.
   func planToSaveData(in incident: Incident) -> Plan {
     guard let cause = incident.cause else { return Plan() }
     var (advice, plan) = advice(for: cause)
@@ -45,9 +45,15 @@ struct Advisor: Sendable {
     }
     guard incident.isOngoing else { return plan }
     plan.isConditional = incident.isGuess
-    for step in advice.repair.prefix(while: { !$0.isDestructive }) {
+    let steps = advice.repair.prefix {
+      !$0.isDestructive || plan.hasPrecaution && $0.conditions == [.dataIsSaved]
+    }
+    for step in steps {
       plan.add(.repair, step, about: incident.culprits)
-      for text in step.details { plan.add(.repair, Advice.Step(text: text), about: incident.culprits) }
+      for text in step.details {
+        plan.add(
+          .repair, Advice.Step(text: text, isDestructive: step.isDestructive), about: incident.culprits)
+      }
     }
     return plan
   }

@@ -112,6 +112,8 @@ package struct OpenFindings: Sendable {
   private mutating func add(_ warning: ClusterWarning, of group: StatisticsReport.Group?) {
     let (kind, last) = (warning.kind, warning.evidence.latest)
     guard !incidents.contains(where: { $0.restates(kind) }) else { return }
+    // A program announces a recovery before it reads the file.
+    if kind == .forcedMembership, incidents.contains(where: { $0.cause == Cause.recoveryFailed }) { return }
     let isLate = mayPersist(lastSeen: last)
     switch kind.category {
     case .doubtfulInput,
@@ -120,6 +122,7 @@ package struct OpenFindings: Sendable {
     case .failedTest,
       .suspectedViolation where kind != .panic:
       return warnings.append(warning)
+
     case .guaranteesSuspended where isLate && kind != .clusterMismatch:
       return kind == .stateLost ? warnings.append(warning) : interventions.append(warning)
     default: break

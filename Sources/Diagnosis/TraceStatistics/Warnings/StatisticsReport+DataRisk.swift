@@ -4,6 +4,8 @@ package import TraceCore
 package struct CheckedData {
   /// The last line of a proof that safety is violated.
   package var violation: SourcePosition?
+  /// Whether safety is violated unless the cluster was re-created, which the logs leave open.
+  package var mayBeViolated = false
   /// Whether a loss of committed entries is proven or suspected.
   package var mayLackCommits = false
   /// The last committed entry that is proven to be lost, and the line that shows it committed.
@@ -67,7 +69,8 @@ extension StatisticsReport.Group {
       return members.count { emptied.contains(.server($0)) } >= Quorum.majority(of: members.count)
     }
     let lacksEntries = checked.mayLackCommits || !suspectedLosses.isEmpty
-    let inDoubt = checked.violation == nil ? losses.filter(isUnsettledLoss) : losses
+    let isUnsafe = checked.violation != nil || checked.mayBeViolated
+    let inDoubt = isUnsafe ? losses : losses.filter(isUnsettledLoss)
     guard !losses.isEmpty, lacksEntries || areMajority(inDoubt) else { return nil }
     let leaders = suspectedLosses.flatMap(\.facts).all(ElectionWithoutEntries.self).map(\.server)
     let lacking = losses.flatMap(\.culprits).compactMap(\.server) + leaders + checked.lackingLeaders

@@ -84,8 +84,10 @@ extension IncidentSentences {
     let text = pieces.dropFirst().reduce(pieces.first ?? "") {
       $0 + SentenceSpan.inert(name(step.subjects, after: $0)) + $1
     }
-    // The details of a procedure have no conditions of their own.
-    guard step.isDestructive, !step.advice.conditions.isEmpty else { return text.asSentenceStart }
+    // The details of a procedure have no conditions of their own, and a backup is an earlier step.
+    guard step.isDestructive, step.advice.conditions.contains(where: { $0 != .dataIsSaved }) else {
+      return text.asSentenceStart
+    }
     return step.advice.conditions.contains(.quorumLost)
       ? "Only if a majority of the voters is gone for good: \(text)"
       : "Only if other voters run and have a quorum: \(text)"

@@ -44,7 +44,7 @@ public struct Sentences {
   /// Obvious pairs, such as n1 and n1.log, are omitted.
   public func renamed(_ servers: [ServerID]) -> [(name: String, identity: String)] {
     // A server that is named after its log file has no other identity.
-    let pairs = servers.filter { !symbols[symbols.canonical($0)].hasPrefix(FileServers.prefix) }.map {
+    let pairs = servers.filter { !symbols[$0].hasPrefix(FileServers.prefix) }.map {
       (name: name($0), identity: VisibleText.name(symbols[$0]))
     }
     return pairs.filter {

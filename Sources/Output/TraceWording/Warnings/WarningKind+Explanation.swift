@@ -54,13 +54,13 @@ extension WarningKind {
       (
         "A server was restarted as a new cluster of one, which discards its uncommitted entries and all other members.",
         "Raft's guarantees do not hold across this step: writes that only the other servers had are lost.",
-        "Do not start the former members with their old data. Remove the option before the next restart."
+        "Keep the data of the former members, but do not start them with it. Remove the option before the next restart."
       )
     case .forcedMembership:
       (
         "The configuration was replaced outside of Raft, for example with peers.json.",
         "Raft's guarantees do not hold across this step: uncommitted entries may be committed, and committed ones lost.",
-        "Give every surviving server the same configuration, and keep the removed servers from starting again."
+        "Back up the data of all servers. Keep the removed servers stopped, and check that the others list the same members."
       )
     case .restoredFromBackup:
       (
@@ -72,7 +72,7 @@ extension WarningKind {
       (
         "The servers started with empty state, and no member of the earlier cluster continued.",
         "The new cluster has none of the earlier entries, and its terms start again.",
-        "If this was not intended, check that the data directories are on persistent volumes."
+        "If this was not intended, copy the data of any former member before it starts again, and check that the data directories are on persistent volumes."
       )
     case .stateLost:
       (

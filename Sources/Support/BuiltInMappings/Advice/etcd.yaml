@@ -109,7 +109,10 @@ advice:
           - Choose the side to keep. FILE is its last snapshot, or its member/snap/db if it did not answer.
           - Copy the same FILE to each host. FILE, NEW_DIR, OLD_DIR and all backups must be outside DATA_DIR.
           - If FILE is a member/snap/db, add `--skip-hash-check` to the next command. With etcd 3.4, use `etcdctl` for `etcdutl`. If its help lacks `--bump-revision`, omit that and `--mark-compacted`.
-          - On each host, run `etcdutl snapshot restore FILE --name=NAME --initial-advertise-peer-urls=URL --initial-cluster=MEMBERS --initial-cluster-token=NEW_WORD --bump-revision=1000000000 --mark-compacted --data-dir=NEW_DIR`. NAME and URL are that member's own. MEMBERS is NAME=URL of every member, joined by commas. MEMBERS and NEW_WORD are the same on all hosts.
+      - step: On each host, run `etcdutl snapshot restore FILE --name=NAME --initial-advertise-peer-urls=URL --initial-cluster=MEMBERS --initial-cluster-token=NEW_WORD --bump-revision=1000000000 --mark-compacted --data-dir=NEW_DIR`. NAME and URL are that member's own. MEMBERS is NAME=URL of every member, joined by commas. MEMBERS and NEW_WORD are the same on all hosts.
+        destructive: true
+        requires: dataIsSaved
+        details:
           - When that has succeeded on all hosts, run `mv DATA_DIR/member OLD_DIR` on each host. On each host, run `mv NEW_DIR/member DATA_DIR` and `chown -R USER DATA_DIR`.
           - Start all members together, each listening at its URL and without `--force-new-cluster`, and then the clients.
           - The other side's writes since the split are only in its last snapshot and its OLD_DIR. To read them, restore that snapshot on an isolated host.
@@ -127,7 +130,10 @@ advice:
           - With etcd 3.4, use `etcdctl` for `etcdutl`. Run `etcdutl snapshot status FILE`. If it finds damage, copy the stopped member again. Of several files, take the one with the highest revision.
           - Copy the same FILE to each host. FILE, NEW_DIR, OLD_DIR and all backups must be outside DATA_DIR.
           - Add `--skip-hash-check` to the next command. With etcd 3.4, use `etcdctl` for `etcdutl`. If its help lacks `--bump-revision`, omit that and `--mark-compacted`.
-          - On each host, run `etcdutl snapshot restore FILE --name=NAME --initial-advertise-peer-urls=URL --initial-cluster=MEMBERS --initial-cluster-token=NEW_WORD --bump-revision=1000000000 --mark-compacted --data-dir=NEW_DIR`. NAME and URL are that member's own. MEMBERS is NAME=URL of every member, joined by commas. MEMBERS and NEW_WORD are the same on all hosts.
+      - step: On each host, run `etcdutl snapshot restore FILE --name=NAME --initial-advertise-peer-urls=URL --initial-cluster=MEMBERS --initial-cluster-token=NEW_WORD --bump-revision=1000000000 --mark-compacted --data-dir=NEW_DIR`. NAME and URL are that member's own. MEMBERS is NAME=URL of every member, joined by commas. MEMBERS and NEW_WORD are the same on all hosts.
+        destructive: true
+        requires: dataIsSaved
+        details:
           - When that has succeeded on all hosts, run `mv DATA_DIR/member OLD_DIR` on each host. On each host, run `mv NEW_DIR/member DATA_DIR` and `chown -R USER DATA_DIR`.
           - Start all members together, each listening at its URL and without `--force-new-cluster`, and then the clients.
           - The writes since the loss are only in the leader's last snapshot and its OLD_DIR. To read them, restore that snapshot on an isolated host.

@@ -103,9 +103,9 @@ advice:
         details:
           - On every server, run `systemctl stop k3s`, and copy /var/lib/rancher/k3s/server. The copies have the latest writes of both sides.
           - Choose the side to keep, and take the server that led it.
-          - On that server, run `k3s server --cluster-reset` with its usual options, but without `--server`. When that has finished, run `systemctl start k3s`.
-          - On each other server in turn, move db, tls and cred out of /var/lib/rancher/k3s/server, and keep them. Start k3s there with `--server URL` and the token of the first server, and without `--cluster-init`.
-          - The other side's writes since the split are only in its copies. Apply those that you need again.
+      - step: To reset the cluster to that server and join the others again, follow https://docs.k3s.io/cli/etcd-snapshot
+        destructive: true
+        requires: dataIsSaved
 
   LostWrites:
     source: https://docs.k3s.io/cli/etcd-snapshot
@@ -116,9 +116,9 @@ advice:
         details:
           - On every server, run `systemctl stop k3s`, and copy /var/lib/rancher/k3s/server to a new place. The leader's copy has its latest writes.
           - Take the server with the latest old data, from {reporter} or one whose original volume you can mount again. If it has followed the new leader since the first copy, put that copy back.
-          - On that server, run `k3s server --cluster-reset` with its usual options, but without `--server`. When that has finished, run `systemctl start k3s`.
-          - On each other server in turn, move db, tls and cred out of /var/lib/rancher/k3s/server, and keep them. Start k3s there with `--server URL` and the token of the first server, and without `--cluster-init`.
-          - The writes since the loss are only in the leader's copy. Apply those that you need again.
+      - step: To reset the cluster to that server and join the others again, follow https://docs.k3s.io/cli/etcd-snapshot
+        destructive: true
+        requires: dataIsSaved
 
   ClusterIDMismatch:
     source: https://docs.k3s.io/cli/etcd-snapshot

@@ -123,12 +123,9 @@ advice:
           - Set ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY to ca.crt, peer.crt and peer.key in /etc/kubernetes/pki/etcd. On each control plane host, move kube-apiserver.yaml out of /etc/kubernetes/manifests, and wait until `crictl ps` shows no API server.
           - For each side that answers, run `etcdctl snapshot save NEW_FILE --endpoints=URL` again, to keep its latest writes. On each control plane host, move all files out of /etc/kubernetes/manifests, and wait until `crictl ps` shows no etcd.
           - Choose the side to keep. FILE is its last snapshot, or its member/snap/db if it did not answer.
-          - Copy the same FILE to each host. FILE, NEW_DIR, OLD_DIR and all backups must be outside /var/lib/etcd.
-          - If FILE is a member/snap/db, add `--skip-hash-check` to the next command. With etcd 3.4, use `etcdctl` for `etcdutl`. If its help lacks `--bump-revision`, omit that and `--mark-compacted`.
-          - On each host, run `etcdutl snapshot restore FILE --name=NAME --initial-advertise-peer-urls=URL --initial-cluster=MEMBERS --initial-cluster-token=NEW_WORD --bump-revision=1000000000 --mark-compacted --data-dir=NEW_DIR`. NAME and URL are that member's own. MEMBERS is NAME=URL of every member, joined by commas; etcd.yaml may list only some. MEMBERS and NEW_WORD are the same on all hosts.
-          - When that has succeeded on all hosts, run `mv /var/lib/etcd/member OLD_DIR` on each host. On each host, run `mv NEW_DIR/member /var/lib/etcd`.
-          - Each etcd.yaml must listen at its URL, without `--force-new-cluster`. On each host, move the manifests back. Then run `systemctl restart kubelet` on every node.
-          - The other side's writes since the split are only in its last snapshot and its OLD_DIR. To read them, restore that snapshot on an isolated host.
+      - step: To restore all members from FILE, follow https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
+        destructive: true
+        requires: dataIsSaved
 
   LostWrites:
     source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
@@ -140,13 +137,9 @@ advice:
           - Set ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY to ca.crt, peer.crt and peer.key in /etc/kubernetes/pki/etcd. On each control plane host, move kube-apiserver.yaml out of /etc/kubernetes/manifests, and wait until `crictl ps` shows no API server.
           - If there is a leader, run `etcdctl snapshot save NEW_FILE --endpoints=URL` for it again, to keep its latest writes. On each control plane host, move all files out of /etc/kubernetes/manifests, and wait until `crictl ps` shows no etcd.
           - FILE is member/snap/db in the copy from {reporter}, or on an original volume. It can lack the last writes before a crash, which are only in member/wal.
-          - With etcd 3.4, use `etcdctl` for `etcdutl`. Run `etcdutl snapshot status FILE`. If it finds damage, copy the stopped member again. Of several files, take the one with the highest revision.
-          - Copy the same FILE to each host. FILE, NEW_DIR, OLD_DIR and all backups must be outside /var/lib/etcd.
-          - Add `--skip-hash-check` to the next command. With etcd 3.4, use `etcdctl` for `etcdutl`. If its help lacks `--bump-revision`, omit that and `--mark-compacted`.
-          - On each host, run `etcdutl snapshot restore FILE --name=NAME --initial-advertise-peer-urls=URL --initial-cluster=MEMBERS --initial-cluster-token=NEW_WORD --bump-revision=1000000000 --mark-compacted --data-dir=NEW_DIR`. NAME and URL are that member's own. MEMBERS is NAME=URL of every member, joined by commas; etcd.yaml may list only some. MEMBERS and NEW_WORD are the same on all hosts.
-          - When that has succeeded on all hosts, run `mv /var/lib/etcd/member OLD_DIR` on each host. On each host, run `mv NEW_DIR/member /var/lib/etcd`.
-          - Each etcd.yaml must listen at its URL, without `--force-new-cluster`. On each host, move the manifests back. Then run `systemctl restart kubelet` on every node.
-          - The writes since the loss are only in the leader's last snapshot and its OLD_DIR. To read them, restore that snapshot on an isolated host.
+      - step: To restore all members from FILE, follow https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
+        destructive: true
+        requires: dataIsSaved
 
   ClusterIDMismatch:
     source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/

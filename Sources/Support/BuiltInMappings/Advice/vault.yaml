@@ -122,9 +122,9 @@ advice:
           - Stop all writes. Run `vault operator raft snapshot save NEW_FILE` again on each active server, to keep its latest writes. Keep all unseal and recovery keys, old and new. DATA_DIR is the storage `path`.
           - Choose the side to keep, which must have a quorum without the other. Stop all servers of the other side.
           - On each stopped server, move the contents of DATA_DIR to a backup directory. Raft cannot merge two logs, so none of them may rejoin with its data.
-          - On the active server, run `vault operator raft remove-peer ID` for each stopped server that is still listed.
-          - Start the stopped servers one at a time, and do not initialize them. On each, run `vault operator raft join LEADER_URL`, and unseal it with the keys of the kept data.
-          - The other side's writes since the split are only in its backups. To read them, restore its last snapshot on an isolated server.
+      - step: To remove the stopped servers and add them again without data, follow https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
+        destructive: true
+        requires: dataIsSaved
 
   LostWrites:
     source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
@@ -136,21 +136,15 @@ advice:
           - Stop all writes. Run `vault operator raft snapshot save NEW_FILE` again on the active server, if there is one, to keep its latest writes. Keep all unseal and recovery keys, old and new. DATA_DIR is the storage `path`.
           - Stop all servers. On each, move the contents of DATA_DIR to a backup directory.
           - Take the latest old data, which is the copy from {reporter} or an original volume. Copy it back to its own server, with the same owner.
-          - On that server, write DATA_DIR/raft/peers.json as a JSON array with one object, for that server. Its "id" is the `node_id` or else the text of DATA_DIR/node-id, its "address" is the `cluster_addr` without https://, such as "10.0.0.1:8201", and "non_voter" is false.
-          - Start it, unseal it with the keys of the old data, and wait until it is active.
-          - Start the stopped servers one at a time, and do not initialize them. On each, run `vault operator raft join LEADER_URL`, and unseal it with the keys of the kept data.
-          - The writes since the loss are only in the backups. To read them, restore the last snapshot on an isolated server.
+      - step: To recover from that server alone and add the others without data, follow https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
+        destructive: true
+        requires: dataIsSaved
 
   RecoveryFailed:
     source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
-    confirm: On {subject}, run `python3 -m json.tool DATA_DIR/raft/peers.json`. It must be an array of objects. Validating the configuration does not read it.
+    confirm: On {subject}, run `python3 -m json.tool FILE` for the recovery file. It must be an array of objects with "id" and "address". Validating the configuration does not read it.
     repair:
-      - step: Correct peers.json, and recover again.
-        details:
-          - Copy the data directory. If the other servers have a leader, move peers.json away instead of correcting it, because it could split the cluster.
-          - The file must be a JSON array with one object for each remaining server. Its "id" is the `node_id` or else the text of DATA_DIR/node-id, its "address" is the `cluster_addr` without https://, such as "10.0.0.1:8201", and "non_voter" is false.
-          - The server's user must be able to read and delete the file. A server without Raft data cannot be recovered with it.
-          - Stop all remaining servers, give each the same file, and start and unseal them. Keep the servers that it omits stopped.
+      - Copy the data directory. If the other servers have a leader, move that file away, because it could split the cluster. Otherwise correct it as the guide says.
 
   ClusterIDMismatch:
     source: https://developer.hashicorp.com/vault/docs/concepts/integrated-storage
