@@ -77,6 +77,24 @@ struct EndangeredDataTests {
     #expect(try !run("check --json", in: "DisasterRecoveries/\(folder)").output.contains("dataAtRisk"))
   }
 
+  @Test(arguments: [("etcd-wiped-majority-outvotes", "fir* oak*", "oak"), ("etcd-wipe-two", "n1* n2*", "n1")])
+  func aMemberWithoutALogIsNoHolder(folder: String, logs: String, holder: String) throws {
+    let command = "cd Tests/Fixtures/Diagnosis/DisasterRecoveries/\(folder) && raft-trace check \(logs)"
+    let report = try Sandbox().run(command).words
+    #expect(report.contains("First: Copy the data directory of \(holder)."), "\(report)")
+  }
+
+  @Test func anUndecidedLossIsRepairedOnlyIfConfirmed() throws {
+    let markdown = try run(
+      "check --output-format markdown", in: "DisasterRecoveries/etcd-third-not-restarted")
+    expect(
+      [
+        "**Data at risk:** n3", "**First:** Copy", "<details>", "If confirmed, to fix it:",
+        "Rebuild all members",
+      ],
+      inOrderIn: markdown.words)
+  }
+
   @Test func anImplementerGetsNoAdviceOnBackups() throws {
     let report = try Sandbox().run("raft-trace check samples/vote-forgotten/trace.ndjson").words
     #expect(report.hasPrefix("VIOLATES"))
@@ -96,7 +114,8 @@ struct EndangeredDataTests {
 
   @Test func aForcedStartWarnsOfTheMembersThatMayStillRun() throws {
     let report = try run(in: "DisasterRecoveries/etcd-force-just-now").words
-    #expect(report.contains("If n2 and n3 still run, the cluster is split."))
+    #expect(report.hasPrefix("CONFORMS – the cluster may be split"))
+    #expect(report.contains("If n2 and n3 still run, the cluster is split: back up both sides first."))
   }
 
   @Test func theFirstLineSaysThatTheClusterIsDown() throws {

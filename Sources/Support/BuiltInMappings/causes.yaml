@@ -287,7 +287,7 @@
   summary: servers without their data outvoted the others
   says: "{subject} restarted without its data, and may have outvoted {reporter}."
   first: Copy the data directory of {reporter}, and back up the newer writes on the leader. Until then, do not start or wipe {reporter}.
-  confirm: Check whether the original volume of {subject} still exists.
+  confirm: Check whether the original volume of {subject} still exists, and that {reporter} has the old data.
   repair: Follow the system's procedure for recovering from the copy that has the writes you need, and keep the other copies.
 
 - name: DivergentData

@@ -44,7 +44,7 @@ struct Advisor: Sendable {
       if let text { plan.add(kind, Advice.Step(text: text), about: incident.culprits) }
     }
     guard incident.isOngoing else { return plan }
-    plan.isConditional = incident.isGuess
+    plan.isConditional = incident.isGuess || incident.isEffectGuess
     let steps = advice.repair.prefix {
       !$0.isDestructive || plan.hasPrecaution && $0.conditions == [.dataIsSaved]
     }

@@ -20,9 +20,6 @@ package struct OpenFindings: Sendable {
   /// The servers that the cluster removed because they had failed, and that nobody has replaced.
   package private(set) var evicted: [Party] = []
 
-  /// For each side of a split, the servers that it misses because they run as the other side.
-  package private(set) var departed: [GroupID: [Party]] = [:]
-
   /// The time of the last line on the common clock; nil without timestamps.
   package let end: WallTime?
   package let isPaste: Bool
@@ -35,7 +32,7 @@ package struct OpenFindings: Sendable {
     var open: [Incident] = []
     for group in clusters {
       let left = clusters.filter { $0.group != group.group }.flatMap(\.foundersOfSplit)
-      if !left.isEmpty { departed[group.group] = left }
+
       let formerMembers = FormerMembers(group)
       if !group.isOver { evicted += formerMembers.evicted }
       for incident in group.incidents where !incident.isOnlyAbsence(of: left) {
@@ -60,7 +57,7 @@ package struct OpenFindings: Sendable {
   }
 
   /// Whether the most serious incident is that two lifetimes of the cluster run at the same time.
-  var isAboutSplit: Bool { incidents.first?.impact == .split }
+  package var isAboutSplit: Bool { incidents.first?.impact == .split }
 
   /// Whether the most serious incident is that writes may be lost, so that a leader is no sign of health.
   var isAboutLostData: Bool { incidents.first?.impact == .dataAtRisk }

@@ -66,7 +66,10 @@ extension StatisticsReport.Group {
     let members = history.finalState.voters ?? history.servers.filter { $0.state != .removed }.map(\.id)
     func areMajority(_ losses: [Incident]) -> Bool {
       let emptied = losses.flatMap(\.culprits)
-      return members.count { emptied.contains(.server($0)) } >= Quorum.majority(of: members.count)
+      // The doubt about a violation may come from a member that has no log, and was wiped too.
+      let unseen = checked.mayBeViolated ? members.filter { !servers.contains($0) } : []
+      return members.count { emptied.contains(.server($0)) || unseen.contains($0) }
+        >= Quorum.majority(of: members.count)
     }
     let lacksEntries = checked.mayLackCommits || !suspectedLosses.isEmpty
     let isUnsafe = checked.violation != nil || checked.mayBeViolated
@@ -74,7 +77,9 @@ extension StatisticsReport.Group {
     guard !losses.isEmpty, lacksEntries || areMajority(inDoubt) else { return nil }
     let leaders = suspectedLosses.flatMap(\.facts).all(ElectionWithoutEntries.self).map(\.server)
     let lacking = losses.flatMap(\.culprits).compactMap(\.server) + leaders + checked.lackingLeaders
-    let holders = members.filter { !lacking.contains($0) }
+    let others = members.filter { !lacking.contains($0) }
+    // A member without a log may have lost its data too.
+    let holders = others.contains(where: servers.contains) ? others.filter(servers.contains) : others
     return holders.isEmpty ? nil : Incident(outvoting: holders, after: losses, lostCommit: checked.lostCommit)
   }
 

@@ -30,7 +30,7 @@ public struct ReportMarkdown {
       blocks += self.blocks(of: behavior)
     } else {
       let cluster = headline.cluster ?? headline.violatedCluster
-      blocks += cluster.map(self.blocks(of:)) ?? paragraphs(headline.finding.asList)
+      blocks += cluster.map(self.blocks(of:)) ?? paragraphs(headline.finding.asList) + precaution
       blocks += headline.story.map(self.blocks(of:)) ?? []
       blocks += [warnings(besides: headline.story?.warning)] + paragraphs(caveats)
     }
@@ -59,6 +59,18 @@ public struct ReportMarkdown {
     }
     blocks.append(table(["earlier", "incident", "line"], past))
     return blocks + [omission(account.earlier.count - past.count, "more incident")]
+  }
+
+  /// The data at risk and what to do first, for logs that leave the cluster's state open.
+  private var precaution: [String] {
+    guard case .undecidedRestart? = report.reservation,
+      let incident = context.diagnosis(of: report).incidents.first(where: \.endangersData)
+    else { return [] }
+    let says = IncidentSentences(incident, StatisticsSentences(context))
+    let first = says.precaution.map {
+      "**\(IncidentSentences.precautionLabel)** \(MarkdownText.advice($0, link: nil))"
+    }
+    return says.dataAtRisk.map { labelled(IncidentSentences.dataLabel, $0) }.asList + first.asList
   }
 
   private func blocks(of story: RunStory) -> [String] {

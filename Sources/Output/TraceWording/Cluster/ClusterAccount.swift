@@ -124,7 +124,7 @@ package struct ClusterAccount {
     if let split = endangering, split.impact == .split {
       return "the cluster is \(split.isEffectGuess ? "probably " : "")split"
     }
-    guard state == .outage else { return nil }
+    guard state == .outage else { return stated.hasFormerMembers ? "the cluster may be split" : nil }
     let outages = course.ledger.current(.noLeader, .noQuorum)
     let claims = outages.isEmpty ? course.ledger.current(.refusesWrites) : outages
     let probably = claims.allSatisfy(\.isGuess) ? "probably " : ""

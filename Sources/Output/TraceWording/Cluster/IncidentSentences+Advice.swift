@@ -109,7 +109,7 @@ extension IncidentSentences {
   }
 
   /// Replaces by its host each party that a report calls by its file, by an ID, or by an address with a port.
-  private func hosts(of parties: [Party]) -> [Party] {
+  func hosts(of parties: [Party]) -> [Party] {
     parties.map { party in
       let name = words.name(party)
       let needsHost = name.isLongID || name.contains(":") || party.server == nil

@@ -8,7 +8,8 @@ extension IncidentSentences {
   /// Which data is at risk, and who holds it; nil for any other incident.
   package var dataAtRisk: String? {
     guard incident.endangersData else { return nil }
-    let (culprits, others) = (words.names(incident.culprits), words.names(incident.reporters))
+    let culprits = words.names(hosts(of: incident.culprits))
+    let others = words.names(hosts(of: incident.reporters))
     let isOne = incident.reporters.count == 1
     if incident.impact == .split {
       return "\(culprits) may have writes that \(others) \(isOne ? "lacks" : "lack"), and the reverse."

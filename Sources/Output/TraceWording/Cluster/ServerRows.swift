@@ -21,16 +21,12 @@ struct ServerRows {
 
   /// Empty if a single row would only repeat the sentence about the state.
   var rows: [ClusterAccount.Row] {
-    // A stray server and the others know each other only by IDs that are no longer valid.
-    let hasStray = course.open.incidents.contains(where: \.isStray)
-    let clusters = course.clusters.filter { !$0.history.finalState.hasShutDown && !hasStray }
-    let ownFaults = clusters.flatMap { group in
-      let departed = course.open.departed[group.group, default: []]
-      return (group.ledger.map(faults) ?? []).filter { !departed.contains($0.party) }
-    }
+    // The sides of a split miss each other although both may work, and know each other by IDs that are no longer valid.
+    let hasSides = course.open.isAboutSplit || course.open.incidents.contains(where: \.isStray)
+    let ledgers = course.clusters.filter { !$0.history.finalState.hasShutDown && !hasSides }.compactMap(
+      \.ledger)
     let entries =
-      (ownFaults + course.open.incidents.flatMap(culprits)
-      + clusters.compactMap(\.ledger).flatMap(withoutLeader))
+      (ledgers.flatMap(faults) + course.open.incidents.flatMap(culprits) + ledgers.flatMap(withoutLeader))
       .uniqued { words.name($0.party) }
     guard entries.count > 1 || entries.contains(where: { times.span(since: $0.since) != nil }) else {
       return []

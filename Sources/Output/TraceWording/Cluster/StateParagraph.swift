@@ -13,6 +13,8 @@ struct StateParagraph {
     var groups: [GroupID] = []
     /// Whether they give the time of the last line.
     var hasEnd = false
+    /// Whether they name members that may still run beside a recovered cluster.
+    var hasFormerMembers = false
   }
 
   /// The faults after these are only counted, and have their rows.
@@ -156,10 +158,13 @@ struct StateParagraph {
     else { return }
     let running = earlier.history.servers.filter { server in
       lifetimes.formerServers.contains(server.id) && !server.files.isEmpty
-        && server.processes.last?.end == nil
+        && server.processes.last?.end == nil && server.state != .down
     }.map(\.id)
     guard !running.isEmpty else { return }
-    say("If \(words.few(running)) still \(running.count == 1 ? "runs" : "run"), the cluster is split.")
+    say(
+      "If \(words.few(running)) still \(running.count == 1 ? "runs" : "run"), the cluster is split: back up both sides first."
+    )
+    stated.hasFormerMembers = true
   }
 
   private mutating func addEvictions() {

@@ -83,7 +83,7 @@ advice:
   LostWrites:
     source: https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
     first: Copy the data directory of {reporter}. Until then, do not start, stop or wipe any server. Run `consul snapshot save NEW_FILE` on the leader.
-    confirm: On {subject}, check with `findmnt -T DATA_DIR` and `lsblk` whether the original volume still exists. Keep it if it does.
+    confirm: On {subject}, check with `findmnt -T DATA_DIR` and `lsblk` whether the original volume still exists. Keep it if it does. Check that {reporter} has the old data.
     repair:
       - step: Rebuild all servers from the old data.
         details:

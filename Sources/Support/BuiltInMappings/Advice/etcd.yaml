@@ -120,7 +120,7 @@ advice:
   LostWrites:
     source: https://etcd.io/docs/v3.6/op-guide/recovery/
     first: Copy the data directory of {reporter}. Until then, do not start, stop or wipe any server. Back up the leader with `etcdctl snapshot save NEW_FILE`.
-    confirm: On {subject}, check with `findmnt -T DATA_DIR` and `lsblk` whether the original volume still exists. Keep it if it does.
+    confirm: On {subject}, check with `findmnt -T DATA_DIR` and `lsblk` whether the original volume still exists. Keep it if it does. Check that {reporter} has the old data.
     repair:
       - step: Rebuild all members from the old data.
         details:

@@ -110,7 +110,7 @@ advice:
   LostWrites:
     source: https://docs.k3s.io/cli/etcd-snapshot
     first: Copy the data directory of {reporter}. Until then, do not start, stop or wipe any server. Back up the leader with `k3s etcd-snapshot save`.
-    confirm: On {subject}, check with `findmnt -T /var/lib/rancher/k3s` and `lsblk` whether the original volume still exists. Keep it if it does.
+    confirm: On {subject}, check with `findmnt -T /var/lib/rancher/k3s` and `lsblk` whether the original volume still exists. Keep it if it does. Check that {reporter} has the old data.
     repair:
       - step: Rebuild all servers from the old data.
         details:

@@ -130,7 +130,7 @@ advice:
   LostWrites:
     source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
     first: Copy the data directory of {reporter}. Until then, start, stop or wipe nothing. Back up the leader with `etcdctl snapshot save NEW_FILE` and its certificates.
-    confirm: On {subject}, check with `findmnt -T /var/lib/etcd` and `lsblk` whether the original volume still exists. Keep it if it does.
+    confirm: On {subject}, check with `findmnt -T /var/lib/etcd` and `lsblk` whether the original volume still exists. Keep it if it does. Check that {reporter} has the old data.
     repair:
       - step: Rebuild all members from the old data.
         details:
