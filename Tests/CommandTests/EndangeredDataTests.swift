@@ -72,9 +72,13 @@ struct EndangeredDataTests {
       inOrderIn: report)
   }
 
-  @Test(arguments: ["nomad-rolling-wipe", "nats-rolling-wipe", "etcd-restore", "etcd-force-new-cluster"])
+  @Test(arguments: [
+    "nomad-rolling-wipe", "nats-rolling-wipe", "etcd-restore", "etcd-force-new-cluster",
+    "nacos-standalone-recreated",
+  ])
   func anOrderlyRecoveryEndangersNothing(folder: String) throws {
     #expect(try !run("check --json", in: "DisasterRecoveries/\(folder)").output.contains("dataAtRisk"))
+    #expect(try !run(in: "DisasterRecoveries/\(folder)").words.contains("split"))
   }
 
   @Test(arguments: [("etcd-wiped-majority-outvotes", "fir* oak*", "oak"), ("etcd-wipe-two", "n1* n2*", "n1")])

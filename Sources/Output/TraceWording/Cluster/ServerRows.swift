@@ -21,9 +21,11 @@ struct ServerRows {
 
   /// Empty if a single row would only repeat the sentence about the state.
   var rows: [ClusterAccount.Row] {
-    // The sides of a split miss each other although both may work, and know each other by IDs that are no longer valid.
-    let hasSides = course.open.isAboutSplit || course.open.incidents.contains(where: \.isStray)
-    let ledgers = course.clusters.filter { !$0.history.finalState.hasShutDown && !hasSides }.compactMap(
+    // The sides of a split miss each other, although both may work.
+    guard !course.open.isAboutSplit else { return [] }
+    // A stray server and the others know each other only by IDs that are no longer valid.
+    let hasStray = course.open.incidents.contains(where: \.isStray)
+    let ledgers = course.clusters.filter { !$0.history.finalState.hasShutDown && !hasStray }.compactMap(
       \.ledger)
     let entries =
       (ledgers.flatMap(faults) + course.open.incidents.flatMap(culprits) + ledgers.flatMap(withoutLeader))

@@ -156,9 +156,12 @@ struct StateParagraph {
     guard !open.interventions.isEmpty, let lifetime = lifetimes.beginning(of: group.group),
       lifetime.split == nil, let earlier = course.groups.first(where: { $0.group == lifetime.predecessor })
     else { return }
+    // A machine that has joined the recovered cluster under a new ID goes on in the same file.
+    let files = group.history.servers.flatMap(\.files)
     let running = earlier.history.servers.filter { server in
-      lifetimes.formerServers.contains(server.id) && !server.files.isEmpty
-        && server.processes.last?.end == nil && server.state != .down
+      let hasLeft = !server.files.isEmpty && !server.files.contains(where: files.contains)
+      let hasStopped = server.processes.last?.end != nil || server.state == .down
+      return lifetimes.formerServers.contains(server.id) && hasLeft && !hasStopped
     }.map(\.id)
     guard !running.isEmpty else { return }
     say(
