@@ -63,6 +63,19 @@ struct HiddenViolationTests {
     #expect(outcome.words.contains("check --dialect isComplete=true") == (status == 2))
   }
 
+  @Test func aPreVoteWithTheWordsOfAVoteStillConforms() throws {
+    func line(_ message: String, _ fields: String) -> String {
+      #"{"t":{"$date":"2026-12-27T08:42:46.879+00:00"},"s":"I",  "c":"ELECTION", "id":23980,   "ctx":"conn12","#
+        + #""msg":"\#(message)","attr":{\#(fields)}}"#
+    }
+    let request = #""request":"{ replSetRequestVotes: 1, dryRun: true, term: 0, candidateIndex: 0 }""#
+    let outcome = try check([
+      line("Responding to vote request", request + #","response":"{ term: 0, voteGranted: true }""#),
+      line("Election succeeded, assuming primary role", #""term":1"#),
+    ])
+    #expect(outcome.status == 0, "\(outcome)")
+  }
+
   @Test func aVoteInAnotherWordingOfAKnownLibrary() throws {
     let lines = [
       "3 became candidate at term 2", "2 became follower at term 2",

@@ -6,6 +6,8 @@ struct ElectionPhrases {
 
   private let search: KeywordSearch
   private let votePhrases: [[UInt8]]
+  /// Those whose message alone shows the vote; the fields of another rule may show a pre-vote or a refusal.
+  private let plainVotePhrases: [[UInt8]]
   /// The templates of the election rules that read nothing but the message.
   private let templates: [Template]
 
@@ -13,6 +15,8 @@ struct ElectionPhrases {
     search = KeywordSearch(Self.phrases(of: mapping.patterns, mapping.rules))
     let votes = mapping.patterns.filter { mapping.rules[$0.rule].events.contains { $0.name == .voteGranted } }
     votePhrases = Self.phrases(of: votes, mapping.rules).map(Array.init)
+    let plainVotes = votes.filter { mapping.rules[$0.rule].keys.isEmpty }
+    plainVotePhrases = Self.phrases(of: plainVotes, mapping.rules).map(Array.init)
     templates = mapping.patterns.filter {
       mapping.rules[$0.rule].isAboutElection && mapping.rules[$0.rule].keys.isEmpty
     }.map(\.template)
@@ -40,6 +44,11 @@ struct ElectionPhrases {
   func resemblesVote(_ message: Span<UInt8>) -> Bool {
     occur(in: message) && votePhrases.contains { message.contains(phrase: $0) }
       && !Phrase(text: message.decoded).has(Vocabulary.refusals)
+  }
+
+  /// Whether a message that resembles a vote needs no further field to be one.
+  func showsVote(_ message: Span<UInt8>) -> Bool {
+    plainVotePhrases.contains { message.contains(phrase: $0) }
   }
 
   /// Whether a message is that of an election rule, followed by unknown text.

@@ -58,8 +58,11 @@ struct LineCount {
 
   /// Counts a line that matches no specific rule if it is an election message with appended text, or like a vote.
   mutating func noteIfExtended(_ message: Span<UInt8>, _ line: LineReader.Line) {
-    let isUnknownVote = mapping.isFromKnownSystem && electionPhrases.resemblesVote(message)
-    if isUnknownVote || electionPhrases.isExtended(message) { addUnread(.unknownFormat, max(line.number, 1)) }
+    let number = max(line.number, 1)
+    if electionPhrases.isExtended(message) { return addUnread(.unknownFormat, number) }
+    guard mapping.isFromKnownSystem, electionPhrases.resemblesVote(message) else { return }
+    if electionPhrases.showsVote(message) { return addUnread(.unknownFormat, number) }
+    tally.unreadSteps.note(line: unwrapping.line(of: number), isAboutVote: true)
   }
 
   /// Counts a line that could not be read if it has the words of one of the mapping's election rules.
