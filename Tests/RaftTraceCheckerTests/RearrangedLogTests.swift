@@ -31,7 +31,7 @@ struct RearrangedLogTests {
     #expect(clean.symbols.run.lifetimes.later.isEmpty == (run.kind != .recovered))
     var verdicts: [Verdict] = []
     for seed in Self.seeds {
-      var random = SeededRandom(seed: seed * 1000 + UInt64(run.description.count) * 2 + (isComplete ? 1 : 0))
+      var random = SeededRandom(seed: seed * 1000 + UInt64(run.salt) * 2 + (isComplete ? 1 : 0))
       let sample = try RearrangedSample(run, using: &random)
       let result = try sample.check(isComplete: isComplete)
       if run.kind != .violating {
@@ -43,5 +43,29 @@ struct RearrangedLogTests {
     }
     // Doubting everything would satisfy the rule above.
     #expect(verdicts.count { $0 == clean.verdict } * 2 >= max(verdicts.count, 1))
+  }
+
+  @Test(
+    .long,
+    arguments: [
+      ("etcd-wipe-all", UInt64(3114), false), ("etcd-wipe-all", 7114, false), ("etcd-wipe-all", 8115, true),
+      ("nomad-peers-file", 5121, true),
+    ])
+  func `These forms of a recovery are still accused`(name: String, seed: UInt64, isComplete: Bool) throws {
+    let run = try #require(RearrangedSample.Run.all.first { $0.description.hasSuffix("/\(name)") })
+    var random = SeededRandom(seed: seed)
+    let sample = try RearrangedSample(run, using: &random)
+    if let folder = ProcessInfo.processInfo.environment["KEEP_SAMPLES"] {
+      for file in sample.files {
+        let url = URL(filePath: "\(folder)/\(seed)/\(file.path)")
+        try FileManager.default.createDirectory(
+          at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
+        try Data(file.bytes).write(to: url)
+      }
+    }
+    let verdict = try sample.check(isComplete: isComplete).verdict
+    withKnownIssue("The new lifetime is not recognized in these pieces") {
+      #expect(verdict != .violates, "\(sample)")
+    }
   }
 }

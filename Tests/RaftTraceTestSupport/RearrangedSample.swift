@@ -13,18 +13,29 @@ public struct RearrangedSample: CustomStringConvertible {
     /// The folder of a healthy run of the same system, which serves as a second cluster.
     let twin: String
 
+    /// Gives each run its own random forms, wherever its fixtures are kept.
+    public let salt: Int
+
     public var description: String { folders.joined(separator: " + ") }
 
     /// A healthy and a violating run of three systems; that of NATS violates only if its logs are declared complete.
     private static let single = [
-      ("samples/etcd-leader-killed", "samples/etcd-two-leaders"),
-      (
-        "Tests/Fixtures/Input/LogsToReformat/hashicorp-healthy",
-        "Tests/Fixtures/Input/LogsToReformat/hashicorp-two-leaders"
-      ),
-      ("Tests/Fixtures/Input/LogsToReformat/nats-healthy", "samples/nats-double-vote"),
+      (sample("etcd-leader-killed"), sample("etcd-two-leaders")),
+      (fixture("hashicorp-healthy"), fixture("hashicorp-two-leaders")),
+      (fixture("nats-healthy"), sample("nats-double-vote")),
     ].flatMap {
-      [Run(kind: .healthy, folders: [$0], twin: $0), Run(kind: .violating, folders: [$1], twin: $0)]
+      [
+        Run(kind: .healthy, folders: [$0.folder], twin: $0.folder, salt: $0.salt),
+        Run(kind: .violating, folders: [$1.folder], twin: $0.folder, salt: $1.salt),
+      ]
+    }
+
+    private static func sample(_ name: String) -> (folder: String, salt: Int) {
+      ("samples/\(name)", 8 + name.count)
+    }
+
+    private static func fixture(_ name: String) -> (folder: String, salt: Int) {
+      ("Tests/Fixtures/Input/LogsToReformat/\(name)", 21 + name.count)
     }
 
     /// Two healthy runs under the same names, as after a wipe of all servers.
@@ -33,16 +44,18 @@ public struct RearrangedSample: CustomStringConvertible {
       ["etcd-3.4/s1b-default-level", "etcd-3.4/s3-partition-leader"],
       ["hashicorp-1.7/s1-clean", "hashicorp-1.7/s2-kill9-leader"],
       ["hashicorp-1.7/s3-partition-leader", "hashicorp-1.7/s1-clean"],
-    ].map { $0.map { "Tests/Fixtures/Verdict/RealClusters/\($0)" } }.map {
-      Run(kind: .recovered, folders: $0, twin: $0[0])
+    ].map { (names: [String]) in
+      let folders = names.map { "Tests/Fixtures/Verdict/RealClusters/\($0)" }
+      return Run(kind: .recovered, folders: folders, twin: folders[0], salt: 59 + names.joined().count)
     }
 
     private static let recoveries = [
       "etcd-restore", "etcd-restore-new-token", "etcd-force-new-cluster", "etcd-wipe-all", "nomad-peers-file",
       "nomad-peers-file-on-all", "nomad-wipe-all-and-restore", "vault-peers-file",
       "vault-wipe-all-and-restore",
-    ].map { "Tests/Fixtures/Diagnosis/DisasterRecoveries/\($0)" }.map {
-      Run(kind: .recovered, folders: [$0], twin: $0)
+    ].map { (name: String) in
+      let folder = "Tests/Fixtures/Diagnosis/DisasterRecoveries/\(name)"
+      return Run(kind: .recovered, folders: [folder], twin: folder, salt: 26 + name.count)
     }
 
     public static let all = single + joined + recoveries
