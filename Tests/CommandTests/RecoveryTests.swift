@@ -90,9 +90,10 @@ struct RecoveryTests {
     ])
   func split(run: String, headline: String) throws {
     let (text, status) = try check(run, "--fail-on SplitCluster *.gz")
+    let alarm = headline.contains("probably") ? "probably split" : "split"
     #expect(
       text.hasPrefix(
-        "CONFORMS – no safety violation in elections; replication was not checked FAULT \(headline)"),
+        "CONFORMS – the cluster is \(alarm); no safety violation in elections FAULT \(headline)"),
       "\(text)")
     #expect(status != 0)
   }

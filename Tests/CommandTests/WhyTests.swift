@@ -21,9 +21,14 @@ struct WhyTests {
 
   @Test(arguments: ["", "--details"])
   func eachSideOfASplitIsDerivedFromItsOwnLedger(option: String) throws {
+    // The earlier side loses its quorum, which only its own ledger shows.
+    let failure =
+      #"{"level":"fatal","ts":"2026-12-27T09:44:40.000Z","caller":"etcdserver/raft.go:1","#
+      + #""msg":"failed to save Raft hard state and entries","error":"no space left on device"}"#
+    let folder = "Tests/Fixtures/Diagnosis/DisasterRecoveries/etcd-force-beside-majority"
     let outcome = try Sandbox().run(
-      "raft-trace check --why \(option) Tests/Fixtures/Diagnosis/DisasterRecoveries/etcd-force-beside-majority"
-    )
+      "for n in n1 n2 n3; do gzip -dc \(folder)/$n.log.gz > $n.log; done; echo '\(failure)' >> n3.log; "
+        + "raft-trace check --why \(option) n1.log n2.log n3.log")
     #expect(outcome.errors.isEmpty)
     #expect(
       words(outcome.output).contains("n2 is unreachable – inferred by FailedLinks"), "\(outcome.output)")

@@ -125,6 +125,7 @@ package struct Headline {
     }
     guard count > 0 else { return "\(claim) in the replayed steps" }
     let parts = CheckedParts(report, context: context)
-    return claim + (isBrief ? parts.words.checked : parts.extent)
+    guard isBrief else { return claim + parts.extent }
+    return parts.isEmpty ? "no violation, but little was checked" : claim + parts.words.checked
   }
 }

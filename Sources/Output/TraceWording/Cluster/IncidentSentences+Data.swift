@@ -19,7 +19,7 @@ extension IncidentSentences {
     guard let (index, line) = incident.lostCommit else {
       return "\(others) may have \(copy) of what \(culprits) lost."
     }
-    let place = words.sentences.location(line)
+    let place = LinePlaces(words.sentences.symbols).location(line, isNamed: true)
     return
       "\(others) probably \(isOne ? "has" : "have") \(copy) of the committed entries up to \(index) (\(place))."
   }

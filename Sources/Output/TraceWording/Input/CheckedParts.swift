@@ -30,7 +30,9 @@ struct CheckedParts {
   /// What the verdict CONFORMS covers, as words that follow "no safety violation".
   var extent: String { words.checked + (words.unchecked.map { "; \($0)" } ?? "") }
 
-  /// The same in two parts.
+  var isEmpty: Bool { !elections && !replication && !clients }
+
+  /// `extent` in two parts.
   var words: (checked: String, unchecked: String?) {
     switch (elections, replication, clients) {
     case (true, true, false) where !commits: (" in elections or logs", "commits were not checked")

@@ -34,7 +34,7 @@ package struct RunStory {
   /// Where an implementer should look.
   package internal(set) var advice: String?
   /// Sentences that qualify the steps.
-  package internal(set) var remarks: [String] = []
+  package var remarks: [String] = []
   /// The faults that the tester had not undone when the trace ends.
   package internal(set) var testerFaults: String?
   /// The names of the other violated properties, those with the same cause first.

@@ -60,7 +60,7 @@ extension WarningKind {
       (
         "The configuration was replaced outside of Raft, for example with peers.json.",
         "Raft's guarantees do not hold across this step: uncommitted entries may be committed, and committed ones lost.",
-        "Back up the data of all servers. Keep the removed servers stopped, and check that the others list the same members."
+        "Back up the data of all servers. Check that the survivors list the same members, and keep the removed servers from starting again."
       )
     case .restoredFromBackup:
       (

@@ -248,9 +248,11 @@ extension TextPage {
   }
 
   /// The word for a cluster's state, and the paragraph beside it.
-  mutating func state(of account: ClusterAccount) {
+  ///
+  /// - Parameter isBrief: whether to write only the first sentence.
+  mutating func state(of account: ClusterAccount, isBrief: Bool = false) {
     entry(
       TextSpan(account.state.word, account.state.tone), indent: 0, column: account.state.word.count + 2,
-      [TextSpan(account.sentence, .heading)] + account.remarks.map { TextSpan($0) })
+      [TextSpan(account.sentence, .heading)] + (isBrief ? [] : account.remarks).map { TextSpan($0) })
   }
 }

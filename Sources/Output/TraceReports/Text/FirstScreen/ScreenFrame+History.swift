@@ -20,7 +20,10 @@ extension ScreenFrame {
     let parts: [[TextPage]] = [
       [remarks], StoryScreen(self).details,
       ClusterScreen(self)?.details ?? [
-        section { situation?.writeState(in: diagnosis.course(report, context.symbols), to: &$0) }
+        section { page in
+          if let account = headline.violatedCluster { return page.state(of: account) }
+          situation?.writeState(in: diagnosis.course(report, context.symbols), to: &page)
+        }
       ],
       [section { situation?.writeAll(to: &$0) }, warnings(.unlimited)], leaders(.unlimited),
       [section { situation?.writeDigest(besides: [], to: &$0) }],

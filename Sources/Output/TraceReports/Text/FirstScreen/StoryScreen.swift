@@ -56,14 +56,18 @@ struct StoryScreen {
 
   /// An operator needs the cluster's state, the data at risk, the cause and the action; the proof follows.
   private func body(of story: RunStory, in account: ClusterAccount, _ limits: ScreenLimits) -> [TextPage] {
+    // The proof must keep its room.
+    let isBrief = limits.textLines < ScreenLimits.standard.textLines
+    var told = story
+    if isBrief { told.remarks = Array(story.remarks.prefix(1)) }
     let action = frame.section { page in
       if let incident = account.endangering { page.dataAtRisk(in: incident, frame.words) }
-      writeCause(of: story, to: &page)
+      writeCause(of: told, to: &page)
       page.append(frame.repair(limits))
     }
     var proof = steps(of: story, limits)
     proof.append(frame.section { writeRule(of: story, limits, to: &$0) })
-    return [frame.section { $0.state(of: account) }, action, proof]
+    return [frame.section { $0.state(of: account, isBrief: isBrief) }, action, proof]
   }
 
   func steps(of story: RunStory, _ limits: ScreenLimits) -> TextPage {
