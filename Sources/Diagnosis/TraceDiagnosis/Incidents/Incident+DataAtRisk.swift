@@ -14,11 +14,16 @@ extension Incident {
   package init(_ split: ClusterLifetime.Split, founders: [ServerID], evidence: [any Fact]) {
     let times = evidence.prefix(2).flatMap { $0.lines }.compactMap { $0.time }
     self.init(interval: Interval(spanning: times) ?? .withoutClock)
-    (cause, impact, isOngoing) = (.splitCluster, .split, split.isOngoing)
-    (culprits, reporters) = (founders.map(Party.server), split.servers.map(Party.server))
-    (isEffectGuess, assumption) = (!split.isCertain, split.isCertain ? nil : .clocksAgree)
+    cause = .splitCluster
+    impact = .split
+    isOngoing = split.isOngoing
+    culprits = founders.map(Party.server)
+    reporters = split.servers.map(Party.server)
+    isEffectGuess = !split.isCertain
+    assumption = split.isCertain ? nil : .clocksAgree
     self.evidence = evidence
-    (start, isDated) = (evidence.first?.lines.first, !times.isEmpty)
+    start = evidence.first?.lines.first
+    isDated = !times.isEmpty
   }
 
   /// Servers restarted without their data, and a leader may lack writes that only `holders` can still have.
@@ -32,20 +37,28 @@ extension Incident {
   ) {
     let ordered = losses.sorted(byTime: \.interval.begin)
     self.init(interval: ordered.reduce(ordered[0].interval) { $0.union($1.interval) })
-    (cause, impact, isOngoing) = (.lostWrites, .dataAtRisk, true)
-    (culprits, reporters) = (ordered.flatMap(\.culprits).uniqued, holders.map(Party.server))
-    (isEffectGuess, assumption) = (lostCommit == nil, ordered.lazy.compactMap(\.assumption).first)
+    cause = .lostWrites
+    impact = .dataAtRisk
+    isOngoing = true
+    culprits = ordered.flatMap(\.culprits).uniqued
+    reporters = holders.map(Party.server)
+    isEffectGuess = lostCommit == nil
+    assumption = ordered.lazy.compactMap(\.assumption).first
     self.lostCommit = lostCommit
     evidence = ordered.compactMap(\.evidence.first)
     explanations = ordered.flatMap(\.explanations)
-    (start, isDated) = (ordered[0].start, ordered[0].isDated)
+    start = ordered[0].start
+    isDated = ordered[0].isDated
   }
 
   /// A violation of safety, which ends at a line, and whose damage is unknown.
   package init(violationAt line: SourcePosition) {
     self.init(interval: line.time.map { Interval(at: $0) } ?? .withoutClock)
-    (cause, impact, isOngoing) = (.divergentData, .dataAtRisk, true)
+    cause = .divergentData
+    impact = .dataAtRisk
+    isOngoing = true
     isEffectGuess = true
-    (start, isDated) = (line, line.time != nil)
+    start = line
+    isDated = line.time != nil
   }
 }

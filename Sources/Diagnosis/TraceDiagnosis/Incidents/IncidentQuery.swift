@@ -301,7 +301,8 @@ struct IncidentQuery {
     }
     evidence.add(to: &incident, effects: draft.effects, causes: draft.causes)
     if let alone = timeAlone(after: incident) {
-      (incident.interval.end, incident.timeAlone) = (alone.during.end, alone.says.duration)
+      incident.interval.end = alone.during.end
+      incident.timeAlone = alone.says.duration
     }
     incident.failedStarts = failedStarts(in: incident)
     return incident

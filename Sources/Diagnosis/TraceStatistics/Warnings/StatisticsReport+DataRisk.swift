@@ -72,8 +72,8 @@ extension StatisticsReport.Group {
         >= Quorum.majority(of: members.count)
     }
     let lacksEntries = checked.mayLackCommits || !suspectedLosses.isEmpty
-    let isUnsafe = checked.violation != nil || checked.mayBeViolated
-    let inDoubt = isUnsafe ? losses : losses.filter(isUnsettledLoss)
+    let mayHaveViolation = checked.violation != nil || checked.mayBeViolated
+    let inDoubt = mayHaveViolation ? losses : losses.filter(isUnsettledLoss)
     guard !losses.isEmpty, lacksEntries || areMajority(inDoubt) else { return nil }
     let leaders = suspectedLosses.flatMap(\.facts).all(ElectionWithoutEntries.self).map(\.server)
     let lacking = losses.flatMap(\.culprits).compactMap(\.server) + leaders + checked.lackingLeaders
