@@ -155,6 +155,8 @@ struct DrawnFaults {
       base.incident = group.incidents.first {
         ($0.effects + $0.missingVoters.map(\.fault)).contains { $0.id == claim.id }
       }
+    // Data at risk is no condition of a server, and would be taken for the reason of its next downtime.
+    case .incident(let incident) where incident.impact == .dataAtRisk: return []
     case .incident(let incident):
       (base.isCauseGuess, base.line) = (incident.isGuess, IncidentSentences(incident, words).line)
       base.word = incident.word
