@@ -3,12 +3,6 @@ import RaftTraceTestSupport
 import Testing
 import TraceFormat
 
-#if canImport(FoundationEssentials)
-  import FoundationEssentials
-#else
-  import Foundation
-#endif
-
 @Suite("Cutting, reversing, joining, exporting and omitting logs neither makes nor hides a violation")
 struct RearrangedLogTests {
   private static let seeds =
@@ -49,23 +43,29 @@ struct RearrangedLogTests {
     .long,
     arguments: [
       ("etcd-wipe-all", UInt64(3114), false), ("etcd-wipe-all", 7114, false), ("etcd-wipe-all", 8115, true),
-      ("nomad-peers-file", 5121, true),
+      ("etcd-wipe-all", 15079, true), ("nomad-peers-file", 5121, true), ("etcd-restore", 20076, false),
+      ("etcd-restore", 23076, false), ("etcd-restore-new-token", 13097, true),
+      ("etcd-3.5/s1b-default-level", 13222, false),
     ])
-  func `These forms of a recovery are still accused`(name: String, seed: UInt64, isComplete: Bool) throws {
+  func `A recovery is not accused if the order of its lines is in doubt`(
+    name: String, seed: UInt64, isComplete: Bool
+  ) throws {
     let run = try #require(RearrangedSample.Run.all.first { $0.description.hasSuffix("/\(name)") })
     var random = SeededRandom(seed: seed)
     let sample = try RearrangedSample(run, using: &random)
-    if let folder = ProcessInfo.processInfo.environment["KEEP_SAMPLES"] {
-      for file in sample.files {
-        let url = URL(filePath: "\(folder)/\(seed)/\(file.path)")
-        try FileManager.default.createDirectory(
-          at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
-        try Data(file.bytes).write(to: url)
-      }
+    #expect(try sample.check(isComplete: isComplete).verdict != .violates, "\(sample)")
+  }
+
+  @Test func `A repeated line before a start belongs to the new process`() throws {
+    let run = try #require(RearrangedSample.Run.all.first { $0.description.hasSuffix("/etcd-wipe-all") })
+    let sources = try RearrangedSample(unchanged: run).files.map { file in
+      let lines = String(decoding: file.bytes, as: UTF8.self).split(separator: "\n")
+      let repeated = lines.flatMap { $0.contains("became follower at term 0") ? [$0, $0] : [$0] }
+      #expect(repeated.count == lines.count + 2)
+      return ByteSource(bytes: Array((repeated.joined(separator: "\n") + "\n").utf8), name: file.path)
     }
-    let verdict = try sample.check(isComplete: isComplete).verdict
-    withKnownIssue("The new lifetime is not recognized in these pieces") {
-      #expect(verdict != .violates, "\(sample)")
-    }
+    let result = try TraceChecker.check(sources: sources, options: CheckOptions())
+    #expect(result.verdict == .conforms)
+    #expect(result.symbols.run.lifetimes.later.count == 1)
   }
 }

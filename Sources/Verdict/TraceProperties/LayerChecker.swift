@@ -310,7 +310,7 @@ struct LayerChecker {
     for doubt in ruling.frame.doubts where doubt.suspicion != nil {
       if let property = doubt.property { ruling.doubtedProperties[property] = doubt.need }
     }
-    ruling.object(by: doubts)
+    ruling.object(by: doubts, lifetimes)
     ruling.object(toFallingTermsIn: printedFiles)
     ruling.considerGuesses(in: guessedFiles)
     ruling.considerOmissions(doubts)

@@ -14,6 +14,8 @@ package struct ClusterLifetimes: Sendable {
   package var strays: [ServerID: ServerID] = [:]
   /// The groups in which a member is assumed to have kept its state, as in a trace that does not come from server logs.
   package var groupsWithAssumedSurvivor: Set<GroupID> = []
+  /// The groups in which the timestamps show each server starting without its state after an election.
+  package var groupsWithEveryServerReset: Set<GroupID> = []
   /// The groups whose events were passed on before a line showed that they may belong to two lifetimes.
   package var groupsDecidedLate: Set<GroupID> = []
   /// The groups whose events were passed on in several scopes before a line showed that they belong together.
@@ -28,12 +30,18 @@ package struct ClusterLifetimes: Sendable {
     periods += other.periods
     formerServers.formUnion(other.formerServers)
     groupsWithAssumedSurvivor.formUnion(other.groupsWithAssumedSurvivor)
+    groupsWithEveryServerReset.formUnion(other.groupsWithEveryServerReset)
     groupsDecidedLate.formUnion(other.groupsDecidedLate)
     groupsUnitedLate.formUnion(other.groupsUnitedLate)
   }
 
   /// How a group's lifetime began; nil for a cluster's first lifetime.
   package func beginning(of group: GroupID) -> ClusterLifetime? { later.first { $0.group == group } }
+
+  /// Whether another order of the lines might assign some of a group's lines to another lifetime.
+  package func dependsOnOrder(_ group: GroupID) -> Bool {
+    number(of: group) != nil || groupsWithEveryServerReset.contains(group)
+  }
 
   /// Whether a later lifetime has replaced the group, and does not run beside it.
   package func isReplaced(_ group: GroupID) -> Bool {

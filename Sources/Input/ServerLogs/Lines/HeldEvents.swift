@@ -23,7 +23,7 @@ struct HeldEvents {
     } else if mayPrecedeStart {
       let earlier = held.lastIndex { held in
         held.rule == rule && Self.haveSameServerAndGroup(held.event, event)
-          && held.event.position != event.position
+          && held.event.position != event.position && !Self.isCopy(held.event, event)
       }
       release(upTo: earlier, of: event, to: &output)
       held.append(Held(event: event, rule: rule))
@@ -75,6 +75,11 @@ struct HeldEvents {
       }
     }
     held = kept
+  }
+
+  /// Overlapping pieces of a log repeat a line with its timestamp.
+  private static func isCopy(_ a: TraceEvent, _ b: TraceEvent) -> Bool {
+    a.time.isKnown && a.time == b.time && a.kind == b.kind && a.observation == b.observation
   }
 
   private static func showOtherTerms(_ a: TraceEvent, _ b: TraceEvent) -> Bool {

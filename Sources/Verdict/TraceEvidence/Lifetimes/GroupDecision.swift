@@ -51,6 +51,20 @@ struct GroupDecision {
       return place(cluster.spans, in: group)
     }
     if ends.count > 1 { linkClusters(ends) }
+    for own in clusters where symbols.hasServerLogs && isEveryServerReset(in: own) {
+      lifetimes.groupsWithEveryServerReset.formUnion(own.map { placements[$0].group })
+    }
+  }
+
+  /// Whether each server of a cluster starts without its state after an election, by the timestamps and in any order of the lines.
+  private func isEveryServerReset(in numbers: [Int]) -> Bool {
+    let byServer = Dictionary(grouping: numbers.map { spans[$0] }) { symbols.canonical($0.key.server) }
+    let members = byServer.values.filter { own in own.contains { !$0.elections.isEmpty } }
+    let firstElection = members.joined().flatMap(\.elections.values).compactMap(\.time).min()
+    guard let firstElection else { return false }
+    return members.allSatisfy { own in
+      own.contains { $0.beginning.isReset && $0.first.time ?? .min > firstElection }
+    }
   }
 
   /// The new IDs under which a host's address appears in a later lifetime, each with the server that had the address before.

@@ -288,6 +288,9 @@ extension ServerSpan.Beginning {
   }
 
   var isForced: Bool { self == .forcedCluster || self == .forcedMembership }
+
+  /// Whether the process does not continue a state that Raft has produced.
+  var isReset: Bool { self == .blank || self == .restored || isForced }
 }
 
 extension Observation {

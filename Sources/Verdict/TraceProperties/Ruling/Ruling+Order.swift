@@ -16,7 +16,7 @@ extension Ruling {
   }
 
   /// Also withholds a `conforms` that would rest on unread lines.
-  mutating func object(by doubts: InputDoubts) {
+  mutating func object(by doubts: InputDoubts, _ lifetimes: ClusterLifetimes) {
     frame.orderDoubts = doubts.places
     frame.separateScopes = doubts.separateScopes
     if symbols.firstUnorderedFile != nil { frame.conformance?.deviations = [] }
@@ -24,7 +24,7 @@ extension Ruling {
       raise(Self.lackOfOrder, toViolations: { Self.restsOnOrder($0) })
       objectToReplay()
       frame.reservation = .unknownOrder(file: file)
-    } else if let place = objectAcrossSteps().map(symbols.located) {
+    } else if let place = objectToDisorder(lifetimes).map(symbols.located) {
       frame.reservation = .timeGoesBack(file: symbols.path(of: place.file), line: Int(place.line))
     } else if frame.reservation == nil, let first = doubts.unread.min(by: { $0.file < $1.file }) {
       let count = doubts.unread.reduce(0) { $0 + $1.lines.count }
@@ -40,6 +40,33 @@ extension Ruling {
   }
 
   /// Objects to the findings that rely on a doubtful order of lines, and returns the first position that caused this.
+  private mutating func objectToDisorder(_ lifetimes: ClusterLifetimes) -> SourcePosition? {
+    let step = objectAcrossSteps()
+    let place = objectToDivision(into: lifetimes)
+    return step ?? place
+  }
+
+  /// Lifetimes are told apart by the order of each server's lines, so a doubt about any log affects every finding.
+  private mutating func objectToDivision(into lifetimes: ClusterLifetimes) -> SourcePosition? {
+    let violations = standingViolations.filter { lifetimes.dependsOnOrder($0.group) }
+    let steps = standingRefutations.filter { lifetimes.dependsOnOrder($0.group) }
+    let lines = violations.flatMap(\.witnesses).map(\.position) + steps.map(\.position)
+    let disorder = frame.orderDoubts.first { $0.cause != .filesNotAdjacent }
+    guard !lines.isEmpty, let place = disorder?.position ?? lines.first(where: isOnPage) else { return nil }
+    raise(
+      Objection(need: Self.lackOfOrder.need, coversSort: true),
+      toViolations: { lifetimes.dependsOnOrder($0.group) },
+      toSteps: { lifetimes.dependsOnOrder($0.group) })
+    return place
+  }
+
+  /// The pages of an export that could not be joined may divide the lines of one instant at random.
+  private func isOnPage(_ position: SourcePosition) -> Bool {
+    let isInExport = symbols.entryLocator(ofFile: symbols.path(of: position.file)) != nil
+    return isInExport && !frame.serversInSeveralFiles.isEmpty
+  }
+
+  /// Objects to the findings that compare lines across a step, and returns the first such step.
   ///
   /// A step is a line at which a server's timestamps go back. A violation that depends on order is void if its witnesses span a
   /// step or contain a tie. The replay's whole result is void if it rejects an event in a file with any doubt about order.
@@ -88,11 +115,6 @@ extension Ruling {
       return doubt != nil
     }
     raise(Self.lackOfOrder, toViolations: isInDoubt)
-    // The pages of an export that could not be joined may divide the lines of one instant at random.
-    let hasSeveralFiles = !frame.serversInSeveralFiles.isEmpty
-    func isOnPage(_ position: SourcePosition) -> Bool {
-      hasSeveralFiles && symbols.entryLocator(ofFile: symbols.path(of: position.file)) != nil
-    }
     // The replay of a complete source carries a server's whole state from line to line.
     let refuted = standingRefutations.map(\.position)
     let refutedFiles = Set(refuted.map { symbols.path(of: $0.file) })
