@@ -17,9 +17,12 @@ struct ReleasedFileTests {
       ("converted-states-6", "converted-states-6.ndjson"),
       ("converted-states-7", "converted-states-7.ndjson"),
       ("converted-errors-7", "converted-errors-7.ndjson"),
+      ("converted-messages-8", "converted-messages-8.ndjson"),
+      ("minimized-excerpt-8", "minimized-excerpt-8.ndjson"),
       ("converted-export", "converted-export.ndjson"), ("converted-test", "converted-test.ndjson"),
       ("converted-server-logs", "converted-server-logs.ndjson"),
       ("drafted", "--mapping drafted.yaml ../../../Documentation/Mappings/n[123].log"),
+      ("drafted-818a40e2", "--mapping drafted-818a40e2.yaml ../../../Documentation/Mappings/n[123].log"),
     ])
   func sameVerdict(name: String, arguments: String) throws {
     let outcome = try Sandbox().run(
