@@ -4,14 +4,13 @@
 // its lines) and `TraceSymbols` (the names behind an event's numbers).
 
 /// One event of a trace: its server, its line, what happened, and what it shows of the server's state.
+///
+/// An event is cheap to copy. Setting its `kind`, `observation` or `clock` allocates memory.
 public struct TraceEvent: Hashable, Sendable {
   public var group: GroupID
   public var server: ServerID
   public var position: SourcePosition
-  public var kind: EventKind
-  public var observation: Observation
   public var time: Observed<WallTime>
-  public var clock: Observed<VectorClock>
   /// The steps that the process logs without exception, from this line until it ends.
   ///
   /// The declaration belongs to a line because a line reveals the log level and the version of its process.
@@ -19,7 +18,7 @@ public struct TraceEvent: Hashable, Sendable {
   /// The removed steps that this observation stands for; nil unless it is a summary in an excerpt.
   package var summarizes: RemovedSteps?
   private var rpcNumber = UInt32.max
-  private var boxedState: Box?
+  @usableFromInline var content: EventContent
   /// The scope of the event, if lines do not prove that it belongs with the other events of its group.
   package var scope: GroupID?
 
@@ -32,27 +31,41 @@ public struct TraceEvent: Hashable, Sendable {
     set { rpcNumber = newValue.map { UInt32($0 & 0x7fff_ffff) } ?? .max }
   }
 
-  /// Keeps rare, large values out of line, because every event is copied many times.
-  private enum Box: Hashable, Sendable {
-    indirect case state(VolatileState?, ObservedLog?)
+  public var kind: EventKind {
+    @inlinable @inline(__always) get { content.kind }
+    set { content = EventContent(newValue, content.observation, content.extras) }
+  }
 
-    /// Nil if both are absent, so that equal events have equal boxes.
-    init?(_ state: VolatileState?, _ log: ObservedLog?) {
-      guard state != nil || log != nil else { return nil }
-      self = .state(state, log)
-    }
+  public var observation: Observation {
+    @inlinable @inline(__always) get { content.observation }
+    set { content = EventContent(content.kind, newValue, content.extras) }
+  }
+
+  public var clock: Observed<VectorClock> {
+    get { content.extras?.clock ?? .unknown }
+    set { setExtras(clock: newValue, volatileState, observedLog) }
   }
 
   /// What a leader or a candidate knows about the other servers after the event; nil if the event does not show it.
   public var volatileState: VolatileState? {
-    get { if case .state(let state, _)? = boxedState { state } else { nil } }
-    set { boxedState = Box(newValue, observedLog) }
+    get { content.extras?.volatileState }
+    set { setExtras(clock: clock, newValue, observedLog) }
   }
 
   /// The server's log at `observation.moment`; nil if the event does not list it.
   package var observedLog: ObservedLog? {
-    get { if case .state(_, let log)? = boxedState { log } else { nil } }
-    set { boxedState = Box(volatileState, newValue) }
+    get { content.extras?.observedLog }
+    set { setExtras(clock: clock, volatileState, newValue) }
+  }
+
+  /// Replaces what the event shows at the cost of setting one property.
+  package mutating func show(_ kind: EventKind, _ observation: Observation, log: ObservedLog?) {
+    content = EventContent(kind, observation, EventContent.Extras.make(clock: clock, volatileState, log))
+  }
+
+  private mutating func setExtras(clock: Observed<VectorClock>, _ state: VolatileState?, _ log: ObservedLog?)
+  {
+    content = EventContent(kind, observation, EventContent.Extras.make(clock: clock, state, log))
   }
 
   public init(
@@ -63,9 +76,7 @@ public struct TraceEvent: Hashable, Sendable {
     self.group = group
     self.server = server
     self.position = position
-    self.kind = kind
-    self.observation = observation
     self.time = time
-    self.clock = clock
+    content = EventContent(kind, observation, EventContent.Extras.make(clock: clock, nil, nil))
   }
 }

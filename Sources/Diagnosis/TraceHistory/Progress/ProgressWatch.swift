@@ -67,10 +67,8 @@ package struct ProgressWatch {
       showsVoters = true
     } else if !isWhole, !showsVoters {
       // The servers that take part stand in for an unknown configuration.
-      for server in [event.server, event.message?.destination.value].compactMap({ $0 })
-      where !voters.contains(server) {
-        voters.append(server)
-      }
+      if !voters.contains(event.server) { voters.append(event.server) }
+      if let peer = event.message?.destination.value, !voters.contains(peer) { voters.append(peer) }
     }
     isComplete = isComplete || dialect.isComplete
     if case .start = event.kind, servers[event.server] != nil { hasRestart = true }

@@ -190,12 +190,12 @@ package struct PrintedStateReader: TraceReader {
       tally.assumedStarts.append(number)
     }
     notebook.note(reading, of: record, in: owner.group, at: lines.unwrapping.line(of: number), states, &tally)
-    event.kind = .start
     // A record may follow the start by several steps, so only a stated restart shows the recovered state.
-    if reading.needsRestart || showsRestart && !record.namesRestart { events.append(event) }
-    event.kind = record.namesRestart ? .start : .observed
-    event.observation = reading.observation
-    event.observedLog = reading.log
+    if reading.needsRestart || showsRestart && !record.namesRestart {
+      event.kind = .start
+      events.append(event)
+    }
+    event.show(record.namesRestart ? .start : .observed, reading.observation, log: reading.log)
     events.append(event)
   }
 
