@@ -36,8 +36,15 @@ package struct GuessedLines {
     }
     var wanted = Dictionary(grouping: places) { [$0.line, $0.state] }
     let numbers = Set(places.map(\.line))
+    let isInFileOrder = !reader.isUnwrapped
+    var ahead = numbers.sorted(by: >)
     var lines = QuotedLines()
     while !wanted.isEmpty, let line = try? reader.nextReadable() {
+      while let passed = ahead.last, passed < line.number { ahead.removeLast() }
+      if isInFileOrder, let next = ahead.last, Int(next) - line.number > QuotedLines.reach {
+        lines.skipFar()
+        continue
+      }
       let (number, entry) = reader.unwrapping.place(of: UInt32(clamping: line.number))
       reader.withBytes(of: line) { bytes in
         guard numbers.contains(number), let place = wanted.removeValue(forKey: [number, entry])?.first else {

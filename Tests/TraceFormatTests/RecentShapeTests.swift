@@ -16,6 +16,23 @@ struct RecentShapeTests {
     }
   }
 
+  @Test func `Two shapes with the same hash do not keep replacing each other`() {
+    var shapes = RecentShapes<Int>()
+    let letters = Array("abcdefghijklmnopqrstuvwxyz".utf8)
+    let lines = letters.flatMap { first in letters.map { Array("a line of ".utf8) + [first, $0] } }
+    for _ in 0..<100 { _ = shapes.value(for: lines[0].span) { 0 } }
+    for (first, second) in lines.prefix(26).flatMap({ first in lines.map { (first, $0) } }) {
+      var searchCount = 0
+      for line in [first, second, first, second, first, second] {
+        _ = shapes.value(for: line.span) {
+          searchCount += 1
+          return 0
+        }
+      }
+      #expect(searchCount <= 3)
+    }
+  }
+
   @Test(arguments: [
     ("GET /v1?password%2Dhunter2xyz", "GET /v1?password%3Dhunter2xyz"),
     ("login with password=hunter1xyz", "login with password=hunter2xyz"),

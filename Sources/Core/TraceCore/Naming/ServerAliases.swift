@@ -94,7 +94,7 @@ public final class ServerAliases {
     }
   }
 
-  package func server(_ name: String) -> ServerID { server(Array(name.utf8).span) }
+  package func server(_ name: String) -> ServerID { server(name.utf8.span) }
 
   /// Declares a name as an alias of a server; if it is already another server's alias, both are marked as ambiguous.
   ///

@@ -11,7 +11,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     var isCut = false
     var hasServer = true
     var events: [FilledEvent] = []
-    var checkedKinds: Set<StepSample.Kind> = []
+    var checkedKinds: [StepSample.Kind] = []
   }
 
   /// How far a log that seems to have only errors is searched for a leader.
@@ -177,7 +177,8 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
       && TornLine.secondHeader(of: bytes, inLast: bytes.count).map { bytes[$0 - 1].isWordByte } == true
     guard !isTorn else { return tally.noteTornLine(bytes, at: lineOfFile) }
     for line in statements(in: bytes) {
-      let match = logs.rules.match(line).flatMap(logs.habits.applied)
+      var match = logs.rules.match(line)
+      logs.habits.apply(to: &match)
       var record = Record(line: line, rule: match?.rule)
       tally.note(line, readBy: match?.rule, at: lineOfFile)
       noteRecord(line, match)
@@ -189,8 +190,9 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
       {
         tally.unreadElectionLines.add(.truncated, line: lineOfFile)
       }
-      for match in match.map({ [$0] + $0.details.sequel }) ?? [] {
+      if let match {
         read(match, &record, endsInValue: endsInValue, into: &events)
+        for next in match.details.sequel { read(next, &record, endsInValue: endsInValue, into: &events) }
       }
       sample(record)
       noteSentence(record)
@@ -301,7 +303,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
         events.append(finished)
         if let change = event.changeOfLog { logs.checkedChanges.insert(change) }
         if let kind = event.checkedKind(of: context.server, isStated: match.rule.isPart) {
-          record.checkedKinds.insert(kind)
+          record.checkedKinds.append(kind)
         }
         guard records != nil else { continue }
         record.events.append(
@@ -363,7 +365,8 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
   private mutating func beginsRun(_ event: LineEvent, _ line: LineContext, _ owner: LineOwner) -> Bool {
     guard !line.isInTest, owners.authors.kind == .several, logs.count == 1, !logs.style.namesGroups,
       runs.isBegun(
-        by: event, line, of: owner.server, in: guessedServers[owner] ?? servers[owner] ?? GuessedServer())
+        by: event, line, of: owner.server,
+        in: guessedServers[owner]?.standing ?? servers[owner]?.standing ?? RepeatedRuns.Standing())
     else { return false }
     testClusters.begin("run \(runs.count)", symbols)
     if servers.values.contains(where: { $0.term > 1 }) {

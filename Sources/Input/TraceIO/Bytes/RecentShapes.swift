@@ -20,6 +20,8 @@ package struct RecentShapes<Value> {
 }
 
 /// Texts with each digit replaced by 0, one in each slot.
+///
+/// A text may be in either of two slots, so that two frequent ones with the same hash do not keep replacing each other.
 package struct ShapeTable {
   package static var slotCount: Int { 1024 }
   private static var lengthMaximum: Int { 2048 }
@@ -27,6 +29,8 @@ package struct ShapeTable {
   private static var warmUp: Int { 32 }
 
   private var slots: [[UInt64]] = []
+  /// For each slot, the value of `textCount` at which its text was entered.
+  private var entryTimes: [Int] = []
   private var words: [UInt64] = []
   private var textCount = 0
 
@@ -37,11 +41,16 @@ package struct ShapeTable {
     guard text.count >= 8, text.count <= Self.lengthMaximum, textCount > Self.warmUp else { return nil }
     if slots.isEmpty {
       slots = Array(repeating: [], count: Self.slotCount)
+      entryTimes = Array(repeating: 0, count: Self.slotCount)
       words = Array(repeating: 0, count: Self.lengthMaximum / 8 + 2)
     }
     let count = text.count / 8 + 2
-    let number = Int(fillWords(with: text).mixed % UInt64(Self.slotCount))
-    if holdsWords(slots[number], count: count) { return (number, true) }
+    let first = Int(fillWords(with: text).mixed % UInt64(Self.slotCount))
+    let second = first ^ 1
+    if holdsWords(slots[first], count: count) { return (first, true) }
+    if holdsWords(slots[second], count: count) { return (second, true) }
+    let number = entryTimes[first] <= entryTimes[second] ? first : second
+    entryTimes[number] = textCount
     slots[number].removeAll(keepingCapacity: true)
     slots[number].append(contentsOf: words[..<count])
     return (number, false)

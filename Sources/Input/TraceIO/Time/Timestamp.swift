@@ -65,6 +65,20 @@ package struct Timestamp: Equatable, Sendable {
     scan(text, at: start) { $0.timestamp() }
   }
 
+  /// A quick test that fails only if `read` finds no time with seconds anywhere in a text.
+  ///
+  /// Such a time has a clock with two colons, at least eight digits in a row, or an exponent.
+  package static func mayShowSeconds(_ text: Span<UInt8>) -> Bool {
+    var digitCount = 0
+    for i in text.indices {
+      let isInClock = digitCount > 0 && text[i].is(":") && text.byte(i + 3).is(":")
+      let isExponent = digitCount > 0 && text[i].isOne(of: "eE") && text.byte(i + 1).isOne(of: "+9")
+      digitCount = text[i].isDigit ? digitCount + 1 : 0
+      if isInClock || isExponent || digitCount == 8 { return true }
+    }
+    return false
+  }
+
   /// Reads only the spellings `iso`, `glog` and `syslog`, which are the fast path of `read`.
   ///
   /// This is for callers that know the layout of the line. It leaves a following word to them, even if that could be a zone or `PM`,

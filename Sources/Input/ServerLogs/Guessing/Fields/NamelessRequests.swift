@@ -10,10 +10,11 @@ struct NamelessRequests {
 
   /// The pattern for `--line`; nil unless the line has such a request with entries.
   mutating func pattern(of line: GuessedLine) -> String? {
-    guard Platform.firstOffset(of: "[{", in: line.message.span) != nil else { return nil }
+    let message = line.message
+    guard Platform.firstOffset(of: "[{", in: message.span) != nil else { return nil }
     if let known = patterns[line.shape.digest] { return known }
     guard patterns.count < RuleBook.shapeCountMaximum else { return nil }
-    let record = parser.record(in: PrintedValue(line.message[...]))
+    let record = parser.record(in: PrintedValue(message[...]))
     let pattern = (record.fields.map(\.value) + record.prose).compactMap(Self.pattern(ofStruct:)).first
     patterns[line.shape.digest] = .some(pattern)
     return pattern

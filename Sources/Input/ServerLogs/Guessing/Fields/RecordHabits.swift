@@ -84,8 +84,13 @@ struct RecordHabits {
       from: entries, EntryLayout.Bounds(term: term, firstIndices: first.map { $0...$0 } ?? .max ... .max))
   }
 
-  /// The match as the program means it; nil if that is open.
-  func applied(to found: RuleMatch) -> RuleMatch? {
+  /// Makes a match say what the program means, or removes it if that is open.
+  func apply(to match: inout RuleMatch?) {
+    guard match?.dependsOnHabits == true else { return }
+    match = match.flatMap(applied)
+  }
+
+  private func applied(to found: RuleMatch) -> RuleMatch? {
     guard let name = found.rule.events.first?.name else { return found }
     var match = found
     if let term = match.details.nearTerm {
@@ -149,6 +154,10 @@ struct RecordHabits {
 }
 
 extension RuleMatch {
+  fileprivate var dependsOnHabits: Bool {
+    rule.isFromFields || details.nearTerm != nil || details.logLength != nil || details.isIndexOpen
+  }
+
   var isAnonymousReply: Bool {
     messageType?.isRequest == false && self[.message(.from)] == nil && self[.message(.to)] == nil
   }

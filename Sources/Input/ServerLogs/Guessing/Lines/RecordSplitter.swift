@@ -43,7 +43,7 @@ struct RecordSplitter {
     let objects = servers?.brackets?.isList == true ? servers?.items?.filter { $0.value.members != nil } : nil
     let elements = (objects ?? []).map { parser.record(in: $0.value) }
     return (elements.isEmpty ? [record] : elements).map { record in
-      var line = line(
+      let line = line(
         of: KeyedLine(pairs: KeyedLine(record).pairs + (elements.isEmpty ? [("body", prose)] : [])))
       line.record = record
       return line
@@ -52,14 +52,14 @@ struct RecordSplitter {
 
   /// The line for fields that the log has not written itself.
   mutating func statement(_ record: KeyedLine) -> GuessedLine {
-    var line = line(of: record)
+    let line = line(of: record)
     line.fields.keys = [:]
     return line
   }
 
   private mutating func line(of record: KeyedLine) -> GuessedLine {
     if meanings.count > Self.cachedKeyMaximum { meanings = [:] }
-    var line = GuessedLine()
+    let line = GuessedLine()
     line.fields.isRecord = true
     let pairs = record.pairs.prefix(Self.fieldCountMaximum).map {
       ($0.key, LineSplitter.plain($0.value.span))
@@ -80,7 +80,7 @@ struct RecordSplitter {
       if name == .time, let time = Timestamp.read(value.span), time.hasSeconds {
         (line.time, line.hasTimestamp, line.fields.keys[.time]) = (time, true, key)
       } else if name == .command || !value[0].isOne(of: "{[") {
-        Self.add(String(decoding: value, as: UTF8.self), key: key, as: name, to: &line)
+        Self.add(String(decoding: value, as: UTF8.self), key: key, as: name, to: line)
       }
     }
     return line
@@ -108,7 +108,7 @@ struct RecordSplitter {
     return slotted.contains(sense.meaning) ? (sense.meaning, sense.rank) : nil
   }
 
-  private static func add(_ value: String, key: String, as name: FieldMeaning?, to line: inout GuessedLine) {
+  private static func add(_ value: String, key: String, as name: FieldMeaning?, to line: GuessedLine) {
     line.pieces.add([.text((line.pieces.isEmpty ? "" : ", ") + key.lowercased() + "=")])
     guard let name, let piece = piece(of: value, as: name, &line.fields) else {
       return line.pieces.append(.command(value))

@@ -72,11 +72,12 @@ struct RuleBook {
   /// A mapping's rule for the shape outranks the fields, which outrank the wording.
   mutating func match(whole line: GuessedLine) -> RuleMatch? {
     let rule = if let known = known[line.shape] { known } else { learnRule(of: line) }
-    let base = rule.map { RuleMatch(rule: $0, values: line.values) }
     if rule == nil || stated == nil, let step = steps?.step(in: line, after: rule, except: statedKinds) {
       return step
     }
-    guard let base else { return stated?.match(text: line.pieces.text) }
+    guard let rule else { return stated?.match(text: line.pieces.text) }
+    let base = RuleMatch(rule: rule, values: line.values)
+    guard line.record != nil else { return base }
     return steps?.complete(base, of: line) ?? base
   }
 

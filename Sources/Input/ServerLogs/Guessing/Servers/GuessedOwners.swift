@@ -1,5 +1,12 @@
 /// Decides to which server each line of an unknown log belongs, and turns the line's values into those of fields.
 final class GuessedOwners {
+  /// What is known about a value that names a server.
+  private struct PrintedName {
+    let canonical: String
+    /// Whether it is a word that means nobody, as 0 does unless a server has that name.
+    let meansNobody: Bool
+  }
+
   let authors: LogAuthors
   /// The servers of the pods or hosts that a collector names.
   private(set) var serversOfSources: [LineSource: ServerID] = [:]
@@ -7,7 +14,7 @@ final class GuessedOwners {
   private let names: ServerAliases
   private let path: String
   private var serverOfFile: ServerID?
-  private var canonicalNames: [String: String] = [:]
+  private var printedNames: [String: PrintedName] = [:]
 
   private var symbols: TraceSymbols { names.symbols }
 
@@ -51,11 +58,16 @@ final class GuessedOwners {
     return own
   }
 
-  private func name(_ value: String) -> String {
-    if let name = canonicalNames[value] { return name }
-    if canonicalNames.count == RuleBook.shapeCountMaximum { canonicalNames = [:] }
-    let name = logs.directory.name(value, logs.style)
-    canonicalNames[value] = name
+  private func name(_ value: String) -> String { printedName(value).canonical }
+
+  private func printedName(_ text: String) -> PrintedName {
+    if let known = printedNames[text] { return known }
+    if printedNames.count == RuleBook.shapeCountMaximum { printedNames = [:] }
+    let canonical = logs.directory.name(text, logs.style)
+    let isNegative = logs.style.prefix.count == 1 && text == logs.style.prefix + "-1"
+    let isUnusedZero = text == "0" && !logs.directory.names.contains(canonical)
+    let name = PrintedName(canonical: canonical, meansNobody: isNegative || isUnusedZero || text.meansNobody)
+    printedNames[text] = name
     return name
   }
 
@@ -109,12 +121,10 @@ final class GuessedOwners {
     }
   }
 
-  /// Nil for a word that means nobody, as 0 does unless a server has that name.
+  /// Nil for a word that means nobody.
   private func peer(_ text: String) -> UInt64? {
-    let name = name(text)
-    let isNegative = text.hasSuffix("-1") && logs.style.prefix.count == 1 && text == logs.style.prefix + "-1"
-    let isNobody = isNegative || text.meansNobody || text == "0" && !logs.directory.names.contains(name)
-    return isNobody ? nil : UInt64(symbols.canonical(names.server(name)).rawValue)
+    let name = printedName(text)
+    return name.meansNobody ? nil : UInt64(symbols.canonical(names.server(name.canonical)).rawValue)
   }
 }
 

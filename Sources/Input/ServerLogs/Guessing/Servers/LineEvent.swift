@@ -24,7 +24,7 @@ struct LineEvent {
   subscript(field: MappingField) -> UInt64? {
     get { assignments.first { $0.field == field }?.value }
     set {
-      assignments.removeAll { $0.field == field }
+      if let place = assignments.firstIndex(where: { $0.field == field }) { assignments.remove(at: place) }
       if let newValue { assignments.append(LineFacts.Assignment(field: field, value: newValue)) }
     }
   }
@@ -52,6 +52,7 @@ struct LineEvent {
 
   /// Removes some fields, and returns their values.
   mutating func take(_ fields: [MappingField]) -> [LineFacts.Assignment] {
+    guard assignments.contains(where: { fields.contains($0.field) }) else { return [] }
     defer { assignments.removeAll { fields.contains($0.field) } }
     return assignments.filter { fields.contains($0.field) }
   }
@@ -109,7 +110,7 @@ extension LineContext {
   init(_ match: RuleMatch, _ line: GuessedLine, number: Int, of server: ServerID) {
     self.init(
       server: UInt64(server.rawValue), number: number, shape: line.shape.digest,
-      isRecord: line.fields[.term] != nil || line.fields[.index] != nil)
+      isRecord: line.fields.isRecord && (line.fields[.term] != nil || line.fields[.index] != nil))
     time = line.time?.nanoseconds
     for (slot, text) in zip(match.rule.slots, match.values) where slot.isTerm {
       if let term = UInt64(count: text) { highestTerm = max(highestTerm ?? 0, term) }

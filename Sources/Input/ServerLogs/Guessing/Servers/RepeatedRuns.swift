@@ -1,5 +1,13 @@
 /// Finds where a log of all servers begins another run, if no tester says so.
 struct RepeatedRuns {
+  /// What a server's earlier lines show, without the parts that are costly to copy.
+  struct Standing {
+    var logsStarts = false
+    var role: Role?
+    var term: UInt64 = 0
+    var ledTerm: UInt64 = 0
+  }
+
   /// The servers whose latest term was back at the beginning.
   private var fallen: Set<ServerID> = []
   private(set) var count = 1
@@ -30,7 +38,7 @@ struct RepeatedRuns {
 
   /// Whether a line begins a run: its server campaigns for the first term again, or is the second that is back in it.
   mutating func isBegun(
-    by event: LineEvent, _ line: LineContext, of server: ServerID, in state: GuessedServer
+    by event: LineEvent, _ line: LineContext, of server: ServerID, in state: Standing
   ) -> Bool {
     let sent =
       event.messageType == .requestVoteRequest && event.name == .messageSent ? event[.message(.term)] : nil
@@ -75,5 +83,11 @@ struct RepeatedRuns {
     followsNewcomer = false
     count += 1
     return true
+  }
+}
+
+extension GuessedServer {
+  var standing: RepeatedRuns.Standing {
+    RepeatedRuns.Standing(logsStarts: logsStarts, role: role, term: term, ledTerm: ledTerm)
   }
 }
