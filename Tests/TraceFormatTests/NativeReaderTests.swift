@@ -135,6 +135,8 @@ struct NativeReaderTests {
       (#"{"event":"start","server":"n1","state":"follower"}"#, false),
       (#"{"event":"start","server":"n1"}\#n{"event":"won_election","server":"n1"}"#, false),
       (#"{"event":"start","server":"n1"}\#n{"event":"strat","server":"n2"}"#, true),
+      (#"{"directive":"gap"}\#n{"event":"start","server":"n1"}"#, true),
+      (#"{"directive":"gap"}\#n{"event":"start","node":"n1"}"#, false),
       (#"{"ver"#, false), ("", false), ("2024-04-05 raft: became leader", false), ("[]", false),
     ])
   func recognition(prefix: String, isNative: Bool) {

@@ -7,10 +7,14 @@ extension NativeTraceReader {
   /// Many programs print `"event":"start"`, so without a header most kinds of event must look like ours.
   public static func recognizes(_ prefix: Span<UInt8>) -> Bool {
     var start = 0
-    while let end = prefix.offset(of: "\n", from: start), isBlankOrComment(prefix.extracting(start..<end)) {
+    while let end = prefix.offset(of: "\n", from: start), mayPrecedeEvents(prefix.extracting(start..<end)) {
       start = end + 1
     }
     return beginsWithTrace(prefix.extracting(start...))
+  }
+
+  private static func mayPrecedeEvents(_ line: Span<UInt8>) -> Bool {
+    isBlankOrComment(line) || line.matches("{\"directive\":", at: 0)
   }
 
   private static func beginsWithTrace(_ prefix: Span<UInt8>) -> Bool {
