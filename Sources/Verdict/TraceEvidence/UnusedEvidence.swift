@@ -23,6 +23,8 @@ package struct UnusedEvidence: Hashable, Sendable {
     case unorderedOperations
     /// A server has entries that no line appended, so the trace is not read as written.
     case omittedEntries
+    /// A complete trace shows entries that no line appended, which an unrecorded snapshot would explain.
+    case unexplainedEntries
     /// No follower appends an entry, so the trace is not read as written.
     case omittedFollowers
     /// The lines do not show who held the entries that leaders commit, or who voted for them.

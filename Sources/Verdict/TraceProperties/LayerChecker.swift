@@ -239,6 +239,7 @@ struct LayerChecker {
       conformance: reportsConformance ? replayed.conformance : nil)
     found.faultySteps = steps.proven
     found.comparesCommits = steps.comparesCommits
+    found.voteAssumedSent = replayed.conformance.voteAssumedSent
 
     found.lineOrder = LineOrder(symbols)
     found.reservation = doubtedOperation.map { .unorderedOperations($0) }
@@ -329,6 +330,7 @@ extension PropertyResult {
       facts: isHeld || findings.violationCount > 0 ? findings.facts : 0, violationCount: 0,
       missing: isHeld ? [] : needs)
     if !isHeld { gaveUp = findings.abandonment }
+    hasUncheckedReads = kind == .linearizability && !isHeld && !findings.lacking.isEmpty
   }
 }
 

@@ -74,7 +74,7 @@ extension InputAccount {
           && report.verdict != .violates
           && context.tally.badLines == context.tally.gaps
       case (.omittedEntries, _), (.omittedFollowers, _): report.damage.isEmpty
-      case (.uncountedCopies, _), (.uncountedVotes, _): report.verdict == .conforms
+      case (.uncountedCopies, _), (.uncountedVotes, _), (.unexplainedEntries, _): report.verdict == .conforms
       case (.stepsAfterGap, _), (.operationsAfterGap, _): report.verdict != .violates
       default: true
       }
@@ -102,6 +102,8 @@ extension InputAccount {
       "\(who) has an entry that no line appended (\(place)), so its log was not checked just before that line."
     case .omittedEntries:
       "The logs were not followed from line to line, because \(who) has an entry that no line appended (\(place))."
+    case .unexplainedEntries:
+      "\(who) has an entry that no line appended (\(place)). That is a bug, unless it came with a snapshot."
     case .omittedFollowers:
       "The logs were not followed from line to line, because only leaders append entries (\(place))."
     case .undeclaredMessages: "The messages were not replayed in full."
@@ -126,6 +128,7 @@ extension InputAccount {
     case .unknownChangeIndex: "Record `configurationProposed` with its `index`."
     case .unknownChangeTerm: "Record its state when it becomes leader."
     case .omittedEntries, .omittedFollowers: "If no line is missing, pass --complete."
+    case .unexplainedEntries: "Record each `snapshotInstalled`."
     case .undeclaredMessages:
       #"If all are recorded, add "coverage":"whole" and "showsMessages":true to the header's dialect."#
     case .missingStart: "Record its `start` as a follower before them."
@@ -159,8 +162,9 @@ extension InputAccount {
 }
 
 extension CheckReport {
-  /// Nil unless a violation rests on reading the trace as written, or on the support that it lacks.
+  /// Nil unless a violation rests on reading the trace as written, on a printed vote, or on the support that it lacks.
   package var assumption: String? {
+    if restsOnPrintedVote { return "This assumes that the first vote was sent before the restart." }
     guard restsOnWriting else {
       return restsOnCount
         ? "This assumes that no change of the voters and no server's last lines are missing." : nil

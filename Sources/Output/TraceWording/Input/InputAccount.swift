@@ -86,9 +86,19 @@ package struct InputAccount {
 
   /// What was read, and what it could not show.
   package var coverage: String {
-    let undecided = report.verdict == .inconclusive ? nil : report.properties.first { $0.gaveUp != nil }
-    let limit = undecided.map { "\($0.kind.name) was not decided: \($0.gaveUp ?? "")." }
-    return [reading, scope, limit].compactMap { $0 }.joined(separator: " ")
+    [reading, scope, undecidedProperty].compactMap { $0 }.joined(separator: " ")
+  }
+
+  /// A property whose check was given up, or that clients' operations were recorded for and could not decide.
+  private var undecidedProperty: String? {
+    guard report.verdict != .inconclusive else { return nil }
+    if let property = report.properties.first(where: { $0.gaveUp != nil }) {
+      return "\(property.kind.name) was not decided: \(property.gaveUp ?? "")."
+    }
+    guard report.verdict == .conforms, !report.doubts.contains(where: { $0.property == .linearizability }),
+      let property = report.properties.first(where: \.hasUncheckedReads)
+    else { return nil }
+    return "\(property.kind.name) was not decided: no event shows \(Numerals.list(property.missing, "or"))."
   }
 
   /// Counts lines, logs or events, to which `scope` refers as "They".

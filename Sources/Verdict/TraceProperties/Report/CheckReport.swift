@@ -72,6 +72,8 @@ public struct CheckReport: Sendable {
   var leadsWithViolation = false
   /// Whether a commit was compared with the lines of another server.
   package internal(set) var comparesCommits = false
+  /// The first printed vote that counts as sent, although its server restarted before any line showed that.
+  var voteAssumedSent: SourcePosition?
   /// Whether a model's states lack a variable that the verdict `conforms` needs.
   var lacksVariables = false
   /// Whether the input is a model's behavior, which conforms only if a property of Figure 3 could be checked.
@@ -217,6 +219,8 @@ public struct PropertyResult: Sendable {
   public var missing: [String]
   /// Why the check was given up, if a limit of the checker left the property undecided.
   public var gaveUp: String?
+  /// Whether clients' reads were recorded, but some could not be checked for the reasons in `missing`.
+  package internal(set) var hasUncheckedReads = false
 
   public init(kind: PropertyKind, status: PropertyStatus, facts: Int, violationCount: Int, missing: [String])
   {

@@ -57,6 +57,11 @@ package struct WrittenReading: Sendable {
 }
 
 extension CheckReport {
+  /// Whether the only violations are second votes, of which one assumes that a printed vote was sent.
+  package var restsOnPrintedVote: Bool {
+    violations.allSatisfy { $0.kind == .oneVotePerTerm }
+      && violations.contains { $0.witnesses.first?.position == voteAssumedSent }
+  }
 
   /// Whether a violation assumes that no line is missing, although the trace does not declare it.
   package var restsOnWriting: Bool { violations.contains(where: writtenReading.dependentViolations.contains) }

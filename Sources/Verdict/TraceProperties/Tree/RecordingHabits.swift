@@ -14,6 +14,8 @@ struct RecordingHabits: Sendable {
   private(set) var followersAppend = false
   private var firstServer: ServerID?
   private(set) var hasSeveralServers = false
+  /// The first line of a complete trace with an entry that no line appended.
+  private(set) var unexplainedEntry: UnusedEvidence?
   // These are about sources that are read as written.
   private var shownOmissions = Omissions()
   private var firstAppend: UnusedEvidence?
@@ -63,6 +65,11 @@ struct RecordingHabits: Sendable {
     if event.server != firstServer { hasSeveralServers = true }
     if context.state.log.change.isUnexplained, context.dialect.isReadAsWritten {
       shownOmissions.add(of: event.server, after: context.state.log.change.lastExact, before: event.position)
+    }
+    let recordsEveryAppend =
+      context.dialect.isComplete && !context.dialect.showsMessages && !context.dialect.isExcerpt
+    if context.state.log.change.isUnexplained, recordsEveryAppend, unexplainedEntry == nil {
+      unexplainedEntry = UnusedEvidence(.unexplainedEntries, server: event.server, at: event.position)
     }
     switch event.kind {
     case .roleChanged(.follower): if context.state.before.role == .leader { showsStepDown = true }

@@ -24,6 +24,8 @@ public struct ConformanceResult: Sendable {
   package internal(set) var checkedMessages = 0
   /// Whether some lines between those messages show a server's state.
   package internal(set) var showsStates = false
+  /// The first printed vote that counts as sent, although its server restarted before any line showed that.
+  package internal(set) var voteAssumedSent: SourcePosition?
   /// A declared divergence because of which a recording of every message was not replayed.
   package internal(set) var unsupportedDivergence: Divergence?
 

@@ -80,7 +80,11 @@ extension Step {
       witnesses: [earlier.witness, line], blamed: event.position)
     // A program that prints its vote for another server says that it has given that vote.
     let isGiven = dialect.isFromPrints && earlier.candidate != event.server
-    if isOfThisProcess || earlier.isStored || isGiven {
+    let isProven = isOfThisProcess || earlier.isStored
+    if isGiven, !isProven, shared.findings.result.voteAssumedSent == nil {
+      shared.findings.result.voteAssumedSent = earlier.witness.position
+    }
+    if isProven || isGiven {
       group.secondVotes.prove(found, ballot)
     } else if isComplete || !dialect.reusesIdentities {
       group.secondVotes.suspected.append((ballot, earlier.candidate, found))
