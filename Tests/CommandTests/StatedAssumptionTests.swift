@@ -13,7 +13,9 @@ struct StatedAssumptionTests {
   func `A printed vote before a restart is assumed to be sent`(restarts: Bool) throws {
     let restart = restarts ? ["n2 crashed", "n2 started on :8000"] : []
     let first = ["n1 became candidate in term 1", "n2 granted vote to n1 in term 1"]
-    let second = ["n3 became candidate in term 1", "n2 granted vote to n3 in term 1", "n3 became leader in term 1"]
+    let second = [
+      "n3 became candidate in term 1", "n2 granted vote to n3 in term 1", "n3 became leader in term 1",
+    ]
     let outcome = try check(first + restart + second, "--trust-guess")
     #expect(outcome.status == 1)
     #expect(outcome.words.contains("This assumes that the first vote was sent") == restarts)

@@ -34,7 +34,9 @@ extension Ruling {
   mutating func considerWrittenReading() {
     frame.reservation = frame.reservation ?? frame.writtenReading.openViolation.map { .omittedLines($0) }
     let unexplained = frame.writtenReading.habits.values.compactMap(\.unexplainedEntry)
-    if let first = unexplained.min(by: { $0.position < $1.position }) { frame.unusedEvidence.insert(first, at: 0) }
+    if let first = unexplained.min(by: { $0.position < $1.position }) {
+      frame.unusedEvidence.insert(first, at: 0)
+    }
     guard let omission = frame.writtenReading.omission,
       !frame.writtenReading.habits.values.allSatisfy(\.showsMessages)
     else { return }
