@@ -95,8 +95,7 @@ package struct InputAccount {
     if let property = report.properties.first(where: { $0.gaveUp != nil }) {
       return "\(property.kind.name) was not decided: \(property.gaveUp ?? "")."
     }
-    guard report.verdict == .conforms, !report.doubts.contains(where: { $0.property == .linearizability }),
-      let property = report.properties.first(where: \.hasUncheckedReads)
+    guard report.verdict == .conforms, let property = report.properties.first(where: \.hasUncheckedReads)
     else { return nil }
     return "\(property.kind.name) was not decided: no event shows \(Numerals.list(property.missing, "or"))."
   }
