@@ -20,7 +20,8 @@ struct RecentShapeTests {
     var shapes = RecentShapes<Int>()
     let letters = Array("abcdefghijklmnopqrstuvwxyz".utf8)
     let lines = letters.flatMap { first in letters.map { Array("a line of ".utf8) + [first, $0] } }
-    for _ in 0..<100 { _ = shapes.value(for: lines[0].span) { 0 } }
+    let other = Array("another line".utf8)
+    for _ in 0..<100 { _ = shapes.value(for: other.span) { 0 } }
     for (first, second) in lines.prefix(26).flatMap({ first in lines.map { (first, $0) } }) {
       var searchCount = 0
       for line in [first, second, first, second, first, second] {

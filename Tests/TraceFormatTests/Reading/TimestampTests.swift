@@ -6,14 +6,16 @@ import Testing
   private static func read(_ text: String) -> Timestamp? {
     let bytes = Array(text.utf8)
     let time = Timestamp.read(bytes.span)
-    #expect(time?.hasSeconds != true || Timestamp.mayShowSeconds(bytes.span), "\(text)")
+    let isSearched = Timestamp.mayShowSeconds(bytes.span)
+    #expect(isSearched || time?.hasSeconds != true, "\(text)")
     return time
   }
 
   @Test(arguments: ["000123 S1 -> S2 PLI: 10 PLT: 2", "at 12:05, cmd 1234567", ""])
   func `Most prints are not searched for a time`(text: String) {
     let bytes = Array(text.utf8)
-    #expect(!Timestamp.mayShowSeconds(bytes.span))
+    let isSearched = Timestamp.mayShowSeconds(bytes.span)
+    #expect(!isSearched)
   }
 
   private static func iso(_ text: String) -> String? {
