@@ -11,6 +11,7 @@ extension CheckReport {
     if case .undecidedRestart(let restart, _)? = reservation {
       found[restart.group, default: CheckedData()].mayBeViolated = true
     }
+    for group in groupsViolatingInOrder { found[group, default: CheckedData()].mayBeViolated = true }
     for violation in violations {
       found[violation.group, default: CheckedData()].add(violation, isProven: verdict == .violates)
     }

@@ -128,7 +128,7 @@ extension InputAccount {
     case .unknownChangeIndex: "Record `configurationProposed` with its `index`."
     case .unknownChangeTerm: "Record its state when it becomes leader."
     case .omittedEntries, .omittedFollowers: "If no line is missing, pass --complete."
-    case .unexplainedEntries: "Record each `snapshotInstalled`."
+    case .unexplainedEntries: "Record each `snapshotInstalled`, before the lines that show its entries."
     case .undeclaredMessages:
       #"If all are recorded, add "coverage":"whole" and "showsMessages":true to the header's dialect."#
     case .missingStart: "Record its `start` as a follower before them."

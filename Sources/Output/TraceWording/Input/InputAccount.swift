@@ -95,7 +95,9 @@ package struct InputAccount {
     if let property = report.properties.first(where: { $0.gaveUp != nil }) {
       return "\(property.kind.name) was not decided: \(property.gaveUp ?? "")."
     }
-    guard report.verdict == .conforms, let property = report.properties.first(where: \.hasUncheckedReads)
+    let isToldAsGap = report.unusedEvidence.contains { $0.reason == .operationsAfterGap }
+    guard report.verdict == .conforms, !isToldAsGap,
+      let property = report.properties.first(where: \.hasUncheckedReads)
     else { return nil }
     return "\(property.kind.name) was not decided: no event shows \(Numerals.list(property.missing, "or"))."
   }

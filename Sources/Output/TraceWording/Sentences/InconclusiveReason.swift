@@ -112,6 +112,13 @@ package struct InconclusiveReason {
         detail:
           "may be out of order, and a violation appears only if the file's order is right. "
           + "Pass the log's files separately, as the server wrote them.")
+    case .doubtedWipe(let file, let line):
+      self.init(
+        "unknownOrder", "the order of some events is unknown", at: Place(file: file, line: line),
+        detail:
+          "may be out of order, and the cluster was re-created only if this server's empty start came after its other lines. "
+          + "Otherwise the server kept its data, and the others lost theirs. Copy its data directory before you change it."
+      )
     case .killedInstance(let instance):
       let (line, name) = (symbols.located(instance.line), Sentences(symbols: symbols).name(instance.server))
       self.init(

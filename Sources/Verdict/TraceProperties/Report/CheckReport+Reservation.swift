@@ -9,6 +9,8 @@ extension CheckReport {
     case unknownOrder(file: String)
     /// The proof of a violation relies on the order of lines around this one, and that order is in doubt.
     case timeGoesBack(file: String, line: Int)
+    /// The cluster was re-created only if the lines from this one on follow their server's other lines.
+    case doubtedWipe(file: String, line: Int)
     /// A violation appeared that the lines of a killed process would explain.
     case killedInstance(KilledInstance)
     /// The recorder could not read some messages, for this reason.

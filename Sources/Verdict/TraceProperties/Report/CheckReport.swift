@@ -74,6 +74,8 @@ public struct CheckReport: Sendable {
   package internal(set) var comparesCommits = false
   /// The first printed vote that counts as sent, although its server restarted before any line showed that.
   var voteAssumedSent: SourcePosition?
+  /// The groups that violate safety, unless another order of the lines divides them into lifetimes differently.
+  package internal(set) var groupsViolatingInOrder: Set<GroupID> = []
   /// Whether a model's states lack a variable that the verdict `conforms` needs.
   var lacksVariables = false
   /// Whether the input is a model's behavior, which conforms only if a property of Figure 3 could be checked.

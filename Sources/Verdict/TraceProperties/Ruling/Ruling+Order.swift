@@ -26,6 +26,8 @@ extension Ruling {
       frame.reservation = .unknownOrder(file: file)
     } else if let place = objectToDisorder(lifetimes).map(symbols.located) {
       frame.reservation = .timeGoesBack(file: symbols.path(of: place.file), line: Int(place.line))
+    } else if frame.reservation == nil, !hasProof, let place = doubtedWipe(among: lifetimes) {
+      frame.reservation = .doubtedWipe(file: symbols.path(of: place.file), line: Int(place.line))
     } else if frame.reservation == nil, let first = doubts.unread.min(by: { $0.file < $1.file }) {
       let count = doubts.unread.reduce(0) { $0 + $1.lines.count }
       frame.reservation = .unreadElectionLines(count: count, file: first.file, first: first.lines)
@@ -57,7 +59,19 @@ extension Ruling {
       Objection(need: Self.lackOfOrder.need, coversSort: true),
       toViolations: { lifetimes.dependsOnOrder($0.group) },
       toSteps: { lifetimes.dependsOnOrder($0.group) })
+    frame.groupsViolatingInOrder = Set(violations.map(\.group) + steps.map(\.group))
     return place
+  }
+
+  /// The first line of a part that is in no known order with the rest of its log, and has a start that is taken for a wipe.
+  ///
+  /// That start may be the server's first. It then kept its state, and the new lifetime hides what the others lost.
+  private func doubtedWipe(among lifetimes: ClusterLifetimes) -> SourcePosition? {
+    let starts = lifetimes.later.filter { $0.origin == .wipe }.flatMap(\.beginnings)
+    let place = frame.orderDoubts.first { place in
+      place.cause == .progressGoesBack && starts.contains { $0.position.file == place.position.file }
+    }
+    return place.map { symbols.located($0.position) }
   }
 
   /// The pages of an export that could not be joined may divide the lines of one instant at random.
