@@ -10,7 +10,7 @@ package struct LiveText {
   /// False for a test, and for logs that may have no common history.
   private let hasState: Bool
 
-  private var limits: ScreenLimits { options.isDetailed ? .unlimited : ScreenLimits() }
+  private var limits: ScreenLimits { options.isDetailed ? .unlimited : .standard }
 
   package init(_ result: CheckResult, options: TextOptions) {
     (report, context, self.options) = (result.report, ReportContext(result), options)

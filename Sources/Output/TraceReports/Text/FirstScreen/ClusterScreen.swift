@@ -40,12 +40,13 @@ struct ClusterScreen {
       height: min(height + extra, briefHeight ?? .max), width: frame.whole.options.width, refills: true
     ) {
       limits in
-      top + [servers(limits)] + sections(limits) + [
-        unexplained(limits), earlier(limits),
-        frame.ending(
-          limits,
-          request: account.paste.map { _ in words.request(forAllLogsOf: situation, isBrief: limits.notes == 0)
-          }),
+      top + [
+        servers(limits),
+        limits.cached(.faults) { TextPage(width: frame.whole.options.width, joining: sections(limits)) },
+        limits.cached(.unexplained) { unexplained(limits) }, earlier(limits),
+        frame.ending(limits) {
+          account.paste.map { _ in words.request(forAllLogsOf: situation, isBrief: limits.notes == 0) }
+        },
       ]
     }
   }
@@ -77,7 +78,7 @@ struct ClusterScreen {
   private var state: TextPage { frame.section { $0.state(of: account) } }
 
   private func servers(_ limits: ScreenLimits) -> TextPage {
-    frame.section { page in
+    frame.section(.servers, limits) { page in
       // The rows of a paste repeat its errors, so they give way first.
       guard !account.rows.isEmpty, account.paste == nil || limits.findings > 2 else { return }
       if let title = account.rowsTitle { page.paragraph(title) }
@@ -208,7 +209,7 @@ struct ClusterScreen {
   }
 
   private func earlier(_ limits: ScreenLimits) -> TextPage {
-    frame.section { page in
+    frame.section(.earlier, limits) { page in
       let cited = limits.isDetailed ? [] : findings.prefix(1).flatMap { support(of: $0, limits) }
       let chosen = account.earlier(atMost: limits.incidents)
       let shown = chosen.filter { past in !cited.contains { !($0 is Problem) && $0.mainLine == past.line } }

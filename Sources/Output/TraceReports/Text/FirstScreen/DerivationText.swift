@@ -69,7 +69,7 @@ struct DerivationText {
     let stated = headline.cluster?.warnings ?? diagnosis.notableWarnings
     let leading = incident == nil ? stated.first { $0.missingStep != nil } ?? stated.first : nil
     all += (isWhole ? diagnosis.warnings.withoutIncidents : leading.asList).map {
-      builder.derive($0, facts: isWhole ? .max : ScreenLimits().findings, in: groups)
+      builder.derive($0, facts: isWhole ? .max : ScreenLimits.standard.findings, in: groups)
     }
     for group in groups where isWhole && group.ledger != nil {
       all += group.shownLeaderships.map { builder.derive(leadership: $0, in: group) }

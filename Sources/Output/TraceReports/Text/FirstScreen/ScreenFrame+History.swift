@@ -57,7 +57,7 @@ extension ScreenFrame {
 
   /// What to do to a cluster whose violation comes from a server's lost or damaged data.
   func repair(_ limits: ScreenLimits) -> TextPage {
-    section { page in
+    section(.repair, limits) { page in
       let (loss, endangering) = (
         diagnosis.cluster?.incidents.lossOfState, headline.violatedCluster?.endangering
       )
@@ -90,7 +90,7 @@ extension ScreenFrame {
 
   /// Deviations are harmless, so they get the room that other warnings leave.
   func warnings(_ limits: ScreenLimits) -> TextPage {
-    section { page in
+    section(.warnings, limits) { page in
       let shown = shownWarnings(limits)
       let needsRemedy = headline.cluster?.current.isEmpty == true && report.reservation == nil
       warningList(limits).write(shown, withRemedy: needsRemedy, to: &page)
@@ -102,7 +102,7 @@ extension ScreenFrame {
   /// Nil unless the group is a test's, and has chapters.
   private func chapters(of group: GroupID, _ limits: ScreenLimits) -> TextPage? {
     guard let whole = report.chaptersOfTest(in: group, context.symbols) else { return nil }
-    return cache.page(.chapters(group, lines: limits.chapterLines)) {
+    return limits.cached(.chapters(group)) {
       let told = ChapterWords(whole.fitted(toLines: limits.chapterLines), sentences)
       return section { page in
         StoryList(rows: rows, symbols: context.symbols, hasChapters: true).write(told.steps, to: &page)

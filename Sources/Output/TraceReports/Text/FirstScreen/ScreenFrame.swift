@@ -10,7 +10,6 @@ struct ScreenFrame {
   @Indirect private(set) var input: InputAccount
   let words: StatisticsSentences
   let rows: EventRows
-  let cache = SectionCache()
 
   var report: CheckReport { whole.report }
   var context: ReportContext { whole.context }
@@ -26,6 +25,13 @@ struct ScreenFrame {
   }
 
   func section(_ write: (inout TextPage) -> Void) -> TextPage { TextPage(width: whole.options.width, write) }
+
+  /// A section that is laid out again only when a limit that it reads has changed.
+  func section(_ name: SectionCache.Section, _ limits: ScreenLimits, _ write: (inout TextPage) -> Void)
+    -> TextPage
+  {
+    limits.cached(name) { section(write) }
+  }
 
   /// The most detailed page that fits the height; quoted lines get half a screen more.
   func fitted(_ sections: (ScreenLimits) -> [TextPage]) -> TextPage {
@@ -53,12 +59,9 @@ struct ScreenFrame {
 
   /// What fails the command, what was and was not read, and the next command.
   ///
-  /// - Parameter request: the command that collects more input, which takes the place of the next one.
-  func ending(_ limits: ScreenLimits, request: (text: String, command: String)? = nil) -> TextPage {
-    guard request == nil else { return newEnding(limits, request: request) }
-    return cache.page(.ending(remarks: limits.remarks, wrapsCommand: limits.wrapsCommand)) {
-      newEnding(limits, request: nil)
-    }
+  /// - Parameter request: returns the command that collects more input, which takes the place of the next one.
+  func ending(_ limits: ScreenLimits, request: () -> (text: String, command: String)? = { nil }) -> TextPage {
+    limits.cached(.ending) { newEnding(limits, request: request()) }
   }
 
   private func newEnding(_ limits: ScreenLimits, request: (text: String, command: String)?) -> TextPage {

@@ -1,52 +1,28 @@
-/// The limits on each part of a screen, which shrink in stages until the report fits.
-struct ScreenLimits: Sendable {
-  static let standard = ScreenLimits()
-  /// No limits, for `--details`.
-  static let unlimited = ScreenLimits(
-    steps: .max, textLines: .max, warnings: .max,
-    explainedWarnings: .max, findings: .max, findingLines: .max, groups: .max, leaders: .max, notes: .max,
-    chapterLines: .max,
-    remarks: .max, evidence: .max, quotationLines: .max, incidents: .max, errors: .max, advice: .max)
+/// The budget within which a screen is being laid out, which shrinks in stages until the report fits.
+@dynamicMemberLookup
+struct ScreenLimits {
+  static var standard: ScreenLimits { ScreenLimits(budget: .standard) }
+  static var unlimited: ScreenLimits { ScreenLimits(budget: .unlimited) }
 
-  /// The events of a story.
-  private(set) var steps = 12
-  /// Whether a story includes the events that are neither cause nor proof.
-  private(set) var showsContext = true
-  /// The lines of any other paragraph.
-  private(set) var textLines = 4
-  private(set) var warnings = 5
-  /// How many warnings are followed by their usual cause.
-  private(set) var explainedWarnings = 2
-  /// The findings of each warning, and the lines of text for each.
-  private(set) var findings = 3
-  private(set) var findingLines = 5
-  private(set) var groups = 3
-  /// The rows of each group's table of leaders, and the remarks below it.
-  private(set) var leaders = 10
-  private(set) var notes = 4
-  /// The lines of the chapters that a test has in place of that table.
-  private(set) var chapterLines = 20
-  /// How many answers `stats` shows below the warnings.
-  private(set) var answers = 8
-  /// The remarks on what was not read.
-  private(set) var remarks = 3
-  /// The rows of an incident, and the lines of text for each.
-  private(set) var evidence = 5
-  private(set) var quotationLines = 6
-  /// How many further incidents get a row.
-  private(set) var incidents = 5
-  /// The rows of a digest of errors.
-  private(set) var errors = 5
-  /// The paragraphs of an incident's advice: how to confirm the cause, how to repair it, and the source.
-  private(set) var advice = 3
+  private let budget: ScreenBudget
+  /// Nil if the screen is laid out only once.
+  private let cache: SectionCache?
 
-  /// Whether the next command may continue on a second line.
-  private(set) var wrapsCommand = true
+  private init(budget: ScreenBudget, cache: SectionCache? = nil) {
+    self.budget = budget
+    self.cache = cache
+  }
 
-  /// Whether the errors of a paste that only follow from its fault are explained too.
-  private(set) var showsConsequences = true
+  subscript<Value: Equatable>(dynamicMember limit: KeyPath<ScreenBudget, Value>) -> Value {
+    let value = budget[keyPath: limit]
+    cache?.noteDependency { $0[keyPath: limit] == value }
+    return value
+  }
 
-  var isDetailed: Bool { notes == .max }
+  /// Lays out a section, unless an earlier stage has done so with the same values of the limits that it reads.
+  func cached(_ section: SectionCache.Section, layout: () -> TextPage) -> TextPage {
+    cache?.page(section, within: budget, layout: layout) ?? layout()
+  }
 
   /// Lays out the sections with the largest limits that fit a height.
   ///
@@ -54,8 +30,12 @@ struct ScreenLimits: Sendable {
   static func page(height: Int, width: Int, refills: Bool = false, sections: (ScreenLimits) -> [TextPage])
     -> TextPage
   {
+    let stages = ScreenBudget.stages
+    let cache = SectionCache()
     func layout(_ cuts: [Int]) -> TextPage {
-      TextPage(width: width, joining: sections(cuts.reduce(into: ScreenLimits()) { stages[$1](&$0) }))
+      let budget = cuts.reduce(into: ScreenBudget.standard) { stages[$1](&$0) }
+      let limits = ScreenLimits(budget: budget, cache: cache)
+      return limits.cached(.screen) { TextPage(width: width, joining: sections(limits)) }
     }
     var (cuts, page) = ([Int](), layout([]))
     while page.height > height, cuts.count < stages.count {
@@ -68,28 +48,4 @@ struct ScreenLimits: Sendable {
     }
     return page
   }
-
-  /// The reductions in order: what `--details` also shows is cut first, and the proof last.
-  private static let stages: [@Sendable (inout Self) -> Void] = [
-    { $0.explainedWarnings = 1 }, { $0.findings = 2 }, { $0.wrapsCommand = false }, { $0.notes = 3 },
-    { $0.answers = 5 }, { $0.leaders = 7 }, { $0.chapterLines = 17 }, { $0.chapterLines = 15 },
-    { $0.chapterLines = 14 }, { $0.chapterLines = 13 },
-    { $0.groups = 2 }, { $0.answers = 3 }, { $0.findings = 1 },
-    { $0.errors = 3 }, { $0.incidents = 3 }, { $0.evidence = 4 }, { $0.showsConsequences = false },
-    { $0.notes = 2 }, { $0.leaders = 5 }, { $0.chapterLines = 12 }, { $0.chapterLines = 11 },
-    { $0.warnings = 3 }, { $0.remarks = 2 },
-    { $0.notes = 1 }, { $0.answers = 2 }, { $0.findingLines = 3 }, { $0.groups = 1 }, { $0.steps = 9 },
-    { $0.explainedWarnings = 0 }, { $0.evidence = 3 }, { $0.advice = 2 }, { $0.errors = 2 },
-
-    { $0.leaders = 3 }, { $0.chapterLines = 10 }, { $0.chapterLines = 9 }, { $0.chapterLines = 8 },
-    { $0.chapterLines = 7 }, { $0.chapterLines = 6 }, { $0.chapterLines = 5 }, { $0.warnings = 2 },
-    { $0.answers = 1 }, { $0.showsContext = false }, { $0.steps = 7 }, { $0.steps = 6 },
-    { $0.errors = 1 }, { $0.evidence = 2 }, { $0.incidents = 2 }, { $0.findingLines = 2 },
-    { $0.warnings = 1 },
-    { $0.evidence = 1 }, { $0.textLines = 2 }, { $0.notes = 0 },
-    { $0.leaders = 2 }, { $0.chapterLines = 4 }, { $0.chapterLines = 3 }, { $0.incidents = 1 },
-    { $0.incidents = 0 }, { $0.answers = 0 }, { $0.remarks = 1 }, { $0.steps = 5 }, { $0.steps = 4 },
-    { $0.leaders = 1 }, { $0.errors = 0 }, { $0.quotationLines = 2 }, { $0.advice = 1 },
-    { $0.textLines = 1 }, { $0.steps = 3 }, { $0.steps = 2 },
-  ]
 }

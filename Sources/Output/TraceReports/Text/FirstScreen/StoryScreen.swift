@@ -34,13 +34,14 @@ struct StoryScreen {
 
   private func body(_ limits: ScreenLimits) -> [TextPage] {
     guard let story = frame.headline.story else { return [frame.warnings(limits)] + frame.leaders(limits) }
+    if let account = frame.headline.violatedCluster { return body(of: story, in: account, limits) }
     let failures = frame.section { page in
       let shown = story.failures.prefix(limits.warnings)
       list.write(Array(shown), to: &page)
       Self.writeRest(story.failures.count - shown.count, "more failed test", to: &page)
     }
-    let (lines, conclusion) = ([failures, steps(of: story, limits)], conclusion(of: story, limits))
-    if let account = frame.headline.violatedCluster { return body(of: story, in: account, limits) }
+    let lines = [failures, steps(of: story, limits)]
+    let conclusion = conclusion(of: story, limits)
     guard !isViolation else {
       let needsRepair = frame.context.symbols.run.kind != .test && frame.report.verdict == .violates
       return lines + [conclusion] + (needsRepair ? [frame.repair(limits)] : [])
@@ -57,21 +58,22 @@ struct StoryScreen {
   /// An operator needs the cluster's state, the data at risk, the cause and the action; the proof follows.
   private func body(of story: RunStory, in account: ClusterAccount, _ limits: ScreenLimits) -> [TextPage] {
     // The proof must keep its room.
-    let isBrief = limits.textLines < ScreenLimits.standard.textLines
-    var told = story
-    if isBrief { told.remarks = Array(story.remarks.prefix(1)) }
-    let action = frame.section { page in
+    var isBrief: Bool { limits.textLines < ScreenLimits.standard.textLines }
+    let state = frame.section(.state, limits) { $0.state(of: account, isBrief: isBrief) }
+    var action = frame.section(.cause, limits) { page in
+      var told = story
+      if isBrief { told.remarks = Array(story.remarks.prefix(1)) }
       if let incident = account.endangering { page.dataAtRisk(in: incident, frame.words) }
       writeCause(of: told, to: &page)
-      page.append(frame.repair(limits))
     }
+    action.append(frame.repair(limits))
     var proof = steps(of: story, limits)
-    proof.append(frame.section { writeRule(of: story, limits, to: &$0) })
-    return [frame.section { $0.state(of: account, isBrief: isBrief) }, action, proof]
+    proof.append(frame.section(.rule, limits) { writeRule(of: story, limits, to: &$0) })
+    return [state, action, proof]
   }
 
   func steps(of story: RunStory, _ limits: ScreenLimits) -> TextPage {
-    frame.section { page in
+    frame.section(.steps, limits) { page in
       // Facts that blame no step are few, and say little unless all are shown.
       let plain = story.steps.contains(where: \.isWrong) ? 1 : story.steps.count
       let count =
@@ -85,7 +87,7 @@ struct StoryScreen {
 
   /// The cause, the rule, where to look, and what else is violated.
   func conclusion(of story: RunStory, _ limits: ScreenLimits) -> TextPage {
-    frame.section { page in
+    frame.section(.conclusion, limits) { page in
       writeCause(of: story, to: &page)
       writeRule(of: story, limits, to: &page)
     }

@@ -63,7 +63,7 @@ public struct StatisticsText {
   /// The incidents and the errors of a cluster, which take as many lines as there are of them.
   private func errorSections(of group: StatisticsReport.Group) -> [TextPage] {
     let situation = IncidentSections(group: group, words: words, rows: rows, limits: .unlimited)
-    let brief = IncidentSections(group: group, words: words, rows: rows, limits: ScreenLimits())
+    let brief = IncidentSections(group: group, words: words, rows: rows, limits: .standard)
     let rates = section {
       RateTable(group.situation?.rates ?? [], words: words, clock: rows.clock).write(
         isDetailed: options.isDetailed, to: &$0)
