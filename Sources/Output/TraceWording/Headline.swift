@@ -32,7 +32,7 @@ package struct Headline {
     word = report.verdict.rawValue.uppercased()
     let behavior = BehaviorAccount(report, context: context)
     self.behavior = behavior
-    let hasHistory = behavior == nil && Self.hasOneHistory(report)
+    let hasHistory = behavior == nil && report.hasOneHistory
     let account =
       hasHistory && context.symbols.run.kind != .test ? ClusterAccount(report, context: context) : nil
     assessment = Assessment(report, context: context, account: account)
@@ -96,14 +96,6 @@ package struct Headline {
     let isOwnRun = chapters.recording.isOwnRun && !result.symbols.run.declaresKind
     let hasIncident = !isOwnRun && (cluster?.current.isEmpty == false || cluster?.state == .outage)
     return isRoutine && !hasFinding && !hasIncident ? chapters : nil
-  }
-
-  /// False if the files may be of separate runs or clusters, which have no common state.
-  private static func hasOneHistory(_ report: CheckReport) -> Bool {
-    switch report.reservation {
-    case .separateRuns?, .undecidedRestart?: false
-    default: true
-    }
   }
 
   /// - Parameter isBrief: whether to name only what was checked.

@@ -22,11 +22,7 @@ public struct Diagnosis: Sendable {
 
   /// The phases of the cluster; nil for a test or a model, and if the logs may have no common history.
   package func course(_ report: CheckReport, _ symbols: TraceSymbols) -> ClusterCourse? {
-    switch report.reservation {
-    case .separateRuns?, .undecidedRestart?: return nil
-    default: break
-    }
-    guard mayShowLeader, symbols.run.kind != .test else { return nil }
+    guard report.hasOneHistory, mayShowLeader, symbols.run.kind != .test else { return nil }
     return decidedCourse ?? statistics.flatMap { ClusterCourse($0, warnings: warnings, symbols) }
   }
 
@@ -132,6 +128,7 @@ public struct Diagnosis: Sendable {
       warning.kind == .suspectedLostWrites
         && report.violations.contains { $0.group == warning.group && $0.kind.isAboutCommittedEntries }
     }
+    if case .doubtedWipe? = report.reservation { warnings.removeAll { $0.kind == .clusterRecreated } }
     Self.merge(Self.suspicions(report, assumedStarts), into: &warnings)
     let refuted = Set(report.conformance?.refutations.map(\.position) ?? [])
     warnings.removeAll { $0.kind == .suspectedSecondVote && $0.evidence.contains(where: refuted.contains) }

@@ -34,4 +34,12 @@ extension CheckReport {
     /// This line appends an entry at index 0, which stands for an empty log.
     case countsFromZero(SourcePosition)
   }
+
+  /// False if it is open which lines belong to one run or cluster, so that they give no state.
+  package var hasOneHistory: Bool {
+    switch reservation {
+    case .separateRuns?, .undecidedRestart?, .doubtedWipe?: false
+    default: true
+    }
+  }
 }

@@ -35,7 +35,7 @@ extension ScreenFrame {
   var undecidedPage: TextPage? {
     guard diagnosis.story == nil else { return nil }
     switch report.reservation {
-    case .separateRuns?: break
+    case .separateRuns?, .doubtedWipe?: break
     case .undecidedRestart(let restart, _)?:
       if case .unseen = restart.kind { break }
       return fitted { [verdict, precaution, warnings($0)] + leaders($0) + [ending($0)] }
