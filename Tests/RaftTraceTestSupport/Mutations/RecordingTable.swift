@@ -14,14 +14,14 @@ public struct RecordingTable {
   private static let listed: KeyValuePairs = [
     "vote-twice": "votes twice",
     "vote-any-log": "votes for an outdated log",
-    "count-stale-votes": "counts old votes",
+    "count-stale-votes": "counts an earlier term's votes",
     "forget-vote-on-restart": "restarts without its vote",
     "lose-log-on-restart": "restarts without its log",
     "no-prev-term-check": "ignores `prevLogTerm`",
     "truncate-always": "truncates without a conflict",
-    "ack-off-by-one": "acknowledges too much",
+    "ack-off-by-one": "acknowledges one entry too many",
     "commit-no-quorum": "commits without a quorum",
-    "commit-old-term": "commits an earlier term",
+    "commit-old-term": "commits an earlier term's entry",
     "commit-by-own-log": "commits unverified entries",
   ]
 
