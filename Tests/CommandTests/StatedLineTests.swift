@@ -40,6 +40,12 @@ struct StatedLineTests {
     #expect(outcome.status == 64 && outcome.output.isEmpty && outcome.errors.contains(cause), "\(outcome)")
   }
 
+  @Test func `The suggested options tell the servers of a short log apart`() throws {
+    let lines = "[1] became leader in term 1|[2] became leader in term 1"
+    let options = try #require(try run("check", lines).words.firstMatch(of: /as in (--[^']*'[^']*')/)).1
+    #expect(try run("check \(options)", lines).output.hasPrefix("VIOLATES ElectionSafety"))
+  }
+
   @Test func `The suggested option finds what the guess did not read`() throws {
     let lines = Self.election + "S0 T1 apply slot[2] = 55|S1 T1 apply slot[2] = 93"
     let outcome = try run("check --trust-guess", lines)

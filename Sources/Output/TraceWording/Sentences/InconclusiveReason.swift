@@ -348,7 +348,8 @@ package struct InconclusiveReason {
     case .openNumbering(let first):
       "shows it, but the records leave open whether the commit index counts from 0 or 1. Add --first-index \(first) or --first-index \(1 - first)."
     case .mergedServers:
-      "repeats the win of a term, and no server's name was found in it. Say where the name is, as in --line 'any=[{server}]'."
+      "repeats the win of a term, and no server's name was found in it. "
+        + "Say where the name is, as in --trust-guess --line 'any=[{server}]'."
     case .reportedDamage: "reports it. Print each server's term, role, log and commit index to find the step."
     case .uncheckedVote, .uncheckedLogStep: "is the likeliest such line."
     case .noServer:
