@@ -65,6 +65,34 @@ struct ThreadedCheckTests {
     #expect(try seen(usesThreads: true) == expected)
   }
 
+  @Test func `An analysis sees the changes of links before its event, and the reader does not wait for it`()
+    throws
+  {
+    let event = #"{"event":"observed","server":"n1"}"#
+    let period = ["down", "up"].flatMap { state in
+      [#"{"directive":"link","server":"n1","other":"n2","state":"\#(state)"}"#]
+        + Array(repeating: event, count: 10)
+    }
+    let header = #"{"format":"raft-trace","version":4,"dialect":{"isComplete":true}}"#
+    let lines = [header, event] + Array(repeating: period, count: 200).joined()
+    let symbols = TraceSymbols()
+    let source = ByteSource(bytes: Array(lines.joined(separator: "\n").utf8))
+    var input = try TraceInput(sources: [source], options: ReadingOptions(), symbols: symbols)
+    var counts: [Int] = []
+    var lead = 0
+    func analyze(_ events: [TraceEvent], _: TraceInput.Batch) {
+      for event in events {
+        let count = symbols.run.linkChangeCount(before: event.position, from: counts.last ?? 0)
+        counts.append(count)
+        let end = SourcePosition(file: event.position.file, line: 100_000)
+        if lead <= 1 { lead = symbols.run.linkChangeCount(before: end, from: count) - count }
+      }
+    }
+    input.forEachBatch(passTo: [analyze], usesThreads: true)
+    #expect(counts == [0] + (1...400).flatMap { Array(repeating: $0, count: 10) })
+    #expect(lead > 1)
+  }
+
   @Test("A violation keeps the text of its commands, however many follow", .long)
   func textOfCommands() throws {
     func applied(_ server: String, _ index: Int, _ command: String) -> String {

@@ -41,7 +41,7 @@ struct DirectiveInterpreter {
     case .ambiguous: symbols.doubt(server, other)
     case .displayName: symbols.setDisplayName(strings[.name].map { symbols.name($0) }, of: server)
     case .link:
-      symbols.run.testNotes.change(
+      symbols.run.change(
         .init(from: server, to: other), isCut: strings[.state] != "up", line: line, after: latestEvent)
     case .network: symbols.run.testNotes.isUnreliable = strings[.state] == "unreliable"
     case .testFailed:

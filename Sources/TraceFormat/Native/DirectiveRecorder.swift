@@ -88,7 +88,7 @@ struct DirectiveRecorder {
 
   /// The directives for the links that the test has changed before an event.
   mutating func linkDirectives(before event: TraceEvent) -> [NativeDirective] {
-    let count = symbols.run.testNotes.changeCount(before: event.position, from: recordedLinkChanges)
+    let count = symbols.run.linkChangeCount(before: event.position, from: recordedLinkChanges)
     guard count > recordedLinkChanges else { return [] }
     var links = cutLinks
     symbols.run.testNotes.apply(changes: recordedLinkChanges..<count, to: &links)

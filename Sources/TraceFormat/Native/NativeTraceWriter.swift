@@ -151,7 +151,7 @@ public struct NativeTraceWriter {
     source = recorder.number(ofSource: input)
     declare(dialect, ofSource: source)
     let writesLinks =
-      expectsBatches && symbols.run.testNotes.hasLinkChanges
+      expectsBatches && symbols.run.hasLinkChanges
       && admits(version: NativeDirective.Kind.link.version)
     guard writesLinks else { return write(events) }
     for event in events {

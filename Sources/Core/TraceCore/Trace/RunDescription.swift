@@ -10,14 +10,18 @@ package final class RunDescription {
   package var kind: RunKind? { willSet { gate.waitForAnalyses() } }
   /// Whether the user or the trace states the kind, so that it is not inferred.
   package var declaresKind = false { willSet { gate.waitForAnalyses() } }
+
+  /// Until the input ends, its links may be ahead of the event that an analysis has reached.
   package var testNotes: TestNotes {
-    _read { yield storedTestNotes }
-    _modify {
+    get { lockedTestNotes.withLock { $0 } }
+    set {
       gate.waitForAnalyses()
-      yield &storedTestNotes
+      lockedTestNotes.withLock { $0 = newValue }
     }
   }
-  private var storedTestNotes = TestNotes()
+  private let lockedTestNotes = Locked(TestNotes())
+  /// It changes behind the gate, so reading it needs no lock.
+  package private(set) var hasLinkChanges = false
 
   // Analyses use these two only at the end of the input, or while no other thread reads it.
 
@@ -39,6 +43,21 @@ package final class RunDescription {
   package var hasUnknownSystem = false
 
   init(gate: ChangeGate) { self.gate = gate }
+
+  /// Cuts or restores a link after an event.
+  ///
+  /// A test does so every few lines, so only the first change passes the gate.
+  package func change(_ link: TestNotes.Link, isCut: Bool, line: Int, after event: SourcePosition?) {
+    lockedTestNotes.withLock { $0.change(link, isCut: isCut, line: line, after: event) }
+    guard !hasLinkChanges, event != nil else { return }
+    gate.waitForAnalyses()
+    hasLinkChanges = true
+  }
+
+  /// How many changes of links precede a line, given that at least `count` do; later changes do not affect it.
+  package func linkChangeCount(before line: SourcePosition, from count: Int) -> Int {
+    hasLinkChanges ? lockedTestNotes.withLock { $0.changeCount(before: line, from: count) } : count
+  }
 
   /// Whether a source's messages are those that some program happens to print, so that a missing side means nothing.
   package func printsSomeMessages(_ dialect: SourceDialect) -> Bool {

@@ -48,7 +48,7 @@ package struct TestNotes: Sendable {
   }
 
   /// Cuts or restores a link after an event; a line that is read again adds nothing to the history.
-  package mutating func change(_ link: Link, isCut: Bool, line: Int, after event: SourcePosition?) {
+  mutating func change(_ link: Link, isCut: Bool, line: Int, after event: SourcePosition?) {
     if isCut { cutLinks.insert(link) } else { cutLinks.remove(link) }
     guard let event, changes.count < Self.changeMaximum else { return }
     if let last = changes.last, last.event.file != event.file || last.line >= line { return }
@@ -56,7 +56,7 @@ package struct TestNotes: Sendable {
   }
 
   /// How many changes of links precede a line, given that at least `count` do.
-  package func changeCount(before line: SourcePosition, from count: Int) -> Int {
+  func changeCount(before line: SourcePosition, from count: Int) -> Int {
     var count = count
     while count < changes.count, changes[count].event.file == line.file, changes[count].event < line {
       count += 1
@@ -79,8 +79,6 @@ package struct TestNotes: Sendable {
       all.append((changes[number].event, first..<number + 1, changes[number].isCut || earlier?.cuts == true))
     }
   }
-
-  package var hasLinkChanges: Bool { !changes.isEmpty }
 
   /// The periods in which the tester had cut a server off from a majority, in order.
   package func partitions(of server: ServerID, among voters: [ServerID]) -> [Partition] {

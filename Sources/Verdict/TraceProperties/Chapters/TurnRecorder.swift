@@ -41,7 +41,7 @@ struct TurnRecorder {
   /// Notes an event that is not yet recorded, and returns whether a turn precedes it.
   mutating func isTurn(before event: TraceEvent, _ context: EventContext) -> Bool {
     if context.dialect.isFromDeployedSystem || context.dialect.isGuess { recording.isOwnRun = false }
-    let passed = context.symbols.run.testNotes.changeCount(before: event.position, from: passedLinkChanges)
+    let passed = context.symbols.run.linkChangeCount(before: event.position, from: passedLinkChanges)
     let followsLinkChange = passed > passedLinkChanges
     passedLinkChanges = passed
     switch event.kind {
