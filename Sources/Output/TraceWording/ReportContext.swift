@@ -108,6 +108,16 @@ public struct ReportContext {
     symbols.run.kind == .test ? nil : ClusterCourse(statistics, symbols)
   }
 
+  /// Why statistics alone cannot show that a cluster has no fault; nil if they can, or if it has one.
+  package func doubt(aboutAllClearIn course: ClusterCourse) -> String? {
+    guard course.phase.state == .noFault else { return nil }
+    if course.group.hasEmptiedMajority { return "A majority of the servers restarted without their state." }
+    let isRecreated = symbols.run.lifetimes.beginning(of: course.group.group)?.origin == .wipe
+    let isDisordered = inputs.flatMap(\.tally.orderDoubts.places).contains { $0.cause != .filesNotAdjacent }
+    guard isRecreated, isDisordered else { return nil }
+    return "The cluster seems re-created, but some lines may be out of order."
+  }
+
   /// Whether every file has only journalctl's note that there are no entries.
   package var hasOnlyEmptyJournals: Bool { !inputs.isEmpty && emptyJournals.count == inputs.count }
 

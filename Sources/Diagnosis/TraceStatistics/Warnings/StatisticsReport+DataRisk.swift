@@ -50,6 +50,21 @@ extension StatisticsReport {
 extension StatisticsReport.Group {
   private var suspectedLosses: [ClusterWarning] { warnings.filter { $0.kind == .suspectedLostWrites } }
 
+  private var losses: [Incident] { incidents.filter { $0.impact == .lostState } }
+
+  private var members: [ServerID] {
+    history.finalState.voters ?? history.servers.filter { $0.state != .removed }.map(\.id)
+  }
+
+  /// Whether a majority has restarted without its state, at once or in turn; only a check shows whether that lost data.
+  package var hasEmptiedMajority: Bool { areMajority(losses, with: []) }
+
+  private func areMajority(_ losses: [Incident], with others: [ServerID]) -> Bool {
+    let emptied = losses.flatMap(\.culprits)
+    let count = members.count { emptied.contains(.server($0)) || others.contains($0) }
+    return count >= Quorum.majority(of: members.count)
+  }
+
   fileprivate var mayHaveLostData: Bool {
     !suspectedLosses.isEmpty || incidents.contains(where: isUnsettledLoss)
   }
@@ -62,19 +77,12 @@ extension StatisticsReport.Group {
 
   /// Nil unless servers lost their data, and either a leader lacks entries or they may have formed a majority.
   private func lostWrites(given checked: CheckedData) -> Incident? {
-    let losses = incidents.filter { $0.impact == .lostState }
-    let members = history.finalState.voters ?? history.servers.filter { $0.state != .removed }.map(\.id)
-    func areMajority(_ losses: [Incident]) -> Bool {
-      let emptied = losses.flatMap(\.culprits)
-      // The doubt about a violation may come from a member that has no log, and was wiped too.
-      let unseen = checked.mayBeViolated ? members.filter { !servers.contains($0) } : []
-      return members.count { emptied.contains(.server($0)) || unseen.contains($0) }
-        >= Quorum.majority(of: members.count)
-    }
+    // The doubt about a violation may come from a member that has no log, and was wiped too.
+    let unseen = checked.mayBeViolated ? members.filter { !servers.contains($0) } : []
     let lacksEntries = checked.mayLackCommits || !suspectedLosses.isEmpty
     let mayHaveViolation = checked.violation != nil || checked.mayBeViolated
     let inDoubt = mayHaveViolation ? losses : losses.filter(isUnsettledLoss)
-    guard !losses.isEmpty, lacksEntries || areMajority(inDoubt) else { return nil }
+    guard !losses.isEmpty, lacksEntries || areMajority(inDoubt, with: unseen) else { return nil }
     let leaders = suspectedLosses.flatMap(\.facts).all(ElectionWithoutEntries.self).map(\.server)
     let lacking = losses.flatMap(\.culprits).compactMap(\.server) + leaders + checked.lackingLeaders
     let others = members.filter { !lacking.contains($0) }

@@ -63,8 +63,10 @@ package struct ClusterAccount {
   /// What else the paragraph states, and the rest of a report need not repeat.
   private(set) var stated = StateParagraph.Stated()
 
+  private var isStateWithheld = false
+
   /// Nil if the logs do not show it.
-  package var state: Phase.State? { course.phase.state }
+  package var state: Phase.State? { isStateWithheld ? nil : course.phase.state }
   /// Whether something is wrong, so that further logs and the server to recover from matter.
   package var needsMore: Bool { !course.phase.faults.isEmpty || !current.isEmpty }
   /// The open incident that endangers the cluster's data.
@@ -84,6 +86,11 @@ package struct ClusterAccount {
   package init?(_ statistics: StatisticsReport, context: ReportContext) {
     guard let course = context.course(of: statistics) else { return nil }
     self.init(course, context: context)
+    guard let doubt = context.doubt(aboutAllClearIn: course) else { return }
+    isStateWithheld = true
+    sentence = doubt
+    remarks = ["To see whether data was lost, run raft-trace check on the same files."]
+    claims = []
   }
 
   private init(_ course: ClusterCourse, context: ReportContext) {
