@@ -5,14 +5,15 @@ import Testing
 @Suite("A clock that is set back does not make a split cluster look safe", .long)
 struct ClockStepTests {
   /// Runs a command on the sample with two leaders, after moving the first lines of the survivor's log ahead.
-  private func run(_ command: String, secondsAhead: Int) throws -> Sandbox.Outcome {
+  private func run(_ command: String, secondsAhead: Int, then next: String = "exit") throws -> Sandbox.Outcome
+  {
     let sandbox = try Sandbox()
     let lines = try PackageFile.text("samples/etcd-two-leaders/n1.log").split(separator: "\n")
     let early = lines.prefix(63).map { line in
       line.replacing(/T07:00:(\d\d)/) { "T07:00:\((Int($0.1) ?? 0) + secondsAhead)" }
     }
     try sandbox.write((early + lines.dropFirst(63)).joined(separator: "\n") + "\n", to: "n1.log")
-    return try sandbox.run("raft-trace \(command) n1.log samples/etcd-two-leaders/n[23].log")
+    return try sandbox.run("raft-trace \(command) n1.log samples/etcd-two-leaders/n[23].log; \(next)")
   }
 
   @Test(arguments: [1, 5])
@@ -37,6 +38,8 @@ struct ClockStepTests {
     let words = try run("stats", secondsAhead: secondsAhead).words
     #expect(words.hasPrefix("UNKNOWN") && words.contains("run raft-trace check"), "\(words)")
     #expect(try !run("stats --output-format markdown", secondsAhead: secondsAhead).words.contains("NO FAULT"))
+    let timeline = try run("stats --timeline t.svg", secondsAhead: secondsAhead, then: "cat t.svg").words
+    #expect(timeline.contains("<svg") && !timeline.contains("No fault is open"))
     let json = try run("stats --json", secondsAhead: secondsAhead).output
     let report = try #require(JSONSerialization.jsonObject(with: Data(json.utf8)) as? [String: Any])
     #expect(report["events"] != nil && report["state"] == nil)

@@ -63,7 +63,8 @@ package struct ClusterAccount {
   /// What else the paragraph states, and the rest of a report need not repeat.
   private(set) var stated = StateParagraph.Stated()
 
-  private var isStateWithheld = false
+  /// Whether the phases show no fault, but only a check could confirm that.
+  package private(set) var isStateWithheld = false
 
   /// Nil if the logs do not show it.
   package var state: Phase.State? { isStateWithheld ? nil : course.phase.state }
