@@ -42,6 +42,11 @@ struct ClockStepTests {
     #expect(timeline.contains("<svg") && !timeline.contains("No fault is open"))
     let json = try run("stats --json", secondsAhead: secondsAhead).output
     let report = try #require(JSONSerialization.jsonObject(with: Data(json.utf8)) as? [String: Any])
-    #expect(report["events"] != nil && report["state"] == nil)
+    #expect(report["events"] != nil && report["state"] == nil && report["phases"] == nil)
+  }
+
+  @Test func `Statistics keep the all-clear if the servers were wiped in turn`() throws {
+    let folder = "Tests/Fixtures/Diagnosis/DisasterRecoveries/nats-rolling-wipe"
+    #expect(try Sandbox().run("raft-trace stats \(folder)").words.hasPrefix("NO FAULT"))
   }
 }

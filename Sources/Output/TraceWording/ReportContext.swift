@@ -111,7 +111,7 @@ public struct ReportContext {
   /// Why statistics alone cannot show that a cluster has no fault; nil if they can, or if it has one.
   package func doubt(aboutAllClearIn course: ClusterCourse) -> String? {
     guard course.phase.state == .noFault else { return nil }
-    if course.group.hasEmptiedMajority { return "A majority of the servers restarted without their state." }
+    if course.hasEmptiedMajority { return "A majority of the servers restarted without their state." }
     let isRecreated = symbols.run.lifetimes.beginning(of: course.group.group)?.origin == .wipe
     let isDisordered = inputs.flatMap(\.tally.orderDoubts.places).contains { $0.cause != .filesNotAdjacent }
     guard isRecreated, isDisordered else { return nil }

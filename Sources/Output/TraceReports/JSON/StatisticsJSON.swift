@@ -25,9 +25,10 @@ public struct StatisticsJSON {
     JSONWriter.document { writer in
       writer.member("schema", Self.schema)
       if context.symbols.hasGuesses { writer.member("guess", true) }
-      let course = context.course(of: report.ignoringMissingErrors)
-      let isInDoubt = course.flatMap(context.doubt(aboutAllClearIn:)) != nil
-      writer.member("state", isInDoubt ? nil : course?.phase.state?.word)
+      let found = context.course(of: report.ignoringMissingErrors)
+      let isInDoubt = found.flatMap(context.doubt(aboutAllClearIn:)) != nil
+      let course = isInDoubt ? nil : found
+      writer.member("state", course?.phase.state?.word)
       if report.lacksErrorLines { writer.member("lacksErrorLines", true) }
       writer.member("events", report.eventCount)
       writer.objects("groups", report.groups) { write($1, to: &$0) }
