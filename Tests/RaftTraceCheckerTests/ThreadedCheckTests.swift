@@ -93,6 +93,26 @@ struct ThreadedCheckTests {
     #expect(lead > 1)
   }
 
+  @Test func `An event that cites a later line does not see a change of links that follows it`() throws {
+    let lines = [
+      #"{"format":"raft-trace","version":4,"dialect":{"isComplete":true}}"#,
+      #"{"event":"observed","server":"n1","at":"x:1"}"#,
+      #"{"directive":"link","server":"n1","other":"n2","state":"down"}"#,
+      #"{"event":"observed","server":"n1","at":"x:50"}"#,
+      #"{"event":"observed","server":"n1","at":"x:10"}"#,
+      #"{"directive":"link","server":"n1","other":"n2","state":"up"}"#,
+    ]
+    let symbols = TraceSymbols()
+    let source = ByteSource(bytes: Array(lines.joined(separator: "\n").utf8))
+    var input = try TraceInput(sources: [source], options: ReadingOptions(), symbols: symbols)
+    var counts: [Int] = []
+    func analyze(_ events: [TraceEvent], _: TraceInput.Batch) {
+      counts += events.map { symbols.run.linkChangeCount(before: $0.position, from: 0) }
+    }
+    input.forEachBatch(passTo: [analyze], usesThreads: true)
+    #expect(counts == [0, 1, 1])
+  }
+
   @Test("A violation keeps the text of its commands, however many follow", .long)
   func textOfCommands() throws {
     func applied(_ server: String, _ index: Int, _ command: String) -> String {

@@ -77,6 +77,9 @@ public struct NativeTraceReader: TraceReader, SectionedReader {
       events.append(event)
       acceptLast(of: events)
     case .directive(let directive, let line):
+      // The lines that `at` cites need not rise, so an earlier event could seem to follow this change.
+      let followsCitedLine = directives.latestEvent?.file != file
+      if directive.kind == .link, followsCitedLine { symbols.gate.waitForAnalyses() }
       directives.apply(directive, line: line, tally: &tally)
       return true
     case nil: break

@@ -10,5 +10,5 @@ package final class ChangeGate {
   /// An analysis sets it. The reading thread looks at it only after it has waited.
   package var keepsOldCommands = false
 
-  func waitForAnalyses() { wait?() }
+  package func waitForAnalyses() { wait?() }
 }
