@@ -94,7 +94,12 @@ extension TraceInput {
     let (pipeline, gate) = (BatchPipeline(analyses), symbols.gate)
     sizeWatch = SizeWatch(options.sizeLimit)
     gate.wait = pipeline.drain
-    defer { gate.wait = nil }
+    let semaphore = DispatchSemaphore(value: 1)
+    gate.lock = (acquire: { semaphore.wait() }, release: { semaphore.signal() })
+    defer {
+      gate.wait = nil
+      gate.lock = nil
+    }
     var events: [TraceEvent] = []
     // Another thread cannot reuse this one's memory, so the threads start only after as many events as have waited.
     var waited = 0

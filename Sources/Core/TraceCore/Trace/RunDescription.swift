@@ -13,13 +13,13 @@ package final class RunDescription {
 
   /// Until the input ends, its links may be ahead of the event that an analysis has reached.
   package var testNotes: TestNotes {
-    get { lockedTestNotes.withLock { $0 } }
+    get { gate.withLock { storedTestNotes } }
     set {
       gate.waitForAnalyses()
-      lockedTestNotes.withLock { $0 = newValue }
+      storedTestNotes = newValue
     }
   }
-  private let lockedTestNotes = Locked(TestNotes())
+  private var storedTestNotes = TestNotes()
   /// It changes behind the gate, so reading it needs no lock.
   package private(set) var hasLinkChanges = false
 
@@ -48,7 +48,7 @@ package final class RunDescription {
   ///
   /// A test does so every few lines, so only the first change passes the gate.
   package func change(_ link: TestNotes.Link, isCut: Bool, line: Int, after event: SourcePosition?) {
-    lockedTestNotes.withLock { $0.change(link, isCut: isCut, line: line, after: event) }
+    gate.withLock { storedTestNotes.change(link, isCut: isCut, line: line, after: event) }
     guard !hasLinkChanges, event != nil else { return }
     gate.waitForAnalyses()
     hasLinkChanges = true
@@ -56,7 +56,7 @@ package final class RunDescription {
 
   /// How many changes of links precede a line, given that at least `count` do; later changes do not affect it.
   package func linkChangeCount(before line: SourcePosition, from count: Int) -> Int {
-    hasLinkChanges ? lockedTestNotes.withLock { $0.changeCount(before: line, from: count) } : count
+    hasLinkChanges ? gate.withLock { storedTestNotes.changeCount(before: line, from: count) } : count
   }
 
   /// Whether a source's messages are those that some program happens to print, so that a missing side means nothing.
