@@ -173,7 +173,9 @@ final class StateFinder {
     } else if field.distance == other.distance, field.value != other.value,
       ![.event, .time, .group].contains(field.meaning)
     {
-      record.rivals.append(field)
+      let isMoreSpecific = (field.key.sense?.rank ?? .max) < (other.key.sense?.rank ?? .max)
+      if isMoreSpecific { record.fields[place] = field }
+      record.rivals.append(isMoreSpecific ? other : field)
       if field.key === other.key { record.isTorn = true }
     }
   }

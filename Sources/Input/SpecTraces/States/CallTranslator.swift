@@ -49,12 +49,14 @@ struct CallTranslator {
   private static func namedFields(of call: SpecCall, _ vocabulary: SpecVocabulary) -> Fields {
     // The term of a record named `entry` is not that of the message.
     let members = call.values.sole?.value.pairs ?? []
-    var fields = Fields()
-    for pair in members + call.values {
-      guard let field = pair.key.name.flatMap(vocabulary.messageField(ofArgument:)) else { continue }
-      fields[field] = pair.value
+    var choice = MessageFieldChoice()
+    for (depth, pairs) in [call.values, members].enumerated() {
+      for pair in pairs {
+        guard let name = pair.key.name else { continue }
+        choice.consider(pair.value, named: name, vocabulary.messageField(ofArgument: name), depth: depth)
+      }
     }
-    return fields
+    return choice.fields
   }
 
   /// Reads `True` or `(term, True)`; the number in `(True, 2)` may be an index unless the answer is a vote.

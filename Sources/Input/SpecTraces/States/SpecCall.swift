@@ -25,7 +25,7 @@ extension SpecVocabulary {
   }
 
   /// The field that an argument such as `term` or `candidateLastLogIndex` holds.
-  func messageField(ofArgument name: String) -> SpecMessageField? {
+  func messageField(ofArgument name: String) -> MessageFieldChoice.Sense? {
     SpecWord(name).stems(without: Self.argumentAffixes).lazy.compactMap(messageField).first
   }
 }

@@ -29,10 +29,13 @@ struct SpecMessage {
   init?(_ value: SpecValue, _ path: [ServerID], _ reading: SpecReading) {
     guard case .function(let pairs) = value, !pairs.isEmpty else { return nil }
     self.reading = reading
-    gather(pairs)
+    var choice = MessageFieldChoice()
+    gather(pairs, depth: 0, into: &choice)
     for pair in pairs {
-      if case .function(let inner) = pair.value { gather(inner) }
+      if case .function(let inner) = pair.value { gather(inner, depth: 1, into: &choice) }
     }
+    fields = choice.fields
+    hasUnknownField = choice.hasUnknownField
     guard let type = fields[.type]?.name ?? fields[.type]?.variant?.tag else { return nil }
     if let known = reading.vocabulary.messageType(SpecWord(type)) {
       message = message(known, path)
@@ -50,16 +53,11 @@ struct SpecMessage {
     message = message(type, [])
   }
 
-  /// Records the known fields; the first value of a field wins, so outer records override nested ones.
-  private mutating func gather(_ pairs: [SpecValue.Pair]) {
+  private mutating func gather(_ pairs: [SpecValue.Pair], depth: Int, into choice: inout MessageFieldChoice) {
     for pair in pairs {
       guard case .text(let name) = pair.key else { continue }
       if name == "mterm" || name == "mTerm" || name == "m_term" { hasFieldsOfRaftTLA = true }
-      guard let field = reading.vocabulary.messageField(SpecWord(name)) else {
-        hasUnknownField = true
-        continue
-      }
-      if fields[field] == nil { fields[field] = pair.value }
+      choice.consider(pair.value, named: name, reading.vocabulary.messageField(SpecWord(name)), depth: depth)
     }
   }
 

@@ -6,7 +6,7 @@ struct SpecVocabulary {
   let entryFields: [SpecEntryField: [SpecWord]]
   private let roles: [SpecWord: Role]
   private let messageTypes: [SpecWord: MessageType]
-  private let messageFields: [SpecWord: SpecMessageField]
+  private let messageFields: [SpecWord: MessageFieldChoice.Sense]
   private let none: Set<SpecWord>
   private let restartActions: [SpecWord]
   private let lossActions: [SpecWord]
@@ -23,14 +23,25 @@ struct SpecVocabulary {
     }
     roles = Self.table(mapping.roles.map { ($0.word, $0.role) } + decorated)
     messageTypes = Self.table(mapping.messageTypes.map { ($0.word, $0.type) })
-    messageFields = Self.table(
-      SpecMessageField.allCases.flatMap { field in (mapping.messageFields[field] ?? []).map { ($0, field) } })
+    messageFields = Self.table(SpecMessageField.allCases.flatMap { Self.senses(of: $0, in: mapping) })
     none = Set(mapping.noneWords.map { SpecWord($0) })
     restartActions = mapping.restartActions.map { SpecWord($0) }
     lossActions = mapping.lossActions.map { SpecWord($0) }
     duplicationActions = mapping.duplicationActions.map { SpecWord($0) }
     declaredActions = [\SpecMapping.restartActions, \.lossActions, \.duplicationActions].flatMap {
       mapping[keyPath: $0].trimmingPrefix(SpecMapping.standard[keyPath: $0]).map { SpecWord($0) }
+    }
+  }
+
+  private static let namesOfWholeLog: Set = ["log", "logs", "raftLog"]
+
+  private static func senses(of field: SpecMessageField, in mapping: SpecMapping)
+    -> [(String, MessageFieldChoice.Sense)]
+  {
+    (mapping.messageFields[field] ?? []).enumerated().map { rank, name in
+      // A name that the user states comes first.
+      let mayBeWholeLog = field == .entries && rank > 0 && namesOfWholeLog.contains(name)
+      return (name, MessageFieldChoice.Sense(field: field, rank: rank, mayBeWholeLog: mayBeWholeLog))
     }
   }
 
@@ -45,8 +56,11 @@ struct SpecVocabulary {
     messageTypes[word] ?? word.withoutMessageLetter.flatMap { messageTypes[$0] }
   }
 
-  func messageField(_ word: SpecWord) -> SpecMessageField? {
-    messageFields[word] ?? word.withoutMessageLetter.flatMap { messageFields[$0] }
+  func messageField(_ word: SpecWord) -> MessageFieldChoice.Sense? {
+    if let sense = messageFields[word] { return sense }
+    var sense = word.withoutMessageLetter.flatMap { messageFields[$0] }
+    sense?.hasMessageLetter = true
+    return sense
   }
 
   func isNone(_ name: String) -> Bool { name.isEmpty || none.contains(SpecWord(name)) }

@@ -56,7 +56,10 @@ struct MaelstromLine {
   var nodeIDs: [String]? { body.first { $0.key.name == "node_ids" }?.value.items?.map(\.value.text) }
   var replyTo: PrintedValue? { self[.replyTo].flatMap { $0.isNothing ? nil : $0 } }
   var leaderCommit: Int? { (self[.leaderCommit] ?? self[.commitIndex])?.number }
-  var entries: [PrintedEntry]? { self[.log].flatMap(PrintedList.init)?.entries() }
+  var entries: [PrintedEntry]? {
+    let list = body.first { $0.key.sense?.namesEntries == true }?.value ?? self[.log]
+    return list.flatMap(PrintedList.init)?.entries()
+  }
 
   /// The type of a Raft message; nil for any other message.
   var type: MessageType? {

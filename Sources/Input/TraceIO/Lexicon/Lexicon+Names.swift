@@ -131,11 +131,12 @@ extension Lexicon {
     names(of: meaning) + words(of: table.first { $0.key == meaning }?.value.models ?? "")
   }
 
-  /// The names of a field of a model's message.
+  /// The names of a field of a model's message, the most specific first.
   package static func namesInMessages(of meaning: FieldMeaning) -> [String] {
     switch meaning {
-    case .term: names(of: .term) + ["epoch"]
-    case .log: ["entries", "ents"] + names(of: .log)
+    case .event: ["msgType", "messageType", "mtype"] + names(of: .event)
+    case .term: ["term"] + names(of: .term) + ["epoch"]
+    case .log: ["entries", "ents", "logEntries"] + names(of: .log)
     case .leaderCommit: names(of: .leaderCommit) + names(of: .commitIndex)
     case .matchIndex: names(of: .matchIndex) + ["curIdx"]
     default: names(of: meaning)

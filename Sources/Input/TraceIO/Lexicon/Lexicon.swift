@@ -31,6 +31,9 @@ package struct Lexicon: Sendable {
     /// Whether other programs use the name for something else, as they do `id` and `epoch`.
     package var isVague = false
     package var isStated = false
+
+    /// Whether the name is one such as `entries`, which in a message outranks those of a whole log.
+    package var namesEntries: Bool { meaning == .log && (isVague || isStated) }
   }
 
   /// The objects whose fields describe something other than the server's present state.
@@ -64,6 +67,13 @@ package struct Lexicon: Sendable {
     let meaning =
       stated(path)?.meaning ?? path.last.flatMap { Self.meaningsInEntries[$0] } ?? sense(of: key)?.meaning
     return meaning == .entryTerm ? .term : meaning
+  }
+
+  /// Among an entry's keys of one meaning, the lowest rank wins; a short name such as `t` comes last.
+  package func rank(inEntry key: String) -> Int {
+    guard let sense = sense(of: key) else { return .max }
+    let isShortName = !sense.isStated && Self.meaningsInEntries[Self.reduced(key)] != nil
+    return isShortName ? .max : sense.rank
   }
 
   private func stated(_ path: [String]) -> Sense? {

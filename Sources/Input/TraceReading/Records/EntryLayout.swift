@@ -137,7 +137,7 @@ package struct EntryLayout {
   private mutating func meanings(in printed: PrintedEntry) -> [FieldMeaning?] {
     let term = namesTerm(printed) ? nil : termColumn.map(printed.place)
     let index = indexColumn.map(printed.place)
-    return printed.fields.enumerated().map { place, field in
+    var found: [FieldMeaning?] = printed.fields.enumerated().map { place, field in
       let named = field.key.flatMap { meaning(of: $0) }
       if named == .term || named == .index || named == .ignore { return named }
       if place == term, named == nil, field.value.number != nil { return .term }
@@ -147,6 +147,20 @@ package struct EntryLayout {
       if place == index { return .index }
       return place < 2 || !field.value.mayBeLocal ? .command : nil
     }
+    keepMostSpecific(.term, in: &found, of: printed)
+    keepMostSpecific(.index, in: &found, of: printed)
+    return found
+  }
+
+  /// Of `term` and `t`, only the first is the term, whatever their order.
+  private func keepMostSpecific(
+    _ meaning: FieldMeaning, in found: inout [FieldMeaning?], of printed: PrintedEntry
+  ) {
+    guard found.firstIndex(of: meaning) != found.lastIndex(of: meaning) else { return }
+    let places = found.indices.filter { found[$0] == meaning }
+    let ranks = places.map { place in printed.fields[place].name.map(lexicon.rank(inEntry:)) ?? .max }
+    let best = zip(places, ranks).min { $0.1 < $1.1 }?.0
+    for place in places where place != best { found[place] = .ignore }
   }
 
   private mutating func meaning(of key: ArraySlice<UInt8>) -> FieldMeaning? {

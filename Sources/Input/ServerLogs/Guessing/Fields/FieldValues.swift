@@ -49,9 +49,17 @@ struct FieldValues {
   mutating func number(_ meanings: FieldMeaning...) -> String? { first(meanings, \.number).map(String.init) }
   mutating func server(_ meanings: FieldMeaning...) -> String? { first(meanings, \.serverName) }
 
-  /// Nil if a list cannot be read.
+  /// The entries of a request or an append; nil if a list cannot be read.
   mutating func entries() -> [PrintedEntry]? {
-    first([.log]) { $0.number == nil ? PrintedList($0)?.entries() : nil }
+    func read(_ list: PrintedValue) -> [PrintedEntry]? {
+      list.number == nil ? PrintedList(list)?.entries() : nil
+    }
+    guard !isStated(.log), let field = fields.first(where: { $0.key.sense?.namesEntries == true }) else {
+      return first([.log], read)
+    }
+    let entries = read(field.value)
+    if entries != nil { used.append(field) }
+    return entries
   }
 
   mutating func command() -> String? {
