@@ -60,7 +60,9 @@ struct ElectionJudge {
   private func ballot(of voter: ServerID) -> (isGiven: Bool?, place: Place?) {
     let stay = judge.record.places(of: voter, in: term)
     if let vote = stay.first(where: { judge.record[$0].votedFor == step.server }) {
-      return (voter == step.server || !step.comesTooEarly(for: .vote(term), at: vote), vote)
+      // An earlier state of the term may have had the same vote, where it looked left over from the term before.
+      let earliest = stay.prefix { $0 != vote }.first { judge.record[$0].hidesVote } ?? vote
+      return (voter == step.server || !step.comesTooEarly(for: .vote(term), at: earliest), vote)
     }
     if judge.record.hasReply(of: voter, to: step.server, in: term) { return (true, nil) }
     let history = judge.record.histories(of: voter).sole.flatMap {

@@ -83,6 +83,8 @@ struct RecordedStep {
     let kinds = judge.record.kinds
     let showsLack = kinds.hasOnlyStates || support.isDenied(at: earlier, by: judge)
     if showsLack, after.rank < judge.record[earlier].lastRank { return true }
+    // A restart only loads what the server had stored at some earlier time.
+    guard !judge.record[other].isRestart else { return false }
     let showsItsTime = kinds.hasOnlyStates ? kinds.isComplete : support.isTaken(at: other, by: judge)
     return showsItsTime && !judge.record[other].followsDropped
   }
