@@ -51,7 +51,7 @@ struct CheckPass {
       usesThreads: options.usesThreads)
     (self.checker, self.collector, self.halfSteps) = (checker.value, collector.value, halfSteps.value)
     // The diagnosis of that many groups takes most of the time, and the end of a part of the logs is no state.
-    if input.exceedsSizeLimit { self.collector = nil }
+    if input.exceedsSizeLimit, !options.keepsStatisticsAtLimit { self.collector = nil }
   }
 
   /// A box for one value, so that threads which change different values need no exclusive access to `self`.

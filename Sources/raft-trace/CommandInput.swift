@@ -53,19 +53,6 @@ struct CommandInput {
     return trace
   }
 
-  /// Reads the trace as `read` does, while another thread analyzes its events.
-  ///
-  /// It reports no errors.
-  func analyze(symbols: TraceSymbols, with analysis: @escaping TraceInput.Analysis) throws -> TraceInput {
-    try ProgressMeter.reading(files.paths) {
-      var trace = try open(symbols: symbols)
-      trace.forEachBatch(passTo: [analysis], usesThreads: Platform.processorCount > 1)
-      try LineOptions.reject(unmatched: trace.unmatchedPatterns)
-
-      return trace
-    }
-  }
-
   /// Under `--redact`, reads the trace once to learn all its names before any is written.
   ///
   /// - Returns: the files to read again; nil if they were not read.
@@ -86,11 +73,13 @@ struct CommandInput {
   /// Under `--redact`, the result's symbols show pseudonyms.
   func check(
     _ rereadable: RereadableFiles? = nil, layers: Set<CheckLayer> = Set(CheckLayer.allCases),
-    properties: [PropertyKind]? = nil, statistics: StatisticsOptions? = nil, allowed: Set<String> = []
+    properties: [PropertyKind]? = nil, statistics: StatisticsOptions? = nil, allowed: Set<String> = [],
+    keepsStatisticsAtLimit: Bool = false
   ) throws -> CheckResult {
     var checking = CheckOptions(reading: options, layers: layers)
     checking.propertyKinds = properties
     checking.statistics = statistics
+    checking.keepsStatisticsAtLimit = keepsStatisticsAtLimit
     checking.allowed = allowed
     var pipes: HeldPipes?
     let result = try ProgressMeter.reading(files.paths) {

@@ -32,17 +32,20 @@ struct ClockStepTests {
     #expect(!words.contains("The cluster was re-created"))
   }
 
-  @Test(arguments: [0, 1])
-  func `Statistics give no all-clear either, whether or not the clock was set back`(secondsAhead: Int) throws
-  {
+  @Test(arguments: [(0, "FAULT"), (1, nil)])
+  func `Statistics give no all-clear either, whether or not the clock was set back`(
+    secondsAhead: Int, state: String?
+  ) throws {
     let words = try run("stats", secondsAhead: secondsAhead).words
-    #expect(words.hasPrefix("UNKNOWN") && words.contains("run raft-trace check"), "\(words)")
+    #expect(words.hasPrefix(state ?? "UNKNOWN") && words.contains("run raft-trace check"), "\(words)")
     #expect(try !run("stats --output-format markdown", secondsAhead: secondsAhead).words.contains("NO FAULT"))
     let timeline = try run("stats --timeline t.svg", secondsAhead: secondsAhead, then: "cat t.svg").words
     #expect(timeline.contains("<svg") && !timeline.contains("No fault is open"))
     let json = try run("stats --json", secondsAhead: secondsAhead).output
     let report = try #require(JSONSerialization.jsonObject(with: Data(json.utf8)) as? [String: Any])
-    #expect(report["events"] != nil && report["state"] == nil && report["phases"] == nil)
+    #expect(report["events"] != nil)
+    #expect(report["state"] as? String == state)
+    #expect((report["phases"] == nil) == (state == nil))
   }
 
   @Test func `Statistics keep the all-clear if the servers were wiped in turn`() throws {

@@ -41,6 +41,8 @@ public struct ReportContext {
   package var arguments: [String]?
   /// The leaders, warnings and story that were found with the report; nil if only the report is at hand.
   public var diagnosis: Diagnosis?
+  /// The report that the diagnosis belongs to; nil unless the context is that of a check of files.
+  @Indirect private(set) var checked: CheckReport?
   /// Whether a warning counts as a failure in the JUnit and SARIF reports.
   public var failsOnWarning = false
   /// The warnings and deviations that count as failures, if they were chosen by name.
@@ -71,6 +73,7 @@ public struct ReportContext {
   public init(_ result: CheckResult) {
     self.init(symbols: result.symbols, inputs: result.files.map(Input.init))
     diagnosis = result.diagnosis
+    checked = result.report
     refusedCount = result.refusals.count
     olderVersions = result.files.compactMap(\.loggedErrors?.olderVersions).uniqued
     emptyJournals = result.files.filter(\.isEmptyJournal).map { Redaction.path($0.name) }
@@ -103,19 +106,10 @@ public struct ReportContext {
     return names.isEmpty ? [] : ["--allow", names.sorted().joined(separator: ",")]
   }
 
-  /// The phases of the cluster that some statistics are about; nil for a test.
+  /// The phases of the cluster that some statistics are about, as the check found them if there was one.
   package func course(of statistics: StatisticsReport) -> ClusterCourse? {
-    symbols.run.kind == .test ? nil : ClusterCourse(statistics, symbols)
-  }
-
-  /// Why statistics alone cannot show that a cluster has no fault; nil if they can, or if it has one.
-  package func doubt(aboutAllClearIn course: ClusterCourse) -> String? {
-    guard course.phase.state == .noFault else { return nil }
-    if course.hasEmptiedMajority { return "A majority of the servers restarted without their state." }
-    let isRecreated = symbols.run.lifetimes.beginning(of: course.group.group)?.origin == .wipe
-    let isDisordered = inputs.flatMap(\.tally.orderDoubts.places).contains { $0.cause != .filesNotAdjacent }
-    guard isRecreated, isDisordered else { return nil }
-    return "The cluster seems re-created, but some lines may be out of order."
+    if let checked, let diagnosis { return diagnosis.course(of: statistics, checked, symbols) }
+    return symbols.run.kind == .test ? nil : ClusterCourse(statistics, symbols)
   }
 
   /// Whether every file has only journalctl's note that there are no entries.

@@ -22,8 +22,17 @@ public struct Diagnosis: Sendable {
 
   /// The phases of the cluster; nil for a test or a model, and if the logs may have no common history.
   package func course(_ report: CheckReport, _ symbols: TraceSymbols) -> ClusterCourse? {
+    decidedCourse ?? statistics.flatMap { course(of: $0, report, symbols) }
+  }
+
+  /// The phases of the groups that a part of the statistics has.
+  package func course(of part: StatisticsReport, _ report: CheckReport, _ symbols: TraceSymbols)
+    -> ClusterCourse?
+  {
     guard report.hasOneHistory, mayShowLeader, symbols.run.kind != .test else { return nil }
-    return decidedCourse ?? statistics.flatMap { ClusterCourse($0, warnings: warnings, symbols) }
+    let omitted = Set(statistics?.groups.map(\.group) ?? []).subtracting(part.groups.map(\.group))
+    let own = warnings.filter { !omitted.contains($0.group) }
+    return ClusterCourse(part, warnings: own, safety: report.safety(without: omitted), symbols)
   }
 
   /// The diagnosis with the phases that the events show, even if the input lacks the errors of its logs.

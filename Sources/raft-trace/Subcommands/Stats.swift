@@ -3,7 +3,7 @@ import RaftTraceChecker
 import TraceFormat
 import TraceRendering
 
-/// Reports leaders, elections, restarts and the problems that servers logged, without checking safety.
+/// Reports leaders, elections, restarts and the problems that servers logged, from the same pass as `check`.
 struct Stats: Subcommand {
   static let configuration = CommandConfiguration(
     commandName: "stats",
@@ -66,15 +66,15 @@ struct Stats: Subcommand {
   }
 
   func run() throws {
-    let symbols = TraceSymbols()
     let input = try input.resolved(output: overwrite.output(timeline))
-    var (report, trace) = try collect(input, symbols)
-    Redaction.apply(to: symbols)
-    Console.say(errorsOf: trace, continued: input.options.skipsBadLines)
-    try restrict(&report, symbols)
+    let result = try input.check(statistics: statistics, keepsStatisticsAtLimit: true)
+    guard var report = result.diagnosis.statistics else {
+      preconditionFailure("The check kept no statistics.")
+    }
+    try restrict(&report, result.symbols)
     try window.requireApplied(by: report)
 
-    let context = ReportContext(symbols: symbols, inputs: trace.files.map(ReportContext.Input.init))
+    let context = ReportContext(result)
     switch printed.format {
     case .text:
       let options = colour.textOptions(isDetailed: details)
@@ -86,21 +86,17 @@ struct Stats: Subcommand {
       let document = TimelineSVG.document(report, context: context)
       try OutputFile.write([(timeline, Array(document.utf8))], protecting: input.protected)
     }
-    if !trace.wasReadToEnd { throw ExitStatus.malformedInput.code }
+    if !result.wasReadToEnd { throw ExitStatus.malformedInput.code }
     if report.groups.isEmpty { throw ExitStatus.undecided.code }
   }
 
-  private func collect(_ input: CommandInput, _ symbols: TraceSymbols) throws -> (
-    StatisticsReport, TraceInput
-  ) {
+  private var statistics: StatisticsOptions {
     var options = window.statistics
     options.includesTimeline = timeline != nil
     let isSelective = !group.isEmpty || options.window != TimeWindow()
     options.describesQuietGroups = printed.format != .text || details || timeline != nil || isSelective
     options.stormWindow = Int64(stormWindow) * 1_000_000_000
-    var collector = StatisticsCollector(symbols: symbols, options: options)
-    let trace = try input.analyze(symbols: symbols) { collector.consider($0, dialect: $1.dialect) }
-    return (collector.finish(trace.files, symbols), trace)
+    return options
   }
 
   /// Keeps the groups that were asked for.

@@ -30,8 +30,14 @@ package struct ClusterCourse: Sendable {
 
   /// Nil if the input has no server's log that can show a leader.
   ///
-  /// - Parameter warnings: the notable warnings, if they are more than those of the statistics.
-  package init?(_ statistics: StatisticsReport, warnings: [ClusterWarning]? = nil, _ symbols: TraceSymbols) {
+  /// - Parameters:
+  ///   - warnings: the notable warnings, if they are more than those of the statistics.
+  ///   - safety: what a check of the same events has found.
+  package init?(
+    _ statistics: StatisticsReport, warnings: [ClusterWarning]? = nil,
+    safety: CheckedSafety = CheckedSafety(),
+    _ symbols: TraceSymbols
+  ) {
     let all = statistics.clusters
     guard statistics.mayShowLeader, !statistics.lacksErrorLines,
       let main = all.first
@@ -46,7 +52,8 @@ package struct ClusterCourse: Sendable {
     func end(of group: StatisticsReport.Group) -> Phase? {
       group.ledger.map {
         FinalPhase(
-          group: group, ledger: $0, statistics: statistics, clusters: clusters, open: open, symbols: symbols
+          group: group, ledger: $0, statistics: statistics, clusters: clusters, open: open, safety: safety,
+          symbols: symbols
         ).phase
       }
     }

@@ -27,6 +27,8 @@ package struct ClusterFault: Sendable {
     case noSuccessor(ClusterHistory.LeadershipEnd)
     /// Errors that belong to no incident, in logs that show no leader.
     case errors([Problem])
+    /// A proven violation of Raft that no incident states.
+    case violation
   }
 
   package let evidence: Evidence
@@ -43,6 +45,8 @@ package struct ClusterFault: Sendable {
   package var during: Interval { Interval(began ?? .distantPast, ended ?? .distantFuture) }
 
   package var incident: Incident? { if case .incident(let incident) = evidence { incident } else { nil } }
+
+  var isViolation: Bool { if case .violation = evidence { true } else { false } }
 
   package var cause: Cause? {
     switch evidence {

@@ -8,13 +8,14 @@ struct FinalPhase {
   /// The main groups of the clusters that no later lifetime has replaced.
   let clusters: [StatisticsReport.Group]
   let open: OpenFindings
+  let safety: CheckedSafety
   let symbols: TraceSymbols
 
   private var isShutDown: Bool { group.history.finalState.hasShutDown }
 
   /// It begins with the latest of its faults, or of the leadership.
   var phase: Phase {
-    let faults = faults
+    let faults = violation.asList + faults
     let begin = (faults.compactMap(\.began) + (group.leader?.during.begin).asList).max()
     let end = open.end ?? group.firstTime
     var phase = Phase(during: Interval(min(begin ?? group.firstTime, end), end))
@@ -30,6 +31,14 @@ struct FinalPhase {
       phase.doubts[server] = .unknown
     }
     return phase
+  }
+
+  /// The first violation in a lifetime that still runs, unless an incident says that data is at risk.
+  private var violation: ClusterFault? {
+    guard !safety.proofs.isEmpty, !open.incidents.contains(where: \.endangersData) else { return nil }
+    let current = Set(statistics.groups.filter { !$0.history.isReplaced }.map(\.group))
+    let proof = safety.proofs.first { current.contains($0.group) }
+    return proof.map { ClusterFault(.violation, in: $0.group, since: $0.line.time) }
   }
 
   private var faults: [ClusterFault] {
@@ -89,7 +98,9 @@ struct FinalPhase {
 
   private var blindness: Phase.Blindness? {
     if hasUnexplainedSigns { return .unexplained }
-    return .ofInput(statistics, isPaste: open.isPaste) ?? (isRecoveryUnfinished ? .noLeader : nil)
+    if let blindness = Phase.Blindness.ofInput(statistics, isPaste: open.isPaste) { return blindness }
+    if isRecoveryUnfinished { return .noLeader }
+    return safety.isInDoubt && violation == nil && faults.isEmpty ? .safetyInDoubt : nil
   }
 
   /// Whether an operator began a new lifetime of the cluster, in which no line shows a leader yet.

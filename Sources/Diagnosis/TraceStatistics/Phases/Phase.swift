@@ -8,7 +8,7 @@ package struct Phase: Sendable {
     case outage
     /// There is a leader, and a server is out or impaired, or a fault keeps returning.
     case degraded
-    /// There is a fault, and the logs do not show whether there is a quorum.
+    /// Data is at risk, or there is a fault and the logs do not show whether there is a quorum.
     case fault
     /// No fault is open, and one would have shown.
     case noFault
@@ -50,6 +50,8 @@ package struct Phase: Sendable {
     case serverInDoubt
     /// Servers log symptoms or errors for which the logs show no fault.
     case unexplained
+    /// A violation is suspected, or is proven for an earlier lifetime.
+    case safetyInDoubt
   }
 
   /// On the common clock; it tells no time unless `isDated`.
@@ -78,7 +80,10 @@ package struct Phase: Sendable {
   /// Nil if the logs do not show it.
   package var state: State? {
     if leader == .nobody || hasStoppingFault { return .outage }
+    // A leader is no sign of health after a violation.
+    if faults.contains(where: \.isViolation) { return .fault }
     guard faults.isEmpty else { return leader == .unknown ? .fault : .degraded }
+    guard blindness != .safetyInDoubt else { return nil }
     return isShutDown || showsEveryFault ? .noFault : nil
   }
 

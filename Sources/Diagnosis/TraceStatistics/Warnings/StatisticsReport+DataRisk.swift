@@ -47,25 +47,16 @@ extension StatisticsReport {
   }
 }
 
-extension ClusterCourse {
-  /// Whether a majority restarted without its state before the cluster had recovered; only a check shows what that lost.
-  package var hasEmptiedMajority: Bool {
-    let recoveries = phases.filter { $0.state == .noFault }.map(\.during.begin)
-    let episodes = Dictionary(grouping: group.losses) { loss in recoveries.count { $0 < loss.interval.end } }
-    return episodes.values.contains { group.areMajority($0, with: []) }
-  }
-}
-
 extension StatisticsReport.Group {
   private var suspectedLosses: [ClusterWarning] { warnings.filter { $0.kind == .suspectedLostWrites } }
 
-  fileprivate var losses: [Incident] { incidents.filter { $0.impact == .lostState } }
+  private var losses: [Incident] { incidents.filter { $0.impact == .lostState } }
 
   private var members: [ServerID] {
     history.finalState.voters ?? history.servers.filter { $0.state != .removed }.map(\.id)
   }
 
-  fileprivate func areMajority(_ losses: [Incident], with others: [ServerID]) -> Bool {
+  private func areMajority(_ losses: [Incident], with others: [ServerID]) -> Bool {
     let emptied = losses.flatMap(\.culprits)
     let count = members.count { emptied.contains(.server($0)) || others.contains($0) }
     return count >= Quorum.majority(of: members.count)

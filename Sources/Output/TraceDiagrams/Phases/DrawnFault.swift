@@ -169,7 +169,7 @@ struct DrawnFaults {
       for claim in own { claims[claim.subject] = claim }
     case .otherCluster(let claim): claims[claim.subject] = claim
     case .errors(let errors): (base.word, base.line) = ("logging errors", errors.first?.lines.first)
-    case .groupsWithoutLeader, .frequentElections, .noSuccessor: return []
+    case .groupsWithoutLeader, .frequentElections, .noSuccessor, .violation: return []
     }
     let parties: [Party?] = fault.servers.isEmpty ? [nil] : fault.servers
     return parties.compactMap { party in

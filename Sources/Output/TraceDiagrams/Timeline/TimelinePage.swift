@@ -58,9 +58,10 @@ package struct TimelinePage {
     if context.symbols.hasServerLogs, let account = ClusterAccount(report, context: context),
       let lanes = PhaseLanes(account.course, words),
       case let focus = Focus(account),
+      case let heading = PictureHeading(account, focus, words),
       let page = TimelinePage(
-        lanes, focus, PictureHeading(account, focus, words).remarking("Safety is not checked here."),
-        PictureNotes(), servers: [], isWhole: true)
+        lanes, focus, SafetyNote(context).map { heading.remarking($0.text) } ?? heading, PictureNotes(),
+        servers: [], isWhole: true)
     {
       self = page
     } else {

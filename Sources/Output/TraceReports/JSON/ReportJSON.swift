@@ -61,7 +61,7 @@ public struct ReportJSON {
     writer.member("schema", Self.schema)
     writer.member("verdict", report.verdict.rawValue)
     let headline = Headline(report, context: context)
-    writeState(of: headline, to: &writer)
+    writeState(to: &writer)
     writer.member("headline", headline.sentence)
     if let reason = InconclusiveReason(report, context: context) {
       writer.object("inconclusive") { reason.write(to: &$0) }
@@ -84,14 +84,11 @@ public struct ReportJSON {
   }
 
   /// Without the errors of the logs, the text names no state, but scripts still get the one that the events show.
-  private func writeState(of headline: Headline, to writer: inout JSONWriter) {
-    guard context.diagnosis?.statistics?.lacksErrorLines == true else {
-      return writer.member("state", headline.state?.word)
-    }
-    var eventsOnly = context
-    eventsOnly.diagnosis = context.diagnosis?.ignoringMissingErrors
-    writer.member("state", Headline(report, context: eventsOnly).state?.word)
-    writer.member("lacksErrorLines", true)
+  private func writeState(to writer: inout JSONWriter) {
+    let diagnosis = context.diagnosis(of: report)
+    let course = diagnosis.ignoringMissingErrors.course(report, context.symbols)
+    writer.member("state", course?.phase.state?.word)
+    if diagnosis.statistics?.lacksErrorLines == true { writer.member("lacksErrorLines", true) }
   }
 
   /// Writes the damage, and what the verdict leaves out.

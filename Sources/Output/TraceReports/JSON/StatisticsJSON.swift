@@ -25,9 +25,7 @@ public struct StatisticsJSON {
     JSONWriter.document { writer in
       writer.member("schema", Self.schema)
       if context.symbols.hasGuesses { writer.member("guess", true) }
-      let found = context.course(of: report.ignoringMissingErrors)
-      let isInDoubt = found.flatMap(context.doubt(aboutAllClearIn:)) != nil
-      let course = isInDoubt ? nil : found
+      let course = context.course(of: report.ignoringMissingErrors)
       writer.member("state", course?.phase.state?.word)
       if report.lacksErrorLines { writer.member("lacksErrorLines", true) }
       writer.member("events", report.eventCount)

@@ -67,7 +67,7 @@ package struct PictureHeading: Sendable {
   /// A fault that is over is the title, and the state at the end of the logs follows.
   package init(_ cluster: ClusterAccount, _ focus: Focus, _ words: StatisticsSentences) {
     let state = cluster.state.map { "\($0.word): " } ?? ""
-    if let past = focus.past, !focus.isCurrent, !cluster.isStateWithheld {
+    if let past = focus.past, !focus.isCurrent {
       let age = past.timeToEnd.map { "That was \($0) before the logs end. " } ?? ""
       self.init(
         title: past.sentence.withoutFullStop,

@@ -63,11 +63,8 @@ package struct ClusterAccount {
   /// What else the paragraph states, and the rest of a report need not repeat.
   private(set) var stated = StateParagraph.Stated()
 
-  /// Whether the phases show no fault, but only a check could confirm that.
-  package private(set) var isStateWithheld = false
-
   /// Nil if the logs do not show it.
-  package var state: Phase.State? { isStateWithheld ? nil : course.phase.state }
+  package var state: Phase.State? { course.phase.state }
   /// Whether something is wrong, so that further logs and the server to recover from matter.
   package var needsMore: Bool { !course.phase.faults.isEmpty || !current.isEmpty }
   /// The open incident that endangers the cluster's data.
@@ -87,11 +84,6 @@ package struct ClusterAccount {
   package init?(_ statistics: StatisticsReport, context: ReportContext) {
     guard let course = context.course(of: statistics) else { return nil }
     self.init(course, context: context)
-    guard let doubt = context.doubt(aboutAllClearIn: course) else { return }
-    isStateWithheld = true
-    sentence = doubt
-    remarks = ["To see whether data was lost, run raft-trace check on the same files."]
-    claims = []
   }
 
   private init(_ course: ClusterCourse, context: ReportContext) {

@@ -120,7 +120,7 @@ struct StateParagraph {
   private mutating func addUnlessAside(_ fault: ClusterFault) {
     switch fault.evidence {
     case .incident, .warning, .claim, .otherCluster, .groupsWithoutLeader: break
-    case .downInOtherGroups, .noSuccessor: say(fault.sentence(words))
+    case .downInOtherGroups, .noSuccessor, .violation: say(fault.sentence(words))
     case .errors:
       say(fault.sentence(words))
       stated.causes.append(fault.cause)

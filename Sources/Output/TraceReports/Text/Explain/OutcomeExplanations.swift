@@ -17,7 +17,7 @@ enum OutcomeExplanations {
   private static let states = [
     ("OUTAGE", "too few voters work, no leader is elected, or the cluster refuses writes"),
     ("DEGRADED", "the cluster has a leader, but a server is out or impaired, or a fault keeps returning"),
-    ("FAULT", "something is wrong, and the logs do not show whether the cluster has a quorum"),
+    ("FAULT", "data is at risk, or something is wrong and the logs do not show whether there is a quorum"),
     ("NO FAULT", "no fault is open, and these logs are of a kind that would show one"),
     (
       "UNKNOWN",

@@ -6,16 +6,22 @@ public struct StatisticsMarkdown {
   private let report: StatisticsReport
   private let words: StatisticsSentences
   @Indirect private var account: ClusterAccount?
+  private let safety: SafetyNote?
 
   public init(_ report: StatisticsReport, context: ReportContext) {
     self.report = report
     words = StatisticsSentences(context)
     account = ClusterAccount(report, context: context)
+    safety = SafetyNote(context)
   }
 
   public var text: String {
     var lines = words.sentences.symbols.hasGuesses ? ["**\(InputAccount.guessNotice)**", ""] : []
     if let account { lines += ["**\(account.state.word)** \(MarkdownText.escaped(account.paragraph))", ""] }
+    if let safety {
+      let word = safety.replacesState ? "**\(Phase.State?.none.word)** " : ""
+      lines += [word + MarkdownText.escaped(safety.text), ""]
+    }
     for group in report.groups {
       if report.groups.count > 1 || group.group != TraceSymbols.defaultGroup {
         lines += ["## \(MarkdownText.escaped(words.heading(of: group)))", ""]

@@ -32,6 +32,17 @@ public struct StatisticsText {
       page.state(of: account)
       page.blank()
     }
+    if let note = SafetyNote(context) {
+      let unknown = Phase.State?.none
+      if note.replacesState {
+        page.entry(
+          TextSpan(unknown.word, unknown.tone), indent: 0, column: unknown.word.count + 2,
+          [TextSpan(note.text)])
+      } else {
+        page.paragraph(note.text, .undecided)
+      }
+      page.blank()
+    }
     let noticeHeight = page.height
     if groups.isEmpty { page.paragraph("No line was recognized as a Raft event.", .undecided) }
     for group in groups {
