@@ -214,7 +214,7 @@ struct LineExcerpts {
     }
   }
 
-  /// The kept lines with their numbers, and a count in place of each range of omitted lines.
+  /// The kept lines with their numbers, and a count in place of each range of omitted lines; the last count has the stamp.
   private static func text(of source: Source) -> [UInt8] {
     var text: [UInt8] = []
     let lines = source.kept.sorted()
@@ -227,13 +227,13 @@ struct LineExcerpts {
         Array("\(padded(label(line), width))  ".utf8) + (source.texts[line] ?? []) + [UInt8(ascii: "\n")]
       last = line
     }
-    return text + gap(source.lineCount - last, width)
+    return text + gap(source.lineCount - last, width, remark: " " + OutputStamp.ofExcerpt)
   }
 
-  private static func gap(_ count: Int, _ width: Int) -> [UInt8] {
-    guard count > 0 else { return [] }
+  private static func gap(_ count: Int, _ width: Int, remark: String = "") -> [UInt8] {
+    guard count > 0 || !remark.isEmpty else { return [] }
     let lines = count == 1 ? "1 line" : "\(count) lines"
-    return Array("\(String(repeating: " ", count: width))  … \(lines)\n".utf8)
+    return Array("\(String(repeating: " ", count: width))  … \(lines)\(remark)\n".utf8)
   }
 
   private static func padded(_ label: String, _ width: Int) -> String {

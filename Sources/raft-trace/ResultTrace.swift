@@ -61,7 +61,7 @@ struct ResultTrace {
   func bytes(_ format: OutputFormat) throws -> [UInt8] {
     switch format {
     case .native: native
-    case .shiViz: bytes(ShiVizTraceWriter(symbols: symbols, dialect: dialect))
+    case .shiViz: bytes(ShiVizTraceWriter(symbols: symbols, dialect: dialect, producer: Self.producer))
     case .perfetto: bytes(PerfettoTraceWriter(symbols: symbols, dialect: dialect))
     case .itf: bytes(ITFTraceWriter(symbols: symbols, survey: try survey, dialect: dialect))
     case .tlcJSON:

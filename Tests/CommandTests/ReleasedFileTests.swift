@@ -19,10 +19,15 @@ struct ReleasedFileTests {
       ("converted-errors-7", "converted-errors-7.ndjson"),
       ("converted-messages-8", "converted-messages-8.ndjson"),
       ("minimized-excerpt-8", "minimized-excerpt-8.ndjson"),
+      ("minimized-excerpt-9", "minimized-excerpt-9.ndjson"),
+      ("minimized-messages-9", "minimized-messages-9.ndjson"),
+      ("minimized-printed-9", "minimized-printed-9.ndjson"),
+      ("converted-printed-30d543e9", "converted-printed-30d543e9.ndjson"),
       ("converted-export", "converted-export.ndjson"), ("converted-test", "converted-test.ndjson"),
       ("converted-server-logs", "converted-server-logs.ndjson"),
       ("drafted", "--mapping drafted.yaml ../../../Documentation/Mappings/n[123].log"),
       ("drafted-818a40e2", "--mapping drafted-818a40e2.yaml ../../../Documentation/Mappings/n[123].log"),
+      ("drafted-30d543e9", "--mapping drafted-30d543e9.yaml ../../../Documentation/Mappings/n[123].log"),
     ])
   func sameVerdict(name: String, arguments: String) throws {
     let outcome = try Sandbox().run(

@@ -25,7 +25,7 @@ struct RenderOutputTests {
     #expect(try sandbox.run("\(command) --force && \(command)").status == 0)
   }
 
-  @Test(arguments: ["ddd2453", "4988ad6e", "bfdabb8e", "e6ed84f4", "818a40e2"])
+  @Test(arguments: ["ddd2453", "4988ad6e", "bfdabb8e", "e6ed84f4", "818a40e2", "30d543e9"])
   func aDiagramOfAnEarlierReleaseIsReplaced(commit: String) throws {
     let outcome = try Sandbox().run(
       "cat Tests/Fixtures/Released/diagram-\(commit).mmd > x.mmd && \(Self.render) -o x.mmd")

@@ -40,7 +40,7 @@ def run(folder, *arguments, **changes):
 
 
 def minimize(folder, module, *options, trace="MC.out", **changes):
-    words = ["minimize", "--spec", f"{module}.tla", "--output-format", "tlc", "--force", "-o", "small.out"]
+    words = ["minimize", "--spec", f"{module}.tla", "--output-format", "tlc", "-o", "small.out"]
     return run(folder, *words, *options, trace, **changes)
 
 
@@ -201,6 +201,13 @@ def test_the_specification_is_neither_run_unasked_nor_overwritten(climb):
     assert run(climb, "minimize", "--spec", "Climb.tla", "--force", "-o", "Climb.cfg", "MC.out").returncode == 64
 
 
+def test_an_earlier_result_is_replaced_but_not_the_output_of_tlc(climb):
+    assert [minimize(climb, "Climb").returncode for _ in range(2)] == [0, 0]
+    shutil.copy(climb / "MC.out", climb / "small.out")
+    assert minimize(climb, "Climb").returncode == 64
+    assert (climb / "small.out").read_text() == (climb / "MC.out").read_text()
+
+
 def processes_in(folder):
     found = []
     for path in Path("/proc").glob("[0-9]*/cmdline"):
@@ -235,7 +242,7 @@ def test_an_endless_evaluation_is_ended(climb, ending):
     (climb / "Climb.tla").write_text(text)
     # On a slow machine, a budget can end before TLC has reached that step.
     for seconds in ["15", "60", "240"] if ending == "budget" else ["600"]:
-        words = ["--spec", "Climb.tla", "--max-seconds", seconds, "--output-format", "tlc", "--force", "-o", "small.out", "MC.out"]
+        words = ["--spec", "Climb.tla", "--max-seconds", seconds, "--output-format", "tlc", "-o", "small.out", "MC.out"]
         command = [BINARY, "minimize", *words]
         with subprocess.Popen(command, cwd=climb, env=environment(climb), stdout=subprocess.PIPE, text=True) as process:
             is_endless = reaches_endless_step(process, climb)

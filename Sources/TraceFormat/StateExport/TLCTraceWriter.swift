@@ -61,7 +61,7 @@ public struct TLCTraceWriter: TraceWriter {
     vars.beginArray()
     for variable in sequence.variables { vars.value(variable.rawValue) }
     vars.endArray()
-    json.bytes += vars.bytes + Array("}\n".utf8)
+    json.bytes += vars.bytes + Array(#","producer":"raft-trace"}\#n"#.utf8)
   }
 
   private mutating func writeState() {

@@ -22,6 +22,9 @@ struct Convert: Subcommand {
   ]
   static let outputFormats = OutputFormat.allValueStrings
 
+  /// The stamp in the header of a converted trace.
+  private static let producer = "raft-trace convert"
+
   private static var formatList: String {
     OutputFormat.allCases.map { "  \($0.rawValue): \($0.title)" }.joined(separator: "\n")
   }
@@ -62,10 +65,13 @@ struct Convert: Subcommand {
       case .native:
         try conversion.pass {
           NativeTraceWriter(
-            symbols: $0, dialect: $1,
+            symbols: $0, dialect: $1, producer: Self.producer,
             declaresKind: conversion.input.options.kind != nil || !$0.run.behaviors.isEmpty)
         }
-      case .shiViz: try conversion.pass(joinsSources: true) { ShiVizTraceWriter(symbols: $0, dialect: $1) }
+      case .shiViz:
+        try conversion.pass(joinsSources: true) {
+          ShiVizTraceWriter(symbols: $0, dialect: $1, producer: Self.producer)
+        }
       case .perfetto: try conversion.writePerfetto()
       case .itf, .tlcJSON: try conversion.writeStates(as: to)
       }

@@ -51,7 +51,7 @@ extension Minimize {
 
     let result = try ResultTrace(shortening, options: options)
     let name = traceFile ?? ResultTrace.nameWithoutFile
-    var bytes = Array(shortening.text.utf8)
+    var bytes = Array("\(shortening.text)\(OutputStamp.ofTLCText)\n".utf8)
     if case .trace(let format) = to { bytes = Redaction.report(try result.bytes(format)) }
     try OutputFile.write([(counterexample, bytes)], protecting: input.protected)
     let checked =

@@ -1,42 +1,59 @@
-/// Tells a Mermaid diagram that raft-trace wrote from a user's diagram, and from a document that contains one of ours.
-package enum MermaidFile {
-  /// The last line of a diagram that `render` writes; Mermaid ignores it.
+/// A file that is one Mermaid sequence diagram and nothing else, with or without a Markdown fence.
+package struct MermaidFile {
+  /// The stamp, which is the last line of a diagram that `render` writes; Mermaid ignores it.
   package static let signature = "  %% written by raft-trace"
 
-  /// Whether the bytes are one of our diagrams and nothing else, with or without a Markdown fence.
-  static func isOurs(_ bytes: [UInt8]) -> Bool {
-    var lines: [Substring] = String(decoding: bytes, as: UTF8.self).split { $0 == "\n" || $0 == "\r\n" }
-    if let fence = lines.last, fence.hasPrefix("```"), String(lines[0]) == "\(fence)mermaid" {
-      lines.removeFirst()
-      lines.removeLast()
+  private let statements: [String]
+
+  /// Nil for any other text, such as a document that contains diagrams.
+  init?(_ fileLines: [String]) {
+    var lines = fileLines[...]
+    if let fence = lines.last, fence.hasPrefix("```"), lines.first == "\(fence)mermaid" {
+      lines = lines.dropFirst().dropLast()
     }
-    guard lines.first == "sequenceDiagram" else { return false }
-    let statements = lines.dropFirst().map { String($0) }
-    if let index = statements.firstIndex(of: signature) { return index == statements.count - 1 }
-    // Releases up to 0.6.0 wrote no signature.
-    return hasOurLayout(statements) && (hasOurMarks(statements) || hasOurWords(statements))
+    guard lines.first == "sequenceDiagram" else { return nil }
+    statements = Array(lines.dropFirst())
+    guard statements.allSatisfy({ $0.hasPrefix("  ") }) else { return nil }
   }
 
-  private static func hasOurLayout(_ statements: [String]) -> Bool {
+  var isSigned: Bool { statements.firstIndex(of: Self.signature) == statements.count - 1 }
+
+  /// Whether a release up to 0.6.0, which wrote no signature, drew the diagram.
+  var isOfEarlyRelease: Bool {
+    guard !statements.contains(Self.signature), hasOurLayout else { return false }
+    return hasOurMarks || hasOurWords && hasOurDetails
+  }
+
+  private var hasOurLayout: Bool {
     let frame = #/\s\s(?:(?:title|participant|activate|deactivate|rect|%%) |end$)/#
     let row = #/\s\s(?:\s\s)?(?:Note over [\w.,\-]+|[\w.\-]+-(?:>>|x|\))[\w.\-]+): /#
     return statements.allSatisfy { $0.prefixMatch(of: frame) != nil || $0.prefixMatch(of: row) != nil }
   }
 
-  /// Whether there is one of our colors, a cited line, a note's time, or a remark on omitted events.
-  private static func hasOurMarks(_ statements: [String]) -> Bool {
-    let marks: [Regex<Substring>] = [
+  /// Whether there is one of our colors, or our remark on omitted events.
+  private var hasOurMarks: Bool {
+    hasAny([
       #/^  rect rgba\((?:213, 94, 0|192, 48, 11), 0\.[13]5\)$/#,
+      #/^  Note over \S+: [Ss]howing (?:all|[\d,]+ of) [\d,]+ (?:event|state)/#,
+      #/^  Note over .*Not all (?:events|states) are drawn\./#,
+    ])
+  }
+
+  /// Whether there is a cited line, a note's time or the state at a start, any of which a user might write too.
+  private var hasOurDetails: Bool {
+    hasAny([
       #/^  %% \S+\.(?:log|ndjson|jsonl?|out|txt|gz):\d+/#,
       #/<br/>(?:[\d\-]{10} )?\d\d:\d\d:\d\d\.\d{3}/#,
-      #/: [Ss]howing (?:all|[\d,]+ of) [\d,]+ (?:event|state)/#,
-      #/Not all (?:events|states) are drawn\./#,
-    ]
-    return statements.contains { statement in marks.contains { statement.firstMatch(of: $0) != nil } }
+      #/: (?:re)?starts in term \d+.*<br/>follower in term \d+/#,
+    ])
+  }
+
+  private func hasAny(_ marks: [Regex<Substring>]) -> Bool {
+    statements.contains { statement in marks.contains { statement.firstMatch(of: $0) != nil } }
   }
 
   /// Whether a note states a role as we do, and every arrow has one of our labels.
-  private static func hasOurWords(_ statements: [String]) -> Bool {
+  private var hasOurWords: Bool {
     let role = #/(?:: |<br/>)(?:leader|follower|candidate) in term \d+(?:<br/>|$)/#
     let arrow = #/\s+\S+: /#
     let label =

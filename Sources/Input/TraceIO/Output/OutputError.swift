@@ -8,7 +8,7 @@ package enum OutputError: Error, Equatable {
   case isLog(path: String)
   /// The output exists below a folder that the command reads.
   case isInInputFolder(path: String, folder: String)
-  /// The output exists and raft-trace did not write it, so it may be a recording, as after `-o *.csv`.
+  /// The output exists and has no stamp of raft-trace, so it may be a recording, as after `-o *.csv`.
   case isForeign(path: String)
   case failed(path: String, reason: String)
   /// The process that read the output has ended.
@@ -33,7 +33,7 @@ extension OutputError: CustomStringConvertible {
     case .isInInputFolder(let path, let folder):
       "\(ReadingError.escape(path)) is in the input directory \(ReadingError.escape(folder)); \(hint); \(advice), or pass --force to replace it"
     case .isForeign(let path):
-      "\(ReadingError.escape(path)) exists and was not written by raft-trace; \(advice), or pass --force to replace it"
+      "\(ReadingError.escape(path)) exists and was not written by raft-trace, or is from a release that did not stamp it; \(advice), or pass --force to replace it"
     case .failed(let path, let reason): "\(ReadingError.escape(path)): cannot be written: \(reason)"
     case .closedPipe: "the output pipe was closed by its reader"
     }

@@ -60,7 +60,7 @@ package final class OutputFile {
     try perform { () throws(Platform.Failure) in try Platform.move(staging.file.path, to: staging.target) }
   }
 
-  /// Writes whole files.
+  /// Writes whole files, and stamps those that are pictures or pages.
   ///
   /// No old file is replaced before all new ones are on disk.
   package static func write(
@@ -69,7 +69,7 @@ package final class OutputFile {
     var outputs: [OutputFile] = []
     for (path, bytes) in files {
       let output = try OutputFile(path, protecting: inputs)
-      try output.write(bytes)
+      try output.write(OutputStamp.added(to: bytes))
       try output.close()
       outputs.append(output)
     }

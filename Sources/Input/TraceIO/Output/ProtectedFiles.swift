@@ -1,7 +1,7 @@
 /// The files that a command must not replace, recognized by identity and not by name.
 ///
-/// An input is always protected. Any other file with content is protected unless the user forces the command or raft-trace
-/// wrote the file, because `--line` or a mapping can make an input of any text.
+/// An input is always protected. Any other file with content is protected unless the user forces the command or the file
+/// is an earlier output (see `OutputStamp`), because `--line` or a mapping can make an input of any text.
 package struct ProtectedFiles {
   private let isForced: Bool
   private var inputs: [Platform.Status.Identity: String] = [:]

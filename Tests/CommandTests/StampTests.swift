@@ -1,0 +1,178 @@
+import RaftTraceTestSupport
+import Testing
+
+@Suite("Every output has a stamp, and only outputs are replaced")
+struct StampTests {
+  /// A command, without the name of the file that it writes.
+  struct Output: CustomTestStringConvertible {
+    let arguments: String
+    let file: String
+
+    init(_ arguments: String, _ file: String) {
+      self.arguments = arguments
+      self.file = file
+    }
+
+    var testDescription: String { "\(arguments) \(file)" }
+    var command: String { "raft-trace \(arguments) \(file.hasPrefix("excerpts/") ? "excerpts/" : file)" }
+  }
+
+  private static let trace = "samples/vote-forgotten/trace.ndjson"
+  private static let released = "Tests/Fixtures/Released"
+  private static let foreign = "Tests/Fixtures/Output/ForeignFiles"
+
+  private static let outputs: [Output] = {
+    let pictures = ["png", "pdf", "svg", "dot", "mmd", "md", "html"].map {
+      Output("render \(trace) -o", "x.\($0)")
+    }
+    let graphs = ["png", "pdf", "svg"].map { Output("render \(trace) --view state -o", "x.\($0)") }
+    let traces = ["native", "shiviz", "perfetto", "itf", "tlc-json"].flatMap { format in
+      ["convert", "minimize --max-candidates 5"].map {
+        Output("\($0) \(trace) --output-format \(format) -o", "x")
+      }
+    }
+    let others = [
+      Output("render \(trace) --view storyboard -o", "x.dot"),
+      Output("view \(trace) --no-open -o", "x.html"),
+      Output("diff \(trace) \(trace) -o", "x.html"),
+      Output("stats \(trace) --timeline", "x.svg"),
+      Output("minimize \(trace) --max-candidates 5 --output-format logs -o", "x"),
+      Output("minimize \(trace) --max-candidates 5 --output-format logs -o", "excerpts/trace.ndjson"),
+      Output("convert --redact \(trace) -o", "x"),
+      Output("simulate --steps 20 -o", "x"),
+      Output("hunt --mutation quorum-half -o", "x"),
+      Output("explore --mutation quorum-half -o", "x"),
+      Output("explore --depth 1 --graph", "x.dot"),
+      Output("explore --depth 1 --graph", "x.svg"),
+    ]
+    return pictures + graphs + traces + others
+  }()
+
+  /// Files that a user might write, each with something that our files have too.
+  private static let usersFiles = [
+    "<!DOCTYPE html>\n<title>Notes – raft-trace</title>\n<p>written by raft-trace</p>\n",
+    "<!DOCTYPE html><body><?xml version=\"1.0\"?><!-- written by raft-trace -->\n<svg/></body>\n",
+    "<?xml version=\"1.0\"?>\n<!-- Title: raft_trace notes -->\n<svg/>\n",
+    #"<?xml version="1.0"?>\#n<svg role="img" font-family="Helvetica, Arial, sans-serif" stroke-linejoin="round"></svg>"#,
+    "digraph raft_trace {\n  graph [rankdir=LR];\n  a -> b // written by raft-trace\n}\n",
+    "digraph state_space {\n  graph [fontname=\"Helvetica,Arial,sans-serif\"];\n}\n",
+    "sequenceDiagram\n  participant a\n  Note over a: leader in term 1\n  a->>b: AppendEntries(term 1)\n",
+    "sequenceDiagram\n  %% n1.log:12\n  a->>b: hello<br/>07:00:44.109\n",
+    #"{"traceEvents":[{"ph":"M","name":"process_name","pid":1,"args":{"name":"raft-trace"}}]}"#,
+    #"{"counterexample":{"action":[],"state":[[1,{"action_taken":"Init"}]]},"vars":["action_taken"]}"#,
+    ##"{"#meta":{"format":"ITF","description":"like those written by raft-trace"},"vars":[],"states":[]}"##,
+    #"{"format":"raft-trace","version":1}"#,
+    #"{"format":"raft-trace","version":1,"producer":"raft-trace-recorder 2"}"#,
+    #"{"format":"raft-trace","version":1}\#n{"event":"start","server":"a","at":"main.go:7"}"#,
+    #"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)\#n\#na {"a":1}\#n{"format":"raft-trace"}"#,
+    "1  buy milk\n2  try raft-trace\n",
+    "Error: Deadlock reached.\nError: The behavior up to this point is:\nState 1: <Init>\n/\\ x = 1\n",
+  ]
+
+  /// Commands that make a user's document from one of our files.
+  private static let documents = [
+    "echo '<?xml version=\"1.0\"?>'; echo '<svg>'; raft-trace render \(trace) --output-format svg -o -; echo '</svg>'",
+    "printf '```mermaid\\nsequenceDiagram\\n  a->>b: hi\\n```\\n'; raft-trace render \(trace) --output-format md -o -",
+    "raft-trace render \(trace) --output-format md -o -; echo My notes",
+    "echo My notes; raft-trace minimize \(trace) --max-candidates 5 --output-format logs",
+    // An editor appends its annotations to a PDF file.
+    "raft-trace render \(trace) --output-format pdf -o -; printf 'trailer\\n<<>>\\nstartxref\\n9\\n%%%%EOF\\n'",
+  ]
+
+  private static func requireRefusal(by output: Output, of file: String, in sandbox: Sandbox) throws {
+    let outcome = try sandbox.run("mkdir -p excerpts; cat \(file) > \(output.file); \(output.command)")
+    #expect(outcome.status == 64, "\(file)")
+    #expect(outcome.errors.contains("\(output.file) ") && outcome.errors.contains("--force"), "\(file)")
+    #expect(try sandbox.bytes(of: output.file) == sandbox.bytes(of: file), "\(file)")
+  }
+
+  /// Checks that the file has its stamp by replacing it with another kind of output.
+  private static func requireReplacement(of file: String, in sandbox: Sandbox) throws {
+    let outcome = try sandbox.run("raft-trace simulate --steps 1 --seed 99 -o \(file)")
+    #expect(outcome.status == 0, "\(outcome.errors)")
+  }
+
+  @Test(arguments: TestScale.sample(outputs, quick: 2))
+  func `An output replaces no file of another program or of a user`(output: Output) throws {
+    let sandbox = try Sandbox()
+    for name in PackageFile.names(in: Self.foreign) {
+      try Self.requireRefusal(by: output, of: "\(Self.foreign)/\(name)", in: sandbox)
+    }
+    for (number, text) in Self.usersFiles.enumerated() {
+      try sandbox.write(text, to: "mine-\(number)")
+      try Self.requireRefusal(by: output, of: "mine-\(number)", in: sandbox)
+    }
+  }
+
+  @Test(arguments: TestScale.sample(outputs, quick: 3))
+  func `An output names raft-trace, and replaces an empty file, itself and a released output`(output: Output)
+    throws
+  {
+    let sandbox = try Sandbox()
+    let first = try sandbox.run("mkdir excerpts; touch \(output.file); \(output.command)")
+    try #require([0, 1].contains(first.status), "\(first.errors)")
+    let bytes = try sandbox.bytes(of: output.file)
+    #expect(String(decoding: bytes, as: UTF8.self).contains("raft-trace"))
+    let overReleased = "cat \(Self.released)/minimized.ndjson > \(output.file); \(output.command)"
+    let forced = "cat \(Self.foreign)/cairo.png > \(output.file); \(output.command) --force"
+    for command in [output.command, overReleased, forced] {
+      let outcome = try sandbox.run(command)
+      #expect(outcome.status == first.status, "\(command): \(outcome.errors)")
+      #expect(try sandbox.bytes(of: output.file) == bytes, "\(command)")
+    }
+    try Self.requireReplacement(of: output.file, in: sandbox)
+  }
+
+  @Test(arguments: TestScale.sample(documents))
+  func `A document that contains an output is not replaced`(creation: String) throws {
+    let sandbox = try Sandbox()
+    try #require(try sandbox.run("set -e; (\(creation)) > mine").status == 0)
+    try Self.requireRefusal(by: Self.outputs[0], of: "mine", in: sandbox)
+  }
+
+  private static let releasedOutputs =
+    PackageFile.names(in: "\(released)/outputs").map { "outputs/\($0)" }
+    + PackageFile.names(in: released) { name in
+      [".ndjson", ".itf.json", ".mmd"].contains { name.hasSuffix($0) }
+    }
+
+  @Test(arguments: TestScale.sample(releasedOutputs, quick: 6))
+  func `An output of a release is replaced, unless it is a PNG or PDF file`(name: String) throws {
+    let sandbox = try Sandbox()
+    try #require(try sandbox.run("gzip -dcf \(Self.released)/\(name) > old").status == 0)
+    if name.hasSuffix(".png.gz") || name.hasSuffix(".pdf.gz") {
+      try Self.requireRefusal(by: Self.outputs[0], of: "old", in: sandbox)
+    } else {
+      try Self.requireReplacement(of: "old", in: sandbox)
+    }
+  }
+
+  @Test(arguments: TestScale.sample(["svg", "dot", "md"]))
+  func `A stamp survives other line endings`(format: String) throws {
+    let sandbox = try Sandbox()
+    _ = try sandbox.run("raft-trace render \(Self.trace) --output-format \(format) -o - | sed 's/$/\\r/' > x")
+    #expect(try sandbox.bytes(of: "x").contains(UInt8(ascii: "\r")))
+    try Self.requireReplacement(of: "x", in: sandbox)
+  }
+
+  @Test func `The stamp of a PNG file is a valid chunk after the header`() throws {
+    let sandbox = try Sandbox()
+    _ = try sandbox.run("raft-trace render \(Self.trace) -o x.png")
+    let chunk: [UInt8] = [0, 0, 0, 19] + Array("tEXtSoftware\0raft-trace".utf8) + [0xc0, 0x0a, 0xc6, 0x39]
+    let bytes = try sandbox.bytes(of: "x.png")
+    #expect(bytes.dropFirst(12).starts(with: "IHDR".utf8))
+    #expect(bytes.dropFirst(33).starts(with: chunk))
+  }
+
+  @Test func `The stamp of a PDF file leaves its table of objects in place`() throws {
+    let sandbox = try Sandbox()
+    _ = try sandbox.run("raft-trace render \(Self.trace) -o x.pdf")
+    let bytes = try sandbox.bytes(of: "x.pdf")
+    let ending = String(decoding: bytes.suffix(60), as: UTF8.self)
+    let trailer = try #require(ending.firstMatch(of: /\n%written by raft-trace\nstartxref\n(\d+)\n%%EOF\n$/))
+    let offset = try #require(Int(trailer.1))
+    // From version 1.18 on, cairo writes the table as an object.
+    let table = String(decoding: bytes.dropFirst(offset).prefix(20), as: UTF8.self)
+    #expect(table.prefixMatch(of: /xref\n|\d+ 0 obj/) != nil)
+  }
+}
