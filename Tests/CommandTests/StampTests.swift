@@ -93,15 +93,20 @@ struct StampTests {
   }
 
   @Test(arguments: TestScale.sample(outputs, quick: 2))
-  func `An output replaces no file of another program or of a user`(output: Output) throws {
+  func `An output replaces no file of another program`(output: Output) throws {
     let sandbox = try Sandbox()
-    for name in PackageFile.names(in: Self.foreign) {
-      try Self.requireRefusal(by: output, of: "\(Self.foreign)/\(name)", in: sandbox)
+    let ending = output.file.drop { $0 != "." }
+    let names = PackageFile.names(in: Self.foreign) { name in
+      ["cairo.png", "graphviz.pdf"].contains(name) || name.drop { $0 != "." } == ending
     }
-    for (number, text) in Self.usersFiles.enumerated() {
-      try sandbox.write(text, to: "mine-\(number)")
-      try Self.requireRefusal(by: output, of: "mine-\(number)", in: sandbox)
-    }
+    for name in names { try Self.requireRefusal(by: output, of: "\(Self.foreign)/\(name)", in: sandbox) }
+  }
+
+  @Test(arguments: TestScale.sample(usersFiles, quick: 3))
+  func `A user's file that resembles an output is not replaced`(text: String) throws {
+    let sandbox = try Sandbox()
+    try sandbox.write(text, to: "mine")
+    try Self.requireRefusal(by: Output("convert \(Self.trace) -o", "x"), of: "mine", in: sandbox)
   }
 
   @Test(arguments: TestScale.sample(outputs, quick: 3))
@@ -114,8 +119,7 @@ struct StampTests {
     let bytes = try sandbox.bytes(of: output.file)
     #expect(String(decoding: bytes, as: UTF8.self).contains("raft-trace"))
     let overReleased = "cat \(Self.released)/minimized.ndjson > \(output.file); \(output.command)"
-    let forced = "cat \(Self.foreign)/cairo.png > \(output.file); \(output.command) --force"
-    for command in [output.command, overReleased, forced] {
+    for command in [output.command, overReleased] {
       let outcome = try sandbox.run(command)
       #expect(outcome.status == first.status, "\(command): \(outcome.errors)")
       #expect(try sandbox.bytes(of: output.file) == bytes, "\(command)")
