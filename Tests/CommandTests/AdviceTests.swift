@@ -154,6 +154,7 @@ struct AdviceTests {
     #expect(text.contains(said) && !text.contains(unsaid), "\(text)")
   }
 
+  private static let backup = "Save a copy. Copy the data directory of every member."
   private static let mapping = """
     mapping: kv
     title: kv
@@ -176,7 +177,7 @@ struct AdviceTests {
     let log = "2031-03-04T05:06:07Z INFO n1 leads term 2\n2031-03-04T05:06:08Z FATAL walpb: crc mismatch"
     let text = try report(log, mapping: Self.mapping)
     let steps =
-      "(1) Save a copy. (2) Only if other voters run and have a quorum: Wipe n1. (3) Rejoin afterwards."
+      "(1) \(Self.backup) (2) Only if other voters run and have a quorum: Wipe n1. (3) Rejoin afterwards."
     #expect(
       text.contains("To confirm it: Look first. To fix it: \(steps) See https://example.org/replace"),
       "\(text)")
@@ -201,7 +202,7 @@ struct AdviceTests {
     let screen = try report(log, mapping: mapping)
     #expect(screen.contains("To fix it: \(aim) --details has the steps. See"), "\(screen)")
     let whole = try report(log, mapping: mapping, options: "--details")
-    #expect(whole.contains("(1) Save a copy. (2) \(aim) (3) Halt. (4) Erase. (5) Rejoin"), "\(whole)")
+    #expect(whole.contains("(1) \(Self.backup) (2) \(aim) (3) Halt. (4) Erase. (5) Rejoin"), "\(whole)")
   }
 
   @Test(arguments: ["m1.log m2.log m3.log", "m3.log", "m1.log m2.log"])

@@ -14,7 +14,7 @@ package struct Advice: Sendable {
     case subjectNotRunning
     /// The cluster has added the subject as a new member, which has yet to join.
     case subjectWasAdded
-    /// The advice has begun with a backup of all data that is at risk.
+    /// An earlier step has backed up every member.
     case dataIsSaved
   }
 
@@ -25,6 +25,9 @@ package struct Advice: Sendable {
     package var conditions: [Condition] = []
     /// The steps of a procedure that is too long for the first screen; `text` then states only its aim.
     package var details: [String] = []
+
+    /// Whether it can discard data, or leads to a procedure that can.
+    package var needsBackup: Bool { isDestructive || conditions.contains(.dataIsSaved) }
 
     package init(text: String, isDestructive: Bool = false) {
       (self.text, self.isDestructive) = (text, isDestructive)
@@ -81,13 +84,16 @@ extension Advice.Step {
 
 /// One system's advice, by the name of the cause.
 package struct SystemAdvice: Sendable {
-  /// The step that precedes the first destructive one.
+  /// The system's own part of a `Backup`.
   package private(set) var backup: String?
+  /// What a member stores, if that is not called its data directory.
+  package private(set) var data: String?
   package private(set) var entries: [String: Advice] = [:]
 
-  /// Reads the keys `backup` and `advice` of a mapping or of a program's file.
+  /// Reads the keys `backup`, `data` and `advice` of a mapping or of a program's file.
   package init(_ fields: [String: MappingNode], causes: CauseTable) throws(MappingError) {
     backup = try fields["backup"]?.sentence()
+    data = try fields["data"]?.textOfLine()
     for (key, value) in try fields["advice"]?.pairs() ?? [] {
       let name = try key.text()
       guard causes[name]?.isProblem == true else {

@@ -239,8 +239,11 @@ package final class Cause: Sendable {
   package var generalAdvice: String {
     let usual = advice.usualCauses.map { "If \($0.sign): \($0.fix)" }
     let opening = [advice.precaution, advice.confirmation].compactMap { $0 }
-    return (opening + advice.repair.map(\.text) + usual).map(general).joined(
-      separator: " ")
+    var repair = advice.repair.map(\.text)
+    if let first = advice.repair.firstIndex(where: \.needsBackup) {
+      repair.insert(advice.precaution == nil ? Backup().text : Backup().repetition, at: first)
+    }
+    return (opening + repair + usual).map(general).joined(separator: " ")
   }
 
   static let placeholders = ["{subject}", "{reporter}", "{at}"]

@@ -21,7 +21,7 @@ package final class Program: Sendable {
       let files = (0..<rt_advice_file_count()).map(rt_advice_file_at)
       if read[name] == nil, let file = files.first(where: { String(cString: $0.name) == name + ".yaml" }) {
         read[name] = MappingNode.builtIn(file) { root throws(MappingError) in
-          try SystemAdvice(root.fields(["backup", "advice"]), causes: .builtIn)
+          try SystemAdvice(root.fields(["backup", "data", "advice"]), causes: .builtIn)
         }
       }
       return read[name]

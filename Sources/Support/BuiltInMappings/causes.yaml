@@ -14,7 +14,9 @@
   summary: the database reached its quota
   says: The database [has|had] reached its size quota. The NOSPACE alarm blocks writes until it is cleared.
   confirm: Compare the size of the database with its quota.
-  repair: Shrink the database or raise the quota, and then clear the alarm.
+  repair:
+    - step: Shrink the database or raise the quota, and then clear the alarm.
+      requires: dataIsSaved
   words:
     etcd:
       - database space exceeded
@@ -72,13 +74,16 @@
   repair: If the disk is sound, mount the volume writable and restart {subject}.
   warnings: [DiskFailure]
   words: [read-only file system, erofs]
+  unless: [recovery failed to delete peers.json]
 
 - name: DiskError
   effect: stops
   summary: disk errors
   says: The disk of {subject} returned an I/O error.
   confirm: Check the kernel log and the health of the disk of {subject}.
-  repair: Copy the data directory of {subject} before you repair or replace the disk.
+  repair:
+    - step: Repair or replace the disk of {subject}.
+      requires: dataIsSaved
   warnings: [DiskFailure]
   words: [input/output error, "error,eio}", structure needs cleaning, stale file handle, stale nfs file handle]
   # Open vSwitch has this error for a TLS connection that was closed.
@@ -89,7 +94,9 @@
   summary: the servers' data differ
   says: The hashes of the servers' databases [differ|differed].
   confirm: Compare the hashes of all servers' data, to find the one that differs.
-  repair: Back up every server, and then follow the system's procedure for inconsistent data.
+  repair:
+    - step: Follow the system's procedure for inconsistent data.
+      requires: dataIsSaved
   words:
     etcd:
       - alarm raised*corrupt
@@ -108,7 +115,9 @@
   summary: lost data directory
   says: "{subject} restarted with an empty or outdated data directory."
   confirm: Check that {subject} uses its original data directory, and that the volume is mounted.
-  repair: If the data is gone, follow the system's procedure for replacing a server. Under its old identity, it may break Raft's guarantees.
+  repair:
+    - step: If the data is gone, follow the system's procedure for replacing a server. Under its old identity, it may break Raft's guarantees.
+      requires: dataIsSaved
   warnings: [StateLost, FollowerStuck]
   words:
     etcd: [has already been bootstrapped]
@@ -125,7 +134,9 @@
   summary: damaged or missing data files
   says: "{subject} [has|had] damaged or incomplete data files."
   confirm: Check the disk of {subject}, and that the other servers are healthy.
-  repair: Copy the data directory of {subject}, and then follow the system's procedure for replacing a server.
+  repair:
+    - step: Follow the system's procedure for replacing a server.
+      requires: dataIsSaved
   warnings: [StateLost, DiskFailure]
   words:
     bbolt:
@@ -170,7 +181,9 @@
       summary: its last log record is cut off
       says: The last record in the log of {subject} [is|was] cut off, as by a full disk or a power failure. Free space alone does not repair it.
       confirm: Check the version of etcd on {subject}, and that the other members are healthy.
-      repair: Copy the data directory of {subject}, and start it with etcd 3.5.7 or later, which repairs the record. Otherwise follow the procedure for replacing a member.
+      repair:
+        - step: Start {subject} with etcd 3.5.7 or later, which repairs the record. Otherwise follow the procedure for replacing a member.
+          requires: dataIsSaved
 
 - name: ReplicaDiverged
   effect: stops
@@ -277,26 +290,47 @@
   effect: excludes
   summary: two clusters run at the same time
   says: "{subject} began a new cluster, while {reporter} continued the earlier one. Writes to one cluster do not reach the other."
-  first: Back up the data of both sides. Do not wipe any server, and do not restart or reconnect {subject}.
+  first: Copy the data directory of every member, on both sides. Do not wipe any server, and do not restart or reconnect {subject}.
   confirm: Ask each server for its members and its leader. The cluster IDs can be equal.
-  repair: Direct all clients to the side that you keep. Stop the other side, keep its data directories, and add its servers as new members.
+  repair:
+    - Direct all clients to the side that you keep, and stop the other side.
+    - step: Add the stopped servers as new members, without their data.
+      requires: dataIsSaved
   warnings: [ClusterMismatch, ForcedNewCluster, ForcedMembership, RestoredFromBackup]
 
 - name: LostWrites
   effect: excludes
   summary: servers without their data outvoted the others
   says: "{subject} restarted without its data, and may have outvoted {reporter}."
-  first: Copy the data directory of {reporter}, and back up the newer writes on the leader. Until then, do not start or wipe {reporter}.
+  first: Copy the data directory of {reporter}. Then copy that of every other member. Until then, do not start, stop or wipe any server.
   confirm: Check whether the original volume of {subject} still exists, and that {reporter} has the old data.
-  repair: Follow the system's procedure for recovering from the copy that has the writes you need, and keep the other copies.
+  repair:
+    - Stop the clients and all members.
+    - step: Follow the system's procedure for recovering from the copy that has the writes you need, and keep the other copies.
+      requires: dataIsSaved
+
+- name: ForcedBesideQuorum
+  effect: excludes
+  summary: a recovery was forced on a working cluster
+  says: "{reporter} still ran the earlier cluster after {subject} began a new one by force."
+  first: Copy the data directory of every member. Do not start or wipe {reporter}, even if a log asks for that.
+  confirm: Check whether the new cluster has the last writes that clients made before the forced start.
+  repair:
+    - Stop the clients and all members.
+    - step: Follow the system's procedure for recovering from the copy that has the writes you need, and keep the other copies.
+      requires: dataIsSaved
+  warnings: [ForcedNewCluster, ForcedMembership]
 
 - name: DivergentData
   effect: excludes
   summary: the servers' data may differ
   says: A safety rule of Raft was broken, so the servers' data may differ.
-  first: Copy the data directories of all servers. Until then, do not start, stop or wipe any.
+  first: Copy the data directory of every member. Until then, do not start, stop or wipe any.
   confirm: Compare the data of the servers.
-  repair: If it differs, follow the system's procedure for recovering from the copy that has the writes you need.
+  repair:
+    - If it differs, stop the clients and all members.
+    - step: Then follow the system's procedure for recovering from the copy that has the writes you need.
+      requires: dataIsSaved
 
 - name: ClusterIDMismatch
   effect: cuts
@@ -341,7 +375,10 @@
   summary: its peers know it by another ID
   says: "{subject} [rejects|rejected] messages that [are|were] meant for another member at its address."
   confirm: Compare the ID of {subject} with the one that the other servers list for its address. Check whether it was set up anew, or took over that address.
-  repair: If it has its former data directory, start it with that. Otherwise follow the system's procedure for replacing a server.
+  repair:
+    - If it has its former data directory, start it with that.
+    - step: If that directory is gone, follow the system's procedure for replacing a server.
+      requires: dataIsSaved
   warnings: [ClusterMismatch, NotAMember]
   words:
     etcd: ["ignored streaming request; id mismatch", streaming request ignored (id mismatch, streaming request ignored due to id mismatch]
@@ -721,6 +758,13 @@
   level: warning
   words:
     consul nomad vault: [recovery failed to parse peers.json, recovery failed to delete peers.json]
+  variants:
+    # These programs delete the file only after they have replaced the membership.
+    - when: recovery failed to delete peers.json
+      summary: the applied recovery file remains
+      says: "{subject} applied its recovery file but could not delete it."
+      confirm: Check that peers.json is still in the raft directory of {subject}. The end of the message says why.
+      repair: Delete that file or its mount, or every start applies it again. Then start {subject} with its data directory.
 
 - name: InvalidConfiguration
   effect: stops
@@ -852,7 +896,10 @@
   summary: a peer has left the gossip pool
   says: "{reporter} fell back on the stored address of a peer. That peer is not in the gossip pool, because it is down or unreachable."
   confirm: List the Raft peers, and check which of them are running.
-  repair: Start the peer again. If it is gone for good, follow the system's guide for replacing a server.
+  repair:
+    - Start the peer again.
+    - step: If the peer is gone for good, follow the system's guide for replacing a server.
+      requires: dataIsSaved
   words:
     consul: [could not find address for server id]
     hashicorp-raft: [using fallback address]
@@ -1118,7 +1165,7 @@
   confirm: Test the peer port between {subject} and the other servers in both directions, with `nc -vz HOST PORT`.
   usual:
     "`ping` reaches the host but `nc -vz -w 5 HOST PORT` times out": A firewall or a security group drops the port. Open it between all servers.
-    neither works: The host is off, or has a new address. Bring it back at this one. If it is gone for good, follow the system's guide for replacing a server.
+    neither works: The host is off, or has a new address. Bring it back at this one. If it is gone for good, back up every member, and follow the system's guide for replacing a server.
   repair: Repair the network or the firewall rule. The servers reconnect by themselves.
   words:
     rabbitmq: [running_partitioned_network, partial partition detected]
@@ -1224,7 +1271,7 @@
   says: "{subject} [refuses|refused] connections{at}."
   confirm: On {subject}, run `ss -ltnp` to see whether a process is running and listens at the peer address.
   usual:
-    no process runs there: Read why it stopped in its own log, and start it with its data directory. If it is gone for good, follow the system's guide for replacing a server.
+    no process runs there: Read why it stopped in its own log, and start it with its data directory. If it is gone for good, back up every member, and follow the system's guide for replacing a server.
     it listens at another address, such as 127.0.0.1: Make it listen at the address in the message.
   repair:
     - step: Start {subject}, if no process is running there.
@@ -1239,7 +1286,7 @@
   confirm: Check that {subject} is up and not paused or overloaded, and that no firewall drops the peer port.
   usual:
     "`ping` reaches the host but `nc -vz -w 5 HOST PORT` times out": A firewall or a security group drops the port. Open it between all servers.
-    neither works: The host is off, or has a new address. Bring it back at this one. If it is gone for good, follow the system's guide for replacing a server.
+    neither works: The host is off, or has a new address. Bring it back at this one. If it is gone for good, back up every member, and follow the system's guide for replacing a server.
     both work: The server is stalled or overloaded. Give it more CPU or a faster disk.
   words:
     any:
@@ -1453,7 +1500,7 @@
   usual:
     too few voters run: Start the others with their data directories. A leader needs a majority.
     they run but do not reach each other: Open the peer port between them, and correct their advertised addresses.
-    the configuration lists servers that are gone for good: Follow the system's guide for recovering from a lost quorum.
+    the configuration lists servers that are gone for good: Back up every member, and follow the system's guide for recovering from a lost quorum.
   warnings: [NoQuorum]
   words:
     braft jraft: [majority of the group dies, alive nodes don't satisfy quorum, fail to get quorum]
@@ -1503,7 +1550,7 @@
   usual:
     too few voters run: Start the others with their data directories. A leader needs a majority.
     they run but do not reach each other: Open the peer port between them, and correct their advertised addresses.
-    the configuration lists servers that are gone for good: Follow the system's guide for recovering from a lost quorum.
+    the configuration lists servers that are gone for good: Back up every member, and follow the system's guide for recovering from a lost quorum.
   words:
     braft jraft: [fail to get leader, unknown leader]
     consul: [raft leader not found, no known consul servers]

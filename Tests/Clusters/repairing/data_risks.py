@@ -63,21 +63,24 @@ class Scene:
         if not self.cluster.wait(LIMIT, lambda: any(log.stat().st_size > size for log, size in sizes.items())):
             raise Failure(f"no member misses {forced.name}")
 
+    def force_eviction(self, forced: Server) -> Writes:
+        """Restarts one member with `--force-new-cluster`, so that the others exit. Returns the writes that only they have."""
+        others = [server for server in self.cluster.members if server is not forced]
+        self.contents(forced)
+        forced.stop()
+        missed = self.write(others, 5)
+        self.store.force_membership(forced)
+        self.cluster.start(forced)
+        self.store.force_membership(forced)
+        if not self.cluster.wait(LIMIT, lambda: not any(server.is_running for server in others)):
+            raise Failure(f"{forced.name} does not make the others exit")
+        return missed
+
     def wipe_majority(self, holder: Server) -> Writes:
         """The others restart empty and elect a leader before the holder is back. Returns the writes that they lost."""
         cluster, store = self.cluster, self.store
-        wiped = [server for server in cluster.members if server is not holder]
-        store.set_clients(are_running=False)
-        lost = set(store.acknowledged)
-        self.contents(holder)
-        holder.stop()
-        for server in wiped:
-            server.kill()
-        old_logs = b"".join(server.log.read_bytes() for server in cluster.members)
-        old_term = max(map(int, re.findall(rb"became \w+ at term (\d+)", old_logs)))
-        for server in wiped:
-            shutil.rmtree(server.data)
-            cluster.start(server)
+        lost = self._stop_holder(holder)
+        wiped, old_term = self._wipe_others(holder)
         # In an earlier term than its own, the holder would depose their leader, and might win. And in a term that was used
         # before, the logs might not show which of two equal elections it follows.
         cluster.insist(partial(self._pass_term, wiped, old_term), LIMIT)
@@ -88,6 +91,45 @@ class Scene:
         if not cluster.wait(LIMIT, lambda: b"elected leader" in holder.log.read_bytes()[size:]):
             raise Failure(f"{holder.name} does not follow the new leader")
         return lost
+
+    def wipe_followers(self, holder: Server) -> tuple[Writes, Writes]:
+        """The others restart empty and take writes, and then elect the holder. Returns the writes that they lost, and those.
+
+        The holder has other entries at the indices of the new ones, usually in the same term, so it never learns of them.
+        """
+        cluster, store = self.cluster, self.store
+        store.set_clients(are_running=False)
+        # With entries of later terms than the others will have, only the holder can win.
+        cluster.insist(partial(self._pass_term, cluster.members, self._term(cluster.await_leader(cluster.members)) + 3), LIMIT)
+        lost = self._stop_holder(holder)
+        wiped, _ = self._wipe_others(holder)
+        new = self.write(wiped, 5)
+        for server in wiped:
+            self.contents(server)
+            store.flush(server)
+        for server in wiped:
+            server.kill()
+        size = holder.log.stat().st_size
+        cluster.start(holder)
+        cluster.start(wiped[0])
+        if not cluster.wait(LIMIT, lambda: b"became leader" in holder.log.read_bytes()[size:]):
+            raise Failure(f"{holder.name} is not elected")
+        cluster.start(wiped[1])
+        store.set_clients(are_running=True)
+        return lost, new
+
+    def flush(self) -> None:
+        """Puts the writes so far into the database files, from which `read_backup` reads a copy."""
+        for server in self.cluster.members:
+            with suppress(*REQUEST_ERRORS):
+                self.store.flush(server)
+
+    def unsaved(self, writes: Writes, backups: list[Path]) -> Writes:
+        """The writes that are in none of the backups."""
+        for backup in backups:
+            if writes:
+                writes = writes - self.read_backup(backup)
+        return writes
 
     def keep_writing(self) -> None:
         """From now on, each leader gets a write whenever the rig waits, unless the clients are stopped."""
@@ -108,13 +150,36 @@ class Scene:
             reader.kill()
             shutil.rmtree(reader.disk)
 
+    def _stop_holder(self, holder: Server) -> Writes:
+        """Returns the writes so far, all of which it has."""
+        self.store.set_clients(are_running=False)
+        writes = set(self.store.acknowledged)
+        self.contents(holder)
+        holder.stop()
+        return writes
+
+    def _wipe_others(self, holder: Server) -> tuple[list[Server], int]:
+        """Returns the servers that it has restarted without their data, and the last term before that."""
+        wiped = [server for server in self.cluster.members if server is not holder]
+        for server in wiped:
+            server.kill()
+        old_logs = b"".join(server.log.read_bytes() for server in self.cluster.members)
+        old_term = max(map(int, re.findall(rb"became \w+ at term (\d+)", old_logs)))
+        for server in wiped:
+            shutil.rmtree(server.data)
+            self.cluster.start(server)
+        return wiped, old_term
+
+    def _term(self, server: Server) -> int:
+        return int(self.store.status(server)["groups"]["default"].get("term", 0))
+
     def _put(self, side: list[Server], key: str, value: str) -> None:
         self.store.put(self.cluster.await_leader(side), key, value)
 
-    def _pass_term(self, pair: list[Server], term: int) -> None:
-        """Moves the leadership between two servers until their term is later than this one."""
-        while self.store.status(leader := self.cluster.await_leader(pair))["groups"]["default"].get("term", 0) <= term:
-            self.store.move_leader(leader, next(server for server in pair if server is not leader))
+    def _pass_term(self, side: list[Server], term: int) -> None:
+        """Moves the leadership between some servers until their term is later than this one."""
+        while self._term(leader := self.cluster.await_leader(side)) <= term:
+            self.store.move_leader(leader, next(server for server in side if server is not leader))
 
     def _write_to_leaders(self) -> None:
         for server in self.cluster.members:

@@ -1,5 +1,6 @@
 """A real cluster, as someone who follows the advice sees it."""
 
+import json
 import os
 import re
 import shutil
@@ -39,6 +40,7 @@ class LiveSite:
         self._sides = sides or [cluster.members]
         self._pause = pause
         self._variables: dict[str, str] = {}
+        self._is_file_a_snapshot = False
 
     @property
     def servers(self) -> list[str]:
@@ -51,11 +53,14 @@ class LiveSite:
 
     @property
     def copies(self) -> list[Path]:
-        """The copies of data directories."""
-        return sorted(self._folder.glob("*.copy"))
+        """The copies of data directories, oldest first. Each is named after its server."""
+        return sorted(self._folder.glob("copy-*.*"))
 
     def leaders(self) -> list[str]:
         return [self._cluster.await_leader(side).name for side in self._sides]
+
+    def answering(self) -> list[str]:
+        return [server.name for server in self._cluster.members if server.is_running and self._cluster.observer.latest(server)]
 
     def holds(self, fact: Fact, server: str) -> bool:
         observer = self._cluster.observer
@@ -75,7 +80,7 @@ class LiveSite:
             case Fact.ANY_ANSWERS:
                 return self._healthy().is_running
             case Fact.HAS_SNAPSHOT:
-                return bool(self.snapshots)
+                return self._is_file_a_snapshot
             case Fact.IS_ETCD_3_4:
                 return self._store.settings.installation.version.startswith("3.4.")
             case Fact.CAN_BUMP_REVISION:
@@ -106,22 +111,24 @@ class LiveSite:
         self._store.set_clients(are_running=True)
 
     def copy_data(self, server: str) -> None:
-        shutil.copytree(self._note("copy the data of", server).data, self._folder / f"{server}.copy", dirs_exist_ok=True)
+        shutil.copytree(self._note("copy the data of", server).data, self._folder / f"copy-{len(self.copies):02}.{server}")
 
     def provide_snapshot(self, fallback: str) -> None:
-        shutil.copy(self.snapshots[-1] if self.snapshots else self._healthy().data / fallback, self._folder / SNAPSHOT)
+        self._provide(self.snapshots[-1] if self.snapshots else self._healthy().data / fallback)
 
-    def provide_kept_snapshot(self) -> None:
-        kept = [file for file in self.snapshots if file.suffix in (f".{server.name}" for server in self._sides[0])]
-        if not kept:
-            raise Failure("no step saved a snapshot of the side to keep")
-        shutil.copy(kept[-1], self._folder / SNAPSHOT)
+    def provide_kept_backup(self, path: str, command: str) -> None:
+        kept = [f".{server.name}" for server in self._sides[0]]
+        files = [file for file in self.snapshots if file.suffix in kept]
+        files += [copy / path for copy in self.copies if copy.suffix in kept]
+        if not files:
+            raise Failure("no step backed up the side to keep")
+        self._provide(max(files, key=lambda file: self._revision(file, command)))
 
     def provide_copied_file(self, server: str, path: str) -> None:
-        file = self._folder / f"{server}.copy" / path
-        if not file.exists():
+        copies = [copy for copy in self.copies if copy.suffix == f".{server}"]
+        if not copies:
             raise Failure(f"no step copied {path} of {server}")
-        shutil.copy(file, self._folder / SNAPSHOT)
+        self._provide(copies[0] / path)
 
     def set_variable(self, name: str, value: str) -> None:
         self._variables[name] = self._store.on_host(value, self._healthy())
@@ -172,6 +179,15 @@ class LiveSite:
         print(f"{target.name}$ {command}\n{output[:1500].rstrip()}\n[status {status}]", file=self._transcript, flush=True)
         self._cluster.wait(self._pause)
         return status, output
+
+    def _provide(self, file: Path) -> None:
+        shutil.copy(file, self._folder / SNAPSHOT)
+        self._is_file_a_snapshot = file in self.snapshots
+
+    def _revision(self, file: Path, command: str) -> int:
+        """-1 if the file is damaged, as the copy of a running server may be."""
+        status, output = self.run(f"{command} {file} -w json", None)
+        return int(json.loads(output)["revision"]) if status == 0 else -1
 
     def _server(self, name: str) -> Server:
         return self._cluster.members[self.servers.index(name)]

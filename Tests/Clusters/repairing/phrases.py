@@ -49,14 +49,14 @@ REMARKS = [
     r"wipe no server",
     rf"leave (?:each of )?{WHO} as it is, and do not restart or reconnect it",
     r"until then, do not start, stop or wipe any server",
+    rf"do not start or wipe {WHO}, even if a log asks for that",
     # A command that fails ends the trial, and no scenario has a second file.
-    r"if it finds damage, copy the stopped member again",
+    r"if it finds damage, take the second copy",
     r"of several files, take the one with the highest revision",
     # Where the other writes are. The test of a scenario reads them there.
     r"it can lack the last writes before a crash, which are only in member/wal",
-    r"the other side's writes since the split are only in its last snapshot and its OLD_DIR",
-    r"the writes since the loss are only in the leader's last snapshot and its OLD_DIR",
-    r"to read them, restore that snapshot on an isolated host",
+    r"keep all backups, because any of them may have writes that FILE lacks",
+    r"to read one, restore it on an isolated host",
     # What the site fills in.
     r"choose the side to keep",
     rf"it shows the ID, NAME and peer URL of {SERVER}",
@@ -134,6 +134,17 @@ def copy_data(session: Session, match: Match) -> None:
         session.site.copy_data(server)
 
 
+def copy_all_data(session: Session, match: Match) -> None:
+    for server in session.site.servers:
+        session.site.copy_data(server)
+
+
+def copy_other_data(session: Session, match: Match) -> None:
+    for server in session.site.servers:
+        if server not in session.subjects:
+            session.site.copy_data(server)
+
+
 def empty_data(session: Session, match: Match) -> None:
     for server in session.name(match[0]):
         session.site.empty_data(server, match.groupdict().get("subfolder") or "")
@@ -165,8 +176,8 @@ def provide_snapshot(session: Session, match: Match) -> None:
     session.site.provide_snapshot(match["fallback"])
 
 
-def provide_kept_snapshot(session: Session, match: Match) -> None:
-    session.site.provide_kept_snapshot()
+def provide_kept_backup(session: Session, match: Match) -> None:
+    session.site.provide_kept_backup(match["path"], match["command"])
 
 
 def provide_copied_file(session: Session, match: Match) -> None:
@@ -188,6 +199,11 @@ def run_on_leaders(session: Session, match: Match) -> None:
     session.run(match["command"], on_subjects=True)
 
 
+def run_on_answering(session: Session, match: Match) -> None:
+    session.subjects = session.site.answering()
+    session.run(match["command"], on_subjects=True)
+
+
 def run(session: Session, match: Match) -> None:
     session.run(match["command"])
 
@@ -204,11 +220,11 @@ ACTIONS: dict[str, Callable[[Session, Match], None]] = {
     r"stop the clients": stop_clients,
     rf"start {WHO} together, each listening at its URL and without `--force-new-cluster`, "
     r"and then the clients": start_as_one_cluster,
-    rf"back up (?:each side|the leader) with {COMMAND}": run_on_leaders,
-    rf"for each side that answers, run {COMMAND} again, to keep its latest writes": run_on_leaders,
-    rf"if there is a leader, run {COMMAND} for it again, to keep its latest writes": run_on_leaders,
-    r"FILE is its last snapshot, or its member/snap/db if it did not answer": provide_kept_snapshot,
-    rf"FILE is (?P<path>\S+) in the copy from {WHO}, or on an original volume": provide_copied_file,
+    rf"back up each side with {COMMAND}": run_on_leaders,
+    rf"for each member that answers, run {COMMAND}, to keep its latest writes": run_on_answering,
+    r"among the backups of its members, FILE is the snapshot or (?P<path>\S+) "
+    rf"with the highest revision in {COMMAND}": provide_kept_backup,
+    rf"FILE is (?P<path>\S+) in the first copy from {WHO}, or on an original volume": provide_copied_file,
     # The rig does what a kubelet does when a manifest goes or returns.
     rf"on {WHO}, move (?:etcd.yaml|all files) out of /etc/kubernetes/manifests, "
     r"and wait until `crictl ps` shows no etcd(?: or API server)?": stop,
@@ -231,7 +247,9 @@ ACTIONS: dict[str, Callable[[Session, Match], None]] = {
     rf"restart {WHO}(?:, even if it still runs(?:, so that it opens its streams again)?)?": restart,
     r"wait until `/healthz` reports ok|stop no other server until its `/healthz` reports ok": await_health,
     rf"unseal {WHO}": unseal,
-    rf"copy (?:each (?:data directory|storage `path`|/var/lib/etcd) before you change it|the data directory of {SERVER})": copy_data,
+    r"copy the (?:data directory|storage `path`|directory /var/lib/etcd) of every member(?: again, to a new place)?": copy_all_data,
+    rf"copy the data directory of {SERVER}": copy_data,
+    r"then copy that of every other member": copy_other_data,
     rf"empty (?:its data directory|the data directory of {SERVER}|its `path`|DATA_DIR(?:/(?P<subfolder>\w+))?)": empty_data,
     r"free space outside the data directory, or enlarge the volume": free_space,
     r"enlarge the volume, or free space outside (?:DATA_DIR[\w/]*|that path, such as old audit logs)": free_space,

@@ -13,7 +13,7 @@ class Fact(Enum):
     JOINS_BY_ITSELF = auto()
     LEADER_EXISTS = auto()
     ANY_ANSWERS = auto()
-    HAS_SNAPSHOT = auto()
+    HAS_SNAPSHOT = auto()  # as FILE
     IS_ETCD_3_4 = auto()
     CAN_BUMP_REVISION = auto()
 
@@ -24,6 +24,9 @@ class Site(Protocol):
 
     def leaders(self) -> list[str]:
         """The leader of each side of a split, or else the only one."""
+
+    def answering(self) -> list[str]:
+        """The servers that serve clients."""
 
     def holds(self, fact: Fact, server: str) -> bool: ...
 
@@ -44,11 +47,11 @@ class Site(Protocol):
     def provide_snapshot(self, fallback: str) -> None:
         """Makes FILE the snapshot that a step saved, or else a copy of this file of a data directory."""
 
-    def provide_kept_snapshot(self) -> None:
-        """Makes FILE the last snapshot that a step saved on the side that is to be kept."""
+    def provide_kept_backup(self, path: str, command: str) -> None:
+        """Makes FILE the latest backup of the side to keep: a snapshot, or this file of a copy. `command` shows a revision."""
 
     def provide_copied_file(self, server: str, path: str) -> None:
-        """Makes FILE this file in the copy that a step made of the server's data directory."""
+        """Makes FILE this file in the first copy that a step made of the server's data directory."""
 
     def set_variable(self, name: str, value: str) -> None: ...
 

@@ -105,18 +105,23 @@ def unwrapped(text: str) -> str:
     return re.sub(r"[\s\\]", "", text)
 
 
-def rescue(scene: Scene, advice: Advice, sides: list[list[Server]], kept: Writes) -> None:
-    """Follows the advice while clients write. The cluster must end with the `kept` writes, and a snapshot with each other one."""
+def rescue(scene: Scene, advice: Advice, sides: list[list[Server]], kept: Writes, writing: list[list[Server]]) -> LiveSite:
+    """Follows the advice while clients write. The cluster must end with the `kept` writes, and a backup with each other one.
+
+    The first of the `sides` is to be kept. Those in `writing` take more writes after the first step.
+    """
     cluster, store = scene.cluster, scene.store
-    site = LiveSite(cluster, store, [], sys.stdout, sides=sides, pause=0.1)
+    site = LiveSite(cluster, store, [], sys.stdout, sides=sides, pause=0.02)
     before_backup = set(store.acknowledged)
+    scene.flush()
     starts = [len(server.processes) for server in cluster.members]
     follow(replace(advice, steps=advice.steps[:1]), site)
     assert [len(server.processes) for server in cluster.members] == starts
+    assert sorted(copy.suffix for copy in site.copies) == [".n1", ".n2", ".n3"]
     first_backups = site.snapshots + site.copies
-    assert not before_backup.difference(*map(scene.read_backup, first_backups))
+    assert not scene.unsaved(before_backup, first_backups)
 
-    for side in sides:
+    for side in writing:
         scene.write(side, 3)
     scene.keep_writing()
     followed = follow(replace(advice, steps=advice.steps[1:]), site)
@@ -127,12 +132,13 @@ def rescue(scene: Scene, advice: Advice, sides: list[list[Server]], kept: Writes
     contents = [scene.contents(server) for server in cluster.members]
     assert all(store.member_names(server) == ["n1", "n2", "n3"] for server in cluster.members)
     assert all(kept <= own for own in contents)
-    later_backups = [file for file in site.snapshots if file not in first_backups]
-    assert not set(store.acknowledged).difference(set.intersection(*contents), *map(scene.read_backup, later_backups))
+    later_backups = [file for file in site.snapshots + site.copies if file not in first_backups]
+    assert not scene.unsaved(set(store.acknowledged) - before_backup - set.intersection(*contents), later_backups)
 
     if os.environ.get("RECORD"):
         record(f"etcd:{advice.cause}", followed)
     assert json.loads(FOLLOWED.read_text())[f"etcd:{advice.cause}"] == followed
+    return site
 
 
 def test_the_advice_ends_a_forced_split_and_keeps_every_write(scene: Scene) -> None:
@@ -146,7 +152,7 @@ def test_the_advice_ends_a_forced_split_and_keeps_every_write(scene: Scene) -> N
     assert "split" in screen.splitlines()[0]
     assert advice.cause == "split"
     assert f"Leave {forced.name} as it is" in advice.steps[0].text
-    rescue(scene, advice, [others, [forced]], before | after)
+    rescue(scene, advice, [others, [forced]], before | after, writing=[others, [forced]])
 
 
 def test_the_advice_brings_back_the_writes_that_a_wiped_majority_lost(scene: Scene) -> None:
@@ -159,4 +165,28 @@ def test_the_advice_brings_back_the_writes_that_a_wiped_majority_lost(scene: Sce
     assert screen.startswith("VIOLATES")
     assert (advice.cause, advice.servers) == ("lostWrites", [holder.name])
     assert f"Copy the data directory of {holder.name}." in advice.steps[0].text
-    rescue(scene, advice, [wiped], lost)
+    rescue(scene, advice, [wiped], lost, writing=[wiped])
+
+
+def test_the_advice_saves_the_writes_that_only_wiped_followers_have(scene: Scene) -> None:
+    holder = scene.cluster.members[-1]
+    scene.write(scene.cluster.members, 20)
+    lost, new = scene.wipe_followers(holder)
+
+    _, advice = ask(scene)
+    assert (advice.cause, advice.servers) == ("lostWrites", [holder.name])
+    site = rescue(scene, advice, [[holder]], lost, writing=[])
+    assert scene.unsaved(new, site.copies[:1]) == new, "the leader has none of the new writes"
+
+
+def test_the_advice_brings_back_the_writes_of_an_evicted_majority(scene: Scene) -> None:
+    forced, *others = scene.cluster.members
+    before = scene.write(scene.cluster.members, 20)
+    missed = scene.force_eviction(forced)
+    scene.write([forced], 5)
+    assert not missed & scene.contents(forced)
+
+    screen, advice = ask(scene)
+    assert "data is at risk" in screen.splitlines()[0]
+    assert sorted(advice.servers) == [server.name for server in others]
+    rescue(scene, advice, [others, [forced]], before | missed, writing=[[forced]])

@@ -17,7 +17,7 @@ import Testing
     // RKE2 has only the advice for etcd.
     #expect(
       Set(Self.files.keys).union(["rke2"]) == Set(Program.all.filter { !$0.advice.isEmpty }.map(\.name)))
-    #expect(Self.files.values.allSatisfy { $0.backup != nil })
+    #expect(Self.files.values.allSatisfy { $0.backup != nil || $0.data != nil })
     for entry in Self.entries {
       #expect(entry.advice.source?.hasPrefix("https://") == true, "\(entry.place)")
     }
@@ -34,10 +34,13 @@ import Testing
   }
 
   @Test func usableDataIsReplacedOnlyAfterABackupOfWhatIsAtRisk() {
-    let entries = Self.entries.filter { $0.advice.repair.contains { $0.conditions.contains(.dataIsSaved) } }
-    #expect(Set(entries.map(\.cause)) == ["SplitCluster", "LostWrites"])
+    let entries = Self.entries.filter { entry in
+      entry.advice.repair.contains { $0.isDestructive && $0.conditions.contains(.dataIsSaved) }
+    }
+    #expect(Set(entries.map(\.cause)) == ["SplitCluster", "LostWrites", "ForcedBesideQuorum"])
     for entry in entries {
-      #expect(entry.advice.precaution?.contains(/Back up|Copy/) == true, "\(entry.place)")
+      let precaution = entry.advice.precaution ?? CauseTable.builtIn[entry.cause]?.advice.precaution
+      #expect(precaution?.contains(/Back up|Copy/) == true, "\(entry.place)")
     }
   }
 

@@ -102,6 +102,29 @@ package struct ClusterLifetime: Hashable, Sendable {
     }
   }
 
+  /// The evidence that the earlier lifetime still worked when this one was forced, although it no longer runs beside it.
+  package struct AbandonedQuorum: Hashable, Sendable {
+    package enum Evidence: Sendable {
+      /// Its members exit as removed.
+      case evicted
+      /// A forced member still follows its leader.
+      case followedLeader
+      /// By their timestamps, its members were stopped only later.
+      case stoppedLate
+    }
+
+    /// The members that may still have its last writes; never empty.
+    package var servers: [ServerID]
+    package var lines: [ServerLine]
+    package var evidence: Evidence
+
+    package init(servers: [ServerID], lines: [ServerLine], evidence: Evidence) {
+      self.servers = servers
+      self.lines = lines
+      self.evidence = evidence
+    }
+  }
+
   package var group: GroupID
   package var predecessor: GroupID
   /// The position among the cluster's lifetimes, from 1.
@@ -113,6 +136,7 @@ package struct ClusterLifetime: Hashable, Sendable {
   /// The members that restart into the lifetime of a forced recovery, and may have kept their earlier data.
   package var returningServers: [ServerID] = []
   package var split: Split?
+  package var abandonedQuorum: AbandonedQuorum?
 
   package init(group: GroupID, predecessor: GroupID, number: Int, origin: Origin, beginnings: [ServerLine]) {
     (self.group, self.predecessor, self.number) = (group, predecessor, number)

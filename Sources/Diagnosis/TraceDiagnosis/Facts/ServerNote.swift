@@ -4,6 +4,7 @@ package import TraceCore
 package struct ServerNote: Fact {
   package enum Kind: Sendable {
     case rejectedOtherCluster, outlivedCluster, ledEarlierCluster
+    case evictedByRecovery, followedEarlierLeader
     case startedSealed, startedInSecondLog, stoppedAtEachStart, stoppedRaft
     case unsealedLater, lastLineAsLeader
   }

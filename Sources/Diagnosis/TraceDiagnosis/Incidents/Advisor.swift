@@ -22,8 +22,9 @@ struct Advisor: Sendable {
     systems = (own + files).lazy.compactMap(\.advice).first.asList + (program?.advice ?? [])
   }
 
-  /// The text is empty if the system has no command for it.
-  var backup: Advice.Step { Advice.Step(text: systems.lazy.compactMap(\.backup).first ?? "") }
+  var backup: Backup {
+    Backup(command: systems.lazy.compactMap(\.backup).first, data: systems.lazy.compactMap(\.data).first)
+  }
 
   /// The advice for a cause, and a plan without steps that says whose it is.
   func advice(for cause: Cause) -> (advice: Advice, plan: Plan) {
@@ -38,23 +39,15 @@ struct Advisor: Sendable {
   /// It has a destructive step only if that is written to follow the backup with which the plan begins.
   func planToSaveData(in incident: Incident) -> Plan {
     guard let cause = incident.cause else { return Plan() }
-    var (advice, plan) = advice(for: cause)
-    if !incident.isOngoing { advice.precaution = nil }
-    for (kind, text) in [(Plan.Step.Kind.precaution, advice.precaution), (.confirm, advice.confirmation)] {
-      if let text { plan.add(kind, Advice.Step(text: text), about: incident.culprits) }
-    }
+    let (advice, emptyPlan) = advice(for: cause)
+    var plan = emptyPlan
+    plan.begin(with: advice, isOngoing: incident.isOngoing, about: incident.culprits)
     guard incident.isOngoing else { return plan }
     plan.isConditional = incident.isGuess || incident.isEffectGuess
     let steps = advice.repair.prefix {
       !$0.isDestructive || plan.hasPrecaution && $0.conditions == [.dataIsSaved]
     }
-    for step in steps {
-      plan.add(.repair, step, about: incident.culprits)
-      for text in step.details {
-        plan.add(
-          .repair, Advice.Step(text: text, isDestructive: step.isDestructive), about: incident.culprits)
-      }
-    }
+    for step in steps { plan.add(step, about: incident.culprits, after: backup) }
     return plan
   }
 }

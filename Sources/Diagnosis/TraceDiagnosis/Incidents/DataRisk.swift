@@ -4,7 +4,7 @@
 /// and they exit. Likewise, a stopped server may have the only copy of entries, which a wiped majority overwrites when it starts.
 package enum DataRisk: Sendable {
   case split
-  /// Servers without their data may have outvoted those that have it.
+  /// Servers without some writes have outvoted or replaced those that have them, or may have.
   case lostWrites
   case lostData
 

@@ -5,6 +5,9 @@ extension Incident {
   /// Whether its plan begins with what to back up.
   package var endangersData: Bool { isOngoing && [.split, .dataAtRisk].contains(impact) }
 
+  /// Whether the present leader may lack writes that other servers have.
+  package var isAboutLostWrites: Bool { cause == Cause.lostWrites || cause == Cause.forcedBesideQuorum }
+
   /// The servers that have data which others may lack; empty if that may be any.
   package var holders: [Party] { impact == .split ? culprits + reporters : reporters }
 
@@ -21,6 +24,25 @@ extension Incident {
     reporters = split.servers.map(Party.server)
     isEffectGuess = !split.isCertain
     assumption = split.isCertain ? nil : .clocksAgree
+    self.evidence = evidence
+    start = evidence.first?.lines.first
+    isDated = !times.isEmpty
+  }
+
+  /// A recovery was forced on a cluster that still worked.
+  ///
+  /// - Parameter evidence: the beginning of the later lifetime, the signs of the earlier one, and further facts.
+  package init(_ quorum: ClusterLifetime.AbandonedQuorum, founders: [ServerID], evidence: [any Fact]) {
+    let times = evidence.prefix(2).flatMap { $0.lines }.compactMap { $0.time }
+    self.init(interval: Interval(spanning: times) ?? .withoutClock)
+    cause = .forcedBesideQuorum
+    impact = .dataAtRisk
+    isOngoing = true
+    culprits = founders.map(Party.server)
+    reporters = quorum.servers.map(Party.server)
+    // The logs show that writes were possible, and not that there were any.
+    isEffectGuess = true
+    assumption = quorum.evidence == .stoppedLate ? .clocksAgree : nil
     self.evidence = evidence
     start = evidence.first?.lines.first
     isDated = !times.isEmpty

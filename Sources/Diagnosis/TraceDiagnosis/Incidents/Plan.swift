@@ -1,6 +1,7 @@
 /// The steps that are advised for one incident, in order.
 ///
-/// The first step is harmless. Only a cause that is certain and still going on gets a destructive one.
+/// The first step is harmless. Only a cause that is certain and still going on gets a destructive one, and a backup of every
+/// member always precedes that.
 package struct Plan: Sendable {
   package struct Step: Sendable {
     package enum Kind: String, Sendable {
@@ -12,7 +13,7 @@ package struct Plan: Sendable {
     }
 
     package let kind: Kind
-    /// The text is empty for the backup of a system that has no command for it.
+    /// The text is empty for the backup that replaces a withheld repair.
     package let advice: Advice.Step
     /// The servers that the step is about.
     package internal(set) var subjects: [Party]
@@ -24,7 +25,7 @@ package struct Plan: Sendable {
   package var program: String?
   /// The page of that program's documentation.
   package var source: String?
-  package var steps: [Step] = []
+  package internal(set) var steps: [Step] = []
   /// Whether the repair applies only if the first step confirms the cause.
   package var isConditional = false
   /// Whether the repair is left out, because it could destroy data while the cluster is split or has lost some.
@@ -39,7 +40,24 @@ package struct Plan: Sendable {
 
   package var hasPrecaution: Bool { steps.first?.kind == .precaution }
 
-  mutating func add(_ kind: Step.Kind, _ advice: Advice.Step, about subjects: [Party]) {
+  /// Adds the harmless steps with which advice begins.
+  mutating func begin(with advice: Advice, isOngoing: Bool, about subjects: [Party]) {
+    if let text = advice.precaution, isOngoing { add(.precaution, Advice.Step(text: text), about: subjects) }
+    if let text = advice.confirmation { add(.confirm, Advice.Step(text: text), about: subjects) }
+  }
+
+  /// Adds a step of the repair with its details, after the backup if it is the first that needs one.
+  mutating func add(_ step: Advice.Step, about subjects: [Party], after backup: Backup) {
+    if step.needsBackup, !steps.contains(where: { $0.kind == .backup }) {
+      add(.backup, Advice.Step(text: hasPrecaution ? backup.repetition : backup.text), about: subjects)
+    }
+    add(.repair, step, about: subjects)
+    for text in step.details {
+      add(.repair, Advice.Step(text: text, isDestructive: step.isDestructive), about: subjects)
+    }
+  }
+
+  private mutating func add(_ kind: Step.Kind, _ advice: Advice.Step, about subjects: [Party]) {
     steps.append(Step(kind: kind, advice: advice, subjects: subjects))
   }
 

@@ -24,12 +24,7 @@ struct Planner {
     let advisor = Advisor(files, citing: incident.lines)
     let (advice, emptyPlan) = advisor.advice(for: cause)
     var plan = emptyPlan
-    if let text = advice.precaution, incident.isOngoing {
-      plan.add(.precaution, Advice.Step(text: text), about: incident.culprits)
-    }
-    if let text = advice.confirmation {
-      plan.add(.confirm, Advice.Step(text: text), about: incident.culprits)
-    }
+    plan.begin(with: advice, isOngoing: incident.isOngoing, about: incident.culprits)
     guard incident.isOngoing || isPaste && !incident.isEndShown else { return plan }
     plan.isConditional = incident.isGuess || !incident.isOngoing
     if isPaste {
@@ -40,15 +35,17 @@ struct Planner {
     }
     let backup = advisor.backup
     if !plan.isConditional, mayBeStray(incident) {
-      let confirmation = plan.steps.map { ($0.kind, $0.advice) }
       func steps(wasAdded: Bool) -> [Plan.Step] {
         let replacement = advice.repair.first { $0.replacesStray(wasAdded: wasAdded) }
-        let harmless = advice.repair.prefix { !$0.isDestructive }.filter(\.conditions.isEmpty)
-        let repair: [(Plan.Step.Kind, Advice.Step)] =
-          replacement.map { [(.backup, backup), (.repair, $0)] } ?? harmless.map { (.repair, $0) }
-        return (confirmation + repair).map {
-          Plan.Step(kind: $0.0, advice: $0.1, subjects: incident.reporters)
+        let harmless = advice.repair.prefix { !$0.isDestructive }.filter { step in
+          step.conditions.allSatisfy { $0 == .dataIsSaved }
         }
+        var own = Plan()
+        own.begin(with: advice, isOngoing: incident.isOngoing, about: incident.reporters)
+        for step in replacement.map({ [$0] }) ?? harmless {
+          own.add(step, about: incident.reporters, after: backup)
+        }
+        return own.steps
       }
       (plan.stepsForStray, plan.stepsForAddedStray) = (steps(wasAdded: false), steps(wasAdded: true))
     }
@@ -65,13 +62,7 @@ struct Planner {
       guard subjects.isEmpty == incident.culprits.isEmpty, fitsQuorum(step, incident),
         !step.conditions.contains(.subjectWasAdded)
       else { continue }
-      if step.isDestructive, !plan.steps.contains(where: { $0.kind == .backup }) {
-        plan.add(.backup, backup, about: subjects)
-      }
-      plan.add(.repair, step, about: subjects)
-      for text in step.details {
-        plan.add(.repair, Advice.Step(text: text, isDestructive: step.isDestructive), about: subjects)
-      }
+      plan.add(step, about: subjects, after: backup)
     }
     return plan
   }

@@ -23,6 +23,7 @@ extension Cause {
   package static var duplicateIdentity: Cause? { CauseTable.builtIn["DuplicateIdentity"] }
   static var splitCluster: Cause? { CauseTable.builtIn["SplitCluster"] }
   package static var lostWrites: Cause? { CauseTable.builtIn["LostWrites"] }
+  package static var forcedBesideQuorum: Cause? { CauseTable.builtIn["ForcedBesideQuorum"] }
   package static var recoveryFailed: Cause? { CauseTable.builtIn["RecoveryFailed"] }
   static var divergentData: Cause? { CauseTable.builtIn["DivergentData"] }
   static var peerSeen: Cause? { CauseTable.builtIn["PeerSeen"] }

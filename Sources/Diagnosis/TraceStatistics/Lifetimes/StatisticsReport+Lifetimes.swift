@@ -12,6 +12,10 @@ extension StatisticsReport.Group {
       let incident = situation?.lead(with: unplanned) ?? unplanned
       warnings.append(ClusterWarning(.splitCluster, group: group, facts: [incident]))
     }
+    let hasBegun = Period(until: period.until).overlaps(beginning.lines)
+    if let quorum = lifetime.abandonedQuorum, hasBegun, !lifetimes.isReplaced(group) {
+      situation?.lead(with: Incident(quorum, of: beginning, losses: losses))
+    }
     if period.overlaps(beginning.lines), lifetime.split == nil || lifetime.origin != .wipe {
       let kind: WarningKind =
         switch lifetime.origin {
@@ -45,6 +49,19 @@ extension StatisticsReport.Group {
 }
 
 extension Incident {
+  fileprivate init(
+    _ quorum: ClusterLifetime.AbandonedQuorum, of beginning: LifetimeBeginning, losses: [RecoveryLoss]
+  ) {
+    let kind: ServerNote.Kind =
+      switch quorum.evidence {
+      case .evicted: .evictedByRecovery
+      case .followedLeader: .followedEarlierLeader
+      case .stoppedLate: .outlivedCluster
+      }
+    let signs = quorum.lines.map { ServerNote(party: .server($0.server), kind: kind, lines: [$0.position]) }
+    self.init(quorum, founders: beginning.servers, evidence: [any Fact](joining: [beginning], signs, losses))
+  }
+
   fileprivate init(_ split: ClusterLifetime.Split, of beginning: LifetimeBeginning, losses: [RecoveryLoss]) {
     let sign = ServerNote(
       party: .server(split.line.server),

@@ -41,7 +41,7 @@ extension StatisticsReport {
     let current = (groups + groupWithoutEvents.asList).filter { !$0.history.isReplaced }
     let incidents = current.flatMap(\.incidents).filter(\.endangersData)
     if incidents.contains(where: { $0.impact == .split }) { return .split }
-    if incidents.contains(where: { $0.cause == Cause.lostWrites }) { return .lostWrites }
+    if incidents.contains(where: \.isAboutLostWrites) { return .lostWrites }
     let mayHaveLostData = current.contains { checked[$0.group]?.mayLackCommits == true || $0.mayHaveLostData }
     return mayHaveLostData || !incidents.isEmpty ? .lostData : nil
   }

@@ -22,7 +22,7 @@ struct SituationJSON {
   }
 
   private func write(dataAtRiskIn incident: Incident, to writer: inout JSONWriter) {
-    let loss = incident.cause == Cause.lostWrites ? "lostWrites" : "divergence"
+    let loss = incident.isAboutLostWrites ? "lostWrites" : "divergence"
     writer.member("kind", incident.impact == .split ? "split" : loss)
     writer.member("holders", incident.holders.map(name))
     writer.member("sentence", IncidentSentences(incident, words).dataAtRisk)

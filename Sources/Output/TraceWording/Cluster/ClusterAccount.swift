@@ -126,12 +126,13 @@ package struct ClusterAccount {
     (sentence, remarks) = (text.sentences.first ?? "", Array(text.sentences.dropFirst()))
   }
 
-  /// What the first line says if the cluster is split or does not work when the logs end.
+  /// What the first line says if the cluster is split, has left writes behind, or does not work when the logs end.
   var alarm: String? {
     guard course.chosenPhase == nil else { return nil }
     if let split = endangering, split.impact == .split {
       return "the cluster is \(split.isEffectGuess ? "probably " : "")split"
     }
+    if endangering?.cause == Cause.forcedBesideQuorum { return "data is at risk" }
     guard state == .outage else { return stated.hasFormerMembers ? "the cluster may be split" : nil }
     let outages = course.ledger.current(.noLeader, .noQuorum)
     let claims = outages.isEmpty ? course.ledger.current(.refusesWrites) : outages

@@ -70,9 +70,6 @@ extension IncidentSentences {
 
   fileprivate func sentence(of step: Plan.Step) -> String {
     if step.kind == .backup, incident.plan.isRepairWithheld { return DataRisk.precaution }
-    if step.kind == .backup, step.advice.text.isEmpty {
-      return "Back up the data directories of all servers."
-    }
     let reporter = incident.reporters.isEmpty ? "its peers" : words.names(hosts(of: incident.reporters))
     let pieces = words.escaped(step.advice.text).split(
       separator: "{subject}", omittingEmptySubsequences: false

@@ -14,6 +14,9 @@ extension IncidentSentences {
     if incident.impact == .split {
       return "\(culprits) may have writes that \(others) \(isOne ? "lacks" : "lack"), and the reverse."
     }
+    if incident.cause == Cause.forcedBesideQuorum {
+      return "\(others) may have acknowledged writes that the new cluster lacks."
+    }
     guard !incident.holders.isEmpty else { return "Any server may have writes that the others lack." }
     let copy = isOne ? "the only copy" : "the only copies"
     guard let (index, line) = incident.lostCommit else {
@@ -29,7 +32,7 @@ extension IncidentSentences {
     switch incident.impact {
     case .split:
       "the cluster \(incident.isOngoing ? "is" : "was") \(incident.isEffectGuess ? "probably " : "")split in two"
-    case .dataAtRisk where incident.cause != Cause.lostWrites: "the servers' data may differ"
+    case .dataAtRisk where !incident.isAboutLostWrites: "the servers' data may differ"
     case .dataAtRisk where incident.isEffectGuess: "writes may have been lost"
     case .dataAtRisk: "the cluster has lost committed writes"
     default: nil

@@ -88,7 +88,7 @@ package struct IncidentSentences {
   /// Whether `state` says all that `cause` does.
   var stateIncludesCause: Bool {
     guard let statement = statement(isGuess: false), statement.remarks.isEmpty, repetition == nil,
-      !incident.isStray, incident.impact != .split, incident.cause != Cause.lostWrites
+      !incident.isStray, incident.impact != .split, !incident.isAboutLostWrites
     else { return false }
     let missing = incident.missingVoters.map(\.party).uniqued
     let namesOnlyVoters = missing.count > 1 && !missing.allSatisfy(incident.culprits.contains)

@@ -39,8 +39,11 @@ extension ServerNote: WordedFact {
     return switch kind {
     case .rejectedOtherCluster: "\(name) rejected a message of the other cluster."
     case .outlivedCluster:
-      "\(name) was probably still running in the earlier cluster after the new one had elected a leader."
+      "\(name) was probably still running in the earlier cluster after the new one had begun."
     case .ledEarlierCluster: "\(name) became the last leader of the earlier cluster."
+    case .evictedByRecovery: "\(name) was told that it is no longer a member, and exited."
+    case .followedEarlierLeader:
+      "\(name) heard from the leader of the earlier cluster after its forced start."
     case .startedSealed: "\(name) started, and no later line shows that it was unsealed."
     case .unsealedLater: "\(name) started sealed."
     case .lastLineAsLeader: "\(name) led at this line, and logged no reaction when its successor was elected."

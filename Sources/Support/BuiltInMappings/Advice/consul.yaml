@@ -3,7 +3,7 @@
 # With `-stale`, a server answers from its own state, so the command works without a leader. The leader adds every server that
 # gossip shows alive to the Raft configuration, so joining the gossip pool is enough to become a member.
 
-backup: Run `consul snapshot save -stale FILE` on a healthy server, and copy each data directory before you change it.
+backup: Run `consul snapshot save -stale FILE` on a healthy server.
 
 advice:
   # Storage
@@ -67,29 +67,30 @@ advice:
   # Addresses and identities
 
   SplitCluster:
-    source: https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
-    first: Back up each side with `consul snapshot save NEW_FILE`. Wipe no server. Leave {subject} as it is, and do not restart or reconnect it.
+    source: https://developer.hashicorp.com/consul/commands/operator/raft
+    first: Back up each side with `consul snapshot save NEW_FILE`, and copy the data directory of every member. Wipe no server. Leave {subject} as it is, and do not restart or reconnect it.
     confirm: Look for different leaders or members in `consul operator raft list-peers -stale` on each server.
     repair:
       - step: Keep one side, and join the others to it.
         details:
           - Stop all writes. Run `consul snapshot save NEW_FILE` again on each leader, to keep its latest writes.
           - Choose the side to keep, which must have a quorum without the other. Stop all servers of the other side.
-          - On each stopped server, move the contents of DATA_DIR to a backup directory. Raft cannot merge two logs, so none of them may rejoin with its data.
-      - step: To remove the stopped servers and add them again without data, follow https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
+      - step: On each stopped server, move the contents of DATA_DIR away. Raft cannot merge two logs, so none of them may rejoin with its data.
+        requires: dataIsSaved
+      - step: To remove the stopped servers and add them again without data, follow https://developer.hashicorp.com/consul/commands/operator/raft and then https://developer.hashicorp.com/consul/commands/join
         destructive: true
         requires: dataIsSaved
 
   LostWrites:
     source: https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
-    first: Copy the data directory of {reporter}. Until then, do not start, stop or wipe any server. Run `consul snapshot save NEW_FILE` on the leader.
     confirm: On {subject}, check with `findmnt -T DATA_DIR` and `lsblk` whether the original volume still exists. Keep it if it does. Check that {reporter} has the old data.
     repair:
       - step: Rebuild all servers from the old data.
         details:
-          - Stop all writes. Run `consul snapshot save NEW_FILE` again on the leader, if there is one, to keep its latest writes.
-          - Stop all servers. On each, move the contents of DATA_DIR to a backup directory.
-          - Take the latest old data, which is the copy from {reporter} or an original volume. Copy it back to its own server, with the same owner.
+          - Stop all writes. Run `consul snapshot save NEW_FILE` on the leader, if there is one.
+          - Stop all servers.
+      - step: On each server, move the contents of DATA_DIR away. Take the latest old data, which is the first copy from {reporter} or an original volume. Copy it back to its own server, with the same owner.
+        requires: dataIsSaved
       - step: To recover from that server alone and add the others without data, follow https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage
         destructive: true
         requires: dataIsSaved
@@ -202,37 +203,37 @@ advice:
   # Certificates and keys
 
   CertificateExpired:
-    source: https://developer.hashicorp.com/consul/docs/secure/encryption/tls
+    source: https://developer.hashicorp.com/consul/docs/secure/encryption/tls/enable/new/builtin
     confirm: Run `openssl x509 -noout -dates -in FILE` for `cert_file` of {subject}, and compare with `date -u`.
     repair:
       - If the clock is right, run `consul tls cert create -server` with the cluster's CA and `-dc`, install the certificate and key, and restart {subject}.
 
   CertificateName:
-    source: https://developer.hashicorp.com/consul/docs/secure/encryption/tls
+    source: https://developer.hashicorp.com/consul/docs/secure/encryption/tls/enable/new/builtin
     confirm: Look for server.DATACENTER.DOMAIN in `openssl x509 -noout -ext subjectAltName -in FILE`, for `cert_file` of {subject}.
     repair:
       - Run `consul tls cert create -server -dc=DATACENTER` with the cluster's CA, install the certificate and key, and restart {subject}.
 
   CertificateAuthority:
-    source: https://developer.hashicorp.com/consul/docs/secure/encryption/tls
+    source: https://developer.hashicorp.com/consul/docs/secure/encryption/tls/enable/new/builtin
     confirm: Run `openssl verify -CAfile CA_FILE FILE` with a peer's `ca_file` and `cert_file` of {subject}.
     repair:
       - Give {subject} the same `ca_file` as its peers and a current certificate that this CA signed, and restart it.
 
   CertificateRejected:
-    source: https://developer.hashicorp.com/consul/docs/secure/encryption/tls
+    source: https://developer.hashicorp.com/consul/docs/secure/encryption/tls/enable/new/builtin
     confirm: Run `openssl verify -CAfile CA_FILE FILE` with a peer's `ca_file` and `cert_file` of {subject}.
     repair:
       - Give {subject} the same `ca_file` as its peers and a current certificate that this CA signed, and restart it.
 
   CertificateUsage:
-    source: https://developer.hashicorp.com/consul/docs/secure/encryption/tls
+    source: https://developer.hashicorp.com/consul/docs/secure/encryption/tls/enable/new/builtin
     confirm: Run `openssl x509 -noout -ext extendedKeyUsage -in FILE` for `cert_file` of {subject}.
     repair:
       - Issue it for both serverAuth and clientAuth, as `consul tls cert create -server` does, and restart {subject}.
 
   TLSMismatch:
-    source: https://developer.hashicorp.com/consul/docs/secure/encryption/tls
+    source: https://developer.hashicorp.com/consul/docs/secure/encryption/tls/enable/new/builtin
     confirm: Compare the `tls` settings of all servers, with `grep -r -A 10 tls CONFIG_DIR`.
     repair:
       - Give all servers the same `verify_incoming` and `verify_outgoing`, and restart those that you changed.

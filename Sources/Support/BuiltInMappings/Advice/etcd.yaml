@@ -3,7 +3,7 @@
 # Since etcd 3.5, `etcdctl member list` and the option `--cluster` need a leader. So a step that must work without one names
 # the endpoints, or asks the peer port, which answers even before a restarted member serves clients.
 
-backup: Run `etcdctl snapshot save NEW_FILE` if a member answers, and copy each data directory before you change it.
+backup: Run `etcdctl snapshot save NEW_FILE` if a member answers.
 
 advice:
   # Storage
@@ -12,7 +12,9 @@ advice:
     source: https://etcd.io/docs/v3.6/op-guide/maintenance/
     confirm: Look for NOSPACE in `etcdctl alarm list`.
     repair:
-      - Take the revision from `etcdctl endpoint status -w json`, and run `etcdctl compaction --physical REVISION`.
+      # Compaction discards the earlier values of all keys.
+      - step: Take the revision from `etcdctl endpoint status -w json`, and run `etcdctl compaction --physical REVISION`.
+        requires: dataIsSaved
       - Run `etcdctl defrag --cluster`, then `etcdctl alarm disarm`.
       - If it returns, restart each member with a larger `--quota-backend-bytes`, and disarm again.
 
@@ -99,14 +101,16 @@ advice:
 
   SplitCluster:
     source: https://etcd.io/docs/v3.6/op-guide/recovery/
-    first: Back up each side with `etcdctl snapshot save NEW_FILE --endpoints=URL`. Wipe no server. Leave {subject} as it is, and do not restart or reconnect it.
+    first: Back up each side with `etcdctl snapshot save NEW_FILE --endpoints=URL`, and copy the data directory of every member. Wipe no server. Leave {subject} as it is, and do not restart or reconnect it.
     confirm: Look for two leaders in `etcdctl endpoint status --endpoints=URLS -w table`, or compare the member lists. The cluster IDs can be equal.
-    repair:
+    repair: &keepOneSide
       - step: Rebuild all members from one side's data.
         details:
           - These steps are not for members with a `--wal-dir`. Each DATA_DIR must be on a volume that outlasts its process. Stop the clients.
-          - For each side that answers, run `etcdctl snapshot save NEW_FILE --endpoints=URL` again, to keep its latest writes. Stop all members.
-          - Choose the side to keep. FILE is its last snapshot, or its member/snap/db if it did not answer.
+          - For each member that answers, run `etcdctl snapshot save NEW_FILE --endpoints=URL`, to keep its latest writes. Stop all members.
+      - step: Choose the side to keep. Among the backups of its members, FILE is the snapshot or member/snap/db with the highest revision in `etcdutl snapshot status`.
+        requires: dataIsSaved
+        details:
           - Copy the same FILE to each host. FILE, NEW_DIR, OLD_DIR and all backups must be outside DATA_DIR.
           - If FILE is a member/snap/db, add `--skip-hash-check` to the next command. With etcd 3.4, use `etcdctl` for `etcdutl`. If its help lacks `--bump-revision`, omit that and `--mark-compacted`.
       - step: On each host, run `etcdutl snapshot restore FILE --name=NAME --initial-advertise-peer-urls=URL --initial-cluster=MEMBERS --initial-cluster-token=NEW_WORD --bump-revision=1000000000 --mark-compacted --data-dir=NEW_DIR`. NAME and URL are that member's own. MEMBERS is NAME=URL of every member, joined by commas. MEMBERS and NEW_WORD are the same on all hosts.
@@ -115,19 +119,25 @@ advice:
         details:
           - When that has succeeded on all hosts, run `mv DATA_DIR/member OLD_DIR` on each host. On each host, run `mv NEW_DIR/member DATA_DIR` and `chown -R USER DATA_DIR`.
           - Start all members together, each listening at its URL and without `--force-new-cluster`, and then the clients.
-          - The other side's writes since the split are only in its last snapshot and its OLD_DIR. To read them, restore that snapshot on an isolated host.
+          - Keep all backups, because any of them may have writes that FILE lacks. To read one, restore it on an isolated host.
+
+  ForcedBesideQuorum:
+    source: https://etcd.io/docs/v3.6/op-guide/recovery/
+    confirm: On {subject}, look for the last writes before the forced start, with `etcdctl get KEY`.
+    repair: *keepOneSide
 
   LostWrites:
     source: https://etcd.io/docs/v3.6/op-guide/recovery/
-    first: Copy the data directory of {reporter}. Until then, do not start, stop or wipe any server. Back up the leader with `etcdctl snapshot save NEW_FILE`.
     confirm: On {subject}, check with `findmnt -T DATA_DIR` and `lsblk` whether the original volume still exists. Keep it if it does. Check that {reporter} has the old data.
     repair:
       - step: Rebuild all members from the old data.
         details:
           - These steps are not for members with a `--wal-dir`. Each DATA_DIR must be on a volume that outlasts its process. Stop the clients.
-          - If there is a leader, run `etcdctl snapshot save NEW_FILE --endpoints=URL` for it again, to keep its latest writes. Stop all members.
-          - FILE is member/snap/db in the copy from {reporter}, or on an original volume. It can lack the last writes before a crash, which are only in member/wal.
-          - With etcd 3.4, use `etcdctl` for `etcdutl`. Run `etcdutl snapshot status FILE`. If it finds damage, copy the stopped member again. Of several files, take the one with the highest revision.
+          - For each member that answers, run `etcdctl snapshot save NEW_FILE --endpoints=URL`, to keep its latest writes. Stop all members.
+      - step: FILE is member/snap/db in the first copy from {reporter}, or on an original volume. It can lack the last writes before a crash, which are only in member/wal.
+        requires: dataIsSaved
+        details:
+          - With etcd 3.4, use `etcdctl` for `etcdutl`. Run `etcdutl snapshot status FILE`. If it finds damage, take the second copy. Of several files, take the one with the highest revision.
           - Copy the same FILE to each host. FILE, NEW_DIR, OLD_DIR and all backups must be outside DATA_DIR.
           - Add `--skip-hash-check` to the next command. With etcd 3.4, use `etcdctl` for `etcdutl`. If its help lacks `--bump-revision`, omit that and `--mark-compacted`.
       - step: On each host, run `etcdutl snapshot restore FILE --name=NAME --initial-advertise-peer-urls=URL --initial-cluster=MEMBERS --initial-cluster-token=NEW_WORD --bump-revision=1000000000 --mark-compacted --data-dir=NEW_DIR`. NAME and URL are that member's own. MEMBERS is NAME=URL of every member, joined by commas. MEMBERS and NEW_WORD are the same on all hosts.
@@ -136,7 +146,7 @@ advice:
         details:
           - When that has succeeded on all hosts, run `mv DATA_DIR/member OLD_DIR` on each host. On each host, run `mv NEW_DIR/member DATA_DIR` and `chown -R USER DATA_DIR`.
           - Start all members together, each listening at its URL and without `--force-new-cluster`, and then the clients.
-          - The writes since the loss are only in the leader's last snapshot and its OLD_DIR. To read them, restore that snapshot on an isolated host.
+          - Keep all backups, because any of them may have writes that FILE lacks. To read one, restore it on an isolated host.
 
   ClusterIDMismatch:
     source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/

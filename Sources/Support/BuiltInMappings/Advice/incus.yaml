@@ -1,6 +1,6 @@
 # The steps for Incus and LXD. Documentation/Causes.md describes the keys.
 
-backup: Stop the daemon on {subject}, and copy the folder `database` in its data directory.
+data: the folder `database` in the data directory
 
 advice:
   Unreachable:

@@ -4,7 +4,8 @@
 # k3s does not ship etcdctl, and it manages the membership itself. A server with an empty database and without `--server`
 # begins a new cluster, so every step that joins a server names that option.
 
-backup: Run `k3s etcd-snapshot save` on a healthy server, and copy db and token from /var/lib/rancher/k3s/server on each server.
+backup: Run `k3s etcd-snapshot save` on a healthy server.
+data: the directory /var/lib/rancher/k3s/server
 
 advice:
   # Storage
@@ -96,26 +97,31 @@ advice:
 
   SplitCluster:
     source: https://docs.k3s.io/cli/etcd-snapshot
-    first: Back up each side with `k3s etcd-snapshot save`. Wipe no server. Leave {subject} as it is, and do not restart or reconnect it.
+    first: Back up each side with `k3s etcd-snapshot save`, and copy the data directory of every member. Wipe no server. Leave {subject} as it is, and do not restart or reconnect it.
     confirm: Compare `k3s kubectl get nodes` on each server. The cluster IDs can be equal.
-    repair:
+    repair: &keepOneSide
       - step: Rebuild all servers from one side's data.
         details:
-          - On every server, run `systemctl stop k3s`, and copy /var/lib/rancher/k3s/server. The copies have the latest writes of both sides.
+          - On every server, run `systemctl stop k3s`.
           - Choose the side to keep, and take the server that led it.
       - step: To reset the cluster to that server and join the others again, follow https://docs.k3s.io/cli/etcd-snapshot
         destructive: true
         requires: dataIsSaved
 
+  ForcedBesideQuorum:
+    source: https://docs.k3s.io/cli/etcd-snapshot
+    confirm: On {subject}, look for the last changes before the reset, with `k3s kubectl get KIND NAME -o yaml`.
+    repair: *keepOneSide
+
   LostWrites:
     source: https://docs.k3s.io/cli/etcd-snapshot
-    first: Copy the data directory of {reporter}. Until then, do not start, stop or wipe any server. Back up the leader with `k3s etcd-snapshot save`.
     confirm: On {subject}, check with `findmnt -T /var/lib/rancher/k3s` and `lsblk` whether the original volume still exists. Keep it if it does. Check that {reporter} has the old data.
     repair:
       - step: Rebuild all servers from the old data.
         details:
-          - On every server, run `systemctl stop k3s`, and copy /var/lib/rancher/k3s/server to a new place. The leader's copy has its latest writes.
-          - Take the server with the latest old data, from {reporter} or one whose original volume you can mount again. If it has followed the new leader since the first copy, put that copy back.
+          - On every server, run `systemctl stop k3s`.
+      - step: Take the server with the latest old data, from {reporter} or one whose original volume you can mount again. If it has followed the new leader since the first copy, put that copy back.
+        requires: dataIsSaved
       - step: To reset the cluster to that server and join the others again, follow https://docs.k3s.io/cli/etcd-snapshot
         destructive: true
         requires: dataIsSaved

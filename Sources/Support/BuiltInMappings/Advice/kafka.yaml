@@ -3,7 +3,7 @@
 # kafka-metadata-quorum.sh needs a leader, so the causes that can leave none are confirmed from files and ports.
 # Its option --bootstrap-controller exists from version 3.7 on. METADATA_DIR is metadata.log.dir, or else the first of log.dirs.
 
-backup: Copy the metadata log directories of {subject} and of a healthy controller, with their meta.properties.
+data: the metadata log directory and meta.properties
 
 advice:
   # Processes
@@ -72,7 +72,7 @@ advice:
     confirm: On {subject}, run `kafka-storage.sh info -c CONFIG`, which shows each log directory's state and IDs.
     repair:
       - If {subject} had data, check its volume, `log.dirs` and `node.id`.
-      - For a new disk, run `kafka-storage.sh format -t CLUSTER_ID -c CONFIG` (add `-N` in a dynamic quorum). In a running cluster, first wait until a majority of controllers has no lag.
+      - For a new disk, run `kafka-storage.sh format -t CLUSTER_ID -c CONFIG` (add `-N` for a controller of a dynamic quorum). In a running cluster, first wait until a majority of controllers has no lag.
   DiskFull:
     source: https://kafka.apache.org/41/operations/hardware-and-os/
     confirm: On {subject}, run `df -h DIR` for `metadata.log.dir` and each of `log.dirs`.

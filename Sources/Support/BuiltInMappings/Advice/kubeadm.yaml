@@ -3,7 +3,8 @@
 #
 # kubectl needs a working etcd, so the steps that confirm a cause use crictl and the plain HTTP port 2381 where they can.
 
-backup: Set ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY to ca.crt, peer.crt and peer.key in /etc/kubernetes/pki/etcd. Run `etcdctl snapshot save NEW_FILE` if a member answers, and copy each /var/lib/etcd before you change it.
+backup: Set ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY to ca.crt, peer.crt and peer.key in /etc/kubernetes/pki/etcd. Run `etcdctl snapshot save NEW_FILE` if a member answers.
+data: the directory /var/lib/etcd
 
 advice:
   # Storage
@@ -12,8 +13,8 @@ advice:
     source: https://etcd.io/docs/v3.6/op-guide/maintenance/
     confirm: Look for NOSPACE in `curl 127.0.0.1:2381/health` on a control plane node.
     repair:
-      - With the certificates in /etc/kubernetes/pki/etcd, read the revision from `etcdctl endpoint status -w json`.
-      - Run `etcdctl compaction --physical REVISION`, `etcdctl defrag --cluster` and `etcdctl alarm disarm`.
+      - step: Read the revision from `etcdctl endpoint status -w json`, and run `etcdctl compaction --physical REVISION`, `etcdctl defrag --cluster` and `etcdctl alarm disarm`.
+        requires: dataIsSaved
 
   DiskFull:
     source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
@@ -115,29 +116,37 @@ advice:
 
   SplitCluster:
     source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
-    first: Back up each side with `etcdctl snapshot save NEW_FILE` and etcd's certificates. Wipe no server. Leave {subject} as it is, with no restart or reconnection.
+    first: Back up each side with `etcdctl snapshot save NEW_FILE` and etcd's certificates, and copy the data directory of every member. Wipe no server. Leave {subject} as it is, and do not restart or reconnect it.
     confirm: Look for two leaders, with `curl -s 127.0.0.1:2381/metrics | grep is_leader` on each control plane node. The cluster IDs can be equal.
-    repair:
+    repair: &keepOneSide
       - step: Rebuild all members from one side's data.
         details:
           - Set ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY to ca.crt, peer.crt and peer.key in /etc/kubernetes/pki/etcd. On each control plane host, move kube-apiserver.yaml out of /etc/kubernetes/manifests, and wait until `crictl ps` shows no API server.
-          - For each side that answers, run `etcdctl snapshot save NEW_FILE --endpoints=URL` again, to keep its latest writes. On each control plane host, move all files out of /etc/kubernetes/manifests, and wait until `crictl ps` shows no etcd.
-          - Choose the side to keep. FILE is its last snapshot, or its member/snap/db if it did not answer.
-      - step: To restore all members from FILE, follow https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
+          - For each member that answers, run `etcdctl snapshot save NEW_FILE --endpoints=URL`, to keep its latest writes. On each control plane host, move all files out of /etc/kubernetes/manifests, and wait until `crictl ps` shows no etcd.
+      - step: Choose the side to keep. Among the backups of its members, FILE is the snapshot or member/snap/db with the highest revision in `etcdutl snapshot status`.
+        requires: dataIsSaved
+      - &restoreOptions Add `--bump-revision=1000000000 --mark-compacted` to the guide's command, and `--skip-hash-check` for a member/snap/db.
+      - step: To restore all members from FILE as one cluster, follow https://etcd.io/docs/v3.6/op-guide/recovery/#restoring-with-updated-membership
         destructive: true
         requires: dataIsSaved
 
+  ForcedBesideQuorum:
+    source: https://etcd.io/docs/v3.6/op-guide/recovery/
+    confirm: Look for the last changes before the forced start, with `kubectl get KIND NAME -o yaml`.
+    repair: *keepOneSide
+
   LostWrites:
     source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
-    first: Copy the data directory of {reporter}. Until then, start, stop or wipe nothing. Back up the leader with `etcdctl snapshot save NEW_FILE` and its certificates.
     confirm: On {subject}, check with `findmnt -T /var/lib/etcd` and `lsblk` whether the original volume still exists. Keep it if it does. Check that {reporter} has the old data.
     repair:
       - step: Rebuild all members from the old data.
         details:
           - Set ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY to ca.crt, peer.crt and peer.key in /etc/kubernetes/pki/etcd. On each control plane host, move kube-apiserver.yaml out of /etc/kubernetes/manifests, and wait until `crictl ps` shows no API server.
-          - If there is a leader, run `etcdctl snapshot save NEW_FILE --endpoints=URL` for it again, to keep its latest writes. On each control plane host, move all files out of /etc/kubernetes/manifests, and wait until `crictl ps` shows no etcd.
-          - FILE is member/snap/db in the copy from {reporter}, or on an original volume. It can lack the last writes before a crash, which are only in member/wal.
-      - step: To restore all members from FILE, follow https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
+          - For each member that answers, run `etcdctl snapshot save NEW_FILE --endpoints=URL`, to keep its latest writes. On each control plane host, move all files out of /etc/kubernetes/manifests, and wait until `crictl ps` shows no etcd.
+      - step: FILE is member/snap/db in the first copy from {reporter}, or on an original volume. It can lack the last writes before a crash, which are only in member/wal.
+        requires: dataIsSaved
+      - *restoreOptions
+      - step: To restore all members from FILE as one cluster, follow https://etcd.io/docs/v3.6/op-guide/recovery/#restoring-with-updated-membership
         destructive: true
         requires: dataIsSaved
 

@@ -3,7 +3,8 @@
 # Port 8222 is the usual monitoring port, which answers without a leader. `nats server` commands need a user of the system account.
 # A server's Raft ID is derived from its server_name, so a removed server returns under a new name.
 
-backup: Save each account's streams with `nats account backup DIR`, and copy the `store_dir` of {subject}. Its streams with one replica are lost without a backup.
+backup: Save each account's streams with `nats account backup DIR`. That omits memory streams. A stream with one replica has no other copy.
+data: the `store_dir`
 
 advice:
   # Processes

@@ -3,7 +3,7 @@
 # With `-stale`, a server answers from its own state, so the command works without a leader. The leader adds every server that
 # gossip shows alive to the Raft configuration, so joining the gossip pool is enough to become a member.
 
-backup: Run `nomad operator snapshot save -stale FILE` on a healthy server, and copy each data directory before you change it.
+backup: Run `nomad operator snapshot save -stale FILE` on a healthy server.
 
 advice:
   # Storage
@@ -67,29 +67,30 @@ advice:
   # Addresses and identities
 
   SplitCluster:
-    source: https://developer.hashicorp.com/nomad/docs/manage/outage-recovery
-    first: Back up each side with `nomad operator snapshot save NEW_FILE`. Wipe no server. Leave {subject} as it is, and do not restart or reconnect it.
+    source: https://developer.hashicorp.com/nomad/commands/operator/raft/remove-peer
+    first: Back up each side with `nomad operator snapshot save NEW_FILE`, and copy the data directory of every member. Wipe no server. Leave {subject} as it is, and do not restart or reconnect it.
     confirm: Look for different leaders or members in `nomad operator raft list-peers -stale` on each server.
     repair:
       - step: Keep one side, and join the others to it.
         details:
           - Stop all writes. Run `nomad operator snapshot save NEW_FILE` again on each leader, to keep its latest writes.
           - Choose the side to keep, which must have a quorum without the other. Stop all servers of the other side.
-          - On each stopped server, move the contents of DATA_DIR/server to a backup directory. Raft cannot merge two logs, so none of them may rejoin with its data.
-      - step: To remove the stopped servers and add them again without data, follow https://developer.hashicorp.com/nomad/docs/manage/outage-recovery
+      - step: On each stopped server, move the contents of DATA_DIR/server away. Raft cannot merge two logs, so none of them may rejoin with its data.
+        requires: dataIsSaved
+      - step: To remove the stopped servers and add them again without data, follow https://developer.hashicorp.com/nomad/commands/operator/raft/remove-peer and then https://developer.hashicorp.com/nomad/commands/server/join
         destructive: true
         requires: dataIsSaved
 
   LostWrites:
     source: https://developer.hashicorp.com/nomad/docs/manage/outage-recovery
-    first: Copy the data directory of {reporter}. Until then, do not start, stop or wipe any server. Run `nomad operator snapshot save NEW_FILE` on the leader.
     confirm: On {subject}, check with `findmnt -T DATA_DIR` and `lsblk` whether the original volume still exists. Keep it if it does. Check that {reporter} has the old data.
     repair:
       - step: Rebuild all servers from the old data.
         details:
-          - Stop all writes. Run `nomad operator snapshot save NEW_FILE` again on the leader, if there is one, to keep its latest writes.
-          - Stop all servers. On each, move the contents of DATA_DIR/server to a backup directory.
-          - Take the latest old data, which is the copy from {reporter} or an original volume. Copy it back to its own server, with the same owner.
+          - Stop all writes. Run `nomad operator snapshot save NEW_FILE` on the leader, if there is one.
+          - Stop all servers.
+      - step: On each server, move the contents of DATA_DIR/server away. Take the latest old data, which is the first copy from {reporter} or an original volume. Copy it back to its own server, with the same owner.
+        requires: dataIsSaved
       - step: To recover from that server alone and add the others without data, follow https://developer.hashicorp.com/nomad/docs/manage/outage-recovery
         destructive: true
         requires: dataIsSaved

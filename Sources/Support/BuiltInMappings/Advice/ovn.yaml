@@ -3,7 +3,8 @@
 # DB is OVN_Northbound or OVN_Southbound, which are separate clusters. SOCKET is the control socket, such as /var/run/ovn/ovnnb_db.ctl,
 # and FILE is the database file, such as ovnnb_db.db. ADDRESS and PEER are Raft addresses, such as tcp:192.0.2.1:6643.
 
-backup: Run `ovsdb-client backup SERVER DB > BACKUP` against a healthy server, and copy the database file of {subject}.
+backup: Run `ovsdb-client backup SERVER DB > BACKUP` against a healthy server.
+data: the database file
 
 advice:
   # Processes
@@ -104,7 +105,7 @@ advice:
       - step: To remove {subject} and join it as a new server, follow https://docs.openvswitch.org/en/latest/ref/ovsdb.7/#how-to-maintain-a-clustered-database
         destructive: true
         requires: quorumWithoutSubject
-      - step: To rebuild the cluster, follow https://docs.openvswitch.org/en/latest/ref/ovsdb.7/#how-to-maintain-a-clustered-database
+      - step: To rebuild the cluster, follow https://docs.openvswitch.org/en/latest/ref/ovsdb.7/#manual-cluster-recovery
         destructive: true
         requires: quorumLost
   EmptyDataDirectory:

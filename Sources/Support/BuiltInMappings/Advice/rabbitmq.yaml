@@ -3,7 +3,7 @@
 # A node does not finish booting without a leader of the metadata store. `ping` answers in that state, and `cluster_status` does not.
 # `join_cluster` erases the data of the node that joins. Before version 4.1, it must run between `stop_app` and `start_app`.
 
-backup: Run `rabbitmqctl export_definitions FILE` on a healthy node, and copy the data directory of {subject}, whose classic queues have no replica.
+backup: Run `rabbitmqctl export_definitions FILE` on a healthy node. That saves no messages, and classic queues have no replica.
 
 advice:
   # Processes
@@ -129,7 +129,8 @@ advice:
     confirm: Run `rabbitmq-diagnostics cluster_status` on each running node, and compare the lists of nodes.
     repair:
       - If a node started with another name or data directory, restart it with the original ones.
-      - Otherwise back up both sides before you merge them, because joining a cluster erases the data of the node that joins.
+      - step: If no node did, choose the side to keep before you merge them. Joining a cluster erases the data of the node that joins.
+        requires: dataIsSaved
   MembershipMismatch:
     source: https://www.rabbitmq.com/docs/clustering#restarting-with-hostname-changes
     confirm: Run `rabbitmq-diagnostics cluster_status` on each running node, and compare the lists of nodes.

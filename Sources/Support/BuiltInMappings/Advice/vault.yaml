@@ -4,7 +4,8 @@
 # part in Raft until it is unsealed, so each start is followed by unsealing. No step initializes a server, because logs cannot
 # show that a cluster has never held data.
 
-backup: Run `vault operator raft snapshot save FILE` if a server is active, and copy each storage `path` before you change it.
+backup: Run `vault operator raft snapshot save FILE` if a server is active.
+data: the storage `path`
 
 advice:
   # Storage
@@ -113,29 +114,30 @@ advice:
   # Addresses and identities
 
   SplitCluster:
-    source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
-    first: Back up each side with `vault operator raft snapshot save NEW_FILE`. Wipe no server. Leave {subject} as it is, and do not restart or reconnect it.
+    source: https://developer.hashicorp.com/vault/docs/commands/operator/raft
+    first: Back up each side with `vault operator raft snapshot save NEW_FILE`, and copy the data directory of every member. Wipe no server. Leave {subject} as it is, and do not restart or reconnect it.
     confirm: Look for two active servers in `vault status -address=URL` for each server. The cluster IDs can be equal.
     repair:
       - step: Keep one side, and join the others to it.
         details:
           - Stop all writes. Run `vault operator raft snapshot save NEW_FILE` again on each active server, to keep its latest writes. Keep all unseal and recovery keys, old and new. DATA_DIR is the storage `path`.
           - Choose the side to keep, which must have a quorum without the other. Stop all servers of the other side.
-          - On each stopped server, move the contents of DATA_DIR to a backup directory. Raft cannot merge two logs, so none of them may rejoin with its data.
-      - step: To remove the stopped servers and add them again without data, follow https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
+      - step: On each stopped server, move the contents of DATA_DIR away. Raft cannot merge two logs, so none of them may rejoin with its data.
+        requires: dataIsSaved
+      - step: To remove the stopped servers and join and unseal them again without data, follow https://developer.hashicorp.com/vault/docs/commands/operator/raft
         destructive: true
         requires: dataIsSaved
 
   LostWrites:
     source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
-    first: Copy the data directory of {reporter}. Until then, do not start, stop or wipe any server. Run `vault operator raft snapshot save NEW_FILE` on the leader.
     confirm: On {subject}, check with `findmnt -T DATA_DIR` and `lsblk` whether the original volume still exists. Keep it if it does. Check that {reporter} has the old data.
     repair:
       - step: Rebuild all servers from the old data.
         details:
-          - Stop all writes. Run `vault operator raft snapshot save NEW_FILE` again on the active server, if there is one, to keep its latest writes. Keep all unseal and recovery keys, old and new. DATA_DIR is the storage `path`.
-          - Stop all servers. On each, move the contents of DATA_DIR to a backup directory.
-          - Take the latest old data, which is the copy from {reporter} or an original volume. Copy it back to its own server, with the same owner.
+          - Stop all writes. Run `vault operator raft snapshot save NEW_FILE` on the active server, if there is one. Keep all unseal and recovery keys, old and new. DATA_DIR is the storage `path`.
+          - Stop all servers.
+      - step: On each server, move the contents of DATA_DIR away. Take the latest old data, which is the first copy from {reporter} or an original volume. Copy it back to its own server, with the same owner.
+        requires: dataIsSaved
       - step: To recover from that server alone and add the others without data, follow https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
         destructive: true
         requires: dataIsSaved

@@ -165,11 +165,12 @@ struct GroupDecision {
     var lifetime = ClusterLifetime(
       group: group, predecessor: predecessor, number: (lifetimes.beginning(of: predecessor)?.number ?? 1) + 1,
       origin: origin, beginnings: succession.founders.map(\.beginning))
+    lifetime.split = succession.split(hasNewIdentity: hasNewIdentity)
     if origin == .forcedCluster || origin == .forcedMembership {
+      lifetime.abandonedQuorum = succession.abandonedQuorum(besides: lifetime.split)
       lifetime.loss = succession.loss
       lifetime.returningServers = succession.later.filter { $0.reset == .restart }.map(\.server).uniqued
     }
-    lifetime.split = succession.split(hasNewIdentity: hasNewIdentity)
     lifetimes.later.append(lifetime)
     lifetimes.formerServers.formUnion(
       Set(succession.earlier.map(\.server)).subtracting(succession.later.map(\.server)))

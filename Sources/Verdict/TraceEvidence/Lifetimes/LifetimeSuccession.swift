@@ -26,7 +26,7 @@ struct LifetimeSuccession {
   }
 
   /// Whether an epoch starts after another has ended, with the same identity, in the same log or under the same host name.
-  private static func continues(_ old: ServerEpoch, as new: ServerEpoch, _ symbols: TraceSymbols) -> Bool {
+  static func continues(_ old: ServerEpoch, as new: ServerEpoch, _ symbols: TraceSymbols) -> Bool {
     let (last, first) = (old.lastSpan, new.spans[0])
     guard last.precedes(first), new.spans.prefix(2).contains(where: \.hasStarted) else { return false }
     let names = [old, new].map { $0.spans.compactMap(\.displayName).last }
@@ -122,6 +122,21 @@ struct LifetimeSuccession {
     return split
   }
 
+  /// How far a server's clock is ahead of a founder's, by each election that both have seen in the earlier lifetime.
+  func clockOffsets(of epoch: ServerEpoch, from founder: ServerEpoch) -> [Int64] {
+    let former = earlier.last { $0.server == founder.server || Self.continues($0, as: founder, symbols) }
+    guard var own = former else { return [] }
+    var other = epoch
+    own.collectElections(symbols)
+    other.collectElections(symbols)
+    return own.elections.compactMap { election, sighting -> Int64? in
+      guard election.term != nil, let a = sighting.line.position.time,
+        let b = other.elections[election]?.line.position.time
+      else { return nil }
+      return b.nanoseconds &- a.nanoseconds
+    }
+  }
+
   private func overlap(with remaining: [ServerEpoch], hasNewIdentity: Bool) -> ClusterLifetime.Split? {
     guard let leader = firstLeader else { return nil }
     if hasNewIdentity, case let servers = remaining.map(\.server) + serversWithoutLog.sorted(),
@@ -142,19 +157,8 @@ struct LifetimeSuccession {
     guard let elected = leader.line.position.time?.nanoseconds,
       Set(files.map(symbols.path(of:))).count == files.count
     else { return nil }
-    var own = earlier.last {
-      $0.server == leader.epoch.server || Self.continues($0, as: leader.epoch, symbols)
-    }
-    own?.collectElections(symbols)
-    for var other in remaining where other.hasSteadyClock && !symbols.isDoubtful(other.server) {
-      other.collectElections(symbols)
-      // The elections that both have seen show how their clocks differ.
-      let offsets = (own?.elections ?? [:]).compactMap { election, sighting -> Int64? in
-        guard election.term != nil, let a = sighting.line.position.time,
-          let b = other.elections[election]?.line.position.time
-        else { return nil }
-        return b.nanoseconds &- a.nanoseconds
-      }
+    for other in remaining where other.hasSteadyClock && !symbols.isDoubtful(other.server) {
+      let offsets = clockOffsets(of: other, from: leader.epoch)
       guard let time = other.lastSpan.last.time,
         time &- (offsets.max() ?? 0) > elected &+ WallTime(nanoseconds: elected).uncertainty
       else { continue }

@@ -73,8 +73,9 @@ struct ServerSpan {
   private(set) var hasRun = false
   private(set) var hasStopped = false
   private(set) var hasDeletedGroup = false
-  /// Whether the server reports its own removal from the cluster.
-  private(set) var isRemoved = false
+  /// The first line at which the server reports its own removal from the cluster.
+  var removal: Line? { extras.first?.removal }
+  var isRemoved: Bool { removal != nil }
   /// Whether the server reports that it was added to an existing cluster.
   private(set) var isAdded = false
   /// False if its timestamps go back by more than a second, so that they measure no duration.
@@ -95,7 +96,10 @@ struct ServerSpan {
   private var latestLeadership: Election?
   /// The line at which the server won an election before it knew of any other leader.
   private(set) var firstWin: Line?
-  private var knowsLeader = false
+  /// Whether any line shows a leader.
+  private(set) var knowsLeader = false
+  /// The leader that it has at its last line, which may be itself.
+  private(set) var currentLeader: ServerID?
   /// The lowest term in which the server was a candidate or won.
   private(set) var firstCandidacy: Term?
 
@@ -118,6 +122,7 @@ struct ServerSpan {
     var recoveredIndex: LogIndex?
     var commitBeyondLog: Line?
     var misdirection: Line?
+    var removal: Line?
     var earliest: Line?
     var failures: [(peer: ServerID, line: Line)] = []
   }
@@ -177,7 +182,7 @@ struct ServerSpan {
   private mutating func consider(_ report: TroubleReport, in term: Term?, _ line: Line) {
     switch report.trouble {
     case .groupDeleted: hasDeletedGroup = true
-    case .memberRemoved: if !report.peer.isKnown, !report.index.isKnown { isRemoved = true }
+    case .memberRemoved: if !report.peer.isKnown, !report.index.isKnown { extra.removal = removal ?? line }
     case .memberAdded: if !report.peer.isKnown, !report.index.isKnown { isAdded = true }
     case .misdirected: extra.misdirection = line
     case .peerUnreachable:
@@ -205,6 +210,8 @@ struct ServerSpan {
   }
 
   private mutating func considerElections(_ event: TraceEvent, _ line: Line) {
+    if case .roleChanged = event.kind { currentLeader = nil }
+    if case .known(nil) = event.observation.leader { currentLeader = nil }
     if case .roleChanged(let role) = event.kind, role == .candidate || role == .leader {
       firstCandidacy = firstCandidacy ?? event.observation.currentTerm.value
       if role == .leader, !knowsLeader { firstWin = line }
@@ -224,6 +231,7 @@ struct ServerSpan {
   }
 
   private mutating func note(leader: ServerID, in term: Term?, _ line: Line) {
+    currentLeader = leader
     let election = Election(term: term, leader: leader)
     guard election != latestLeadership else { return }
     (latestLeadership, knowsLeader) = (election, true)

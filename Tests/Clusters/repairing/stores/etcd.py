@@ -40,6 +40,10 @@ class EtcdStore(Store, Etcd):
     def move_leader(self, leader: Server, successor: Server) -> None:
         self._call(leader, "maintenance/transfer-leadership", {"targetID": self._identity(leader, successor)})
 
+    def flush(self, server: Server) -> None:
+        """etcd commits its database before it computes a hash."""
+        self._call(server, "maintenance/hash")
+
     def applied(self, server: Server) -> int:
         return int(self._call(server, "maintenance/status", timeout=POLL_TIMEOUT)["raftAppliedIndex"])
 
@@ -71,6 +75,8 @@ class EtcdStore(Store, Etcd):
                 return ",".join(map(client_url, servers))
             case "MEMBERS", _:
                 return ",".join(f"{peer.name}={self._peer_url(peer)}" for peer in servers)
+            case "KEY", _:
+                return self.acknowledged[0][0]
             case "ID", _:
                 return f"{int(self._identity(healthy, server)):x}"
         return None
