@@ -376,8 +376,7 @@
   says: "{subject} [rejects|rejected] messages that [are|were] meant for another member at its address."
   confirm: Compare the ID of {subject} with the one that the other servers list for its address. Check whether it was set up anew, or took over that address.
   repair:
-    - If it has its former data directory, start it with that.
-    - step: If that directory is gone, follow the system's procedure for replacing a server.
+    - step: If {subject} has its former data directory, start it with that. Otherwise follow the system's procedure for replacing a server.
       requires: dataIsSaved
   warnings: [ClusterMismatch, NotAMember]
   words:

@@ -22,9 +22,13 @@ struct Advisor: Sendable {
     systems = (own + files).lazy.compactMap(\.advice).first.asList + (program?.advice ?? [])
   }
 
-  var backup: Backup {
-    Backup(command: systems.lazy.compactMap(\.backup).first, data: systems.lazy.compactMap(\.data).first)
-  }
+  /// The backup with the system's own tool.
+  var backup: Backup { Backup(command: systems.lazy.compactMap(\.backup).first, data: data) }
+
+  /// The backup without a tool, for a repair that only names a procedure.
+  var generalBackup: Backup { Backup(data: data) }
+
+  private var data: String? { systems.lazy.compactMap(\.data).first }
 
   /// The advice for a cause, and a plan without steps that says whose it is.
   func advice(for cause: Cause) -> (advice: Advice, plan: Plan) {

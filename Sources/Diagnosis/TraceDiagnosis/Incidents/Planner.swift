@@ -62,7 +62,7 @@ struct Planner {
       guard subjects.isEmpty == incident.culprits.isEmpty, fitsQuorum(step, incident),
         !step.conditions.contains(.subjectWasAdded)
       else { continue }
-      plan.add(step, about: subjects, after: backup)
+      plan.add(step, about: subjects, after: allowed.isEmpty ? advisor.generalBackup : backup)
     }
     return plan
   }
