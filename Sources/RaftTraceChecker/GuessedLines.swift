@@ -41,7 +41,9 @@ package struct GuessedLines {
     var lines = QuotedLines()
     while !wanted.isEmpty, let line = try? reader.nextReadable() {
       while let passed = ahead.last, passed < line.number { ahead.removeLast() }
-      if isInFileOrder, let next = ahead.last, Int(next) - line.number > QuotedLines.reach {
+      if isInFileOrder, !lines.awaitsHeader, let next = ahead.last,
+        Int(next) - line.number > QuotedLines.reach
+      {
         lines.skipFar()
         continue
       }

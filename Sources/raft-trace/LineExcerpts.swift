@@ -31,6 +31,9 @@ struct LineExcerpts {
   /// The same excerpts without secrets, and under `--redact` with pseudonyms.
   var quoted: LineExcerpts {
     var quoted = self
+    for source in sources {
+      for text in source.texts.values { SecretSurvey.search(record: text.span) }
+    }
     // The second round replaces the names that later lines have revealed.
     for _ in 0..<2 {
       for (i, source) in sources.enumerated() {
@@ -209,7 +212,8 @@ struct LineExcerpts {
       }
       source.lineCount += 1
       while next < kept.count, kept[next] < line.number { next += 1 }
-      guard next < kept.count, kept[next] - line.number <= contextLength else { continue }
+      // The header of a table shows which cells of the kept lines are secret.
+      guard next < kept.count, kept[next] - line.number <= contextLength || line.number == 1 else { continue }
       source.texts[line.number] = reader.withBytes(of: line) { $0.copied }
     }
   }

@@ -23,6 +23,13 @@ struct SecretMaskTests {
       "nats://«s3cret»@10.0.0.1:4222",
       #"password="«]abc123»" user=a"#, #"{"password":"«,abc»"}"#,
       "app:«pw»@tcp(db:3306)/x", "Cookie: «a=b; c=d»", "<password>«abc»</password>",
+      #"a,"{""user"": ""b"", ""password"": ""«a\""b»"", ""next"": """"}",1"#,
+      #"{"log":"a,\"{\"\"token\"\":\"\"«abc»\"\"}\""}"#, "PASSWORD '«it''s»' x",
+      "q=%7B%22password%22%3A%22«abc»%22%7D", "{&quot;secret&quot;:&quot;«abc»&quot;}",
+      #"{\x22password\x22:\x22«abc»\x22}"#, #"[password |-> "«abc»", token |-> n1]"#,
+      "{key: db/password, op: put, value: «abc»}", #"{"value":"«a{b»","op":"put","key":"db/password"}"#,
+      "key=a value=1 key=api_token ttl=5 value=«abc»", #"{:value "«abc»", :key "password"}"#,
+      #"["put","db/password","«abc»"]"#, "put,db/password,«hunter2000»,5",
       #"{"pem":"-----BEGIN RSA PRIVATE KEY-----«\nAAAA\nBB==\n»-----END RSA PRIVATE KEY-----"}"#,
     ])
   func secret(_ marked: String) {
@@ -42,6 +49,8 @@ struct SecretMaskTests {
       "token=-4069959284402364209 token= user=a", "s.processInternalRaftRequest", "dial vault-secret-0:8200",
       "http://10.0.0.1:2380/a@b", "rabbit@host1 akka://system@host:2552", "Encrypt: Gossip: true", "PWD=/srv",
       #"{"msg":"enter password=","next":"a"}"#, #"put:<key:"k1" value_size:3>"#, "auth/simple_token.go:123",
+      #"[{"value":"a","key":"b"},{"key":"password"},{"value":"c"}]"#, #"{"msg":"bad token","sha256sum":"a"}"#,
+      "invalid token, server01 retries",
       #"{"msg":"enter password="}"#, "RequestHeader(apiKey=BEGIN_QUORUM_EPOCH, apiVersion=0, clientId=a)",
     ])
   func ordinary(_ line: String) { #expect(SecretMask.masked(line) == line) }

@@ -218,6 +218,7 @@ public struct TraceInput {
   }
 
   private mutating func reader(of lines: LineReader, _ format: InputFormat) -> any TraceReader {
+    lines.surveySecrets(length: format.secretSurveyLength)
     let records = options.table.records
     if let mapping = format.mappingOfStates {
       let states = printedStates[mapping.name] ?? PrintedStates(mapping, options: records)

@@ -61,6 +61,8 @@ struct Formats: Subcommand {
   /// Writes the drafted mapping to standard output, and its warnings and counts to standard error.
   private func writeDraft() throws {
     let files = try RereadableFiles(log)
+    // A draft may quote any line.
+    for number in log.indices { Self.surveySecrets(in: try files.source(number)) }
     let known = try log.indices.compactMap { number in try Self.knownFormat(try files.source(number)) }
     if known.count == log.count, let format = known.first {
       Console.say(
@@ -98,6 +100,14 @@ struct Formats: Subcommand {
     }
   }
 
+  private static func surveySecrets(in source: ByteSource) {
+    let lines = LineReader(source)
+    lines.unwrap(.cautious)
+    lines.surveySecrets(length: .max)
+    // The draft reports any error.
+    while (try? lines.nextReadable()) != nil {}
+  }
+
   /// The format that is detected for a log without a mapping; nil if none is.
   ///
   /// Throws for an empty log.
@@ -132,7 +142,9 @@ struct Formats: Subcommand {
   private func show(_ mapping: LogMapping, on log: String) throws {
     let source = try ByteSource(path: log)
     source.cleaning = mapping.cleaning
-    var run = MappingTest(LineReader(source), mapping: mapping)
+    let lines = LineReader(source)
+    var run = MappingTest(lines, mapping: mapping)
+    lines.surveySecrets(length: .max)
     var badLines = 0
     while true {
       do {

@@ -1,4 +1,5 @@
 import Foundation
+import RaftTraceTestSupport
 import Testing
 import TraceFormat
 

@@ -27,6 +27,21 @@ struct RandomText {
       && !bytes.contains { $0.isOne(of: " =:/-_.([") }
   }
 
+  /// Whether the text is unlike any word, phrase, number, time, path or short name, so that it has only one meaning.
+  var isDistinctive: Bool {
+    let letters = bytes.count { $0.isLetter || $0 >= 0x80 }
+    guard letters >= 3, bytes.first != UInt8(ascii: "/") else { return isUUID }
+    let hasSymbol = bytes.contains { $0.isOne(of: "!#$%&*+@^~\"") }
+    let hasMixedWord = bytes.split { !$0.isAlphanumeric && $0 < 0x80 }.contains {
+      $0.count >= 6 && $0.contains(where: \.isDigit) && !$0.allSatisfy(\.isDigit)
+    }
+    if hasSymbol || hasMixedWord { return true }
+    guard !bytes.contains(UInt8(ascii: " ")) else { return false }
+    let hasDigit = bytes.contains(where: \.isDigit)
+    let isLongPhrase = bytes.count >= 20 && !bytes.contains(where: \.isCapital)
+    return bytes.count >= 10 && (hasDigit || mixesCases) || isLongPhrase || isToken
+  }
+
   /// Whether the text has as many capitals as Base64 has, and is neither a path nor a name in camel case.
   var mixesCases: Bool {
     let (capitals, small) = (bytes.count(where: \.isCapital), bytes.count(where: \.isSmallLetter))

@@ -131,6 +131,11 @@ package struct ScannedText {
     {
       return (escape + 5, .explicit)
     }
+    // TLA+ writes `name |-> "value"`, and has bare words only for servers and constants.
+    if has("|->", at: next) || has(":>", at: next) || has("->", at: next) {
+      let start = endOfSpaces(from: next + (has("|", at: next) ? 3 : 2))
+      return quoteEnd(at: start) == nil ? nil : (start, .explicit)
+    }
     switch self[next] {
     case UInt8(ascii: "="):
       let isArrow = has(oneOf: ">", at: next + 1)
@@ -183,13 +188,28 @@ package struct ScannedText {
     // The closing mark has as many, after any escaped backslashes; fewer mean that the enclosing string ends.
     let (mark, level) = (bytes[start - 1], start - 1 - offset)
     var backslashes = 0
-    for end in start..<bytes.count {
+    for end in start..<bytes.count where !isDoubled(end, inStringFrom: start) {
       if bytes[end] == mark, backslashes < level || backslashes % (2 * level + 2) == level {
         return start..<end - min(level, backslashes)
       }
       backslashes = bytes[end] == UInt8(ascii: "\\") ? backslashes + 1 : 0
     }
     return start..<bytes.count
+  }
+
+  /// Whether a byte is one of the two marks in `'it''s'`, which stand for one in SQL and CSV.
+  @inline(__always)
+  private func isDoubled(_ offset: Int, inStringFrom start: Int) -> Bool {
+    guard bytes[offset] == bytes[start - 1] else { return false }
+    let first = self[offset + 1] == bytes[offset] ? offset : offset - 1
+    return first > start && self[first] == self[first + 1] && self[first - 1].isAlphanumeric
+      && self[first + 2].isAlphanumeric
+  }
+
+  /// Whether a newline ends a record, and does not separate the fields of one that is printed on several lines.
+  func endsRecord(at offset: Int) -> Bool {
+    guard has("\n", at: offset) else { return false }
+    return !has(oneOf: ",{[(", at: has("\r", at: offset - 1) ? offset - 2 : offset - 1)
   }
 
   /// The value without quotation marks that begins at an offset.

@@ -78,6 +78,32 @@ enum SecretField {
     self = field
   }
 
+  /// Classifies the key under which a command stores a value, such as `db/password`.
+  init?(ofKey key: Range<Int>, in text: ScannedText) {
+    let field =
+      SecretField(ending: key, in: text) ?? Self.field(lastWordOf: key, in: text, false)
+    guard let field, field == .password || field == .token else { return nil }
+    self = field
+  }
+
+  /// The end of the first word that may announce a secret, or of the first scheme of a URL with a login.
+  static func endOfFirstName(in text: ScannedText, from start: Int) -> Int? {
+    var offset = start
+    while offset < text.count {
+      let first = text.end(from: offset) { !text[$0].isLetter }
+      offset = text.end(from: first) { text[$0].isLetter }
+      guard offset - first >= 2 else { continue }
+      let kind = endings.meaning(endingAt: offset - 1, in: text) ?? field(named: first..<offset, in: text)
+      if kind != nil && kind != .login || beginsLogin(at: offset, in: text) { return offset }
+    }
+    return nil
+  }
+
+  private static func beginsLogin(at offset: Int, in text: ScannedText) -> Bool {
+    text.has("://", at: offset)
+      && text.has("@", at: text.end(from: offset + 3) { !text.has(oneOf: "@/ \"\n", at: $0) })
+  }
+
   /// Classifies a name that has a value.
   ///
   /// - Parameter mayBeProse: whether the name may instead end a clause, as in "first pass: done".

@@ -1,5 +1,6 @@
 /// Finds tokens, passwords and keys in a piece of input, and replaces them with `[masked]`.
 ///
+/// A secret is recognized by its name, its form or its position, or is one of the `KnownSecrets`.
 /// Only text that is shown is masked. Readers match and digest the original, so no verdict depends on this type.
 /// Documentation/Privacy.md lists the kinds of secrets, and what is not caught.
 package struct SecretMask {
@@ -26,9 +27,24 @@ package struct SecretMask {
   /// The text without its secrets; nil if it has none.
   ///
   /// Masking a masked text changes nothing.
-  package static func masking(_ bytes: [UInt8]) -> [UInt8]? {
-    let ranges = ranges(in: bytes)
-    return ranges.isEmpty ? nil : ScannedText(bytes).applying(ranges.map { ($0, mark) })
+  package static func masking(_ bytes: [UInt8]) -> [UInt8]? { masking(ranges(in: bytes), of: bytes) }
+
+  /// A command or a client's value without its secrets, which may have lost their names and quotation marks.
+  package static func masking(command bytes: [UInt8]) -> [UInt8]? {
+    let known = KnownSecrets.ranges(in: ScannedText(bytes), isCommand: true)
+    return masking(joined(recognizedRanges(in: bytes), known), of: bytes)
+  }
+
+  /// A name without the secrets that it shows by itself; analyses compare names, so other input must not change one.
+  static func masking(name bytes: [UInt8]) -> [UInt8]? { masking(recognizedRanges(in: bytes), of: bytes) }
+
+  /// Masks a text in which nothing is recognized, without searching it for that again.
+  package static func maskedByValue(_ bytes: [UInt8]) -> [UInt8] {
+    masking(joined([], KnownSecrets.ranges(in: ScannedText(bytes), isCommand: false)), of: bytes) ?? bytes
+  }
+
+  private static func masking(_ ranges: [Range<Int>], of bytes: [UInt8]) -> [UInt8]? {
+    ranges.isEmpty ? nil : ScannedText(bytes).applying(ranges.map { ($0, mark) })
   }
 
   package static func masked(_ bytes: [UInt8]) -> [UInt8] { masking(bytes) ?? bytes }
@@ -39,8 +55,39 @@ package struct SecretMask {
 
   /// The secrets of a text, in order.
   package static func ranges(in bytes: [UInt8]) -> [Range<Int>] {
+    joined(recognizedRanges(in: bytes), KnownSecrets.ranges(in: ScannedText(bytes), isCommand: false))
+  }
+
+  /// The secrets that the text shows by itself, in order.
+  package static func recognizedRanges(in bytes: [UInt8]) -> [Range<Int>] {
+    recognizedRanges(in: bytes, levels: 3)
+  }
+
+  /// - Parameter levels: how often the text may have been quoted, as a cell of CSV in another is twice.
+  private static func recognizedRanges(in bytes: [UInt8], levels: Int) -> [Range<Int>] {
+    let ranges = ranges(inSpelling: bytes)
+    guard levels > 0, let plain = PlainSpelling(unquoting: ScannedText(bytes)) else { return ranges }
+    return joined(ranges, recognizedRanges(in: plain.bytes, levels: levels - 1).map(plain.original))
+  }
+
+  /// Adds ranges to those that are in order, and unites the ones that overlap.
+  private static func joined(_ ordered: [Range<Int>], _ others: [Range<Int>]) -> [Range<Int>] {
+    guard !others.isEmpty else { return ordered }
+    var ranges: [Range<Int>] = []
+    for range in (ordered + others).sorted(by: { $0.lowerBound < $1.lowerBound }) where !range.isEmpty {
+      if let last = ranges.last, range.lowerBound < last.upperBound {
+        ranges[ranges.count - 1] = last.lowerBound..<max(last.upperBound, range.upperBound)
+      } else {
+        ranges.append(range)
+      }
+    }
+    return ranges
+  }
+
+  private static func ranges(inSpelling bytes: [UInt8]) -> [Range<Int>] {
     var mask = SecretMask(bytes)
     var ranges: [Range<Int>] = []
+    var paired: [Range<Int>] = []
     var offset = 0
     while offset < bytes.count {
       guard bytes[offset].isAlphanumeric || bytes[offset] == UInt8(ascii: "-") else {
@@ -49,13 +96,18 @@ package struct SecretMask {
       }
       let word = offset..<mask.text.endOfWord(from: offset, with: "_-.")
       offset = word.upperBound
+      if let (starts, field) = SecretPair(text: mask.text).values(ofKeyLabelled: word) {
+        for start in starts {
+          paired += mask.values(at: start, of: field, .explicit).filter { !mask.isPlaceholder($0) }
+        }
+      }
       guard let secrets = mask.secrets(at: word) else { continue }
       // A key may begin before its first word, but not inside the previous secret.
       let found = secrets.map { $0.clamped(to: (ranges.last?.upperBound ?? 0)..<bytes.count) }
       ranges += found.filter { !$0.isEmpty && !mask.isPlaceholder($0) }
       offset = max(offset, found.last?.upperBound ?? 0)
     }
-    return ranges
+    return joined(ranges, paired)
   }
 
   /// The ranges of the secrets that begin in a word, or that follow it as its value.
@@ -77,7 +129,7 @@ package struct SecretMask {
     }
     if let secret = encodedSecret(at: word) { return [secret] }
     guard let (start, separator) = text.valueStart(ofName: word) ?? valueOfPair(named: word) else {
-      return valueInSentence(after: word).map { [$0] }
+      return (valueInSentence(after: word) ?? SecretPair(text: text).item(after: word)).map { [$0] }
     }
     let isQuoted = text.quoteEnd(at: start) != nil
     // Kubernetes quotes the name of a missing object.
@@ -282,7 +334,9 @@ package struct SecretMask {
     guard digits.count >= Self.encodedLengthMinimum else { return nil }
     let run = start..<text.end(from: digits.upperBound) { [text] in text.has("=", at: $0) }
     let encoded = EncodedText(text.bytes[run])
-    if encoded.isPrivateKey || isKeyLine(run) || !Self.ranges(in: encoded.leadingText).isEmpty { return run }
+    if encoded.isPrivateKey || isKeyLine(run) || !Self.recognizedRanges(in: encoded.leadingText).isEmpty {
+      return run
+    }
     return encoded.mayBeKey && mentionsKeys ? run : nil
   }
 

@@ -25,7 +25,7 @@ public struct NameTable: Sendable {
   /// The masked spelling ends with the name's digest, so that different names still look different.
   mutating func internMasking(_ name: Span<UInt8>) -> UInt32 {
     let number = intern(name)
-    if let masked = SecretMask.masking(Array(bytes[range(of: number)])) {
+    if let masked = SecretMask.masking(name: Array(bytes[range(of: number)])) {
       spellings[number] = masked + "#\(PayloadHash(of: name))".utf8
     }
     return number

@@ -55,8 +55,10 @@ package struct PayloadTexts {
   /// The text to show: without its secrets, or its pseudonym.
   package subscript(digest: PayloadHash) -> Text? {
     if let pseudonym = pseudonyms?.text(of: digest) { return pseudonym }
-    let text = original(digest)
-    return text.flatMap { SecretMask.masking($0.bytes) }.map { Text(bytes: $0, isExact: false) } ?? text
+    let masked = values.masked[digest] ?? recent.masked[digest] ?? older.masked[digest]
+    let text = masked.map { Text(bytes: $0, isExact: false) } ?? original(digest)
+    return text.flatMap { SecretMask.masking(command: $0.bytes) }.map { Text(bytes: $0, isExact: false) }
+      ?? text
   }
 
   /// The text as the input has it, for verdicts.
@@ -127,7 +129,7 @@ package struct PayloadTexts {
         ? Array(text.prefix(maskedLength)) + text.suffix(maskedLength) : Array(text)
     }
     guard kept.count > shortLengthMaximum else { return kept }
-    let text = SecretMask.masked(kept)
+    let text = SecretMask.masking(command: kept) ?? kept
     guard text.count > shortLengthMaximum else { return text }
     let half = (shortLengthMaximum - ellipsis.count) / 2
     var (end, start) = (half, text.count - half)
@@ -137,7 +139,7 @@ package struct PayloadTexts {
   }
 
   /// The number of bytes at each end of a long text that are searched for secrets.
-  private static let maskedLength = 128
+  private static var maskedLength: Int { KnownSecrets.isEmpty ? 128 : 2048 }
 
   /// Texts by digest, stored in one buffer so that adding one allocates nothing.
   private struct Table {
@@ -146,6 +148,8 @@ package struct PayloadTexts {
 
     private var bytes: [UInt8] = []
     private var places: [PayloadHash: (start: UInt32, count: UInt32, isExact: Bool)] = [:]
+    /// The texts that had secrets when they were stored, because `KnownSecrets` may forget one before its text is shown.
+    private(set) var masked: [PayloadHash: [UInt8]] = [:]
 
     var count: Int { places.count }
     var byteCount: Int { bytes.count }
@@ -167,11 +171,13 @@ package struct PayloadTexts {
       guard let start = UInt32(exactly: bytes.count) else { return }
       places[digest] = (start, UInt32(text.count), isExact)
       text.withUnsafeBufferPointer { bytes.append(contentsOf: $0) }
+      if !KnownSecrets.isEmpty { masked[digest] = SecretMask.masking(command: text.copied) }
     }
 
     mutating func removeAll() {
       bytes.removeAll(keepingCapacity: true)
       places.removeAll(keepingCapacity: true)
+      masked = [:]
     }
   }
 }

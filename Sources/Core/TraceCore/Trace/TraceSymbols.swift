@@ -100,17 +100,22 @@ public final class TraceSymbols {
 
   @inline(never)
   private func addServer(_ name: Span<UInt8>) -> ServerID {
+    KnownSecrets.exempt(name.copied)
     let server = ServerID(tables.serverNames.internMasking(name))
     if self[server] == Self.clientsName { tables.clients = server }
     return server
   }
 
   public func group(_ name: Span<UInt8>) -> GroupID {
-    GroupID(tables.groupNames.number(of: name) ?? tables.groupNames.internMasking(name))
+    if let number = tables.groupNames.number(of: name) { return GroupID(number) }
+    KnownSecrets.exempt(name.copied)
+    return GroupID(tables.groupNames.internMasking(name))
   }
 
   package func file(_ name: Span<UInt8>) -> FileID {
-    FileID(tables.fileNames.number(of: name) ?? tables.fileNames.intern(name))
+    if let number = tables.fileNames.number(of: name) { return FileID(number) }
+    KnownSecrets.exempt(name.copied)
+    return FileID(tables.fileNames.intern(name))
   }
 
   public func server(_ name: String) -> ServerID { server(Array(name.utf8).span) }
@@ -226,6 +231,7 @@ public final class TraceSymbols {
 
   /// Sets a server's display name; nil removes it.
   public func setDisplayName(_ name: NameID?, of server: ServerID) {
+    if let name { KnownSecrets.exempt(Array(self[name].utf8)) }
     tables.displayNames[canonical(server)] = name
   }
 
@@ -238,13 +244,14 @@ public final class TraceSymbols {
   package func offerDisplayName(_ name: NameID, of server: ServerID) {
     let known = canonical(server)
     guard tables.displayNames[known] == nil, !tables.displayNames.values.contains(name) else { return }
-    tables.displayNames[known] = name
+    setDisplayName(name, of: known)
   }
 
   /// Remembers an address or another name by which others know the server.
   package func addOtherName(_ name: String, of server: ServerID) {
-    let name = SecretMask.masked(name)
+    let name = SecretMask.masking(name: Array(name.utf8)).map { String(decoding: $0, as: UTF8.self) } ?? name
     guard tables.otherNames[server]?.contains(name) != true else { return }
+    KnownSecrets.exempt(Array(name.utf8))
     tables.otherNames[server, default: []].append(name)
     tables.identityChanges.append(.alias(server, name))
   }

@@ -12,7 +12,7 @@ package struct Ledger: Sendable {
   /// What the claims come to, once all rules have been applied.
   package internal(set) var timelines = Timelines()
   /// Nil for the unnamed group of a program that has only one.
-  package let groupName: String?
+  package let namedGroup: GroupID?
   /// The rule that is being applied.
   private var rule: Rule?
   private var byKind: [Proposition.Kind: [Int]] = [:]
@@ -32,7 +32,7 @@ package struct Ledger: Sendable {
     hasPresent = !seen.isReplaced && seen.group.progress == nil
     doubled = Set(seen.group.servers.map { Party.server($0.server) }.filter(seen.hasSurplusLog))
     let (symbols, group) = (seen.group.symbols, seen.group.group)
-    groupName = symbols.isUnnamed(group) ? nil : symbols[symbols.source(of: group)]
+    namedGroup = symbols.isUnnamed(group) ? nil : symbols.source(of: group)
     for server in seen.group.presumed { presumed[.server(server)] = seen.group.history(of: server)?.files }
     seen.enter(into: &self)
     for rule in Rule.all {

@@ -249,8 +249,10 @@ struct ErrorLog {
       places[key] = .some(nil)
       return
     }
-    match?.narrow(by: SecretMask.masked(message.whole))
-    var (names, address) = namesPeers ? ErrorWords.names(in: SecretMask.masked(message.whole)) : ([], nil)
+    let whole = message.whole
+    SecretSurvey.search(record: whole.span)
+    match?.narrow(by: SecretMask.masked(whole))
+    var (names, address) = namesPeers ? ErrorWords.names(in: SecretMask.masked(whole)) : ([], nil)
     // A list of members gives each address after the ID of its owner.
     let owner = names.firstIndex { $0 == address }.flatMap { names[..<$0].last }
     if let peer, let owner, owner != peer, (owner + peer).allSatisfy(\.isNumber) {

@@ -45,6 +45,7 @@ public final class LineReader {
   var copies: CopyFilter?
   /// Set between `beginExamination` and `restoreOrder`.
   var examination: OrderExamination?
+  private var survey: SecretSurvey?
 
   let lineLengthMaximum: Int
   private let source: ByteSource
@@ -174,6 +175,16 @@ public final class LineReader {
     }
     number += count
     unread = unread.lowerBound + length..<unread.upperBound
+  }
+
+  /// Searches the unread bytes for secrets, up to a length, before any of their lines is passed on.
+  package func surveySecrets(length: Int) {
+    survey = SecretSurvey(length: length)
+    addToSurvey(unread)
+  }
+
+  private func addToSurvey(_ range: Range<Int>) {
+    buffer.withUnsafeBufferPointer { survey?.add(Span(_unsafeElements: $0).extracting(range)) }
   }
 
   /// The error that ends the source after the latest line, if any; it may have truncated that line.
@@ -359,6 +370,7 @@ public final class LineReader {
       }
       unread = unread.lowerBound..<end + count
       sourceHasEnded = count == 0
+      addToSurvey(end..<end + count)
     } catch {
       failure = error
       sourceHasEnded = true
@@ -381,6 +393,7 @@ public final class LineReader {
       text.removeLast(text.count - length)
     }
     while text.last == 0x0a || text.last == 0x0d { text.removeLast() }
+    survey?.add(record: text.span)
     var mark = Mark(number: entry.number, origin: entry.origin, isTerminated: true, fault: entry.fault)
     var start = 0
     while let newline = text.span.offset(of: "\n", from: start) {

@@ -2,8 +2,8 @@
 final class TableEntries: EntryReader {
   /// A row whose titles name a server and something that it does.
   struct Header {
-    fileprivate let separator: UInt8
-    fileprivate let titles: [String]
+    let separator: UInt8
+    let titles: [String]
     /// The number of bytes up to the first row.
     fileprivate let length: Int
     let hasTerm: Bool

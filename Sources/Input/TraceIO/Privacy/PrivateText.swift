@@ -93,7 +93,7 @@ struct PrivateText {
 
   /// Whether a known name is replaced at this place.
   ///
-  /// Outside its scope, it is replaced only if it is the whole text, is part of a path, or precedes a port or a domain.
+  /// Outside its scope, it is replaced only if it is a whole quotation, is part of a path, or precedes a port or a domain.
   private func applies(_ scope: KnownTexts.Scope, to range: Range<Int>) -> Bool {
     let (before, after) = (range.lowerBound - 1, range.upperBound)
     let isPlain = text.bytes[range].allSatisfy { $0.isSmallLetter || $0.isCapital }
@@ -108,7 +108,7 @@ struct PrivateText {
       }
     }
     if scope >= (kind == .report ? .everywhere : .quotations) { return true }
-    if range.count == text.count { return true }
+    if kind == .quotation, range.count == text.count { return true }
     if text.has(oneOf: "/", at: before) || text.has(oneOf: "/", at: after) { return true }
     if text.has(oneOf: ":", at: after) {
       return text[after + 1].isDigit && !text.has(oneOf: "\"", at: after - 1)

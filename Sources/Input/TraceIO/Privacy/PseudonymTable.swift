@@ -13,6 +13,8 @@ struct PseudonymTable {
 
   var values = ValuePseudonyms()
   private(set) var known = KnownTexts()
+  /// The pseudonyms of groups and clients, whose names a sentence cannot tell from its own words.
+  private(set) var wholeNames: [[UInt8]: [UInt8]] = [:]
   private var words: [[UInt8]: [UInt8]] = [:]
   private var keys: [[UInt8]: [UInt8]] = [:]
   private var addresses: [String: [UInt8]] = [:]
@@ -126,16 +128,25 @@ struct PseudonymTable {
     case .file: return name(text, .name, .paths)
     case .server:
       return name(text, .host, text.starts(with: FileServers.prefix.utf8) ? .quotations : .everywhere)
-    case .group: return name(text, .group, .quotations)
+    case .group: return wholeName(text, .group)
     case .other:
       switch uses[PayloadHash(of: text.span)] {
       case .host: return name(text, .host, .everywhere)
-      case .client: return name(text, .client, .quotations)
+      case .client: return wholeName(text, .client)
       case .key: return key(text[...])
       case .value(let digest): return value(PayloadHash(digest)) ?? text
       case nil: return PrivateText(text, .quotation).redacted(with: &self)
       }
     }
+  }
+
+  /// A name with digits or punctuation is no word of a report, so it is replaced in sentences too.
+  private mutating func wholeName(_ text: [UInt8], _ prefix: PseudonymPrefix) -> [UInt8] {
+    let isOneWord = text.allSatisfy { $0.isAlphanumeric || $0.isOne(of: "-_") }
+    let isUnmistakable = isOneWord && !text.allSatisfy(\.isLetter)
+    let pseudonym = name(text, prefix, isUnmistakable ? .everywhere : .quotations)
+    if pseudonym != text { wholeNames[text] = pseudonym }
+    return pseudonym
   }
 
   mutating func key(_ text: ArraySlice<UInt8>) -> [UInt8] {

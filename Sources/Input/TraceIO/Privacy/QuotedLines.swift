@@ -27,7 +27,15 @@ package struct QuotedLines {
   /// For each shape, whether its lines have no secret and announce none.
   private var plainShapes = RecentShapes<Bool>()
 
+  /// Set once the header of a table has been seen.
+  private var cells: SecretCells?
+  /// How many more lines may be that header.
+  private var headerLinesLeft = 10
+
   package init() {}
+
+  /// Whether the next line may affect all later ones, so that it must not be left out.
+  package var awaitsHeader: Bool { headerLinesLeft > 0 }
 
   /// Forgets the earlier lines, because the next one is out of their reach.
   package mutating func skipFar() {
@@ -41,7 +49,8 @@ package struct QuotedLines {
 
   /// Whether a line is shown as it is, and has no effect on those after it.
   private mutating func isPlain(_ line: Span<UInt8>) -> Bool {
-    isIdle && plainShapes.value(for: line) { Self.isPlainWithAnyDigits(line) }
+    isIdle && !awaitsHeader && cells == nil
+      && plainShapes.value(for: line) { Self.isPlainWithAnyDigits(line) }
   }
 
   private static func isPlainWithAnyDigits(_ line: Span<UInt8>) -> Bool {
@@ -50,12 +59,17 @@ package struct QuotedLines {
     guard encodings.allSatisfy({ Platform.firstOffset(of: $0, in: line) == nil }) else { return false }
     guard line.offset(of: "%", from: 0) == nil else { return false }
     var trial = QuotedLines()
+    trial.headerLinesLeft = 0
     trial.skip(line)
-    return trial.isIdle && SecretMask.ranges(in: line.copied).isEmpty
+    return trial.isIdle && SecretMask.recognizedRanges(in: line.copied).isEmpty
   }
 
   /// Records a line that is not quoted.
   package mutating func skip(_ line: Span<UInt8>) {
+    if awaitsHeader {
+      cells = SecretCells(header: line)
+      headerLinesLeft = cells == nil ? headerLinesLeft - 1 : 0
+    }
     let message = line.extracting(Self.message(in: line))
     extendContext(message)
     name = Self.announcement(atEndOf: message)
@@ -111,8 +125,8 @@ package struct QuotedLines {
   }
 
   package mutating func quotation(of line: Span<UInt8>) -> [UInt8] {
-    if isPlain(line) { return Redaction.quotation(masked: line.copied) }
-    let text = ScannedText(maskedInContext(line.copied))
+    if isPlain(line) { return Redaction.quotation(masked: SecretMask.maskedByValue(line.copied)) }
+    let text = ScannedText(maskedInContext(cells?.masked(line.copied) ?? line.copied))
     skip(line)
     guard keyLinesLeft > 0, Platform.firstOffset(of: "-----BEGIN", in: line) == nil else {
       return Redaction.quotation(text.bytes)

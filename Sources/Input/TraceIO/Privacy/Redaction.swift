@@ -48,6 +48,15 @@ package final class Redaction: Pseudonyms, Sendable {
     withTable { PrivateText(bytes, .report).redacted(with: &$0) } ?? bytes
   }
 
+  /// A sentence or a name in an output, without secrets and without the names that did not come from `TraceSymbols`.
+  package static func wording(_ text: String) -> String {
+    let masked = SecretMask.masked(text)
+    guard isActive else { return masked }
+    let bytes = Array(masked.utf8)
+    let pseudonym = shared.table.withLock { $0.wholeNames[bytes] }
+    return String(decoding: pseudonym ?? report(bytes), as: UTF8.self)
+  }
+
   /// The name of an input file or folder, as it is shown.
   package static func path(_ path: String) -> String {
     withTable { String(decoding: $0.spelling(of: Array(path.utf8), as: .file), as: UTF8.self) } ?? path

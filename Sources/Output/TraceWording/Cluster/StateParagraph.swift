@@ -275,7 +275,7 @@ struct StateParagraph {
 
   private mutating func addLeader() {
     guard ledger.current(.noLeader, .noQuorum).isEmpty else { return }
-    let name = ledger.groupName.map { " in group “\(words.escaped($0))”" } ?? ""
+    let name = ledger.namedGroup.map { " in group “\(words.sentences.name($0))”" } ?? ""
     let views = ledger.current(.hasLeader)
     if group.leader == nil, !claims.contains(where: { $0.kind == .lacksLeader }),
       case let lacking = ledger.current(.lacksLeader), lacking.count == 1

@@ -94,7 +94,7 @@ package struct Assessment {
       return Answer(.bad, outage.clause(words))
     }
     guard let leader = ledger.current(.leads).first else { return unknown }
-    let name = ledger.groupName.map { " in group \(words.escaped($0))" } ?? ""
+    let name = ledger.namedGroup.map { " in group \(words.sentences.name($0))" } ?? ""
     return Answer(leader.isGuess ? .unknown : .good, "\(leader.clause(words))\(name) at the end")
   }
 }

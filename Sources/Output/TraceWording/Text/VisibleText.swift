@@ -3,8 +3,10 @@ import TraceFormat
 /// Escapes invisible characters, so that a hostile name cannot control a terminal.
 package enum VisibleText {
   /// Spells out control, format and line-breaking characters, as in `\n` or `\u{1B}`, and masks secrets.
+  ///
+  /// Every output passes its text through here, so this also replaces the names that an analysis has kept as text.
   package static func escaped(_ original: String) -> String {
-    let text = SecretMask.masked(original)
+    let text = Redaction.wording(original)
     guard text.unicodeScalars.contains(where: isInvisible) else { return text }
     return text.unicodeScalars.reduce(into: "") { result, scalar in
       result += isInvisible(scalar) ? escape(scalar) : String(scalar)

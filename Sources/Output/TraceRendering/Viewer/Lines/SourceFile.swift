@@ -92,7 +92,7 @@ struct SourceFile {
         // The keys of parts are no measure of distance.
         let isNear =
           !hasLineRecords || hasStates || places.keys.distance(toNextFrom: place.key) <= QuotedLines.reach
-        if isNear { quoted.skip(bytes) } else { quoted.skipFar() }
+        if isNear || quoted.awaitsHeader { quoted.skip(bytes) } else { quoted.skipFar() }
         return
       }
       let revision = Redaction.revision

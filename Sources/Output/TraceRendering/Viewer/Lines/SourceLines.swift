@@ -138,6 +138,7 @@ struct SourceLines {
       guard isWhole && passes || ranking.isShown(place, withNeighbours: passes) else { return }
       line.rank = ranking.rank(of: line, time: time)
       guard line.rank < rankLimit else { return }
+      SecretSurvey.search(record: bytes)
       files[file].lines.append(line)
       size = (size.count + 1, size.length + line.shownLength)
       if line.rank > 0, size.count > 2 * limit.count || size.length > 2 * limit.length {

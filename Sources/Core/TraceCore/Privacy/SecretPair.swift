@@ -1,0 +1,118 @@
+/// Finds the value that a record stores under a secret's name, as in `{"value": …, "op": "put", "key": "db/password"}`.
+struct SecretPair {
+  private typealias Field = (name: Range<Int>, value: Int)
+
+  let text: ScannedText
+
+  /// The most bytes between a key and its value.
+  private static var reach: Int { 512 }
+  private static let keyLabels: [StaticString] = ["key", "k", "name", "path"]
+  private static let valueLabels: [StaticString] = [
+    "value", "val", "v", "data", "payload", "new", "old", "expected", "newvalue", "oldvalue", "prevvalue",
+  ]
+  private static let verbs: [StaticString] = ["put", "set", "write", "append", "store", "cas"]
+
+  /// Where the values begin, if a word labels a key that names a secret; the fields may have any order.
+  @inline(__always)
+  func values(ofKeyLabelled label: Range<Int>) -> (starts: [Int], field: SecretField)? {
+    text.has(oneOf: "yYkKeEhH", at: label.upperBound - 1) ? search(from: label) : nil
+  }
+
+  private func search(from label: Range<Int>) -> (starts: [Int], field: SecretField)? {
+    guard let kind = Self.keyLabels.first(where: { ends(label, with: $0) }),
+      let start = valueStart(ofLabel: label)
+    else { return nil }
+    let key = text.quotedValue(at: start) ?? text.bareValue(at: start, lengthMaximum: 128)
+    guard !key.isEmpty, let field = SecretField(ofKey: key, in: text) else { return nil }
+    // A line may have several pairs without brackets, and then each value follows its key.
+    let later = fields(in: key.upperBound..<key.upperBound + Self.reach).prefix { !ends($0.name, with: kind) }
+    if case let starts = values(among: Array(later)), !starts.isEmpty { return (starts, field) }
+    return (values(before: label, kind), field)
+  }
+
+  /// Tries several brackets as the start of the record, because a value may contain one.
+  private func values(before label: Range<Int>, _ kind: StaticString) -> [Int] {
+    let first = max(label.lowerBound - Self.reach, 0)
+    for start in (first...label.lowerBound).reversed() {
+      let beginsLine = start == 0 || text.endsRecord(at: start - 1)
+      guard beginsLine || text.has(oneOf: "{[(", at: start - 1) else { continue }
+      let earlier = fields(in: start..<label.upperBound)
+      if earlier.last?.name == label {
+        let starts = values(among: Array(earlier.dropLast().reversed().prefix { !ends($0.name, with: kind) }))
+        if !starts.isEmpty { return starts }
+      }
+      if beginsLine { break }
+    }
+    return []
+  }
+
+  private func values(among fields: [Field]) -> [Int] {
+    fields.filter { field in Self.valueLabels.contains { ends(field.name, with: $0) } }.map(\.value)
+  }
+
+  /// The fields up to the end of a record, without those of the records within it.
+  private func fields(in range: Range<Int>) -> [Field] {
+    var fields: [Field] = []
+    var depth = 0
+    var offset = range.lowerBound
+    while offset < min(range.upperBound, text.count), depth >= 0, !text.endsRecord(at: offset) {
+      guard text[offset].isAlphanumeric || text.has("-", at: offset) else {
+        if text.has(oneOf: "{[(", at: offset) { depth += 1 }
+        if text.has(oneOf: "}])", at: offset) { depth -= 1 }
+        offset += max(text.escapeLength(at: offset), 1)
+        continue
+      }
+      let name = offset..<text.endOfWord(from: offset, with: "_-.")
+      offset = name.upperBound
+      guard let value = valueStart(ofLabel: name) else { continue }
+      if depth == 0 { fields.append((name, value)) }
+      offset = text.quotedValue(at: value)?.upperBound ?? offset
+    }
+    return fields
+  }
+
+  private func valueStart(ofLabel label: Range<Int>) -> Int? {
+    let isKeywordOfEDN =
+      text.has(":", at: label.lowerBound - 1) && text.has(oneOf: " {", at: label.lowerBound - 2)
+      && text.has(" ", at: label.upperBound) && !text.has(" =", at: label.upperBound)
+    if isKeywordOfEDN { return text.endOfSpaces(from: label.upperBound) }
+    return text.valueStart(ofName: label)?.offset
+  }
+
+  /// Whether the last word of a name has these letters.
+  private func ends(_ name: Range<Int>, with letters: StaticString) -> Bool {
+    let start = name.upperBound - letters.utf8CodeUnitCount
+    return start >= name.lowerBound && (start == name.lowerBound || !text[start - 1].isAlphanumeric)
+      && text.has(letters: letters, at: start)
+  }
+
+  /// The item that follows a secret's name in a list, as in `["put", "db/password", …]` or a row of CSV.
+  func item(after name: Range<Int>) -> Range<Int>? {
+    guard text.has(oneOf: "\\\"',", at: name.upperBound), let field = SecretField(ofKey: name, in: text)
+    else { return nil }
+    let closed = text.quoteEnd(at: name.upperBound)
+    let start = text.end(from: closed ?? name.upperBound) { text.has(oneOf: ", ", at: $0) }
+    let quoted = text.quotedValue(at: start)
+    let bare = start..<text.end(from: start) { text[$0] > 0x20 && !text.has(oneOf: ",)]}\"\\", at: $0) }
+    let item = quoted ?? bare
+    let isLabel = text.has(oneOf: ":=", at: text.quoteEnd(at: item.upperBound) ?? item.upperBound)
+    guard start > closed ?? name.upperBound, !isLabel else { return nil }
+
+    var first = name.lowerBound
+    while text[first - 1].isAlphanumeric || text.has(oneOf: "_-./", at: first - 1) { first -= 1 }
+    let hasVerb = followsVerb(first)
+    let isKey = hasVerb || first < name.lowerBound || closed != nil && text.has(oneOf: "\"'", at: first - 1)
+    let form = RandomText(text.bytes[item])
+    guard isKey, hasVerb && quoted != nil || form.isPassword || form.isToken else { return nil }
+    return field.secret(in: item, of: text, mayBeProse: false)
+  }
+
+  /// Whether the item before an offset, or the function that is called, stores a value.
+  private func followsVerb(_ offset: Int) -> Bool {
+    var end = offset
+    while text.has(oneOf: "\\\"', (", at: end - 1) { end -= 1 }
+    // One space separates the words of a sentence.
+    let isProse = end == offset - 1 && text.has(" ", at: end)
+    return !isProse && Self.verbs.contains { ends(0..<end, with: $0) }
+  }
+}
