@@ -30,6 +30,8 @@ struct SecretMaskTests {
       "{key: db/password, op: put, value: «abc»}", #"{"value":"«a{b»","op":"put","key":"db/password"}"#,
       "key=a value=1 key=api_token ttl=5 value=«abc»", #"{:value "«abc»", :key "password"}"#,
       #"["put","db/password","«abc»"]"#, "put,db/password,«hunter2000»,5",
+      "{put db/password «abc»}", #"["db/password" "«a b»"]"#,
+      #"{"password":{"kind":"text","value":"«abc»"}}"#,
       #"{"pem":"-----BEGIN RSA PRIVATE KEY-----«\nAAAA\nBB==\n»-----END RSA PRIVATE KEY-----"}"#,
     ])
   func secret(_ marked: String) {
@@ -50,7 +52,8 @@ struct SecretMaskTests {
       "http://10.0.0.1:2380/a@b", "rabbit@host1 akka://system@host:2552", "Encrypt: Gossip: true", "PWD=/srv",
       #"{"msg":"enter password=","next":"a"}"#, #"put:<key:"k1" value_size:3>"#, "auth/simple_token.go:123",
       #"[{"value":"a","key":"b"},{"key":"password"},{"value":"c"}]"#, #"{"msg":"bad token","sha256sum":"a"}"#,
-      "invalid token, server01 retries",
+      "invalid token, server01 retries", #"["/a/password","/a/user"]"#,
+      "cannot write /run/token because of it",
       #"{"msg":"enter password="}"#, "RequestHeader(apiKey=BEGIN_QUORUM_EPOCH, apiVersion=0, clientId=a)",
     ])
   func ordinary(_ line: String) { #expect(SecretMask.masked(line) == line) }

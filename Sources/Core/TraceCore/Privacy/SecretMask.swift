@@ -16,6 +16,8 @@ package struct SecretMask {
   private var arguments: [SecretArgument] = []
   /// Whether the text has named a login module of JAAS, whose options `user_NAME` hold passwords.
   private var hasLoginModule = false
+  /// The secrets that do not directly follow their names, in no order.
+  private var paired: [Range<Int>] = []
   private lazy var mentionsKeys = text.mentions(["key", "unseal", "encrypt", "secret", "token"])
   private lazy var hasHTTPDigest = text.mentions(["nonce=", "realm=", "digest username="])
 
@@ -87,7 +89,6 @@ package struct SecretMask {
   private static func ranges(inSpelling bytes: [UInt8]) -> [Range<Int>] {
     var mask = SecretMask(bytes)
     var ranges: [Range<Int>] = []
-    var paired: [Range<Int>] = []
     var offset = 0
     while offset < bytes.count {
       guard bytes[offset].isAlphanumeric || bytes[offset] == UInt8(ascii: "-") else {
@@ -97,9 +98,7 @@ package struct SecretMask {
       let word = offset..<mask.text.endOfWord(from: offset, with: "_-.")
       offset = word.upperBound
       if let (starts, field) = SecretPair(text: mask.text).values(ofKeyLabelled: word) {
-        for start in starts {
-          paired += mask.values(at: start, of: field, .explicit).filter { !mask.isPlaceholder($0) }
-        }
+        mask.addPaired(at: starts, of: field)
       }
       guard let secrets = mask.secrets(at: word) else { continue }
       // A key may begin before its first word, but not inside the previous secret.
@@ -107,7 +106,7 @@ package struct SecretMask {
       ranges += found.filter { !$0.isEmpty && !mask.isPlaceholder($0) }
       offset = max(offset, found.last?.upperBound ?? 0)
     }
-    return joined(ranges, paired)
+    return joined(ranges, mask.paired)
   }
 
   /// The ranges of the secrets that begin in a word, or that follow it as its value.
@@ -143,7 +142,15 @@ package struct SecretMask {
     guard let field = needsContext ? fieldInContext(word, isQuoted: isQuoted) ?? named : named else {
       return nil
     }
+    if text.has("{", at: start), field == .password || field == .token {
+      addPaired(at: SecretPair(text: text).values(ofObjectAt: start), of: field)
+    }
     return values(at: start, of: field, separator)
+  }
+
+  private mutating func addPaired(at starts: [Int], of field: SecretField) {
+    let secrets = starts.flatMap { values(at: $0, of: field, .explicit) }.filter { !isPlaceholder($0) }
+    paired += secrets
   }
 
   /// Records a word that makes later values secret.

@@ -86,9 +86,14 @@ struct SecretPair {
       && text.has(letters: letters, at: start)
   }
 
+  /// Where the values begin in an object that wraps a secret, as in `password: {value: …}`.
+  func values(ofObjectAt start: Int) -> [Int] { values(among: fields(in: start + 1..<start + Self.reach)) }
+
   /// The item that follows a secret's name in a list, as in `["put", "db/password", …]` or a row of CSV.
   func item(after name: Range<Int>) -> Range<Int>? {
-    guard text.has(oneOf: "\\\"',", at: name.upperBound), let field = SecretField(ofKey: name, in: text)
+    let isPath = text.has("/", at: name.lowerBound - 1)
+    guard isPath || text.has(oneOf: "\\\"',", at: name.upperBound),
+      let field = SecretField(ofKey: name, in: text)
     else { return nil }
     let closed = text.quoteEnd(at: name.upperBound)
     let start = text.end(from: closed ?? name.upperBound) { text.has(oneOf: ", ", at: $0) }
@@ -100,19 +105,23 @@ struct SecretPair {
 
     var first = name.lowerBound
     while text[first - 1].isAlphanumeric || text.has(oneOf: "_-./", at: first - 1) { first -= 1 }
-    let hasVerb = followsVerb(first)
-    let isKey = hasVerb || first < name.lowerBound || closed != nil && text.has(oneOf: "\"'", at: first - 1)
+    let isString = closed != nil && text.has(oneOf: "\"'", at: first - 1)
+    let hasVerb = followsVerb(first, mayBeProse: !isPath)
     let form = RandomText(text.bytes[item])
-    guard isKey, hasVerb && quoted != nil || form.isPassword || form.isToken else { return nil }
-    return field.secret(in: item, of: text, mayBeProse: false)
+    let looksSecret = (hasVerb || isPath || isString) && (form.isPassword || form.isToken)
+    // A list of paths or a sentence may also go on after a path.
+    let isPlainItem = !text.bytes[item].contains { $0.isOne(of: "/=") } && !text.has(" ", at: item.upperBound)
+    let isStored =
+      quoted != nil ? hasVerb || isPath && isString && isPlainItem : hasVerb && isPath && isPlainItem
+    return looksSecret || isStored ? field.secret(in: item, of: text, mayBeProse: false) : nil
   }
 
   /// Whether the item before an offset, or the function that is called, stores a value.
-  private func followsVerb(_ offset: Int) -> Bool {
+  private func followsVerb(_ offset: Int, mayBeProse: Bool) -> Bool {
     var end = offset
     while text.has(oneOf: "\\\"', (", at: end - 1) { end -= 1 }
     // One space separates the words of a sentence.
-    let isProse = end == offset - 1 && text.has(" ", at: end)
+    let isProse = mayBeProse && end == offset - 1 && text.has(" ", at: end)
     return !isProse && Self.verbs.contains { ends(0..<end, with: $0) }
   }
 }
