@@ -39,7 +39,7 @@ package struct FollowedInput {
   /// A source that had nothing is not read again until `poll()`.
   package mutating func read(into events: inout [TraceEvent]) -> TraceInput.Batch? {
     for log in logs where !log.isIdle && !log.hasEnded && needsLines(log) { refill(log) }
-    guard var batch = input.readUnplaced(into: &events) else { return nil }
+    guard var batch = input.readAtOnce(into: &events) else { return nil }
     // A batch would repeat the doubts at every pause of its reader, so only `doubts` reports them.
     batch.doubts = InputDoubts()
     if batch.endsInGap { takeErrors() }

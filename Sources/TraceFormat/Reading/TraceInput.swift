@@ -49,6 +49,7 @@ public struct TraceInput {
   var sizeWatch: SizeWatch?
   /// Nil once it has decided all lifetimes and passed on its last batch.
   private var stage: LifetimeStage<Batch>?
+  private var commands: CommandStage
   private var hasDecided = false
   private var latestFile = 0
   /// The kind of run that the files show.
@@ -115,6 +116,7 @@ public struct TraceInput {
     let (format, table) = (options.format, options.table)
     aliases = ServerAliases(symbols: symbols)
     stage = LifetimeStage(symbols: symbols)
+    commands = CommandStage(symbols: symbols)
     // The searches for the format and for the order open a file again.
     let pipes = HeldPipes(among: sources.map(\.name))
     defer { withExtendedLifetime(pipes) {} }
@@ -174,6 +176,7 @@ public struct TraceInput {
     self.options = options
     self.symbols = symbols
     aliases = ServerAliases(symbols: symbols)
+    commands = CommandStage(symbols: symbols)
     sourceCount = fileMaximum
   }
 
@@ -312,6 +315,37 @@ public struct TraceInput {
   ///
   /// - Returns: where they come from, or nil when all files have ended.
   public mutating func read(into events: inout [TraceEvent]) -> Batch? {
+    while true {
+      if let batch = commands.next(into: &events) { return batch }
+      let start = events.count
+      if let batch = readPlaced(into: &events) {
+        if commands.add(&events, from: start, in: batch, isPrinted: hasPrintedCommands(batch)) {
+          return batch
+        }
+      } else if !commands.release() {
+        return nil
+      }
+    }
+  }
+
+  /// Appends the next events of a growing input, which cannot wait for later ones.
+  mutating func readAtOnce(into events: inout [TraceEvent]) -> Batch? {
+    let start = events.count
+    guard let batch = readUnplaced(into: &events) else { return nil }
+    _ = commands.add(&events, from: start, in: batch, isPrinted: hasPrintedCommands(batch), mayWait: false)
+    return batch
+  }
+
+  /// Whether a batch's payloads are whatever a program prints; other formats define theirs.
+  private func hasPrintedCommands(_ batch: Batch) -> Bool {
+    let reader = sources[batch.file].reader
+    guard !(reader is NativeTraceReader) else { return false }
+    return batch.dialect.isFromPrints || reader is MaelstromReader
+      || files[batch.file].format.mapping?.isFromKnownSystem == false
+  }
+
+  /// Appends the next events that have their lifetimes.
+  private mutating func readPlaced(into events: inout [TraceEvent]) -> Batch? {
     while stage != nil {
       if var batch = stage?.next(into: &events) {
         batch.hasWaited = true

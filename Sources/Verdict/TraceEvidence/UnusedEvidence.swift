@@ -30,6 +30,10 @@ package struct UnusedEvidence: Hashable, Sendable {
     /// The lines do not show who held the entries that leaders commit, or who voted for them.
     case uncountedCopies = "unorderedReplicas"
     case uncountedVotes
+    /// The prints of one command differ in the same way in every entry.
+    case commandForms
+    /// A command is printed with an address or an ellipsis in place of a part.
+    case partialCommands
     /// After a gap, a server's steps are checked only as far as its later lines show its state.
     case stepsAfterGap
     /// A missing line may have been any write.

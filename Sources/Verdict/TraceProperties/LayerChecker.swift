@@ -316,6 +316,7 @@ struct LayerChecker {
     ruling.considerGuesses(in: guessedFiles)
     ruling.considerOmissions(doubts)
     ruling.considerWrittenReading()
+    ruling.considerPrintedCommands()
   }
 }
 

@@ -64,6 +64,7 @@ public final class TraceSymbols {
 
   /// The text of commands and client values, by their digests.
   package var payloadTexts: PayloadTexts
+  package var printedCommands = PrintedCommands()
   /// Which servers have events in which file.
   package var logOwners = LogOwners()
   /// The exports in which a collector names several pods or hosts, each of which is like a file of its own.

@@ -24,6 +24,7 @@ extension ServerAliases {
     case .detail:
       return symbols.detail(text.extracting(content(of: capture, type))).map { UInt64($0.rawValue) }
     case .digest:
+      symbols.printedCommands.keep(text.extracting(content(of: capture, type)))
       return symbols.payloadTexts.digest(command: text.extracting(content(of: capture, type))).rawValue
     }
   }

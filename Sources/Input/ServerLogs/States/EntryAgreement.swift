@@ -28,7 +28,7 @@ struct EntryAgreement {
     for field in fields {
       let identity = Identity(
         key: field.name ?? "", place: entry.index ?? place, term: entry.term, command: entry.command)
-      let text = field.value.canonicalText
+      let text = field.value.commandText
       var tally = tallies[identity.key] ?? Tally()
       defer { tallies[identity.key] = tally }
       if text == nil { tally.isChanged = true }

@@ -111,7 +111,7 @@ struct PrintedServer {
       LogEntry(
         index: LogIndex(printed: first + i),
         term: Observed(log[i].term.flatMap { $0 > 0 ? Term(printed: $0) : nil }),
-        payload: Observed(log[i].command))
+        payload: log[i].payload)
     }
     let observed = ObservedLog(
       base: LogEntry(index: base, term: base == .zero ? .known(.zero) : .unknown), entries: listed)

@@ -21,7 +21,7 @@ struct KeyedLine {
     for field in record.fields where !field.isWrapper && !record.objects[field.object].isQuoted {
       let isStructured = field.meaning == .command && !field.value.isQuoted
       let text =
-        isStructured ? Array((field.value.canonicalText ?? "").utf8) : Array(field.value.unwrapped.decoded)
+        isStructured ? Array((field.value.commandText ?? "").utf8) : Array(field.value.unwrapped.decoded)
       pairs.append((field.key.path, text))
     }
   }

@@ -4,12 +4,16 @@ package struct EntryLayout {
     package var index: Int?
     package var term: Int?
     package var command: PayloadHash?
+    /// What it shows of a command that has references, which may be the same in every entry.
+    package var partialCommand: PayloadHash?
     /// Whether its command is missing, or a placeholder such as 0.
     package var isBlank = false
     /// Whether it can be the entry that some programs keep before the first.
     package var mayBeSentinel = false
     /// Whether it has fields besides its term and index, none of which was read as its command.
     package var hidesCommand = false
+
+    package var payload: Observed<PayloadHash> { Observed(command ?? partialCommand) }
   }
 
   /// What is known about some entries from the record that lists them.
@@ -114,12 +118,15 @@ package struct EntryLayout {
       }
       if Redaction.isActive, meaning != .term, meaning != .index { Redaction.learn(command: field.value) }
     }
-    let text = Self.text(of: command)
-    if let text, !text.isEmpty {
-      let bytes = Array(text.utf8)
-      entry.command = symbols?.payloadTexts.digest(command: bytes.span) ?? PayloadHash(of: bytes.span)
+    let text = Self.text(of: command, by: \.commandText)
+    let shown = text ?? Self.partialText(of: command)
+    if let shown, !shown.isEmpty {
+      let bytes = Array(shown.utf8)
+      symbols?.printedCommands.keep(bytes.span)
+      let digest = symbols?.payloadTexts.digest(command: bytes.span) ?? PayloadHash(of: bytes.span)
+      if text == nil { entry.partialCommand = digest } else { entry.command = digest }
     }
-    entry.hidesCommand = text == nil || entry.hidesCommand && command.isEmpty
+    entry.hidesCommand = shown == nil || entry.hidesCommand && command.isEmpty
     entry.isBlank = ["", "0", "-1", "[]"].contains(text ?? "")
     entry.mayBeSentinel = entry.term.map { $0 <= 0 } ?? (text == "" && !printed.isReference)
     return entry
@@ -156,11 +163,18 @@ package struct EntryLayout {
     return meaning
   }
 
-  /// Nil if a part is only a reference, which differs from server to server.
-  private static func text(of command: [PrintedValue.Item]) -> String? {
+  /// Nil if there is nothing but references.
+  private static func partialText(of command: [PrintedValue.Item]) -> String? {
+    guard command.contains(where: { $0.value.partialCommandText?.isEmpty == false }) else { return nil }
+    return text(of: command) { $0.partialCommandText ?? PrintedCommands.elision }
+  }
+
+  /// Nil if a part has no spelling, as a reference has none.
+  private static func text(of command: [PrintedValue.Item], by spelling: (PrintedValue) -> String?) -> String?
+  {
     var parts: [(key: String?, text: String)] = []
     for field in command {
-      guard let text = field.value.canonicalText else { return nil }
+      guard let text = spelling(field.value) else { return nil }
       if !text.isEmpty { parts.append((field.name, text)) }
     }
     guard parts.count > 1, parts[0].key != nil else { return parts.map(\.text).joined(separator: " ") }

@@ -64,9 +64,11 @@ extension InputAccount {
   }
 
   package var unusedEvidence: [UnusedEvidence] {
-    guard !report.isGuess, isNative || report.verdict != .violates else { return [] }
+    guard isNative || report.verdict != .violates else { return [] }
     return report.unusedEvidence.filter { unused in
       switch (unused.reason, report.reservation) {
+      case (.commandForms, _), (.partialCommands, _): !report.findsViolation
+      case _ where report.isGuess: false
       case (.unorderedOperations, .unorderedOperations?): report.verdict == .violates
       // A cluster's logs, the excerpt of a run and a damaged trace cannot show every line.
       case (.undeclaredMessages, _), (.undeclaredOperations, _), (.missingStart, _):
@@ -106,6 +108,12 @@ extension InputAccount {
       "\(who) has an entry that no line appended (\(place)). That is a bug, unless it came with a snapshot."
     case .omittedFollowers:
       "The logs were not followed from line to line, because only leaders append entries (\(place))."
+    case .commandForms:
+      context.symbols.printedCommands.habit.map {
+        Sentences(symbols: context.symbols).sentence(ofHabit: $0, location: location)
+      } ?? "Some commands were not compared (\(place))."
+    case .partialCommands:
+      "The parts of commands that are left out or printed as addresses were not compared (\(place))."
     case .undeclaredMessages: "The messages were not replayed in full."
     case .uncountedVotes:
       "The quorums of elections were not checked where votes are missing, first \(who)'s at \(place)."
@@ -139,7 +147,7 @@ extension InputAccount {
     case .unorderedOperations:
       #"If all lines are in one order, add "isOrdered":true to the header's dialect."#
     case .stepsAfterGap: "Record each server's state and `configuration` after a gap."
-    case .operationsAfterGap: nil
+    case .operationsAfterGap, .commandForms, .partialCommands: nil
     }
   }
 

@@ -132,6 +132,12 @@ package struct InconclusiveReason {
         "unrecorded", "the recorder could not read some messages",
         detail:
           "It says “\(VisibleText.escaped(Redaction.quotation(reason)))”. Give it the names of your fields.")
+    case .uncomparedCommands(let mismatch):
+      let line = symbols.located(mismatch.second.position)
+      self.init(
+        "unprovenContradiction", "the commands at index \(mismatch.index) may differ",
+        at: Place(file: symbols[line.file], line: Int(line.line)),
+        detail: Sentences(symbols: symbols).predicate(ofDoubt: mismatch))
     case .separateRuns(let first, let second):
       self.init(
         "separateRuns", "the files are separate runs; check them with --each",

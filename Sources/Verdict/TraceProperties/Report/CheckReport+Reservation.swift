@@ -15,6 +15,8 @@ extension CheckReport {
     case killedInstance(KilledInstance)
     /// The recorder could not read some messages, for this reason.
     case unrecorded(String)
+    /// Two prints of one entry differ, and the other entries do not show whether that is due to printing.
+    case uncomparedCommands(PrintedCommands.Mismatch)
     /// The files seem to be traces of separate runs.
     case separateRuns(String, String)
     /// Restarts violate a property, or a step of the replay if it is nil, unless they began a new lifetime.

@@ -57,6 +57,6 @@ struct FieldValues {
   mutating func command() -> String? {
     guard let command = first([.command], { $0 }) else { return nil }
     if Redaction.isActive { Redaction.learn(command: command) }
-    return command.canonicalText.flatMap { $0.isEmpty ? nil : $0 }
+    return (command.commandText ?? command.partialCommandText).flatMap { $0.isEmpty ? nil : $0 }
   }
 }

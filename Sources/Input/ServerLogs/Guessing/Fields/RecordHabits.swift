@@ -147,7 +147,7 @@ struct RecordHabits {
         entries.last.map({ $0.index.rawValue + 1 == index }) ?? true
       else { return event.name.hasMessage ? EntryBatch(count: printed.count) : nil }
       let term = entry.term.flatMap { $0 > 0 ? Term(UInt64($0)) : nil }
-      entries.append(LogEntry(index: LogIndex(index), term: Observed(term), payload: Observed(entry.command)))
+      entries.append(LogEntry(index: LogIndex(index), term: Observed(term), payload: entry.payload))
     }
     return EntryBatch(entries)
   }

@@ -114,6 +114,7 @@ final class GuessedOwners {
     case .serverOrNobody: return peer(text) ?? FieldKind.nobody
     case .name, .detail: return UInt64(symbols.name(text).rawValue)
     case .digest:
+      symbols.printedCommands.keep(Array(text.utf8).span)
       if Redaction.isActive { Redaction.learn(command: PrintedValue(text: text)) }
       return symbols.payloadTexts.digest(command: Array(text.utf8).span).rawValue
     case .role where Role(word: text) != nil: return Role(word: text).map { UInt64($0.rawValue) }

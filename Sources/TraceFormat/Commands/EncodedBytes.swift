@@ -1,0 +1,88 @@
+/// Decodes the byte strings in a printed command: lists of numbers, hexadecimal digits and base64.
+enum EncodedBytes {
+  /// The text with each byte string in place of its encoding; nil if it has none.
+  ///
+  /// A list of small numbers or a word may only look like an encoding, so the result is one more reading of the text.
+  static func decoding(_ text: [UInt8]) -> [UInt8]? {
+    let span = text.span
+    var result: [UInt8] = []
+    var i = 0
+    while i < text.count {
+      if let (bytes, end) = list(at: i, in: text) {
+        // Drops the type of the list, such as `Buffer` or `[]byte`.
+        while result.last?.isWordByte == true { result.removeLast() }
+        if result.suffix(2).elementsEqual("[]".utf8) { result.removeLast(2) }
+        result += legible(bytes)
+        i = end
+        continue
+      }
+      let digitEnd = span.skipping(from: i) { $0.isWordByte || $0.isOne(of: "+/") }
+      let padEnd = span.skipping(from: digitEnd) { $0.is("=") }
+      let isKey = span.byte(padEnd).is(":") || padEnd > digitEnd && span.byte(padEnd).isWordByte
+      let end = max(padEnd, i + 1)
+      let digits = text[i..<digitEnd]
+      let bytes = isKey ? nil : hexadecimal(digits) ?? base64(digits, padding: padEnd - digitEnd)
+      result += bytes.map(legible) ?? Array(text[i..<end])
+      i = end
+    }
+    return result == text ? nil : result
+  }
+
+  /// The bytes of `[115, 101]`, `{0x73, 0x65}`, `<<115, 101>>` or `Buffer[73, 65]`.
+  private static func list(at start: Int, in text: [UInt8]) -> (bytes: [UInt8], end: Int)? {
+    let span = text.span
+    guard span[start].isOne(of: "[{") || span.matches("<<", at: start) else { return nil }
+    let first = start + (span[start].is("<") ? 2 : 1)
+    let last = span.skipping(from: first) { $0.isHexadecimal || $0.isOne(of: "x-, ") }
+    guard span.byte(last).isOne(of: "]}>") else { return nil }
+    let isBuffer = span.matches("Buffer[", at: max(start - 6, 0))
+    var bytes: [UInt8] = []
+    for item in text[first..<last].split(whereSeparator: { $0.isOne(of: ", ") }) {
+      let isPrefixed = item.starts(with: "0x".utf8)
+      let digits = String(decoding: item.dropFirst(isPrefixed ? 2 : 0), as: UTF8.self)
+      guard let number = Int(digits, radix: isPrefixed || isBuffer ? 16 : 10), -128...255 ~= number else {
+        return nil
+      }
+      bytes.append(UInt8(truncatingIfNeeded: number))
+    }
+    return bytes.isEmpty ? nil : (bytes, last + 1)
+  }
+
+  private static func hexadecimal(_ word: ArraySlice<UInt8>) -> [UInt8]? {
+    let digits = Array(word.dropFirst(word.starts(with: "0x".utf8) ? 2 : 0))
+    guard !digits.isEmpty, digits.count.isMultiple(of: 2), digits.allSatisfy(\.isHexadecimal) else {
+      return nil
+    }
+    let bytes = stride(from: 0, to: digits.count, by: 2).compactMap {
+      UInt8(String(decoding: digits[$0...$0 + 1], as: UTF8.self), radix: 16)
+    }
+    return isText(bytes) ? bytes : nil
+  }
+
+  private static let alphabet = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".utf8)
+
+  private static func base64(_ digits: ArraySlice<UInt8>, padding: Int) -> [UInt8]? {
+    guard digits.count > 1, padding <= 2, (digits.count + padding).isMultiple(of: 4) else { return nil }
+    var bytes: [UInt8] = []
+    var bits: UInt32 = 0
+    var bitCount = 0
+    for digit in digits {
+      guard let value = alphabet.firstIndex(of: digit) else { return nil }
+      bits = bits << 6 | UInt32(value)
+      bitCount += 6
+      guard bitCount >= 8 else { continue }
+      bitCount -= 8
+      bytes.append(UInt8(truncatingIfNeeded: bits >> bitCount))
+    }
+    let isUnlikeWord =
+      padding > 0 || digits.dropFirst().contains(where: \.isCapital) && !digits.allSatisfy(\.isCapital)
+    return isUnlikeWord || isText(bytes) ? bytes : nil
+  }
+
+  private static func isText(_ bytes: [UInt8]) -> Bool { bytes.allSatisfy { 0x20..<0x7f ~= $0 } }
+
+  /// Bytes that are not UTF-8 become the characters that escapes such as `\xe9` stand for.
+  private static func legible(_ bytes: [UInt8]) -> [UInt8] {
+    UTF8Sequence.firstInvalid(bytes.span) == nil ? bytes : bytes.flatMap { String(Unicode.Scalar($0)).utf8 }
+  }
+}

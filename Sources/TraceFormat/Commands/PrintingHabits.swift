@@ -1,0 +1,191 @@
+/// What the entries of a run show about the way in which its program prints commands.
+///
+/// A difference between two copies of an entry is a fault if the same writers agree on that part of other entries. It is due to
+/// printing if it recurs, and they never agree there.
+struct PrintingHabits {
+  typealias Slot = CommandComparison.Slot
+  typealias Difference = CommandComparison.Difference
+
+  /// What two prints of one entry prove, from the least to the most.
+  enum Finding: Comparable {
+    case sameCommand, printing, doubt, otherCommand
+  }
+
+  /// Two copies of one entry.
+  struct Pair {
+    let comparison: CommandComparison
+    /// The writers of each copy.
+    let writers: [CommandWriters]
+  }
+
+  /// A place and a manner in which prints differ.
+  private struct Way: Hashable {
+    let slots: Set<Slot>
+    let lacksValue: Bool
+    let isRespelling: Bool
+
+    init(_ difference: Difference) {
+      slots = Set(difference.slots)
+      lacksValue = difference.other == nil
+      isRespelling = difference.relation == .respelled
+    }
+  }
+
+  /// The entries that differ in one way.
+  private struct Tally {
+    var entries: Set<CommandStage.Place> = []
+    /// Those in which three copies have three values.
+    var variedEntries: Set<CommandStage.Place> = []
+    /// For each pair of values, what else the entries with that pair have.
+    var contexts: [Set<String>: Set<[String]>] = [:]
+
+    /// Whether the shared values tell the entries apart.
+    var hasDistinctEntries: Bool { Set(contexts.values.joined()).count > 1 }
+
+    /// Whether the other entries show a code, such as the numbers of an enum, that a pair of values contradicts.
+    func contradicts(_ values: Set<String>) -> Bool {
+      let others = contexts.filter { $0.key != values }
+      let isCode = others.count > 1 && Set(others.keys.joined()).count == 2 * others.count
+      return isCode && contexts[values]?.count == 1
+        && others.contains { $1.count > 1 && !$0.isDisjoint(with: values) }
+    }
+  }
+
+  private static let slotMaximum = 4096
+  private static let exampleMaximum = 64
+
+  private var tallies: [Way: Tally] = [:]
+  /// The number of entries on which all of some writers agree, by slot.
+  private var agreements: [Slot: [CommandWriters: Int]] = [:]
+  /// The same for the entries of which another writer has the slot in another form.
+  private var partialAgreements: [Slot: [CommandWriters: Int]] = [:]
+
+  /// - Parameter pairs: the copies of one entry, each with every other, and with itself if it has several writers.
+  mutating func learn(from pairs: [Pair], at place: CommandStage.Place) {
+    let differences = pairs.flatMap(\.comparison.differences)
+    let disputed = Set(differences.filter { $0.relation != .leftOver && $0.isOfOneKind }.flatMap(\.slots))
+    let varying = Set(differences.flatMap(\.slots).map(\.name))
+    var agreeing: [Slot: CommandWriters] = [:]
+    for pair in pairs {
+      let differing = Set(pair.comparison.differences.flatMap(\.slots).map(\.name))
+      for (slot, _) in pair.comparison.shared where !disputed.contains(slot) && !differing.contains(slot.name)
+      {
+        for writers in pair.writers { agreeing[slot, default: []].formUnion(writers) }
+      }
+    }
+    for (slot, writers) in agreeing.sorted(by: { $0.key.name < $1.key.name }) {
+      if varying.contains(slot.name) {
+        Self.count(writers, at: slot, in: &partialAgreements)
+      } else {
+        Self.count(writers, at: slot, in: &agreements)
+      }
+    }
+    for pair in pairs { count(differencesOf: pair.comparison, at: place) }
+    for (way, alike) in Dictionary(grouping: differences, by: Way.init) where isOpen(way) {
+      let values = Set(alike.flatMap(\.values))
+      let hasThreeCopies = pairs.count(where: { $0.comparison.differences.contains { Way($0) == way } }) > 2
+      if values.count > 2, hasThreeCopies { tallies[way]?.variedEntries.insert(place) }
+    }
+  }
+
+  private func isOpen(_ way: Way) -> Bool { tallies[way]?.variedEntries.count ?? 0 < Self.exampleMaximum }
+
+  private static func count(
+    _ writers: CommandWriters, at slot: Slot, in table: inout [Slot: [CommandWriters: Int]]
+  ) {
+    let hasRoom =
+      table[slot].map { $0[writers] != nil || $0.count < exampleMaximum } ?? (table.count < slotMaximum)
+    if hasRoom { table[slot, default: [:]][writers, default: 0] += 1 }
+  }
+
+  private mutating func count(differencesOf comparison: CommandComparison, at place: CommandStage.Place) {
+    let context = comparison.shared.filter { $0.slot.kind != .type }.map(\.text).sorted()
+    for difference in comparison.differences {
+      let way = Way(difference)
+      guard tallies[way] != nil || tallies.count < Self.slotMaximum else { continue }
+      var tally = tallies.removeValue(forKey: way) ?? Tally()
+      defer { tallies[way] = tally }
+      // An entry counts once for each pair of values, however many copies it has.
+      let isNew = tally.entries.count < Self.exampleMaximum && tally.entries.insert(place).inserted
+      let isNewPair = tally.contexts[difference.values] == nil && tally.contexts.count < Self.exampleMaximum
+      if isNew || isNewPair { tally.contexts[difference.values, default: []].insert(context) }
+    }
+  }
+
+  func finding(for pair: Pair) -> Finding {
+    let differences = pair.comparison.differences
+    let findings = differences.map { finding(for: $0, in: pair) }
+    let hasHabit = findings.contains(.printing)
+    // Beside a known change of form, a value without a certain partner raises no doubt of its own.
+    let weighed = zip(differences, findings).map { difference, finding in
+      finding == .doubt && hasHabit && difference.relation != .aligned ? .printing : finding
+    }
+    return (weighed + [pair.comparison.isElided ? .printing : .sameCommand]).max() ?? .sameCommand
+  }
+
+  private func finding(for difference: Difference, in pair: Pair) -> Finding {
+    let tally = tallies[Way(difference)] ?? Tally()
+    let agreed = Set(difference.slots).map { Self.count(of: agreements[$0], between: pair.writers) }
+    let recurs = tally.contexts[difference.values]?.count ?? 0 > max(agreed.reduce(0, +), 1)
+    switch difference.relation {
+    case .respelled: return agreed == [0] || recurs ? .sameCommand : .otherCommand
+    case .converted: return tally.entries.count > 1 ? .printing : .doubt
+    case .aligned, .leftOver:
+      if recurs { return .printing }
+      return difference.isOfOneKind
+        ? finding(forOtherValue: difference, in: pair, tally, agreed: agreed[0])
+        : finding(forOtherKind: difference, in: pair, tally, agreed: agreed)
+    }
+  }
+
+  private func finding(forOtherValue difference: Difference, in pair: Pair, _ tally: Tally, agreed: Int)
+    -> Finding
+  {
+    let comparison = pair.comparison
+    let count = max(tally.entries.count, 1)
+    let isAligned = difference.relation == .aligned
+    let isLong = difference.parts.allSatisfy(\.isLong)
+    let isOwnValue = tally.variedEntries.count > agreed && 2 * tally.variedEntries.count >= count
+    if isOwnValue, isLong || count > 1 && comparison.sharesValue { return .printing }
+
+    // The clocks of two servers agree now and then.
+    let mayBeTime = isLong && count > agreed && tally.hasDistinctEntries
+    if agreed > 0, isAligned ? !mayBeTime : count <= agreed { return .otherCommand }
+    guard isAligned else { return count > 1 && agreed == 0 ? .printing : .doubt }
+    let agreedInThisForm = Self.count(of: partialAgreements[difference.slots[0]], between: pair.writers)
+    if count == 1 || comparison.hasOneOutline && agreedInThisForm >= count { return .otherCommand }
+
+    // No entry shows that this part is the same everywhere.
+    let isOpaque = isLong && (comparison.sharesValue || difference.part.kind != .number)
+    let hasOneStyle =
+      comparison.hasOneOutline && difference.part.isCapitalized == difference.other?.isCapitalized
+    return hasOneStyle && !isOpaque && !tally.hasDistinctEntries ? .otherCommand : .doubt
+  }
+
+  private func finding(forOtherKind difference: Difference, in pair: Pair, _ tally: Tally, agreed: [Int])
+    -> Finding
+  {
+    let comparison = pair.comparison
+    let count = max(tally.entries.count, 1)
+    let total = agreed.reduce(0, +)
+    let lacksValue = difference.other == nil
+    let hasType = difference.parts.contains { $0.kind == .type }
+    if !lacksValue, !hasType, tally.contradicts(difference.values) { return .otherCommand }
+    let keepsBothKinds = !lacksValue && agreed.allSatisfy { $0 > 0 }
+    let isBeyondEncoding = keepsBothKinds || lacksValue || hasType || !comparison.sharesValue
+    let isException = count == 1 ? total > 0 : total > count
+    if isException, isBeyondEncoding { return .otherCommand }
+    return count > 1 && total == 0 ? .printing : .doubt
+  }
+
+  /// The number of entries on which writers of both copies agree.
+  private static func count(of agreements: [CommandWriters: Int]?, between writers: [CommandWriters]) -> Int {
+    agreements?.filter { agreeing, _ in writers.allSatisfy { !$0.isDisjoint(with: agreeing) } }.values.reduce(
+      0, +) ?? 0
+  }
+}
+
+extension CommandComparison.Difference {
+  fileprivate var isOfOneKind: Bool { part.kind == other?.kind }
+  fileprivate var values: Set<String> { Set(parts.map(\.text)) }
+}

@@ -1,0 +1,186 @@
+import Foundation
+import RaftTraceTestSupport
+import Testing
+
+@Suite("A command is the same in each form in which a program prints it", .serialized)
+struct PrintedCommandTests {
+  /// The leader's print and the followers' print of a command.
+  ///
+  /// `$V` is its value as a letter, `$N` as a digit, `$C` as a character code, `$H` in hexadecimal and `$B` in base64. `$R` is
+  /// another number in each print, and `$S` on each server.
+  struct Form: CustomTestStringConvertible {
+    let own: String
+    let wire: String
+    var testDescription: String { "\(own) as \(wire)" }
+
+    init(_ own: String, _ wire: String) {
+      self.own = own
+      self.wire = wire
+    }
+  }
+
+  private static let forms = [
+    Form("Put(key='x', value='$V')", "{'key': 'x', 'value': '$V'}"),
+    Form("Put(key='x', value='$V')", "['x', '$V']"),
+    Form("Put(key='x', value='$V')", "{'type': 'put', 'key': 'x', 'value': '$V'}"),
+    Form("Put(key='x', value='$V')", "{'kind': 'write', 'k': 'x', 'v': '$V'}"),
+    Form(#"Put { key: "x", value: "$V" }"#, #"{"Put": {"key": "x", "value": "$V"}}"#),
+    Form("{ op: 'get', key: '$V', value: undefined }", "{ op: 'get', key: '$V' }"),
+    Form("{Op:put Key:x Value:$N ClientId:0}", "map[key:x op:put value:$N]"),
+    Form("{put x $N}", "map[Key:x Op:put Value:$N]"),
+    Form("{0 x $V}", "map[Key:x Op:PUT Value:$V]"),
+    Form("Cmd[op=PUT, clientId=7, value=$N]", "{op=0, client_id=7.0, value=$N.0}"),
+    Form("{'op': <Op.PUT: 1>, 'value': '$V'}", "{'op': 1, 'value': '$V'}"),
+    Form("{'op': <Op.PUT: 1>, 'value': '$V'}", "{'op': 'PUT', 'value': '$V'}"),
+    Form("{op: Op.PUT, value: $V}", "{op: put, value: $V}"),
+    Form("{'tags': {'b', 'a'}, 'value': '$V'}", "{'tags': ['b', 'a'], 'value': '$V'}"),
+    Form("{'op': 'put', 'value': '$V'}", #""{\"value\": \"$V\", \"op\": \"put\"}""#),
+    Form("b'$V'", "'$B'"),
+    Form("b'set $V'", "'73657420$H'"),
+    Form("'set $V'", "[115, 101, 116, 32, $C]"),
+    Form("<Buffer 73 65 74 20 $H>", "{ type: 'Buffer', data: [ 115, 101, 116, 32, $C ] }"),
+    Form("{Key:x Value:[$C]}", "map[Key:x Value:$B]"),
+    Form("$N000000", "$Ne+06"),
+    Form("$N577006791947779410", "$N.577006791947779e+18"),
+    Form("'set x $V'", "{'op': 'set', 'key': 'x', 'value': '$V'}"),
+    Form("{'value': '$V', 'callback': <function done>}", "{'value': '$V'}"),
+    Form("{'value': '$V', 'origin': 'local'}", "{'value': '$V', 'origin': 'remote'}"),
+    Form("{'value': '$V', 'at': 170000$N$S.5}", "{'value': '$V', 'at': 170000$N$S.5}"),
+    Form("{'value': '$V', 'at': datetime.date(2031, 1, $N)}", "{'value': '$V', 'at': '2031-01-0$N'}"),
+    Form(#"<ByteString@7f$R size=1 contents="$V">"#, #"<ByteString@6e$R size=1 contents="$V">"#),
+    Form("Put@7f$R[key=x,value=$V]", "Put@6e$R[key=x,value=$V]"),
+    Form(#"#<Put:0x000055$R @key="x", @value="$V">"#, #"{"key"=>"x", "value"=>"$V"}"#),
+    Form("{Key:$V Reply:0xc000$R}", "{Key:$V Reply:<nil>}"),
+    Form("Cmd[key=$V, data=[B@7f$R]", "Cmd[key=$V, data=[B@6e$R]"),
+    Form(#"{:put, "x", $N}"#, #"["put", "x", $N]"#),
+    Form("Put(key='x', value='$V')", "[10, 1, 120, 18, 1, $C]"),
+    Form("'set x $V'", "'9f86d081884c$H'"),
+    Form("Raft.PutCommand", #"{"Key":"x","Value":"$V"}"#),
+  ]
+
+  private static func print(_ template: String, value: Int, server: Int, line: Int) -> String {
+    let code = UInt8(64 + value)
+    let values = [
+      "$V": String(Unicode.Scalar(code)), "$N": "\(value)", "$C": "\(code)", "$H": String(code, radix: 16),
+      "$B": Data([code]).base64EncodedString(), "$R": "\(100_000 + 37 * line)", "$S": "\(server)",
+    ]
+    return values.reduce(template) { $0.replacing($1.key, with: $1.value) }
+  }
+
+  /// Server 1 creates three entries and server 2 one more; in the end, server 2 restarts and reloads its log.
+  ///
+  /// - Parameter isFaulty: whether server 3 has another command at index 2.
+  private static func states(_ form: Form, isFaulty: Bool) -> [String] {
+    let steps = [
+      (1, 1, "leader", 0, 0), (1, 1, "leader", 3, 0), (2, 1, "follower", 3, 0), (3, 1, "follower", 3, 0),
+      (1, 1, "leader", 3, 3), (2, 2, "leader", 4, 0), (1, 2, "follower", 4, 3), (3, 2, "follower", 4, 3),
+      (2, 2, "leader", 4, 4), (2, 3, "follower", 4, 0),
+    ]
+    return steps.enumerated().map { line, step in
+      let (server, term, role, length, commit) = step
+      let entries = (1..<length + 1).map { index in
+        let entryTerm = index < 4 ? 1 : 2
+        let template = server == entryTerm && term < 3 ? form.own : form.wire
+        let value = isFaulty && server == 3 && index == 2 ? 9 : index
+        return
+          "Entry(term=\(entryTerm), command=\(print(template, value: value, server: server, line: line)))"
+      }
+      return
+        "State(id=\(server), term=\(term), role=\(role), log=[\(entries.joined(separator: ", "))], commit=\(commit))"
+    }
+  }
+
+  private func run(_ lines: [String], _ commands: String...) throws -> Sandbox.Outcome {
+    let sandbox = try Sandbox()
+    try sandbox.write(lines.joined(separator: "\n") + "\n", to: "run.log")
+    for command in commands.dropLast() { _ = try sandbox.run("raft-trace \(command)") }
+    return try sandbox.run("raft-trace \(commands.last ?? "check run.log")")
+  }
+
+  /// The logs of a leader and its followers in term 1.
+  private func logs(_ logs: [String]...) -> [String] {
+    logs.enumerated().map { server, commands in
+      let entries = commands.map { "Entry(term=1, command=\($0))" }.joined(separator: ", ")
+      return
+        "State(id=\(server), term=1, role=\(server == 0 ? "leader" : "follower"), log=[\(entries)], commit=0)"
+    }
+  }
+
+  @Test(arguments: TestScale.sample(forms, quick: 4))
+  func `A correct run conforms, and one other command is found`(form: Form) throws {
+    let correct = try run(Self.states(form, isFaulty: false))
+    #expect(correct.status == 0, "\(correct)")
+    let faulty = try run(Self.states(form, isFaulty: true))
+    #expect(faulty.status == 1 && faulty.words.contains("index 2"), "\(faulty)")
+  }
+
+  @Test(arguments: [
+    ("'set x 1'", "'set y 1'"), ("'x+=1'", "'x-=1'"), ("'move a b'", "'move b a'"), ("'set x 1'", "'set x'"),
+    ("'set x 1'", "'SET x 1'"), ("'set x 1'", "'noop'"), ("Put(key='x')", "Get(key='x')"),
+    ("{'Put': {'key': 'x'}}", "{'Get': {'key': 'x'}}"), ("{'x': 1}", "{'y': 1}"), ("{'x': 1}", "{'y': 2}"),
+    ("Put(key='a', value='b')", "{'key': 'b', 'value': 'a'}"),
+    ("Put(key='x', value=5)", "{'key': 'x', 'value': 0}"),
+    ("Put(key='x', value=5)", "{'key': 'x'}"), ("Put(key='x', value=5)", "'Noop'"), ("7", "'noop'"),
+    ("5577006791947779410", "5577006791947779411"), ("'0xdeadbeef'", "'0xcafebabe'"),
+  ])
+  func `Different commands among others that agree are a violation`(own: String, other: String) throws {
+    let agreed = ["'set z 3'", "Put(key='z', value=3)", "3", "{'z': 3}"]
+    let outcome = try run(logs(agreed + [own], agreed + [other]))
+    #expect(outcome.output.hasPrefix("VIOLATES LogMatching"), "\(outcome)")
+  }
+
+  @Test func `Logs that differ throughout are a violation if nothing points to printing`() throws {
+    #expect(try run(logs(["1", "2", "3"], ["2", "3", "4"])).status == 1)
+    #expect(try run(logs(["'set x 1'", "'set x 2'"], ["'set x 3'", "'set x 4'"])).status == 1)
+  }
+
+  @Test func `A code that the other entries establish is compared`() throws {
+    func commands(_ operations: String...) -> [String] {
+      operations.enumerated().map { "Cmd(op=\($1), key='k\($0)')" }
+    }
+    let own = commands("PUT", "PUT", "DEL", "PUT")
+    #expect(try run(logs(own, commands("1", "1", "2", "1"))).status == 0)
+    #expect(try run(logs(own, commands("1", "1", "2", "2"))).status == 1)
+  }
+
+  @Test func `Forms that are not compared are shown, also in JSON`() throws {
+    let lines = logs(["'set x 1'", "'set x 2'"], ["'9f86d081884c'", "'60303ae22b99'"])
+    let outcome = try run(lines)
+    let remark = "“set x 1” (run.log:1) and “9f86d081884c” (run.log:2). The two forms were not compared."
+    #expect(outcome.status == 0 && outcome.words.contains(remark), "\(outcome)")
+    #expect(try run(lines, "check --json run.log").output.contains("commandForms"))
+  }
+
+  @Test func `One entry in two forms is neither accused nor passed`() throws {
+    let lines = logs(["Put(key='x')"], ["'9f86d081884c'"])
+    let outcome = try run(lines)
+    let doubt = "run.log:2 has “9f86d081884c” where line 1 has “Put{key: x}”"
+    #expect(outcome.status == 2 && outcome.words.contains(doubt), "\(outcome)")
+    #expect(try run(lines, "convert run.log -o run.ndjson", "check run.ndjson").status == 2)
+  }
+
+  @Test(arguments: [false, true])
+  func `A converted run keeps its verdict`(isFaulty: Bool) throws {
+    let lines = Self.states(Self.forms[3], isFaulty: isFaulty)
+    #expect(try run(lines, "convert run.log -o run.ndjson", "check run.ndjson").status == (isFaulty ? 1 : 0))
+  }
+
+  @Test(arguments: [false, true])
+  func `Applied commands are compared in the same way`(isFaulty: Bool) throws {
+    let applies = (1...3).flatMap { index in
+      [
+        "n1 applied index \(index) command={put x \(index)}",
+        "n2 applied index \(index) command=map[Key:x Op:put Value:\(isFaulty && index == 2 ? 9 : index)]",
+      ]
+    }
+    let outcome = try run(["n1 became leader in term 1"] + applies, "check --trust-guess run.log")
+    #expect(outcome.output.hasPrefix(isFaulty ? "VIOLATES StateMachineSafety" : "CONFORMS"), "\(outcome)")
+  }
+
+  @Test func `The payloads of a native trace are compared as they are`() throws {
+    let appends = [("a", "Put(key=x)"), ("b", "{key: x}")].map {
+      #"{"event":"entriesAppended","server":"\#($0)","entries":[{"index":1,"term":1,"payload":"\#($1)"}]}"#
+    }
+    #expect(try run(appends).status == 1)
+  }
+}
