@@ -36,6 +36,9 @@ struct PrintedCommandTests {
     Form("{'tags': {'b', 'a'}, 'value': '$V'}", "{'tags': ['b', 'a'], 'value': '$V'}"),
     Form("{'op': 'put', 'value': '$V'}", #""{\"value\": \"$V\", \"op\": \"put\"}""#),
     Form("b'$V'", "'$B'"),
+    Form("'é$V'", #"b'\xc3\xa9$V'"#),
+    Form("{'value': 'é$V'}", #"'{"value": "\\u00e9$V"}'"#),
+    Form("'$V'", "$C"),
     Form("b'set $V'", "'73657420$H'"),
     Form("'set $V'", "[115, 101, 116, 32, $C]"),
     Form("<Buffer 73 65 74 20 $H>", "{ type: 'Buffer', data: [ 115, 101, 116, 32, $C ] }"),
@@ -69,8 +72,10 @@ struct PrintedCommandTests {
 
   /// Server 1 creates three entries and server 2 one more; in the end, server 2 restarts and reloads its log.
   ///
-  /// - Parameter isFaulty: whether server 3 has another command at index 2.
-  private static func states(_ form: Form, isFaulty: Bool) -> [String] {
+  /// - Parameters:
+  ///   - isFaulty: whether server 3 has another command at index 2.
+  ///   - compacts: whether each server drops another number of committed entries.
+  private static func states(_ form: Form, isFaulty: Bool, compacts: Bool = false) -> [String] {
     let steps = [
       (1, 1, "leader", 0, 0), (1, 1, "leader", 3, 0), (2, 1, "follower", 3, 0), (3, 1, "follower", 3, 0),
       (1, 1, "leader", 3, 3), (2, 2, "leader", 4, 0), (1, 2, "follower", 4, 3), (3, 2, "follower", 4, 3),
@@ -85,8 +90,10 @@ struct PrintedCommandTests {
         return
           "Entry(term=\(entryTerm), command=\(print(template, value: value, server: server, line: line)))"
       }
-      return
-        "State(id=\(server), term=\(term), role=\(role), log=[\(entries.joined(separator: ", "))], commit=\(commit))"
+      let offset = compacts ? max(commit - server + 1, 0) : 0
+      let log =
+        "log=[\(entries.dropFirst(offset).joined(separator: ", "))]" + (compacts ? ", offset=\(offset)" : "")
+      return "State(node=\(server), term=\(term), role=\(role), \(log), commit=\(commit))"
     }
   }
 
@@ -102,7 +109,7 @@ struct PrintedCommandTests {
     logs.enumerated().map { server, commands in
       let entries = commands.map { "Entry(term=1, command=\($0))" }.joined(separator: ", ")
       return
-        "State(id=\(server), term=1, role=\(server == 0 ? "leader" : "follower"), log=[\(entries)], commit=0)"
+        "State(node=\(server), term=1, role=\(server == 0 ? "leader" : "follower"), log=[\(entries)], commit=0)"
     }
   }
 
@@ -127,6 +134,12 @@ struct PrintedCommandTests {
     let agreed = ["'set z 3'", "Put(key='z', value=3)", "3", "{'z': 3}"]
     let outcome = try run(logs(agreed + [own], agreed + [other]))
     #expect(outcome.output.hasPrefix("VIOLATES LogMatching"), "\(outcome)")
+  }
+
+  @Test func `Values of each server's own do not shift a compacted log`() throws {
+    let command = "{'value': '$V', 'at': 170000$N$S.5}"
+    let outcome = try run(Self.states(Form(command, command), isFaulty: false, compacts: true))
+    #expect(outcome.status == 0, "\(outcome)")
   }
 
   @Test func `Logs that differ throughout are a violation if nothing points to printing`() throws {

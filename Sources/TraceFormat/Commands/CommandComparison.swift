@@ -37,6 +37,8 @@ struct CommandComparison {
   private(set) var shared: [(slot: Slot, text: String)] = []
   private(set) var differences: [Difference] = []
   let hasOneOutline: Bool
+  /// Whether the prints have the same brackets and keys, so that their values are compared in order.
+  let hasOneLayout: Bool
   /// Whether a print leaves something out.
   let isElided: Bool
 
@@ -61,9 +63,9 @@ struct CommandComparison {
     isElided = a.isElided || b.isElided
     left = a.parts
     right = b.parts
-    let hasOneLayout =
-      hasOneOutline && a.brackets == b.brackets && a.keys == b.keys
-      && left.elementsEqual(right) { $0.key == $1.key && ($0.kind == .type) == ($1.kind == .type) }
+    hasOneLayout =
+      a.outline == b.outline && a.brackets == b.brackets && a.keys == b.keys
+      && a.parts.elementsEqual(b.parts) { $0.key == $1.key && ($0.kind == .type) == ($1.kind == .type) }
     guard !hasOneLayout else {
       compareInOrder()
       return

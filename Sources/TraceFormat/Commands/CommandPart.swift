@@ -62,8 +62,9 @@ struct CommandPart {
     guard let a = Double(first), let b = Double(second) else { return false }
     let texts = [first, second]
     if texts.allSatisfy({ $0.utf8.allSatisfy { $0.isDigit || $0.is("-") } }) {
-      // JavaScript fills a large integer with zeros.
-      return a == b && (abs(a) < 0x1p53 || texts.contains { $0.hasSuffix("0") })
+      // A large integer that was a float has its exact value, or 17 digits followed by zeros.
+      let exact = Int128(exactly: a).map { String($0) }
+      return a == b && texts.contains { $0 == exact || $0.dropFirst(17).allSatisfy { $0 == "0" } }
     }
     if a == b { return true }
     let hasOtherPrecision =

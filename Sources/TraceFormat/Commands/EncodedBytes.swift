@@ -1,4 +1,4 @@
-/// Decodes the byte strings in a printed command: lists of numbers, hexadecimal digits and base64.
+/// Decodes the byte strings in a printed command: lists of numbers, hexadecimal digits, base64 and escapes.
 enum EncodedBytes {
   /// The text with each byte string in place of its encoding; nil if it has none.
   ///
@@ -16,6 +16,14 @@ enum EncodedBytes {
         i = end
         continue
       }
+      if text[i].is("\\") {
+        // A string within a string has kept its escapes.
+        let end = span.skipping(from: i) { $0.isWordByte || $0.is("\\") }
+        let quote = [UInt8(ascii: "\"")]
+        result += PrintedValue((quote + Array(text[i..<end]) + quote)[...]).decoded
+        i = end
+        continue
+      }
       let digitEnd = span.skipping(from: i) { $0.isWordByte || $0.isOne(of: "+/") }
       let padEnd = span.skipping(from: digitEnd) { $0.is("=") }
       let isKey = span.byte(padEnd).is(":") || padEnd > digitEnd && span.byte(padEnd).isWordByte
@@ -25,7 +33,16 @@ enum EncodedBytes {
       result += bytes.map(legible) ?? Array(text[i..<end])
       i = end
     }
+    result = joiningCharacters(result)
     return result == text ? nil : result
+  }
+
+  /// Joins the characters that stand for the bytes of one, as those of `b'\xc3\xa9'` do.
+  private static func joiningCharacters(_ text: [UInt8]) -> [UInt8] {
+    guard text.contains(where: { $0 >= 0x80 }) else { return text }
+    let scalars = String(decoding: text, as: UTF8.self).unicodeScalars
+    let bytes = scalars.compactMap { UInt8(exactly: $0.value) }
+    return bytes.count == scalars.count && UTF8Sequence.firstInvalid(bytes.span) == nil ? bytes : text
   }
 
   /// The bytes of `[115, 101]`, `{0x73, 0x65}`, `<<115, 101>>` or `Buffer[73, 65]`.
@@ -50,7 +67,9 @@ enum EncodedBytes {
 
   private static func hexadecimal(_ word: ArraySlice<UInt8>) -> [UInt8]? {
     let digits = Array(word.dropFirst(word.starts(with: "0x".utf8) ? 2 : 0))
-    guard !digits.isEmpty, digits.count.isMultiple(of: 2), digits.allSatisfy(\.isHexadecimal) else {
+    let isSmallNumber = word.count < 4 && word.allSatisfy(\.isDigit)
+    guard !digits.isEmpty, !isSmallNumber, digits.count.isMultiple(of: 2), digits.allSatisfy(\.isHexadecimal)
+    else {
       return nil
     }
     let bytes = stride(from: 0, to: digits.count, by: 2).compactMap {

@@ -23,11 +23,13 @@ struct PrintingHabits {
     let slots: Set<Slot>
     let lacksValue: Bool
     let isRespelling: Bool
+    var isAligned: Bool
 
     init(_ difference: Difference) {
       slots = Set(difference.slots)
       lacksValue = difference.other == nil
       isRespelling = difference.relation == .respelled
+      isAligned = difference.relation == .aligned && difference.isOfOneKind
     }
   }
 
@@ -146,13 +148,20 @@ struct PrintingHabits {
     let isAligned = difference.relation == .aligned
     let isLong = difference.parts.allSatisfy(\.isLong)
     let isOwnValue = tally.variedEntries.count > agreed && 2 * tally.variedEntries.count >= count
-    if isOwnValue, isLong || count > 1 && comparison.sharesValue { return .printing }
+    if isOwnValue, isLong { return count > 1 || comparison.sharesValue ? .printing : .doubt }
+    if isOwnValue, count > 1, comparison.sharesValue { return .printing }
 
     // The clocks of two servers agree now and then.
     let mayBeTime = isLong && count > agreed && tally.hasDistinctEntries
     if agreed > 0, isAligned ? !mayBeTime : count <= agreed { return .otherCommand }
     guard isAligned else { return count > 1 && agreed == 0 ? .printing : .doubt }
     let agreedInThisForm = Self.count(of: partialAgreements[difference.slots[0]], between: pair.writers)
+    var unaligned = Way(difference)
+    unaligned.isAligned = false
+    // The values may line up by chance in one entry.
+    if !comparison.hasOneLayout, agreed == 0, tallies[unaligned]?.entries.count ?? 0 > count {
+      return .printing
+    }
     if count == 1 || comparison.hasOneOutline && agreedInThisForm >= count { return .otherCommand }
 
     // No entry shows that this part is the same everywhere.

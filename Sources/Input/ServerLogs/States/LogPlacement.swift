@@ -60,11 +60,17 @@ struct LogPlacement {
       for i in compared.sorted() {
         let previous =
           log[i].command == nil ? nil : readings[k].indices.updateValue(first + i, forKey: log[i])
-        if previous ?? first + i != first + i { readings[k].moves += 1 }
+        let hasMoved = previous ?? first + i != first + i
+        if hasMoved { readings[k].moves += 1 }
         for term in log[i].term.asList.map(Optional.some) + (first + i <= commit ? [nil] : []) {
           let earlier = readings[k].entries.updateValue(
             log[i], forKey: Place(group: group, index: first + i, term: term))
-          if earlier ?? log[i] != log[i] { readings[k].disagreements += 1 }
+          guard let earlier, earlier != log[i] else { continue }
+          // Two prints of one command may differ, so they disagree only if one of them belongs elsewhere.
+          let differsInCommand =
+            earlier.term == log[i].term && earlier.payload.isKnown && log[i].payload.isKnown
+          let isMisplaced = hasMoved || compared.contains { log[$0] == earlier }
+          if !differsInCommand || isMisplaced { readings[k].disagreements += 1 }
         }
       }
     }
