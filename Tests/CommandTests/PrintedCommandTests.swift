@@ -29,6 +29,8 @@ struct PrintedCommandTests {
     Form("{Op:put Key:x Value:$N ClientId:0}", "map[key:x op:put value:$N]"),
     Form("{put x $N}", "map[Key:x Op:put Value:$N]"),
     Form("{0 x $V}", "map[Key:x Op:PUT Value:$V]"),
+    Form("{put x $N}", "map[Key:x Op:1 Value:$N]"),
+    Form("'x=$N'", "{'key': 'x', 'op': 1, 'value': $N}"),
     Form("Cmd[op=PUT, clientId=7, value=$N]", "{op=0, client_id=7.0, value=$N.0}"),
     Form("{'op': <Op.PUT: 1>, 'value': '$V'}", "{'op': 1, 'value': '$V'}"),
     Form("{'op': <Op.PUT: 1>, 'value': '$V'}", "{'op': 'PUT', 'value': '$V'}"),

@@ -19,8 +19,8 @@ struct CommandComparison {
       case aligned
       /// They are what is left when the others are matched.
       case leftOver
-      /// One field has two structures, such as a date and its text.
-      case converted
+      /// One field has two structures, such as a date and its text, or an equal value may have taken a part's partner.
+      case uncertain
       /// They differ only in letter case.
       case respelled
     }
@@ -36,7 +36,7 @@ struct CommandComparison {
 
   private(set) var shared: [(slot: Slot, text: String)] = []
   private(set) var differences: [Difference] = []
-  let hasOneOutline: Bool
+  let outlines: Set<String>
   /// Whether the prints have the same brackets and keys, so that their values are compared in order.
   let hasOneLayout: Bool
   /// Whether a print leaves something out.
@@ -59,7 +59,7 @@ struct CommandComparison {
   }
 
   private init(_ a: CommandParts, _ b: CommandParts) {
-    hasOneOutline = a.outline == b.outline
+    outlines = [a.outline, b.outline]
     isElided = a.isElided || b.isElided
     left = a.parts
     right = b.parts
@@ -75,6 +75,8 @@ struct CommandComparison {
     pairFields()
     if !isElided { pairRest(keys: a.keys, b.keys) }
   }
+
+  var hasOneOutline: Bool { outlines.count == 1 }
 
   /// Whether the prints have a value in common.
   var sharesValue: Bool { shared.contains { $0.slot.kind != .symbol } }
@@ -124,7 +126,7 @@ struct CommandComparison {
     let pairs = takePairs { $0.key != nil && $0.key == $1.key && $0.kind != .type && $1.kind != .type }
     for (a, b) in pairs {
       let isConverted = a.isNested != b.isNested || isElided && a.isNested
-      differ(a, b, isConverted ? .converted : .aligned)
+      differ(a, b, isConverted ? .uncertain : .aligned)
     }
     let converted = Set(pairs.filter { $0.isNested != $1.isNested || $0.kind != $1.kind }.map(\.0.key))
     left.removeAll { converted.contains($0.key) }
@@ -150,9 +152,14 @@ struct CommandComparison {
     let mixed =
       takePairs { $0.kind != .type && $1.kind != .type && Self.mayBeOneField($0, $1) }
       + takePairs { Set([$0.kind, $1.kind]) == [.type, .word] }
-    for (a, b) in mixed { differ(a, b, .leftOver) }
+    // Without keys, the 1 of `[put, 1]` matches either field of `{op: 1, value: 1}`.
+    let repeated = leftKeys.isEmpty == rightKeys.isEmpty ? [] : Set(shared.map(\.text))
+    for (a, b) in mixed {
+      differ(a, b, repeated.isDisjoint(with: [a.text, b.text]) ? .leftOver : .uncertain)
+    }
     for part in left + right where part.kind != .type && !(part.isDefault && sharesValue) {
-      differences.append(Difference(part: part, other: nil, relation: .leftOver))
+      let relation: Difference.Relation = repeated.contains(part.text) ? .uncertain : .leftOver
+      differences.append(Difference(part: part, other: nil, relation: relation))
     }
   }
 

@@ -33,30 +33,12 @@ struct PrintingHabits {
     }
   }
 
-  /// The entries that differ in one way.
-  private struct Tally {
-    var entries: Set<CommandStage.Place> = []
-    /// Those in which three copies have three values.
-    var variedEntries: Set<CommandStage.Place> = []
-    /// For each pair of values, what else the entries with that pair have.
-    var contexts: [Set<String>: Set<[String]>] = [:]
-
-    /// Whether the shared values tell the entries apart.
-    var hasDistinctEntries: Bool { Set(contexts.values.joined()).count > 1 }
-
-    /// Whether the other entries show a code, such as the numbers of an enum, that a pair of values contradicts.
-    func contradicts(_ values: Set<String>) -> Bool {
-      let others = contexts.filter { $0.key != values }
-      let isCode = others.count > 1 && Set(others.keys.joined()).count == 2 * others.count
-      return isCode && contexts[values]?.count == 1
-        && others.contains { $1.count > 1 && !$0.isDisjoint(with: values) }
-    }
-  }
-
   private static let slotMaximum = 4096
   private static let exampleMaximum = 64
 
-  private var tallies: [Way: Tally] = [:]
+  private var tallies: [Way: DifferenceTally] = [:]
+  /// For two notations, how many more entries differ between them than agree.
+  private var outlineLeads: [Set<String>: Int] = [:]
   /// The number of entries on which all of some writers agree, by slot.
   private var agreements: [Slot: [CommandWriters: Int]] = [:]
   /// The same for the entries of which another writer has the slot in another form.
@@ -82,15 +64,8 @@ struct PrintingHabits {
         Self.count(writers, at: slot, in: &agreements)
       }
     }
-    for pair in pairs { count(differencesOf: pair.comparison, at: place) }
-    for (way, alike) in Dictionary(grouping: differences, by: Way.init) where isOpen(way) {
-      let values = Set(alike.flatMap(\.values))
-      let hasThreeCopies = pairs.count(where: { $0.comparison.differences.contains { Way($0) == way } }) > 2
-      if values.count > 2, hasThreeCopies { tallies[way]?.variedEntries.insert(place) }
-    }
+    count(differencesOf: pairs.map(\.comparison), at: place)
   }
-
-  private func isOpen(_ way: Way) -> Bool { tallies[way]?.variedEntries.count ?? 0 < Self.exampleMaximum }
 
   private static func count(
     _ writers: CommandWriters, at slot: Slot, in table: inout [Slot: [CommandWriters: Int]]
@@ -100,24 +75,31 @@ struct PrintingHabits {
     if hasRoom { table[slot, default: [:]][writers, default: 0] += 1 }
   }
 
-  private mutating func count(differencesOf comparison: CommandComparison, at place: CommandStage.Place) {
-    let context = comparison.shared.filter { $0.slot.kind != .type }.map(\.text).sorted()
-    for difference in comparison.differences {
-      let way = Way(difference)
-      guard tallies[way] != nil || tallies.count < Self.slotMaximum else { continue }
-      var tally = tallies.removeValue(forKey: way) ?? Tally()
-      defer { tallies[way] = tally }
-      // An entry counts once for each pair of values, however many copies it has.
-      let isNew = tally.entries.count < Self.exampleMaximum && tally.entries.insert(place).inserted
-      let isNewPair = tally.contexts[difference.values] == nil && tally.contexts.count < Self.exampleMaximum
-      if isNew || isNewPair { tally.contexts[difference.values, default: []].insert(context) }
+  private mutating func count(differencesOf comparisons: [CommandComparison], at place: CommandStage.Place) {
+    var examples: [Way: [DifferenceTally.Example]] = [:]
+    for (number, comparison) in comparisons.enumerated() {
+      let context = comparison.shared.filter { $0.slot.kind != .type }.map(\.text).sorted()
+      for difference in comparison.differences {
+        let example = DifferenceTally.Example(values: difference.values, context: context, pair: number)
+        examples[Way(difference), default: []].append(example)
+      }
+    }
+    // All ways of an entry fit or none, so that the order of a dictionary decides nothing.
+    let hasRoom = tallies.count < Self.slotMaximum
+    for (way, examples) in examples where hasRoom || tallies[way] != nil {
+      tallies[way, default: DifferenceTally()].add(examples, at: place)
+    }
+    let mixed = Dictionary(grouping: comparisons.filter { !$0.hasOneOutline }, by: \.outlines)
+    let hasRoomForOutlines = outlineLeads.count < Self.slotMaximum
+    for (outlines, alike) in mixed where hasRoomForOutlines || outlineLeads[outlines] != nil {
+      outlineLeads[outlines, default: 0] += alike.contains(where: \.differences.isEmpty) ? -1 : 1
     }
   }
 
   func finding(for pair: Pair) -> Finding {
     let differences = pair.comparison.differences
     let findings = differences.map { finding(for: $0, in: pair) }
-    let hasHabit = findings.contains(.printing)
+    let hasHabit = findings.contains(.printing) || outlineLeads[pair.comparison.outlines] ?? 0 > 1
     // Beside a known change of form, a value without a certain partner raises no doubt of its own.
     let weighed = zip(differences, findings).map { difference, finding in
       finding == .doubt && hasHabit && difference.relation != .aligned ? .printing : finding
@@ -126,12 +108,12 @@ struct PrintingHabits {
   }
 
   private func finding(for difference: Difference, in pair: Pair) -> Finding {
-    let tally = tallies[Way(difference)] ?? Tally()
+    let tally = tallies[Way(difference)] ?? DifferenceTally()
     let agreed = Set(difference.slots).map { Self.count(of: agreements[$0], between: pair.writers) }
-    let recurs = tally.contexts[difference.values]?.count ?? 0 > max(agreed.reduce(0, +), 1)
+    let recurs = tally.recurrences(of: difference.values) > agreed.reduce(0, +)
     switch difference.relation {
     case .respelled: return agreed == [0] || recurs ? .sameCommand : .otherCommand
-    case .converted: return tally.entries.count > 1 ? .printing : .doubt
+    case .uncertain: return tally.entryCount > 1 ? .printing : .doubt
     case .aligned, .leftOver:
       if recurs { return .printing }
       return difference.isOfOneKind
@@ -140,14 +122,16 @@ struct PrintingHabits {
     }
   }
 
-  private func finding(forOtherValue difference: Difference, in pair: Pair, _ tally: Tally, agreed: Int)
+  private func finding(
+    forOtherValue difference: Difference, in pair: Pair, _ tally: DifferenceTally, agreed: Int
+  )
     -> Finding
   {
     let comparison = pair.comparison
-    let count = max(tally.entries.count, 1)
+    let count = max(tally.entryCount, 1)
     let isAligned = difference.relation == .aligned
     let isLong = difference.parts.allSatisfy(\.isLong)
-    let isOwnValue = tally.variedEntries.count > agreed && 2 * tally.variedEntries.count >= count
+    let isOwnValue = tally.variedCount > agreed && 2 * tally.variedCount >= count
     if isOwnValue, isLong { return count > 1 || comparison.sharesValue ? .printing : .doubt }
     if isOwnValue, count > 1, comparison.sharesValue { return .printing }
 
@@ -159,7 +143,7 @@ struct PrintingHabits {
     var unaligned = Way(difference)
     unaligned.isAligned = false
     // The values may line up by chance in one entry.
-    if !comparison.hasOneLayout, agreed == 0, tallies[unaligned]?.entries.count ?? 0 > count {
+    if !comparison.hasOneLayout, agreed == 0, tallies[unaligned]?.entryCount ?? 0 > count {
       return .printing
     }
     if count == 1 || comparison.hasOneOutline && agreedInThisForm >= count { return .otherCommand }
@@ -171,17 +155,20 @@ struct PrintingHabits {
     return hasOneStyle && !isOpaque && !tally.hasDistinctEntries ? .otherCommand : .doubt
   }
 
-  private func finding(forOtherKind difference: Difference, in pair: Pair, _ tally: Tally, agreed: [Int])
+  private func finding(
+    forOtherKind difference: Difference, in pair: Pair, _ tally: DifferenceTally, agreed: [Int]
+  )
     -> Finding
   {
     let comparison = pair.comparison
-    let count = max(tally.entries.count, 1)
+    let count = max(tally.entryCount, 1)
     let total = agreed.reduce(0, +)
     let lacksValue = difference.other == nil
     let hasType = difference.parts.contains { $0.kind == .type }
     if !lacksValue, !hasType, tally.contradicts(difference.values) { return .otherCommand }
     let keepsBothKinds = !lacksValue && agreed.allSatisfy { $0 > 0 }
-    let isBeyondEncoding = keepsBothKinds || lacksValue || hasType || !comparison.sharesValue
+    // Only a field that both prints name may hold a rare value that the encoding changes.
+    let isBeyondEncoding = keepsBothKinds || difference.relation != .aligned || !comparison.sharesValue
     let isException = count == 1 ? total > 0 : total > count
     if isException, isBeyondEncoding { return .otherCommand }
     return count > 1 && total == 0 ? .printing : .doubt
