@@ -6,14 +6,13 @@ package struct EntryLayout {
     package var command: PayloadHash?
     /// What it shows of a command that has references, which may be the same in every entry.
     package var partialCommand: PayloadHash?
+    package var payload: Observed<PayloadHash> { Observed(command ?? partialCommand) }
     /// Whether its command is missing, or a placeholder such as 0.
     package var isBlank = false
     /// Whether it can be the entry that some programs keep before the first.
     package var mayBeSentinel = false
     /// Whether it has fields besides its term and index, none of which was read as its command.
     package var hidesCommand = false
-
-    package var payload: Observed<PayloadHash> { Observed(command ?? partialCommand) }
   }
 
   /// What is known about some entries from the record that lists them.
