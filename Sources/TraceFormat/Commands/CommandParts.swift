@@ -73,7 +73,7 @@ struct CommandParts {
     let word = text.extracting(range).decoded.split(separator: ":").joined(separator: ".")
     let next = text.byte(range.upperBound)
     let isName = text[range.lowerBound].isLetter || text[range.lowerBound].isOne(of: "_")
-    if word == "b" || word == "u", next.isOne(of: "'\"") { return range.upperBound }
+    if word == "b" || word == "u", text.opensQuotation(at: range.upperBound) { return range.upperBound }
     if isName, let mark = text.mark(after: range.upperBound), addKey(word, mark: mark) {
       return range.upperBound
     }
@@ -160,6 +160,14 @@ extension Span<UInt8> {
     }
     let end = skipping(from: start + 1, while: \.isHexadecimal)
     return 5...9 ~= end - start && !byte(end).isWordByte && !byte(end).is(".") ? end : nil
+  }
+
+  /// Whether a quotation mark opens a text, as in `b'x'`, and does not close one, as in `"b"`.
+  fileprivate func opensQuotation(at offset: Int) -> Bool {
+    guard byte(offset).isOne(of: "'\"") else { return false }
+    var isOpening = true
+    for i in 0..<offset where self[i] == self[offset] { isOpening.toggle() }
+    return isOpening
   }
 
   /// The `:` or `=` that makes a key of the word before an offset.
