@@ -40,6 +40,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
   private var namelessWins = NamelessWins()
   private var sampler = StepSampler()
   private var unreadVotes = UnreadVotes()
+  private var unreadValues = UnreadValues()
   private var namelessRequests = NamelessRequests()
   /// The shapes whose fields have been noted.
   private var notedShapes: Set<Int> = []
@@ -181,6 +182,9 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
       logs.habits.apply(to: &match)
       var record = Record(line: line, rule: match?.rule)
       tally.note(line, readBy: match?.rule, at: lineOfFile)
+      if let unread = unreadValues.consider(line, at: lineOfFile) {
+        tally.unreadElectionLines.add(.unreadField(key: unread.key), line: unread.line)
+      }
       noteRecord(line, match)
       if logs.mapping.statedRules != nil {
         tally.note(leaderLines.kind(of: bytes), hasRule: match != nil, at: lineOfFile)

@@ -1,7 +1,7 @@
 /// Counts what the reader of an unknown log took from its lines, and what it left.
 extension ReadingTally {
   mutating func note(_ line: GuessedLine, readBy rule: LineRule?, at number: Int) {
-    if line.fields.hasInvalidTerm || line.hidesLeader && rule?.role != .leader {
+    if line.hidesLeader, rule?.role != .leader {
       unreadElectionLines.add(.unparsed, line: number)
     }
     guard line.isUnreadStep(by: rule) else { return }

@@ -59,21 +59,31 @@ struct PrintedLogs {
   var termShift = 0
   /// Whether a first entry of term 0 is a real one.
   var lacksSentinel = false
+  /// Nil while it is being learned.
+  var form: LogForm?
+  var brackets = LogBrackets()
   private var latest: [String?: LatestLog<EntryLayout.Entry>] = [:]
 
   init(_ layout: EntryLayout) { self.layout = layout }
 
+  func list(of record: StateRecord) -> PrintedList? {
+    record.value(.log).flatMap(PrintedList.init).flatMap { brackets.admit($0) ? $0 : nil }
+  }
+
   /// Nil if the record has no log, or one that cannot be read.
   mutating func entries(of record: StateRecord, _ symbols: TraceSymbols? = nil) -> [EntryLayout.Entry]? {
-    guard let list = record.value(.log).flatMap(PrintedList.init) else { return nil }
+    guard let list = list(of: record) else { return nil }
     let kept = latest[record.server, default: LatestLog()].update(to: list, usesCommas: usesCommas) {
       printed in
       var entry = layout.entry(printed, symbols)
       if lacksSentinel { entry.mayBeSentinel = entry.term ?? 0 < 0 }
       entry.term = entry.term.map { $0 + termShift }
-      return entry
+      return form == .lengths ? EntryLayout.Entry.unread : entry
     }
-    return kept == nil ? nil : latest[record.server]?.elements
+    guard kept != nil, let log = latest[record.server]?.elements, form?.admits(log) != false else {
+      return nil
+    }
+    return log
   }
 
   /// Forgets the entries that were read with another layout.

@@ -96,6 +96,7 @@ struct PrintedServer {
       reading.observation.lastLogTerm = Observed(term.map(Term.init(printed:)))
       return
     }
+    reading.hasUnreadLog = states.logs.form == .lengths && !log.isEmpty
     let first = firstIndex(of: log, in: new, states)
     isPlaced = first != nil
     reading.hidesCommands = log.last.map { $0.hidesCommand && !$0.mayBeSentinel } ?? false
@@ -130,7 +131,8 @@ struct PrintedServer {
     let stated = log.last?.index == nil ? [] : log.drop(while: \.mayBeSentinel).compactMap(\.index)
     guard zip(stated, stated.dropFirst()).allSatisfy({ $0 + 1 == $1 }) else { return nil }
     if stated.isEmpty, new[.logOffset] ?? new[.lastIndex] == nil {
-      let commit = numbering.index(.commitIndex, of: new) ?? 0
+      let commit =
+        numbering.index(.commitIndex, of: new) ?? (new.isUnreadable(.commitIndex) ? highestCommit : 0)
       let mayBeCompacted = LogPlacement.mayBeCompacted(log, after: entries, commit: commit)
       if mayBeCompacted { states.hidesCompaction = true }
       let own = log.drop(while: \.mayBeSentinel)
@@ -181,7 +183,8 @@ struct PrintedServer {
     _ reading: inout Reading
   ) {
     if new[.term] != record[.term] {
-      oldVote = record.value(.vote)?.serverName.flatMap(states.server)
+      let printed = record.value(.vote)?.serverName.flatMap(states.server)
+      oldVote = record.isUnreadable(.vote) ? vote ?? oldVote : printed
       vote = nil
     }
     if new.role == .candidate || new.role == .leader { vote = vote ?? new.server }

@@ -26,6 +26,8 @@ package struct PrintedStateReader: TraceReader {
   /// Whether the only server of the file went back to its first term, which the other files may do too.
   private var mayHideRun = false
   private var notebook = StateNotebook()
+  /// The field for which the latest line is refused, if one is to blame.
+  private var refusedKey: String?
   private var symbols: TraceSymbols { names.symbols }
 
   package init(_ lines: LineReader, among states: PrintedStates, names: ServerAliases) {
@@ -62,7 +64,8 @@ package struct PrintedStateReader: TraceReader {
       guard let line = error.line else { throw error }
       tally.lines += 1
       tally.badLines += 1
-      tally.unreadElectionLines.add(.unreadState, line: lines.unwrapping.line(of: line))
+      let cause = refusedKey.take().map { UnreadElectionLines.Cause.unreadField(key: $0) } ?? .unreadState
+      tally.unreadElectionLines.add(cause, line: lines.unwrapping.line(of: line))
       throw error
     }
     return true
@@ -81,10 +84,16 @@ package struct PrintedStateReader: TraceReader {
     if let record = records.first, let missing = states.unread.suggestions.first(where: record.lacks) {
       return tally.unreadElectionLines.add(.missingField(noun: missing.meaning.noun), line: place)
     }
+    let unreadKey = records.filter { !$0.isTorn }.compactMap(states.unreadKey).first
+    if let unreadKey, states.unreadMeanings.contains(.term) {
+      return tally.unreadElectionLines.add(.unreadField(key: unreadKey), line: place)
+    }
     if let fault = fault(of: records, in: text) {
+      refusedKey = unreadKey
       throw ReadingError(
         file: lines.name, line: line.number, found: ReadingError.quote(text.bytes.span), expected: fault)
     }
+    if let unreadKey { tally.unreadElectionLines.add(.unreadField(key: unreadKey), line: place) }
     if !line.isTerminated, !records.isEmpty { dropLastValue(of: &records, in: text, at: place) }
     if records.isEmpty, !text.bytes.span.byte(0).isOne(of: "#/"), RaftWords.occur(in: text.bytes.span) {
       tally.printedStates?.noteOtherLine(place)
@@ -109,7 +118,7 @@ package struct PrintedStateReader: TraceReader {
       let isComplete = record.server != nil && (record[.term] != nil || record.isDown || record.namesRestart)
       if !isComplete || record.isTorn || record.hasCutRole { return whole }
       if let field = record.unreadable.first(where: {
-        !states.unreadMeanings.contains($0.meaning) && $0.meaning != .log
+        $0.meaning.isNumeric && $0.meaning != .commitIndex && !states.unreadMeanings.contains($0.meaning)
       }) {
         return "a number as its \(field.meaning.noun)"
       }

@@ -19,6 +19,7 @@ package final class PrintedStates {
   /// Whether a field may mean something else, or servers of an earlier test may still print.
   private(set) var isGuess = false
   private(set) var servers: Set<String> = []
+  private(set) var votes = PrintedVotes()
   /// The meanings that no record has in a form that can be read.
   private(set) var unreadMeanings: Set<FieldMeaning> = []
   private(set) var unread = UnreadRecords()
@@ -30,6 +31,8 @@ package final class PrintedStates {
   private(set) var dispute: (key: String, file: String, line: Int)?
   /// Whether logs have no brackets, so that an empty cell is an empty log.
   private var bareLogKey: FieldKey?
+  /// Whether each log is printed as one number.
+  private var countsEntries = false
   private var roleCodes: RoleCodes?
   /// The fields of the command line; those of a mapping may be absent from a run.
   private var requiredFields: [Lexicon.Statement] = []
@@ -71,14 +74,27 @@ package final class PrintedStates {
   /// The server that a vote names, which may be `1` for `S1`.
   func server(called name: String) -> String? {
     if servers.contains(name) { return name }
+    if let server = votes.aliases[name] { return server }
     let number = ServerName(name).flatMap { $0.isUsual ? String($0.number) : nil }
     return servers.filter { $0 == number || ServerName($0)?.number == name[...] }.sole
   }
+
+  var knowsLeaderCode: Bool { roleCodes != nil }
+
+  /// The key of a term, a role, a vote, a log or a commit index whose value cannot be read.
+  func unreadKey(in record: StateRecord) -> String? { finder.recognized.unreadKey(in: record, self) }
 
   /// The record as the whole sample shows that it is meant.
   func completed(_ found: StateRecord) -> StateRecord {
     var record = found
     record.termShift = logs.termShift
+    if countsEntries, let log = record.field(.log) {
+      let isRead = !unreadMeanings.contains(.logLength) && log.value.bytes.last?.isDigit == true
+      if !isRead, !record.has(.lastIndex) { record.unreadable.append(log) }
+      if !record.has(.logLength) {
+        record.fields.append(StateRecord.Field(meaning: .logLength, key: log.key, value: log.value))
+      }
+    }
     for meaning in unreadMeanings { record.remove(meaning) }
     if let code = record[.role] { record.role = roleCodes?[code] }
     if let bareLogKey, record[.commitIndex] ?? 1 <= 0, !record.has(.log) {
@@ -98,6 +114,8 @@ package final class PrintedStates {
     let found = samples.flatMap(\.records)
     servers.formUnion(found.compactMap(\.server))
     findUnreadFields(in: found, areTables: areTables)
+    self.finder.recognized = RecognizedFields(found.map(completed), isTable: areTables)
+    logs.brackets = LogBrackets(found)
     if found.contains(where: { $0[.term] == -1 || $0[.term] == 0 && $0.role == .leader }) {
       logs.termShift = 1
     }
@@ -108,6 +126,7 @@ package final class PrintedStates {
       records = found.map(completed)
       if roleCodes != nil { _ = learn(from: records, places: places) }
     }
+    votes = PrintedVotes(records) { votes.aliases[$0] == nil && server(called: $0) != nil }
     for record in records where record.role == .leader && !record.has(.group) && samples.count > 1 {
       if let term = record[.term], let server = record.server { leaders[term, default: []].insert(server) }
     }
@@ -151,10 +170,17 @@ package final class PrintedStates {
     let printed = records.compactMap { $0.field(.log) }
     logs.usesCommas = printed.contains { PrintedList($0.value)?.hasCommas == true }
     // A log of one number may be its length.
-    let lacksEntries = printed.allSatisfy { $0.value.number != nil }
-    if lacksEntries, !printed.isEmpty { unreadMeanings.insert(.log) }
-    if areTables, !lacksEntries, !records.contains(where: \.hasList) { bareLogKey = printed.first?.key }
-    let lengths = records.compactMap { record in record[.logLength].map { ($0, record[.commitIndex] ?? 0) } }
+    let others = printed.filter { $0.value.number == nil }
+    let mayHaveLists = others.contains { field in
+      field.value.bytes.contains(where: \.isDigit) || PrintedList(field.value)?.content.bytes.isEmpty == true
+    }
+    countsEntries = !mayHaveLists && others.count * 2 < printed.count
+    if countsEntries { unreadMeanings.insert(.log) }
+    if areTables, !countsEntries, !records.contains(where: \.hasList) { bareLogKey = printed.first?.key }
+    let lengths = records.compactMap { record in
+      let length = record[.logLength] ?? (countsEntries ? record.value(.log)?.number : nil)
+      return length.map { ($0, record[.commitIndex] ?? 0) }
+    }
     let isLastIndex = lengths.contains { $0.0 == 0 } && lengths.allSatisfy { $0 >= $1 }
     if !isLastIndex || records.contains(where: { $0.has(.logOffset) }) { unreadMeanings.insert(.logLength) }
     let leads = records.compactMap { record in
@@ -174,7 +200,7 @@ package final class PrintedStates {
       notes.ownSeedKey = records.lazy.compactMap { $0.field(.group)?.key.path }.first
     }
     for meaning in Set(records.flatMap { $0.unreadable.map(\.meaning) })
-    where !records.contains(where: { $0.has(meaning) }) {
+    where meaning.isNumeric && !records.contains(where: { $0.has(meaning) }) {
       unreadMeanings.insert(meaning)
     }
     unread.suggestions = FieldSuggestions(records).all
@@ -194,6 +220,7 @@ package final class PrintedStates {
   {
     logs.layout = EntryLayout(options.lexicon)
     logs.lacksSentinel = false
+    logs.form = nil
     let newEntries = learnColumns(from: records)
     var agreement = EntryAgreement()
     for (number, place, printed) in newEntries {
@@ -210,6 +237,12 @@ package final class PrintedStates {
     if Self.beginsWithRealEntry(records, entries, termShift: logs.termShift) {
       logs.lacksSentinel = true
       entries = self.entries(of: records)
+    }
+    let form = LogForm(records, logs: entries)
+    logs.form = form
+    entries = entries.map { log in
+      guard let log, form.admits(log) else { return nil }
+      return form == .lengths ? log.map { _ in .unread } : log
     }
     numbering = LogNumbering(firstIndex: options.firstIndex)
     placement = LogPlacement()
@@ -229,9 +262,7 @@ package final class PrintedStates {
     var latest: [String?: (record: Int, log: LatestLog<PrintedEntry>)] = [:]
     var newEntries: [(record: Int, place: Int, entry: PrintedEntry)] = []
     for (number, record) in records.enumerated() {
-      guard let list = record.value(.log).flatMap(PrintedList.init), let term = record[.term] else {
-        continue
-      }
+      guard let list = logs.list(of: record), let term = record[.term] else { continue }
       let previous = latest[record.server]?.record ?? number
       var log = latest.removeValue(forKey: record.server)?.log ?? LatestLog()
       defer { latest[record.server] = (number, log) }

@@ -5,6 +5,8 @@ final class StateFinder {
     static let vague = 100
     static let inSpan = 50
     static let unknownRole = 1000
+    /// A field within the object names the list better than the object's own key does.
+    static let wrappedLog = 500
   }
 
   private static let stepMeanings: [FieldMeaning] = [
@@ -22,6 +24,8 @@ final class StateFinder {
   private var roles: [String: (role: Role?, isDown: Bool)] = [:]
   /// The places in `patterns` of those that have matched a line.
   private(set) var matchedPatterns: Set<Int> = []
+  /// What the sample has shown.
+  var recognized = RecognizedFields()
 
   init(_ lexicon: Lexicon, patterns: [LinePattern], keepsUnknown: Bool = false) {
     parser = RecordParser(lexicon)
@@ -41,7 +45,8 @@ final class StateFinder {
     if members.isEmpty { members = named(in: printed) }
     let isOwn = own.isState && (own.server != nil || own.field(.role)?.key.depth ?? 1 == 1)
     guard members.count > 1 || !members.isEmpty && !isOwn else {
-      return own.isState || own.resemblesState || own.isTorn && own.fields.count > 1 ? [own] : []
+      let isCut = own.isTorn && own.fields.count > 1
+      return own.isState || own.resemblesState || isCut || recognized.areShown(by: own) ? [own] : []
     }
     return members.map { member in
       var member = member
@@ -57,8 +62,16 @@ final class StateFinder {
     var record = found
     var kinds: Set<LinePattern.Kind> = []
     let text = LineSplitter.plain(printed.line.bytes.span)
+    var matches = patterns.map { $0.values(in: text) }
+    let isWhole = zip(patterns, matches).contains { $0.kind != .any && $1 != nil }
+    if !isWhole {
+      let filled = Self.markingEmptyValue(in: printed.line)
+      matches = zip(patterns, matches).map { pattern, values in
+        values ?? pattern.valuesWithOneMisfit(in: text) ?? filled.flatMap(pattern.valuesWithOneMisfit)
+      }
+    }
     for (number, pattern) in patterns.enumerated() {
-      guard let values = pattern.values(in: text) else { continue }
+      guard let values = matches[number] else { continue }
       matchedPatterns.insert(number)
       kinds.insert(pattern.kind)
       for (meaning, value) in values {
@@ -76,6 +89,16 @@ final class StateFinder {
     return record
   }
 
+  /// An empty value leaves two spaces in a sentence; nil if it has none.
+  private static func markingEmptyValue(in line: PrintedValue) -> [UInt8]? {
+    let bytes = line.bytes
+    guard let gap = bytes.indices.dropFirst().last(where: { bytes[$0].is(" ") && bytes[$0 - 1].is(" ") })
+    else { return nil }
+    var text = Array(bytes)
+    text.insert(UInt8(ascii: "?"), at: gap - bytes.startIndex)
+    return LineSplitter.plain(text.span)
+  }
+
   private func listed(in printed: PrintedRecord) -> [StateRecord] {
     let values =
       printed.fields.filter { $0.meaning != .log && $0.meaning != .ignore }.map(\.value) + printed.prose
@@ -86,7 +109,8 @@ final class StateFinder {
         record.server = record.server ?? String(number)
         return record
       }
-      if records.contains(where: \.isState) { return records.filter { $0.isState || $0.role != nil } }
+      guard records.contains(where: \.isState) else { continue }
+      return records.filter { $0.isState || $0.role != nil || recognized.areShown(by: $0) }
     }
     return []
   }
@@ -96,7 +120,9 @@ final class StateFinder {
     let objects = Set(printed.fields.filter { $0.key.meaning == .role && $0.object > 0 }.map(\.object))
     return objects.sorted().prefix(1000).compactMap { object in
       var record = record(of: printed, in: object)
-      guard record.isState, record.field(.role)?.key.depth == (printed.objects[object].key?.depth ?? 0) + 1
+      let role = record.field(.role) ?? record.unreadable.first { $0.meaning == .role }
+      let hasTerm = record.has(.term) || record.isUnreadable(.term)
+      guard record.isState || hasTerm, role?.key.depth == (printed.objects[object].key?.depth ?? 0) + 1
       else { return nil }
       record.server = record.server ?? printed.objects[object].key?.name
       return record.rivals.contains { $0.meaning == .term } ? nil : record
@@ -157,7 +183,7 @@ final class StateFinder {
   private func add(_ candidate: StateRecord.Field, to record: inout StateRecord) {
     var field = candidate
     guard let penalty = penalty(of: field) else {
-      if field.meaning.isNumeric || field.meaning == .log && field.value.members == nil {
+      if field.meaning.isNumeric || RecognizedFields.meanings.contains(field.meaning) {
         record.unreadable.append(field)
       }
       return
@@ -182,34 +208,36 @@ final class StateFinder {
   private func penalty(of field: StateRecord.Field) -> Int? {
     let value = field.value
     switch field.meaning {
-    case .log: return value.bytes.first?.is("[") == true || PrintedList(value) != nil ? 0 : nil
+    case .log:
+      if value.bytes.first?.is("[") == true { return 0 }
+      guard let list = PrintedList(value) else { return nil }
+      return list.isMap || value.unquoted.unwrapped.members == nil ? 0 : Penalty.wrappedLog
     case .role:
       let (role, isDown) = role(of: value)
       if role != nil || isDown { return 0 }
       return value.brackets == nil ? Penalty.unknownRole : nil
     case .server, .group: return value.serverName == nil ? nil : 0
     case .isLeader: return value.boolean == nil ? nil : 0
-    case .vote: return value.serverName != nil || value.isNothing || value.unwrapped.isNothing ? 0 : nil
+    case .vote:
+      return value.serverName != nil || value.isNothing || value.held.isNothing || value.isNil ? 0 : nil
     case .event, .time: return value.brackets == nil ? 0 : nil
     default: return field.number != nil || value.isNothing && field.meaning != .term ? 0 : nil
     }
   }
 
-  /// Rust prints the state of a role after its name, as in `Leader { next: … }`.
   private func role(of value: PrintedValue) -> (role: Role?, isDown: Bool) {
-    guard value.bytes.last?.isDigit == false else { return (nil, false) }
-    if let known = value.plainWord.flatMap({ roles[$0] }) { return known }
-    let inner = value.present
-    let word = inner.brackets.map { PrintedValue($0.type).text } ?? inner.text
-    if let known = roles[word] { return known }
-    let meaning = (Lexicon.role(constant: word), Lexicon.meansDown(word))
-    if roles.count < RuleBook.shapeCountMaximum, word.utf8.count < 100 { roles[word] = meaning }
+    guard value.bytes.last?.isDigit == false || value.isReference else { return (nil, false) }
+    guard value.bytes.count < 100 else { return value.printedRole }
+    let text = value.text
+    if let known = roles[text] { return known }
+    let meaning = value.printedRole
+    if roles.count < RuleBook.shapeCountMaximum { roles[text] = meaning }
     return meaning
   }
 
   /// Derives the server and the role from the chosen fields.
   private func settle(_ record: inout StateRecord) {
-    if !record.unreadable.isEmpty { record.unreadable = record.unreadable.filter { !record.has($0.meaning) } }
+    if !record.unreadable.isEmpty { dropStandIns(&record) }
     record.server = record.value(.server)?.serverName
     record.hasVagueServer = record.isVague(.server)
     if let value = record.value(.role) { (record.role, record.isDown) = role(of: value) }
@@ -221,8 +249,22 @@ final class StateFinder {
     record.namesRestart = Self.restartWords.contains(event.text.lowercased())
   }
 
+  /// An unreadable field yields to another of its meaning, unless the program's records are read by its key.
+  private func dropStandIns(_ record: inout StateRecord) {
+    for field in record.unreadable where recognized.isUsual(field.key, for: field.meaning) {
+      if record.field(field.meaning)?.key !== field.key { record.remove(field.meaning) }
+    }
+    record.unreadable = record.unreadable.filter { !record.has($0.meaning) }
+  }
+
   /// A field of any name holds the role, if no other has such a value.
   private func adoptRole(_ record: inout StateRecord) {
+    if let usual = record.unknown.first(where: { recognized.isUsual($0.key, for: .role) }),
+      role(of: usual.value).role == nil
+    {
+      record.isDown = role(of: usual.value).isDown
+      return record.unreadable.append(StateRecord.Field(meaning: .role, key: usual.key, value: usual.value))
+    }
     let fitting = record.unknown.filter { $0.value.decoded.count > 1 && role(of: $0.value).role != nil }
     guard record.hasList, let field = fitting.sole, !field.key.name.lowercased().hasPrefix("old") else {
       return
@@ -232,5 +274,12 @@ final class StateFinder {
     record.unknown.removeAll { $0.key === field.key }
     record.fields.append(StateRecord.Field(meaning: .role, key: field.key, value: field.value))
     record.role = role(of: field.value).role
+  }
+}
+
+extension PrintedValue {
+  /// Whether it is Go's `(*int)(nil)` or C's `(null)`.
+  fileprivate var isNil: Bool {
+    bytes.suffix(5).elementsEqual("(nil)".utf8) || bytes.elementsEqual("(null)".utf8)
   }
 }

@@ -39,9 +39,6 @@ struct StateNotebook {
     if reading.mayPreVote { notes.hasPreVotes = true }
     if reading.ignoresVote { notes.changedVoteLine = notes.changedVoteLine ?? line }
     if case .known(_?) = reading.observation.votedFor { notes.hasVotes = true }
-    if record.role == nil, record.has(.role), notes.leaderCode == nil {
-      notes.unknownRoleLine = notes.unknownRoleLine ?? line
-    }
     if let log = reading.log {
       if log.base.index > .zero { notes.isCompacted = true }
       if log.entries.count > 1 || !states.logs.lacksSentinel, log.entries.last?.term == .unknown {
@@ -58,10 +55,7 @@ struct StateNotebook {
   )
     -> UnreadElectionLines.Cause?
   {
-    let unreadable = record.unreadable.first { $0.meaning == .log || $0.meaning == .commitIndex }
-    if let field = reading.hasUnreadLog ? record.field(.log) : unreadable {
-      return .unreadField(key: field.key.path)
-    }
+    if reading.hasUnreadLog, let field = record.field(.log) { return .unreadField(key: field.key.path) }
     if reading.hasUnplacedLog { return .unplacedLog }
     if reading.withholdsCommit { return .openNumbering(firstIndex: 1) }
     guard states.numbering.isCommitOpen, !states.numbering.hasFullCommit, let log = reading.log,

@@ -6,7 +6,10 @@ struct StatePrefixes {
   private var known: [MessageShape: (server: Int?, isLabelled: Bool)] = [:]
 
   mutating func complete(_ record: inout StateRecord, from printed: PrintedRecord) {
-    if !record.hasRole { record.role = Self.role(in: printed) }
+    if !record.hasRole {
+      record.role = Self.role(in: printed)
+      record.labelCount = printed.prose.count
+    }
     guard record.server == nil || record.field(.server)?.key.meaning == .peer,
       case let prefix = printed.prefix.prefix(Self.lengthMaximum),
       !prefix.isEmpty, let line = splitter.split(prefix.span).first

@@ -14,7 +14,9 @@ struct StateRecord {
       self.key = key
       self.value = value
       self.distance = distance
-      number = [.server, .vote, .log, .group, .event, .time].contains(meaning) ? nil : value.number
+      let number = [.server, .vote, .log, .group, .event, .time].contains(meaning) ? nil : value.number
+      // The number in `Follower(2)` is no code of a role.
+      self.number = meaning == .role && number != nil && value.printedRole.role != nil ? nil : number
     }
 
     var named: NamedField { NamedField(key: key.path, meaning: meaning.noun) }
@@ -41,11 +43,13 @@ struct StateRecord {
   var isTorn = false
   /// What is added to each term.
   var termShift = 0
+  /// The number of words outside its fields, if a role was sought among them.
+  var labelCount: Int?
 
   var hasRole: Bool { role != nil || has(.role) || has(.isLeader) }
 
   var isState: Bool {
-    let hasTerm = has(.term) || unreadable.contains { $0.meaning == .term }
+    let hasTerm = has(.term) || isUnreadable(.term)
     return (hasRole || hasList && !describesStep && !isVague(.log)) && (hasTerm || isDown)
   }
 
@@ -61,11 +65,12 @@ struct StateRecord {
       || value(.log)?.text.contains(name) == true
   }
 
-  var hasList: Bool { value(.log)?.unquoted.unwrapped.brackets != nil }
+  var hasList: Bool { value(.log).map { $0.unquoted.enclosure != nil && $0.number == nil } == true }
 
   func has(_ meaning: FieldMeaning) -> Bool { place(of: meaning) != nil }
   func field(_ meaning: FieldMeaning) -> Field? { place(of: meaning).map { fields[$0] } }
   func value(_ meaning: FieldMeaning) -> PrintedValue? { place(of: meaning).map { fields[$0].value } }
+  func isUnreadable(_ meaning: FieldMeaning) -> Bool { unreadable.contains { $0.meaning == meaning } }
   func isVague(_ meaning: FieldMeaning) -> Bool {
     place(of: meaning).flatMap { fields[$0].key.sense }?.isVague == true
   }
@@ -90,12 +95,15 @@ extension PrintedValue {
   /// The name of a server, also as `Some(1)` or as a pair of a host and a port; nil for any other value.
   var serverName: String? {
     if bytes.count < 10, let word = plainWord, word.utf8.last?.isDigit == true { return word }
-    let value = unwrapped
+    let value = held
     guard !value.isNothing, !value.isReference || value.bytes.first?.isDigit == false && value.brackets == nil
     else { return nil }
     guard value.brackets != nil else {
       return value.bytes.last?.is("0") == true && value.text.hasSuffix(".0")
         ? value.number.map(String.init) ?? value.text : value.text
+    }
+    if let id = value.members?.first(where: { $0.name?.lowercased() == "id" })?.value, id.brackets == nil {
+      return id.serverName
     }
     guard let parts = value.items, parts.count == 2, let port = parts[1].value.number,
       parts[0].value.number == nil

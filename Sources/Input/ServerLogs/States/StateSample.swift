@@ -54,9 +54,11 @@ struct StateSample {
     let named = records.filter { $0.server != nil && $0.isState }
     let clearCount = named.count { record in
       // Among lines about elections, a record without a role shows less than those lines do.
-      let needsNoRole = !record.has(.role) && !hasOtherSteps
+      let isWholeState = record.has(.commitIndex) && !record.has(.event) && !record.describesStep
+      let needsNoRole = (!record.has(.role) || isWholeState) && !hasOtherSteps
       let showsRole = record.role != nil || record.hasList && (record[.role] != nil || needsNoRole)
-      return showsRole && record.has(.term) && !record.isVague(.term)
+      guard record.has(.term) else { return record.role != nil && record.hasList && isWholeState }
+      return showsRole && !record.isVague(.term)
     }
     let times = named.compactMap { $0.value(.time).flatMap { Timestamp.read($0.decoded.span)?.nanoseconds } }
     let steps = zip(times, times.dropFirst())

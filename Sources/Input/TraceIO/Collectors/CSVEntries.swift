@@ -72,7 +72,8 @@ final class CSVEntries: EntryReader {
       let texts = fields.indices.filter { fields[$0]?.isText == true || fields[$0]?.role == .body }
       guard let column = texts.min(by: { fields[$0]?.rank ?? 0 < fields[$1]?.rank ?? 0 }),
         best.titles.allSatisfy({
-          $0.count <= Self.titleLengthMaximum && $0.first?.isDigit != true && !$0.contains(UInt8(ascii: "="))
+          $0.count <= Self.titleLengthMaximum && $0.first?.isDigit != true
+            && !$0.contains(where: { $0.isOne(of: "={") })
         })
       else { return nil }
       (separator, titles, textColumn, length) = (best.separator, best.titles, column, end + 1)

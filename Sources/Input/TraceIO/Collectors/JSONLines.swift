@@ -21,11 +21,21 @@ struct JSONLines {
     let isLikely = [records, later].contains {
       $0.count { $0.evidence == .likely } * 2 > min(sample.count, Self.sampleCount)
     }
-    guard !certain.isEmpty || isLikely else { return nil }
+    guard !certain.isEmpty || isLikely, !Self.areStates(records) else { return nil }
     threshold = certain.isEmpty ? .weak : .certain
     marksEndsOfLines = certain.contains { $0.isFromDocker && $0.endsWithNewline }
     let isFromJournal = certain.contains { $0.fields[.collectedText] != nil && $0.fields[.process] != nil }
     isSearchResult = !marksEndsOfLines && !isFromJournal
+  }
+
+  /// Whether `log` is Raft's log, so that a record without a term is a damaged state and not a collector's.
+  private static func areStates(_ records: [JSONEntry]) -> Bool {
+    let logs = records.filter { $0.fields[.rawText] != nil }
+    let stateCount = logs.count { $0.evidence == .none }
+    let hasCollector = records.contains { record in
+      record.isFromDocker || record.fields.text.map { JSONEntry.isWholeLine($0.span) } == true
+    }
+    return stateCount > 0 && stateCount * 2 >= logs.count && !hasCollector
   }
 
   func unwrap(_ entry: inout CollectedEntry) {

@@ -17,7 +17,7 @@ extension PrintedValue {
   ///
   /// Whether those within them match is known only once its items are parsed.
   package struct Brackets {
-    /// The name of the type, without Go's `&` or EDN's `#`.
+    /// The name of the type, without Go's `&`, EDN's `#` or Elixir's `%`.
     package let type: ArraySlice<UInt8>
     package let opening: UInt8
     package let content: PrintedValue
@@ -30,7 +30,7 @@ extension PrintedValue {
   package var brackets: Brackets? {
     let span = bytes.span
     guard let last = bytes.last, last.isClosingBracket || last.is(">") else { return nil }
-    let start = span.skipping(from: 0) { $0.isOne(of: "&*#") }
+    let start = span.skipping(from: 0) { $0.isOne(of: "&*#%") }
     if last.is(">") { return angles(from: start) }
     let isSliceType = span.matches("[]", at: start) && span.count > start + 2
     var end = span.skipping(from: isSliceType ? start + 2 : start) { $0.continuesName || $0.isOne(of: "*") }
@@ -45,14 +45,19 @@ extension PrintedValue {
       type: slice(start..<end), opening: span[opening], content: part(opening + 1..<span.count - 1))
   }
 
-  /// Python writes `<Entry term=1>` and `<Role.LEADER: 3>`.
+  /// Python writes `<Entry term=1>` and `<Role.LEADER: 3>`, and Ruby `#<struct Entry term=1>` and `#<Entry:0x55d5 @term=1>`.
   private func angles(from start: Int) -> Brackets? {
     let span = bytes.span
     guard span.byte(start).is("<"), span.endOfAngles(at: start) == span.count else { return nil }
-    let end = span.skipping(from: start + 1, while: \.continuesName)
+    let word = span.skipping(from: start + 1, while: \.continuesName)
+    let hasKeyword = span.matches("<struct ", at: start) || span.matches("<data ", at: start)
+    let name = hasKeyword && span.byte(word + 1).isCapital ? word + 1 : start + 1
+    var end = span.skipping(from: name, while: \.continuesName)
+    while span.matches("::", at: end) { end = span.skipping(from: end + 2, while: \.continuesName) }
     guard span[end].isOne(of: " :") else { return nil }
-    return Brackets(
-      type: slice(start + 1..<end), opening: span[start], content: part(end + 1..<span.count - 1))
+    let content =
+      span.matches(":0x", at: end) ? span.skipping(from: end + 3, while: \.isHexadecimal) : end + 1
+    return Brackets(type: slice(name..<end), opening: span[start], content: part(content..<span.count - 1))
   }
 
   /// The items, if each has a key; nil for any other value.
@@ -120,7 +125,8 @@ extension PrintedValue {
     for _ in 0..<4 {
       guard let brackets = value.brackets, !brackets.type.isEmpty, !brackets.isList else { break }
       let afterType = value.bytes[brackets.type.endIndex]
-      if brackets.opening.is("<"), afterType.is(":") { return PrintedValue(brackets.type) }
+      let hasAddress = value.bytes[brackets.type.endIndex...].starts(with: ":0x".utf8)
+      if brackets.opening.is("<"), afterType.is(":"), !hasAddress { return PrintedValue(brackets.type) }
       let isWrapper = brackets.opening.is("(") || brackets.type.starts(with: "Optional".utf8)
       guard isWrapper, let only = value.items?.sole, only.key == nil else { break }
       value = only.value

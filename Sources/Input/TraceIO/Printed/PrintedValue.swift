@@ -67,11 +67,11 @@ package struct PrintedValue: Equatable, Sendable {
   /// What a quotation holds, as a value; any other value is itself.
   package var unquoted: PrintedValue { isQuoted ? PrintedValue(decoded) : self }
 
-  /// A whole number, also as `"3"`, `Some(3)`, a spreadsheet's `3.0` or Node's `3n`.
+  /// A whole number, also as `"3"`, `Some(3)`, `Cell { value: 3 }`, a spreadsheet's `3.0`, Node's `3n` or Go's `0x3`.
   package var number: Int? {
     if let number = bytes.span.wholeNumber { return number }
-    let inner = unwrapped.decoded
-    return inner.span.wholeNumber
+    let inner = held.decoded
+    return inner.span.wholeNumber ?? inner.span.shortHexadecimal
   }
 
   package var boolean: Bool? {
@@ -118,6 +118,14 @@ extension Span<UInt8> {
       || end + 1 == count && self[end].isOne(of: "nL")
     guard isWhole, let value = decimal(start..<end) else { return nil }
     return Int(start == 1 ? -value : value)
+  }
+
+  /// A longer one is an address.
+  fileprivate var shortHexadecimal: Int? {
+    guard 3...7 ~= count, matches("0x"), skipping(from: 2, while: \.isHexadecimal) == count else {
+      return nil
+    }
+    return Int(extracting(2..<count).decoded, radix: 16)
   }
 
   /// Decodes the escapes of all the notations; an unknown one stands for its letter.

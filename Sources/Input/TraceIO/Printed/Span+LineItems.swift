@@ -72,7 +72,8 @@ extension Span<UInt8> {
     guard self[i].isWhiteSpace else {
       return byte(i + 1).isWhiteSpace || i + 1 == count || key(at: i + 1)?.end != nil && !byte(i + 1).isDigit
     }
-    if endsTypeName(at: i, from: start) { return false }
+    let followsSize = matches(") [", at: i - 1) && byte(i - 2).isDigit
+    if followsSize || endsTypeName(at: i, from: start) { return false }
     let isChange = matches("-> ", at: i + 1) || matches("->", at: i - 2)
     return !isChange && !(self[start].isDigit && byte(i + 1).isDigit)
   }

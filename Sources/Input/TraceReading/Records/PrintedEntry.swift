@@ -31,3 +31,8 @@ package struct PrintedEntry {
     fields.indices.contains(place(of: column)) ? fields[place(of: column)].value.number : nil
   }
 }
+
+extension EntryLayout.Entry {
+  /// An entry of which only the place is known.
+  package static var unread: Self { Self() }
+}

@@ -4,21 +4,23 @@
 package struct PrintedList {
   /// Without the outer brackets.
   package let content: PrintedValue
-  private let hasBrackets: Bool
+  /// Nil if it has no brackets.
+  package let opening: UInt8?
+  /// Whether it is the language's word for no value, as Go's `nil` is.
+  package let isNull: Bool
   /// The entries of a map from indices to entries.
   private let indexed: [PrintedValue.Item]?
 
-  /// Nil for an object with named fields, and for a reference.
+  /// Nil for a reference, and for an object that does not wrap one whole list.
   package init?(_ value: PrintedValue) {
-    let list = value.unquoted.unwrapped
-    let brackets = list.brackets
-    hasBrackets = brackets != nil
-    content = list.isNothing ? PrintedValue([]) : brackets?.content ?? list
-    indexed = list.members
-    let hasNames = indexed?.contains { $0.key.flatMap { PrintedValue($0).number } == nil } == true
-    guard !hasNames, brackets?.opening.is("<") != true, hasBrackets || !list.isReference else { return nil }
-    if list.bytes.span.matches("[Array]") || list.bytes.span.matches("[Object]") { return nil }
+    guard let container = PrintedContainer(value.unquoted) else { return nil }
+    content = container.content
+    opening = container.opening
+    isNull = container.isNull
+    indexed = container.indexed
   }
+
+  private var hasBrackets: Bool { opening != nil }
 
   package var isMap: Bool { indexed != nil }
 
@@ -64,6 +66,8 @@ package struct PrintedList {
 
   private static func isElision(_ element: PrintedValue) -> Bool {
     let text = element.bytes.span
-    return text.matches("..") || text.matches("…") || text.byte(0).is("<") && text.byte(1).isDigit
+    let isCount =
+      text.byte(0).is("<") && text.byte(1).isDigit || text.matches("Array(") && element.number != nil
+    return text.matches("..") || text.matches("…") || isCount
   }
 }

@@ -14,7 +14,6 @@ package struct PrintedStateNotes: Hashable, Sendable {
   package var hasVotes = false
   /// The first line whose vote changes within a term to a server that is not known to be a candidate.
   package var changedVoteLine: Int?
-  package var unknownRoleLine: Int?
   /// The number that was taken for the role of leader.
   package var leaderCode: Int?
   /// A second key that could have the meaning of one that was read.

@@ -85,7 +85,6 @@ extension InputAccount {
       notes.hidesCommands
         ? "The entries' commands were not compared. Print their values, or name their field with --field command=NAME."
         : nil,
-      notes.unknownRoleLine.map { "The role at \(file):\($0) was not understood." },
       notes.changedVoteLine.map {
         "Possibly a second vote: the vote changes within a term at \(file):\($0). The field may also name the leader."
       },

@@ -333,13 +333,32 @@ package struct InconclusiveReason {
   private static func quoted(_ key: String) -> String { InputAccount.quoted(key) }
   private static func option(_ key: String) -> String { InputAccount.argument(key) }
 
+  private static func advice(onUnread key: String) -> String {
+    let meaning = Lexicon().sense(of: key)?.meaning
+    let problem =
+      meaning == .log
+      ? "has a value there that does not show each entry with its term. Print the whole log"
+      : "has a value there that is missing or not understood. Print it as \(plainForm(of: meaning))"
+    // A record needs its term, and a slot of a pattern is no field.
+    let canBeIgnored = meaning != .term && !key.hasPrefix("{")
+    return problem + (canBeIgnored ? ", or add --field ignore=\(option(key))." : ".")
+  }
+
+  private static func plainForm(of meaning: FieldMeaning?) -> String {
+    switch meaning {
+    case .role?: "“leader”, “candidate” or “follower”"
+    case .vote?: "the server's name"
+    case .term?, .commitIndex?: "a number"
+    default: "a plain value"
+    }
+  }
+
   private static func advice(_ cause: UnreadElectionLines.Cause) -> String {
     switch cause {
     case .unreadState: "is malformed or too long. Repair or remove the record."
     case .unplacedLog:
       "has a log that is compacted, damaged or shorter than its commit index. Print lastLogIndex too, or give the entries consecutive indices."
-    case .unreadField(let key):
-      "has a value there that is not understood, or lists only a part. Print the whole value, or add --field ignore=\(option(key))."
+    case .unreadField(let key): advice(onUnread: key)
     case .missingField: "is the first such record."
     case .absentField: "is the first record. Compare its fields with the name after --field."
     case .numberedRoles: "is the first such record. Print the roles as words, such as “leader”."

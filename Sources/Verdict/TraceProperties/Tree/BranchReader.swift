@@ -20,6 +20,7 @@ struct BranchReader {
     if event.isStart { undoCampaigns(event, context, &tree) }
     if let log = event.candidateLog { add(log, event, context, &tree) }
     addLeadersLog(event, context, &tree)
+    if event.kind == .observed { addLeadersLength(event, &tree) }
     event.forEachLeadership { add($0, event, context, &tree) }
     if presumedTerm != nil { testPresumedTerm(event, &tree) }
     if let won = context.state.wonCandidacy {
@@ -72,6 +73,18 @@ struct BranchReader {
     else { return }
     latestOwnLog = (term, end)
     tree[term][event.server].own[context.slot, default: CampaignLog()].take(end, event.witness(.logEnd(end)))
+  }
+
+  /// A leader only appends, so it was elected with no more entries than it has.
+  private func addLeadersLength(_ event: TraceEvent, _ tree: inout EntryTree) {
+    let end = event.observation.logEnd
+    guard end.index.isKnown, !end.term.isKnown, event.shownRole == .leader, let term = event.termAfter,
+      tree[term][event.server].bound == nil
+    else { return }
+    // A log that is shorter than its own commit index is probably compacted.
+    guard event.observation.commitIndex.value ?? .zero <= end.index.value ?? .zero else { return }
+    tree[term][event.server].bound = ElectedLog(
+      end: end, isExact: false, isPath: false, indexProof: [event.witness(.logEnd(end))], termProof: [])
   }
 
   private mutating func add(

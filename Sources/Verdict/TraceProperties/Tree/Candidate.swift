@@ -9,6 +9,8 @@ struct Candidate {
   var own: [Int: CampaignLog] = [:]
   /// From its earlier appends.
   var carried: CarriedLog.End?
+  /// From its first state as leader that shows the length of its log, but not its last term.
+  var bound: ElectedLog?
   /// The last entry of an earlier term that its requests name; its vote requests may have understated its log.
   var inherited: LogPosition?
   /// The first entry that it created as leader.

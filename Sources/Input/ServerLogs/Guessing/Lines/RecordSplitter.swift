@@ -3,8 +3,6 @@ struct RecordFields {
   var isRecord = false
   var role: Role?
   var answer: Bool?
-  /// Whether a term is something other than a number.
-  var hasInvalidTerm = false
   /// The places of the values among the line's pieces.
   var places: [FieldMeaning: Int] = [:]
   /// The key of each meaning, as the log writes it.
@@ -133,9 +131,7 @@ struct RecordSplitter {
     case .granted:
       fields.answer = Lexicon.answer(word: digits)
       return fields.answer.map { .text("\($0)") }
-    case .term, .messageTerm, .index, .commitIndex, .appliedIndex:
-      if name == .term, number == nil, !isNothing { fields.hasInvalidTerm = true }
-      return number
+    case .term, .messageTerm, .index, .commitIndex, .appliedIndex: return number
     case .command: return .command(value)
     case .server, .possibleServer, .peer, .sender, .receiver, .candidate, .leader, .vote, .group:
       let isEverybody = ["all", "broadcast", "true", "false"].contains(value.lowercased())

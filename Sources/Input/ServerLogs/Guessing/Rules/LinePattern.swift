@@ -31,6 +31,8 @@ package struct LinePattern: Sendable {
   let rule: LineRule
   /// The meaning of each placeholder.
   private var meanings: [FieldMeaning?] = []
+  /// For a state, the template once for each slot of a term, a role, a vote or a commit index, with any text in that slot.
+  private var loosened: [(meaning: FieldMeaning, template: Template)] = []
   /// The pattern, if it is one word, which stands for the whole name of a record.
   private(set) var recordName: String?
 
@@ -53,6 +55,12 @@ package struct LinePattern: Sendable {
       if case .field(let field) = $0.target { .field(field) } else { .ignored }
     }
     rule = LineRule(slots: slots, events: kind.event.asList, isPart: true)
+    for meaning in RecognizedFields.meanings
+    where kind == .state && meaning != .log && meanings.contains(meaning) {
+      var others: [FieldMeaning?] = []
+      let part = try Self.part(for: pattern[...], kind, loosening: meaning, &others)
+      if let template = try? parser.template(part) { loosened.append((meaning, template)) }
+    }
     let mayBeAnyText = [.leader, .candidate, .follower, .start, .any].contains(kind)
     if !mayBeAnyText, pattern.allSatisfy({ $0.isWordByte || $0.is("-") }) {
       recordName = pattern.span.decoded
@@ -70,14 +78,28 @@ package struct LinePattern: Sendable {
     template.values(within: text, lists: lists).map(meanings(of:))
   }
 
+  /// The values of a line that has the pattern but for one slot, which holds one value of another form.
+  func valuesWithOneMisfit(in text: [UInt8]) -> [(meaning: FieldMeaning, value: PrintedValue)]? {
+    for (loose, template) in loosened {
+      guard let values = template.values(within: text, lists: lists).map(meanings(of:)) else { continue }
+      let fits = values.allSatisfy { meaning, value in
+        if meaning == loose { return value.split()?.count ?? 1 <= 1 || value.brackets != nil }
+        return meaning != .role || value.printedRole.role != nil || value.number != nil
+      }
+      if fits { return values }
+    }
+    return nil
+  }
+
   func meanings(of values: [String]) -> [(meaning: FieldMeaning, value: PrintedValue)] {
     zip(meanings, values).compactMap { meaning, value in meaning.map { ($0, PrintedValue(text: value)) } }
   }
 
   /// Renames the slots, and doubles each brace that opens none.
-  private static func part(for pattern: ArraySlice<UInt8>, _ kind: Kind, _ meanings: inout [FieldMeaning?])
-    throws(MappingFault) -> String
-  {
+  private static func part(
+    for pattern: ArraySlice<UInt8>, _ kind: Kind, loosening loose: FieldMeaning? = nil,
+    _ meanings: inout [FieldMeaning?]
+  ) throws(MappingFault) -> String {
     var part: [UInt8] = []
     var rest = pattern
     while let byte = rest.popFirst() {
@@ -98,7 +120,7 @@ package struct LinePattern: Sendable {
           found: "{\(name)\(next.is("}") ? "}" : "")", expected: "\(names) at most once each, or {_}")
       }
       meanings.append(meaning)
-      part += (meaning.map(kind.placeholder) ?? "_").utf8
+      part += (meaning.flatMap { $0 == loose ? nil : kind.placeholder(for: $0) } ?? "_").utf8
       rest = rest.dropFirst(name.utf8.count)
     }
     return String(decoding: part, as: UTF8.self)

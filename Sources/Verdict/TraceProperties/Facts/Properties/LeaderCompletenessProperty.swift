@@ -81,7 +81,7 @@ struct LeaderCompletenessProperty: FactProperty {
     guard !earlier.isEmpty || !older.isEmpty else { return }
     let logs = tree.electedLogs(of: leader, in: branch)
     let inherited = branch[leader.server].inherited
-    for log in logs {
+    for log in logs + branch[leader.server].bound.asList {
       for committed in earlier + older where tree.holds(log, committed.entry) == false {
         let reachesEntry =
           inherited.map { $0.index >= committed.index && $0.term >= committed.term ?? .zero } ?? false
