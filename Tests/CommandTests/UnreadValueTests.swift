@@ -242,4 +242,18 @@ struct UnreadValueTests {
     let outcome = try check(lines + ["event=change node=2 \(fields)"], "--trust-guess")
     #expect(outcome.words.contains("“\(key)” could not be read run.txt:5 "), "\(outcome)")
   }
+
+  @Test(arguments: [
+    ("role", "node 2 became ??? for term 1"), ("vote", "node 2 voted for node [Object] in term 1"),
+    ("term", "node 2 voted for node 3 in term ???"),
+  ])
+  func `An unreadable word of a guessed sentence is cited`(slot: String, line: String) throws {
+    let lines = [
+      "node 1 started election for term 1", "node 2 voted for node 1 in term 1",
+      "node 1 became leader for term 1",
+    ]
+    #expect(try check(lines, "--trust-guess").status == 0)
+    let outcome = try check(lines + [line], "--trust-guess")
+    #expect(outcome.words.contains("“{\(slot)}” could not be read run.txt:4 "), "\(outcome)")
+  }
 }

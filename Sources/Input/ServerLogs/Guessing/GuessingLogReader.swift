@@ -41,6 +41,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
   private var sampler = StepSampler()
   private var unreadVotes = UnreadVotes()
   private var unreadValues = UnreadValues()
+  private var unreadWords = UnreadWords()
   private var namelessRequests = NamelessRequests()
   /// The shapes whose fields have been noted.
   private var notedShapes: Set<Int> = []
@@ -182,9 +183,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
       logs.habits.apply(to: &match)
       var record = Record(line: line, rule: match?.rule)
       tally.note(line, readBy: match?.rule, at: lineOfFile)
-      if let unread = unreadValues.consider(line, at: lineOfFile) {
-        tally.unreadElectionLines.add(.unreadField(key: unread.key), line: unread.line)
-      }
+      noteUnreadValue(of: line, readBy: match?.rule)
       noteRecord(line, match)
       if logs.mapping.statedRules != nil {
         tally.note(leaderLines.kind(of: bytes), hasRule: match != nil, at: lineOfFile)
@@ -209,6 +208,14 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     guard let joint = TornLine.secondPrint(in: bytes) else { return splitter.split(bytes) }
     let parts = splitter.split(bytes.extracting(first: joint)) + splitter.split(bytes.extracting(joint...))
     return parts.allSatisfy { logs.rules.match($0)?[.event(.server)] != nil } ? parts : splitter.split(bytes)
+  }
+
+  private mutating func noteUnreadValue(of line: GuessedLine, readBy rule: LineRule?) {
+    let place = lineOfFile
+    var unread = unreadValues.consider(line, at: place)
+    if unread == nil { unread = unreadWords.consider(line, readBy: rule, at: place) }
+    guard let unread else { return }
+    tally.unreadElectionLines.add(.unreadField(key: unread.key), line: unread.line)
   }
 
   private mutating func noteRecord(_ line: GuessedLine, _ match: RuleMatch?) {

@@ -347,7 +347,7 @@ package struct InconclusiveReason {
   private static func plainForm(of meaning: FieldMeaning?) -> String {
     switch meaning {
     case .role?: "“leader”, “candidate” or “follower”"
-    case .vote?: "the server's name"
+    case .vote?, .candidate?: "the server's name"
     case .term?, .commitIndex?: "a number"
     default: "a plain value"
     }

@@ -43,7 +43,7 @@ struct UnreadValues {
     case .commitIndex: return value.isNothing ? nil : value.number != nil
     case .role:
       return line.fields.role != nil ? true : value.isNothing || value.printedRole.isDown ? nil : false
-    case .vote:
+    case .vote, .candidate:
       guard let name = value.serverName else { return value.held.isNothing ? nil : false }
       return PrintedVotes.meansNobody(name) ? nil : PrintedVotes.mayBeName(name)
     default: return nil
