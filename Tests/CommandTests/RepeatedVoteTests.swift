@@ -36,6 +36,12 @@ struct RepeatedVoteTests {
     #expect(try check(lines, options)["verdict"] == .string("conforms"))
   }
 
+  @Test func `A vote that a restart has loaded still binds its server`() throws {
+    let rival = Self.state("c", 2, "candidate", vote: "c")
+    let lines = [Self.secondVote, rival, Self.restart, Self.state("b", 2, "follower", vote: "c")]
+    #expect(try check(lines, "")["verdict"] == .string("violates"))
+  }
+
   @Test func `A vote that is given again only after the election does not support it`() throws {
     let lines = Self.election + [Self.secondVote, Self.restart]
     #expect(try check(lines, Self.promises)["verdict"] == .string("violates"))

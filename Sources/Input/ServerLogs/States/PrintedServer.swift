@@ -13,8 +13,6 @@ struct PrintedServer {
   private var lastIndex = LogIndex.zero
   /// A vote that the program did not clear when its term ended.
   private var oldVote: String?
-  /// Such a vote of the previous process, with the term in which it was last printed.
-  private var storedOldVote: (term: Int?, server: String?)?
   private var vote: String?
   /// The number of elections and commits that the file had shown at its latest event.
   var decisionCount = 0
@@ -33,13 +31,6 @@ struct PrintedServer {
     var mayPreVote = false
     /// Whether a commit was left out that is wrong only if the index counts from 1.
     var withholdsCommit = false
-  }
-
-  /// The server after a restart, which may load a vote that is left over from an earlier term.
-  var restarted: PrintedServer {
-    var server = PrintedServer()
-    server.storedOldVote = (record[.term], oldVote)
-    return server
   }
 
   func isRepeated(by new: StateRecord) -> Bool {
@@ -196,7 +187,6 @@ struct PrintedServer {
       oldVote = record.isUnreadable(.vote) ? vote ?? oldVote : printed
       vote = nil
     }
-    if let stored = storedOldVote.take(), stored.term == new[.term] { oldVote = stored.server }
     if new.role == .candidate || new.role == .leader { vote = vote ?? new.server }
     if vote == nil, let printed = new.value(.vote), printed.serverName == nil || printed.number == -1 {
       reading.observation.votedFor = .known(nil)

@@ -186,7 +186,7 @@ package struct PrintedStateReader: TraceReader {
     }
     let showsRestart = stopped.remove(owner) != nil || record.namesRestart
     var server =
-      servers.removeValue(forKey: owner).map { showsRestart ? $0.restarted : $0 } ?? PrintedServer()
+      servers.removeValue(forKey: owner).flatMap { showsRestart ? nil : $0 } ?? PrintedServer()
     defer { servers[owner] = server }
     // A repetition shows that the server has had no part in a decision since its previous record.
     if server.decisionCount == decisionCount, server.isRepeated(by: record) { return }
