@@ -10,7 +10,7 @@ extension CheckReport {
     let ofSteps = ownRefutations.map { (group: $0.group, line: Optional($0.position)) }
     let found = (ofProperties + ofSteps).filter { !omitted.contains($0.group) }
     var safety = CheckedSafety()
-    safety.isInDoubt = findsViolation && !found.isEmpty || suspicion != nil
+    safety.isViolationSuspected = suspectsViolation && !found.isEmpty || suspicion != nil
     guard verdict == .violates else { return safety }
     safety.proofs = found.compactMap { group, line in line.map { .init(in: group, endingAt: $0) } }
     return safety

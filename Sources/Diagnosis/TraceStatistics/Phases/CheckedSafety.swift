@@ -14,8 +14,7 @@ package struct CheckedSafety {
   }
 
   package var proofs: [Proof] = []
-  /// Whether a violation is proven or suspected in any lifetime of the cluster.
-  package var isInDoubt = false
+  package var isViolationSuspected = false
 
   package init() {}
 }

@@ -100,7 +100,7 @@ struct FinalPhase {
     if hasUnexplainedSigns { return .unexplained }
     if let blindness = Phase.Blindness.ofInput(statistics, isPaste: open.isPaste) { return blindness }
     if isRecoveryUnfinished { return .noLeader }
-    return safety.isInDoubt && violation == nil && faults.isEmpty ? .safetyInDoubt : nil
+    return safety.isViolationSuspected && faults.isEmpty ? .suspectedViolation : nil
   }
 
   /// Whether an operator began a new lifetime of the cluster, in which no line shows a leader yet.

@@ -50,8 +50,8 @@ package struct Phase: Sendable {
     case serverInDoubt
     /// Servers log symptoms or errors for which the logs show no fault.
     case unexplained
-    /// A violation is suspected, or is proven for an earlier lifetime.
-    case safetyInDoubt
+    /// The check suspects a violation that it cannot prove.
+    case suspectedViolation
   }
 
   /// On the common clock; it tells no time unless `isDated`.
@@ -83,7 +83,7 @@ package struct Phase: Sendable {
     // A leader is no sign of health after a violation.
     if faults.contains(where: \.isViolation) { return .fault }
     guard faults.isEmpty else { return leader == .unknown ? .fault : .degraded }
-    guard blindness != .safetyInDoubt else { return nil }
+    guard blindness != .suspectedViolation else { return nil }
     return isShutDown || showsEveryFault ? .noFault : nil
   }
 

@@ -100,7 +100,7 @@ extension Phase.Blindness {
     case .allStopped:
       "All servers probably stopped at about that time, as in a power cut, and no line shows when."
     case .serverInDoubt: "The logs do not show that every server took part at that time."
-    case .safetyInDoubt: "The logs suggest a violation of Raft, and do not show whether its effects last."
+    case .suspectedViolation: "The logs suggest a violation of Raft, but do not prove it."
     case .noLines: "No line was logged at that time."
     case .noLeader: "No line shows a leader at that time."
     case .unexplained: "The logs do not show whether the errors that they end with affect Raft."
