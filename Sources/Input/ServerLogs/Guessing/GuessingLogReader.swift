@@ -184,6 +184,7 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
       var record = Record(line: line, rule: match?.rule)
       tally.note(line, readBy: match?.rule, at: lineOfFile)
       noteUnreadValue(of: line, readBy: match?.rule)
+      if unreadValues.hidesVote || unreadWords.hidesVote(line) { continue }
       noteRecord(line, match)
       if logs.mapping.statedRules != nil {
         tally.note(leaderLines.kind(of: bytes), hasRule: match != nil, at: lineOfFile)

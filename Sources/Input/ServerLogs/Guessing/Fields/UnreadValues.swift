@@ -7,12 +7,15 @@ struct UnreadValues {
     let key: ObjectIdentifier
   }
 
+  /// Whether the latest line has an unreadable vote, which must not be taken for a server's name.
+  private(set) var hidesVote = false
   private var read: Set<Kind> = []
   /// The first line of each kind that has only had unreadable values.
   private var pending: [Kind: Int] = [:]
 
   /// The key and the line of an unreadable value that this line has, or shows an earlier one to have had.
   mutating func consider(_ line: GuessedLine, at number: Int) -> (key: String, line: Int)? {
+    hidesVote = false
     guard let record = line.record else { return nil }
     for field in record.fields {
       guard let meaning = field.meaning, field.key.depth == 1 || meaning == .term,
@@ -23,6 +26,7 @@ struct UnreadValues {
         if read.count < RuleBook.shapeCountMaximum { read.insert(kind) }
         if !pending.isEmpty, let first = pending.removeValue(forKey: kind) { return (field.key.path, first) }
       } else if read.contains(kind) || Self.isUnmistakable(field.key, as: meaning) {
+        hidesVote = meaning == .vote || meaning == .candidate
         return (field.key.path, number)
       } else if pending.count < RuleBook.shapeCountMaximum, pending[kind] == nil {
         pending[kind] = number

@@ -3,6 +3,7 @@ struct UnreadWords {
   private static let wordCountMaximum = 40
 
   private var shapes: Set<Int> = []
+  private var shapesWithUnreadVote: Set<Int> = []
   /// The meaning of the value that is left out of each outline.
   private var read: [Int: FieldMeaning] = [:]
   /// The first line of each outline that has only had unreadable values.
@@ -22,6 +23,7 @@ struct UnreadWords {
     for place in words.indices {
       if Self.isUnreadable(words[place]) {
         let outline = Self.outline(of: words, without: place)
+        if read[outline] == .vote { shapesWithUnreadVote.insert(line.shape.digest) }
         if let meaning = read[outline] { return (Self.slot(meaning), number) }
         if pending.count < RuleBook.shapeCountMaximum, pending[outline] == nil { pending[outline] = number }
       } else if let meaning = Self.meaning(at: place, of: words, kinds) {
@@ -31,6 +33,11 @@ struct UnreadWords {
       }
     }
     return nil
+  }
+
+  /// Whether a line has an unreadable vote, which must not be taken for a server's name.
+  func hidesVote(_ line: GuessedLine) -> Bool {
+    !shapesWithUnreadVote.isEmpty && shapesWithUnreadVote.contains(line.shape.digest)
   }
 
   private static func slot(_ meaning: FieldMeaning) -> String { "{\(meaning.optionName)}" }
