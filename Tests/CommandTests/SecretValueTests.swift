@@ -105,6 +105,20 @@ struct SecretValueTests {
     "node=\(server) term=1 role=\(role) log=\(log)"
   }
 
+  @Test(arguments: ["check", "convert", "view --no-open -o -"])
+  func `An ordinary word is masked in a pair with the name of a password`(command: String) throws {
+    func output(name: String) throws -> String {
+      let lines = [(1, "leader", "zebrafish"), (2, "follower", "zebrafowl")].map { server, role, word in
+        #"{"id":\#(server),"term":1,"role":"\#(role)","commitIndex":1,"log":[[1,"k","v"],[1,"\#(name)","\#(word)"]]}"#
+      }
+      let sandbox = try Sandbox()
+      try sandbox.write(lines.joined(separator: "\n") + "\n", to: "run.jsonl")
+      return try sandbox.run("raft-trace \(command) run.jsonl").output
+    }
+    #expect(try output(name: "animal").contains("zebrafish"))
+    #expect(try !output(name: "password").contains("zebraf"))
+  }
+
   private static let entries = [
     #"{"term":1,"command":{"key":"db/NAME","value":"VALUE#","op":"put"}}"#,
     #"{"term":1,"key":"db/NAME","value":"VALUE#"}"#,

@@ -111,9 +111,19 @@ struct SecretPair {
     let looksSecret = (hasVerb || isPath || isString) && (form.isPassword || form.isToken)
     // A list of paths or a sentence may also go on after a path.
     let isPlainItem = !text.bytes[item].contains { $0.isOne(of: "/=") } && !text.has(" ", at: item.upperBound)
-    let isStored =
-      quoted != nil ? hasVerb || isPath && isString && isPlainItem : hasVerb && isPath && isPlainItem
+    // A longer list that has the word is probably one of names.
+    let endsTuple = text.has(oneOf: ")]", at: text.quoteEnd(at: item.upperBound) ?? item.upperBound)
+    let isPasswordPair = field == .password && isString && endsTuple && !followsString(first)
+    let isStoredString = hasVerb || isPasswordPair || isPath && isString && isPlainItem
+    let isStored = quoted != nil ? isStoredString : hasVerb && isPath && isPlainItem
     return looksSecret || isStored ? field.secret(in: item, of: text, mayBeProse: false) : nil
+  }
+
+  /// Whether another string of the same list precedes the one whose content begins at an offset.
+  private func followsString(_ offset: Int) -> Bool {
+    var end = offset - 1
+    while text.has(oneOf: "\\, ", at: end - 1) { end -= 1 }
+    return text.has(oneOf: "\"'", at: end - 1)
   }
 
   /// Whether the item before an offset, or the function that is called, stores a value.
