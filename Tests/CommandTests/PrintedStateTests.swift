@@ -142,7 +142,8 @@ struct PrintedStateTests {
   }
 
   @Test(arguments: [
-    (#""term":1,"currentTerm":2,"role":"leader""#, "“currentTerm” could be the term too"),
+    (#""term":1,"currentTerm":2,"role":"leader""#, "“term” could be the term too"),
+    (#""currentTerm":2,"term":1,"role":"leader""#, "“term” could be the term too"),
     (#""term":1,"role":2"#, "Role 2 is probably leader"),
   ])
   func `Unclear fields remain a guess`(fields: String, remark: String) throws {
