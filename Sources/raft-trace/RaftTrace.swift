@@ -54,7 +54,7 @@ struct RaftTrace: ParsableCommand {
       exit(withError: Console.fail("cannot read the command line; mount /proc and try again", .internalError))
     }
     Allocator.returnLargeBlocks()
-    KnownSecrets.begin()
+    KnownSecrets.begin(in: SharedSecrets())
     var command: (any Subcommand.Type)?
     do {
       let words = try CommandChoice.completing(Array(CommandLine.arguments.dropFirst()))

@@ -1,26 +1,34 @@
-import Synchronization
-
 /// The secrets that were recognized in the input, so that `SecretMask` finds them in any other spelling and place.
 ///
 /// They belong to the process, as pseudonyms do, and only the command line calls `begin`. Only digests are kept, and the
 /// oldest are forgotten once there are many.
 package enum KnownSecrets {
-  private struct State {
-    var recent = SecretDigests()
-    var older = SecretDigests()
+  package struct Table: Sendable {
+    fileprivate var recent = SecretDigests()
+    fileprivate var older = SecretDigests()
     /// The names of servers, groups and files, without which no report could be read.
-    var names: Set<PayloadHash> = []
+    fileprivate var names: Set<PayloadHash> = []
+
+    package init() {}
+
+    package var isEmpty: Bool { recent.count == 0 && older.count == 0 }
   }
 
-  private static let hasBegun = Atomic(false)
-  private static let hasAny = Atomic(false)
-  private static let state = Locked(State())
+  /// Shares the table between threads, which this target has no means to do.
+  package protocol Store: Sendable {
+    var isEmpty: Bool { get }
+    func withTable<Result>(_ body: (inout Table) -> Result) -> Result
+  }
+
+  /// Written once, before the process starts a thread.
+  nonisolated(unsafe) private static var store: (any Store)?
   private static let generationMaximum = 1 << 15
 
-  package static func begin() { hasBegun.store(true, ordering: .relaxed) }
+  /// Begins to remember secrets; call it before any input is read.
+  package static func begin(in store: some Store) { self.store = store }
 
-  static var isActive: Bool { hasBegun.load(ordering: .relaxed) }
-  static var isEmpty: Bool { !hasAny.load(ordering: .relaxed) }
+  static var isActive: Bool { store != nil }
+  static var isEmpty: Bool { store?.isEmpty ?? true }
 
   static func add(_ spellings: [ArraySlice<UInt8>]) {
     // A string that goes on in the next line probably lacks its closing mark.
@@ -34,14 +42,13 @@ package enum KnownSecrets {
   private static func add(_ spelling: ArraySlice<UInt8>) {
     let text = ScannedText(Array(spelling))
     let value = SecretDigests.unquoted(PlainSpelling(folding: text)?.bytes ?? text.bytes)
-    state.withLock { state in
+    store?.withTable { state in
       if state.recent.count >= generationMaximum {
         state.older = state.recent
         state.recent = SecretDigests()
       }
       state.recent.insert(value)
     }
-    hasAny.store(true, ordering: .relaxed)
   }
 
   /// Keeps a name and its parts readable, even if one of them is also a secret.
@@ -49,7 +56,7 @@ package enum KnownSecrets {
     guard isActive else { return }
     let parts = [name[...]] + name.split { $0.isOne(of: ".:@/") } + name.split { !$0.isAlphanumeric }
     let digests = parts.map { PayloadHash(of: $0.span) }
-    state.withLock { $0.names.formUnion(digests) }
+    store?.withTable { $0.names.formUnion(digests) }
   }
 
   /// Where a text has known secrets, in no order.
@@ -64,7 +71,8 @@ package enum KnownSecrets {
   }
 
   private static func ranges(inSpelling text: ScannedText, isCommand: Bool) -> [Range<Int>] {
-    state.withLock { state in
+    guard let store else { return [] }
+    return store.withTable { state in
       var ranges = state.recent.ranges(in: text) + state.older.ranges(in: text)
       if isCommand { ranges += state.recent.ordinaryRanges(in: text) + state.older.ordinaryRanges(in: text) }
       return ranges.filter { range in
