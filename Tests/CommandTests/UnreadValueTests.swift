@@ -220,14 +220,113 @@ struct UnreadValueTests {
     #expect(outcome.words.contains("“\(key)” could not be read run.txt:4 "), "\(outcome)")
   }
 
-  @Test func `A vote may name a server by its address, or one without records`() throws {
-    let lines = [
-      "node=a term=1 role=candidate log=[] vote=10.0.0.1:80",
-      "node=b term=1 role=follower log=[] vote=10.0.0.1:80",
-      "node=a term=1 role=leader log=[] vote=10.0.0.1:80",
-      "node=b term=2 role=follower log=[] vote=10.0.0.3:80",
+  @Test(arguments: [
+    ("3,1", "role"), ("3,1,,,,", "role"), ("3,1,follower", "vote"), ("3,1,follower,[],0", "vote"),
+  ])
+  func `A row that ends early is cited`(row: String, key: String) throws {
+    let rows = [
+      "node,term,role,log,commit,vote", "1,1,candidate,[],0,1", "2,1,follower,[],0,", "1,1,leader,[],0,1",
     ]
-    #expect(try check(lines).status == 0)
+    #expect(try check(rows + ["# the end, at last"]).status == 0)
+    let outcome = try check(rows + [row])
+    #expect(outcome.words.contains("“\(key)” could not be read run.txt:5 "), "\(outcome)")
+  }
+
+  @Test(arguments: [
+    (Field.log, "[(1, 'x1'), (-3, 'x2')]"), (.log, "[(1, 'x1'), (0, 'x2')]"),
+    (.log, "[(-3, 'x1'), (1, 'x2')]"),
+    (.commit, "-7"), (.vote, "-5"), (.term, "-1"), (.term, "-4"),
+  ])
+  func `A number that no server can have is cited`(field: Field, value: String) throws {
+    let states = Self.run(isFaulty: false)
+    let records = states.enumerated().map {
+      Self.record($1, Notation(entry: "(<term>, 'x<index>')"), replacing: $0 == 9 ? [field: value] : [:])
+    }
+    let outcome = try check(records)
+    let key = field == .vote ? "voted_for" : field.rawValue
+    #expect(outcome.words.contains("“\(key)” could not be read run.txt:10 "), "\(outcome)")
+    #expect(!outcome.words.contains("No term was found"), "\(outcome)")
+  }
+
+  /// Server 2 votes for server 1, and in the faulty run for server 3 too.
+  private static func election(none: String, first: String, third: String, isFaulty: Bool) -> [String] {
+    let records = [
+      (1, 0, "follower", none), (2, 0, "follower", none), (3, 0, "follower", none),
+      (1, 1, "candidate", first), (2, 1, "follower", none), (2, 1, "follower", first),
+      (3, 1, "candidate", third),
+      (2, 1, "follower", isFaulty ? third : first), (1, 1, "leader", first),
+    ]
+    return records.map { "{id: \($0), term: \($1), role: \($2), votedFor: \($3), log: [], commit: 0}" }
+  }
+
+  @Test(arguments: [
+    ("''", "'localhost:8001'", "'localhost:8003'"), ("null", "alpha", "gamma"), ("0", "8001", "8003"),
+    ("NO_VOTE", "1", "3"), ("—", "1", "3"), ("keiner", "1", "3"), ("UNSET", "alpha", "gamma"),
+    ("[]", "1", "3"),
+    ("OptionalInt.empty", "OptionalInt[1]", "OptionalInt[3]"),
+  ])
+  func `Votes are read in the program's own words`(none: String, first: String, third: String) throws {
+    let correct = try check(Self.election(none: none, first: first, third: third, isFaulty: false))
+    #expect(correct.status == 0, "\(correct)")
+    let faulty = try check(Self.election(none: none, first: first, third: third, isFaulty: true))
+    #expect(faulty.status == 1 && faulty.words.contains("run.txt:8 "), "\(faulty)")
+  }
+
+  @Test func `A vote may name a server by its address, or one without records`() throws {
+    func lines(_ first: String, _ other: String) -> [String] {
+      [
+        "node=a term=1 role=candidate log=[] vote=\(first)",
+        "node=b term=1 role=follower log=[] vote=\(first)",
+        "node=a term=1 role=leader log=[] vote=\(first)", "node=b term=2 role=follower log=[] vote=\(other)",
+      ]
+    }
+    #expect(try check(lines("10.0.0.1:80", "10.0.0.1:80")).status == 0)
+    #expect(try check(lines("a", "c")).status == 0)
+    // This address may be that of any server.
+    let untied = try check(lines("10.0.0.1:80", "10.0.0.3:80"))
+    #expect(untied.words.contains("“vote” could not be read run.txt:4 "), "\(untied)")
+  }
+
+  @Test func `The vote that a pre-candidate keeps is not its own name`() throws {
+    let lines = [
+      "node=1 term=1 role=leader log=[] vote=alpha", "node=2 term=1 role=follower log=[] vote=alpha",
+      "node=2 term=1 role=candidate log=[] vote=alpha", "node=2 term=2 role=candidate log=[] vote=beta",
+      "node=1 term=2 role=follower log=[] vote=beta",
+    ]
+    let outcome = try check(lines)
+    #expect(outcome.status == 0, "\(outcome)")
+  }
+
+  @Test(arguments: [
+    "Observer", "StateObserver", "Learner", "NON_VOTER", "PreCandidate", "Shutdown", "STATE_SHUTDOWN",
+  ])
+  func `The other roles of libraries are read`(role: String) throws {
+    let first = Self.record(State(3, 0, role, nil, [], 0), Notation())
+    let outcome = try check([first] + Self.run(isFaulty: false).map { Self.record($0, Notation()) })
+    #expect(outcome.status == 0, "\(outcome)")
+  }
+
+  /// Each record has a field `state` and no role.
+  private func checkStates(_ value: (State) -> String) throws -> Sandbox.Outcome {
+    let notation = Notation(
+      record: "node=<server> term=<term> state=<role> log=<log> commit=<commit>", entry: "<term>")
+    return try check(
+      Self.run(isFaulty: false).map { Self.record($0, notation, replacing: [.role: value($0)]) })
+  }
+
+  @Test(arguments: [("{x: 1}", "{x: 1}"), ("{}", "{'x': 'a'}"), ("map[]", "map[x:1]"), ("[]", "['a']")])
+  func `A state machine is no role`(initial: String, later: String) throws {
+    let outcome = try checkStates { $0.commit > 0 ? later : initial }
+    #expect(outcome.status == 0 && outcome.words.contains("elections were not checked"), "\(outcome)")
+    #expect(outcome.words.contains("No role was read: “state”"), "\(outcome)")
+  }
+
+  @Test(arguments: [
+    "{code: #}", "[#]", "State(#)", "{}", "[Getter]", "{x: [Object]}", "Mutex { data: <locked> }",
+  ])
+  func `A state that may hide the role is cited`(value: String) throws {
+    let outcome = try checkStates { value.replacing("#", with: "\($0.role.count)") }
+    #expect(outcome.status == 2 && outcome.words.contains("If it is the role, print it as"), "\(outcome)")
   }
 
   @Test(arguments: [

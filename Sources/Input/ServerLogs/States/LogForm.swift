@@ -36,12 +36,16 @@ enum LogForm {
   func admits(_ log: [EntryLayout.Entry]) -> Bool {
     let entries = log.dropFirst(log.first?.mayBeSentinel == true ? 1 : 0)
     switch self {
-    // The unused places of an array are blank.
-    case .terms: return entries.allSatisfy { $0.term != nil && ($0.term != 0 || !$0.isBlank) }
+    case .terms: return log.first?.term ?? 0 >= -1 && Self.haveTerms(entries)
     case .commands: return entries.allSatisfy { !$0.hidesCommand }
     case .lengths: return true
     case .opaque: return log.isEmpty
     }
+  }
+
+  /// Term 0 counts only before the first real term, and with a command: the unused places of an array are blank.
+  private static func haveTerms(_ entries: ArraySlice<EntryLayout.Entry>) -> Bool {
+    entries.drop { $0.term == 0 && !$0.isBlank }.allSatisfy { $0.term ?? 0 > 0 }
   }
 }
 

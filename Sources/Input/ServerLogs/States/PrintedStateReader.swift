@@ -221,7 +221,8 @@ package struct PrintedStateReader: TraceReader {
 extension StateRecord {
   /// Whether the line ends within its role.
   fileprivate var hasCutRole: Bool {
-    role == nil && value(.role).map { "leader".hasPrefix($0.text.lowercased()) } == true
+    role == nil
+      && value(.role).map { !$0.isEmptyQuotation && "leader".hasPrefix($0.text.lowercased()) } == true
   }
 
   /// Whether it cannot be read without a suggested field.

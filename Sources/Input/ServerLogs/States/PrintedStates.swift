@@ -96,6 +96,13 @@ package final class PrintedStates {
       }
     }
     for meaning in unreadMeanings { record.remove(meaning) }
+    if let key = notes.stateMachineKey, StateMachineField.isShown(by: record, under: key) {
+      record.forget(.role)
+    }
+    if let blank = votes.blank, let vote = record.printed(.vote), vote.value == blank {
+      record.forget(.vote)
+      record.fields.append(StateRecord.Field(meaning: .vote, key: vote.key, value: PrintedValue([])))
+    }
     if let code = record[.role] { record.role = roleCodes?[code] }
     if let bareLogKey, record[.commitIndex] ?? 1 <= 0, !record.has(.log) {
       record.fields.append(StateRecord.Field(meaning: .log, key: bareLogKey, value: PrintedValue([])))
@@ -113,6 +120,8 @@ package final class PrintedStates {
     unsampled = []
     let found = samples.flatMap(\.records)
     servers.formUnion(found.compactMap(\.server))
+    votes = PrintedVotes()
+    notes.stateMachineKey = StateMachineField.key(in: found)
     findUnreadFields(in: found, areTables: areTables)
     self.finder.recognized = RecognizedFields(found.map(completed), isTable: areTables)
     logs.brackets = LogBrackets(found)
@@ -126,7 +135,7 @@ package final class PrintedStates {
       records = found.map(completed)
       if roleCodes != nil { _ = learn(from: records, places: places) }
     }
-    votes = PrintedVotes(records) { votes.aliases[$0] == nil && server(called: $0) != nil }
+    votes = PrintedVotes(records) { server(called: $0) != nil }
     for record in records where record.role == .leader && !record.has(.group) && samples.count > 1 {
       if let term = record[.term], let server = record.server { leaders[term, default: []].insert(server) }
     }

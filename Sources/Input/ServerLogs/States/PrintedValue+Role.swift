@@ -22,6 +22,9 @@ extension PrintedValue {
     return (nil, false)
   }
 
+  /// Whether a wrapper may keep a role under this key.
+  static func mayHoldRole(key: String) -> Bool { roleKeys.contains(key.lowercased()) || isHolding(key: key) }
+
   /// A word without Java's identity hash and outer class.
   private var constant: String {
     guard isReference, let name = text.split(separator: "@").first else { return text }
@@ -33,9 +36,6 @@ extension PrintedValue {
     guard let members = bareMembers() else {
       return bytes.span.matches("class ") ? part(6..<bytes.count) : split(at: ",")?.sole
     }
-    return members.filter { member in
-      let name = member.name?.lowercased() ?? ""
-      return Self.roleKeys.contains(name) || Self.isHolding(key: name)
-    }.sole?.value
+    return members.filter { Self.mayHoldRole(key: $0.name ?? "") }.sole?.value
   }
 }

@@ -120,7 +120,7 @@ final class StateFinder {
     let objects = Set(printed.fields.filter { $0.key.meaning == .role && $0.object > 0 }.map(\.object))
     return objects.sorted().prefix(1000).compactMap { object in
       var record = record(of: printed, in: object)
-      let role = record.field(.role) ?? record.unreadable.first { $0.meaning == .role }
+      let role = record.printed(.role)
       let hasTerm = record.has(.term) || record.isUnreadable(.term)
       guard record.isState || hasTerm, role?.key.depth == (printed.objects[object].key?.depth ?? 0) + 1
       else { return nil }
@@ -223,7 +223,10 @@ final class StateFinder {
     case .vote:
       return value.serverName != nil || value.isNothing || value.held.isNothing || value.isNil ? 0 : nil
     case .event, .time: return value.brackets == nil ? 0 : nil
-    default: return field.number != nil || value.isNothing && field.meaning != .term ? 0 : nil
+    // A program that counts from 0 begins at -1, and none begins lower.
+    case .term: return field.number ?? .min >= -1 ? 0 : nil
+    case .commitIndex: return field.number ?? .min >= -1 || value.isNothing ? 0 : nil
+    default: return field.number != nil || value.isNothing ? 0 : nil
     }
   }
 
@@ -246,6 +249,10 @@ final class StateFinder {
     if record.role == nil, !record.isDown {
       if record.value(.isLeader)?.boolean == true { record.role = .leader }
       adoptRole(&record)
+    }
+    if record.role == .leader, record[.term] == -1, let term = record.field(.term) {
+      record.remove(.term)
+      record.unreadable.append(term)
     }
     guard record.role == .follower, let event = record.value(.event) else { return }
     record.namesRestart = Self.restartWords.contains(event.text.lowercased())

@@ -70,6 +70,10 @@ struct StateRecord {
   func has(_ meaning: FieldMeaning) -> Bool { place(of: meaning) != nil }
   func field(_ meaning: FieldMeaning) -> Field? { place(of: meaning).map { fields[$0] } }
   func value(_ meaning: FieldMeaning) -> PrintedValue? { place(of: meaning).map { fields[$0].value } }
+  /// The field of a meaning, whether or not its value can be read.
+  func printed(_ meaning: FieldMeaning) -> Field? {
+    field(meaning) ?? unreadable.first { $0.meaning == meaning }
+  }
   func isUnreadable(_ meaning: FieldMeaning) -> Bool { unreadable.contains { $0.meaning == meaning } }
   func isVague(_ meaning: FieldMeaning) -> Bool {
     place(of: meaning).flatMap { fields[$0].key.sense }?.isVague == true
@@ -77,6 +81,12 @@ struct StateRecord {
 
   mutating func remove(_ meaning: FieldMeaning) {
     if place(of: meaning) != nil { fields.removeAll { $0.meaning == meaning } }
+  }
+
+  /// Removes the field of a meaning, also if its value cannot be read.
+  mutating func forget(_ meaning: FieldMeaning) {
+    remove(meaning)
+    unreadable.removeAll { $0.meaning == meaning }
   }
 
   subscript(meaning: FieldMeaning) -> Int? {
@@ -92,6 +102,8 @@ struct StateRecord {
 }
 
 extension PrintedValue {
+  var isEmptyQuotation: Bool { bytes.count == 2 && isQuoted }
+
   /// The name of a server, also as `Some(1)` or as a pair of a host and a port; nil for any other value.
   var serverName: String? {
     if bytes.count < 10, let word = plainWord, word.utf8.last?.isDigit == true { return word }

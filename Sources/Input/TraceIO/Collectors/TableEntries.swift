@@ -1,4 +1,6 @@
 /// Streams the rows of a program's own table in CSV or TSV as JSON objects, whose keys are the titles of the columns.
+///
+/// An empty cell has no member. A part of a server's state that a short row does not reach is the empty string.
 final class TableEntries: EntryReader {
   /// A row whose titles name a server and something that it does.
   struct Header {
@@ -77,6 +79,13 @@ final class TableEntries: EntryReader {
       for (title, cell) in zip(header.titles, cells) where !cell.isEmpty {
         json.key(text: title)
         json.value(cell)
+      }
+      guard cells.count < header.titles.count, !cells[0].hasPrefix("#") else { return }
+      let partsOfState: [FieldMeaning?] = [.term, .role, .isLeader, .vote, .log, .commitIndex]
+      for title in header.titles[cells.count...]
+      where partsOfState.contains(Lexicon().sense(of: title)?.meaning) {
+        json.key(text: title)
+        json.value("")
       }
     }
     return CollectedEntry(text: json.bytes, number: line)

@@ -33,16 +33,22 @@ extension Lexicon {
     let isPhrase = constant.contains(" ") && name.count < constant.count
     guard !isPhrase else { return nil }
     var word = reduced(name)[...]
-    while let affix = lowercaseAffixes.first(where: { word.hasPrefix($0) || word.hasSuffix($0) }) {
+    while true {
+      // A role may itself end like an affix, as `Observer` does.
+      if let role = rolesByWord[String(word)] { return role }
+      guard let affix = lowercaseAffixes.first(where: { word.hasPrefix($0) || word.hasSuffix($0) }) else {
+        return nil
+      }
       word = word.hasPrefix(affix) ? word.dropFirst(affix.count) : word.dropLast(affix.count)
     }
-    return rolesByWord[String(word)]
   }
 
   /// Whether a word in place of a role says that the server does not run.
   package static func meansDown(_ word: String) -> Bool {
-    let name = word.split { $0 == "." || $0 == ":" }.last ?? ""
-    return ["down", "dead", "crashed", "killed", "stopped", "offline"].contains(name.lowercased())
+    let name = (word.split { $0 == "." || $0 == ":" }.last ?? "").lowercased().filter { $0 != "_" }
+    let affix = lowercaseAffixes.first(where: name.hasPrefix) ?? ""
+    return ["down", "dead", "crashed", "killed", "stopped", "offline", "shutdown"].contains(
+      name.dropFirst(affix.count))
   }
 
   private static let answers = [

@@ -24,6 +24,8 @@ package struct PrintedStateNotes: Hashable, Sendable {
   package var ownSeedKey: String?
   /// The key of the applied index, if it is mostly one beyond the commit index and so names the next entry to apply.
   package var nextAppliedKey: String?
+  /// A key such as `state` that was not taken for the role, because it holds the state machine.
+  package var stateMachineKey: String?
   /// The last line, if it has no newline and its last value was left out.
   package var cutLine: Int?
   /// The lines about Raft that are no states.

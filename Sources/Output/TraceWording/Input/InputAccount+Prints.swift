@@ -63,6 +63,9 @@ extension InputAccount {
       notes.leaderCode.map {
         "Role \($0) is probably leader, because entries first appear in it. Print roles as words."
       },
+      notes.stateMachineKey.map {
+        "No role was read: \(Self.quoted($0)) probably holds the state machine. To check elections, print the role too."
+      },
       Self.shifts[notes.indexShift],
       notes.termRemark,
       notes.hasPreVotes ? "A candidate that has not raised its term was taken to ask for pre-votes." : nil,

@@ -341,6 +341,11 @@ package struct InconclusiveReason {
 
   private static func advice(onUnread key: String) -> String {
     let meaning = Lexicon().sense(of: key)?.meaning
+    let mayMeanOther = meaning == .role && !key.lowercased().contains("role")
+    if mayMeanOther {
+      return "has a value there that was not read as a role. If it is the role, print it as "
+        + "\(plainForm(of: meaning)); otherwise add --field ignore=\(option(key))."
+    }
     let problem =
       meaning == .log
       ? "has a value there that does not show each entry with its term. Print the whole log"
