@@ -232,6 +232,12 @@ struct UnreadValueTests {
     #expect(outcome.words.contains("“\(key)” could not be read run.txt:5 "), "\(outcome)")
   }
 
+  @Test func `A row that ends before its log does not show an empty one`() throws {
+    let rows = ["node,term,role,log,commit", "a,1,leader,,0", "a,1,leader,1:x;1:y,2", "b,2,leader"]
+    let outcome = try check(rows)
+    #expect(outcome.status == 2 && outcome.words.contains("“log” could not be read run.txt:4 "), "\(outcome)")
+  }
+
   @Test(arguments: [
     (Field.log, "[(1, 'x1'), (-3, 'x2')]"), (.log, "[(1, 'x1'), (0, 'x2')]"),
     (.log, "[(-3, 'x1'), (1, 'x2')]"),

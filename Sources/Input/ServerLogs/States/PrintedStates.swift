@@ -29,6 +29,7 @@ package final class PrintedStates {
   private(set) var notes = PrintedStateNotes()
   /// A field that differs between two copies of an entry, with the file and the line of the second.
   private(set) var dispute: (key: String, file: String, line: Int)?
+  private var areTables = false
   /// Whether logs have no brackets, so that an empty cell is an empty log.
   private var bareLogKey: FieldKey?
   /// Whether each log is printed as one number.
@@ -103,6 +104,7 @@ package final class PrintedStates {
       record.forget(.vote)
       record.fields.append(StateRecord.Field(meaning: .vote, key: vote.key, value: PrintedValue([])))
     }
+    if areTables { record.dropMissingCells() }
     if let code = record[.role] { record.role = roleCodes?[code] }
     if let bareLogKey, record[.commitIndex] ?? 1 <= 0, !record.has(.log) {
       record.fields.append(StateRecord.Field(meaning: .log, key: bareLogKey, value: PrintedValue([])))
@@ -116,13 +118,13 @@ package final class PrintedStates {
     let finder = StateFinder(options.lexicon, patterns: patterns, keepsUnknown: true)
     let samples = unsampled.map { StateSample($0, finder) }
     let places = zip(unsampled, samples).flatMap { file, sample in sample.lines.map { (file.name, $0) } }
-    let areTables = unsampled.allSatisfy(\.unwrapping.isTable)
+    areTables = unsampled.allSatisfy(\.unwrapping.isTable)
     unsampled = []
     let found = samples.flatMap(\.records)
     servers.formUnion(found.compactMap(\.server))
     votes = PrintedVotes()
     notes.stateMachineKey = StateMachineField.key(in: found)
-    findUnreadFields(in: found, areTables: areTables)
+    findUnreadFields(in: found)
     self.finder.recognized = RecognizedFields(found.map(completed), isTable: areTables)
     logs.brackets = LogBrackets(found)
     if found.contains(where: { $0[.term] == -1 || $0[.term] == 0 && $0.role == .leader }) {
@@ -175,7 +177,7 @@ package final class PrintedStates {
     return mayCountRecords || mayBeOfMessage || records.contains { !$0.rivals.isEmpty }
   }
 
-  private func findUnreadFields(in records: [StateRecord], areTables: Bool) {
+  private func findUnreadFields(in records: [StateRecord]) {
     let printed = records.compactMap { $0.field(.log) }
     logs.usesCommas = printed.contains { PrintedList($0.value)?.hasCommas == true }
     // A log of one number may be its length.

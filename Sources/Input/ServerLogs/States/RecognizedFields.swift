@@ -36,7 +36,8 @@ struct RecognizedFields {
     guard usual.count > 1, record.fields.count + record.unreadable.count > 1 else { return false }
     let shown = (record.fields + record.unreadable).count { isUsual($0.key, for: $0.meaning) }
     guard isTable else { return shown >= usual.count }
-    let isOnlyState = shown > 1 && !record.has(.event)
+    let isComment = record.server?.hasPrefix("#") == true
+    let isOnlyState = shown > 1 && record.has(.term) && !record.has(.event) && !isComment
     return !record.describesStep && (shown >= usual.count - 1 || isOnlyState)
   }
 
@@ -44,7 +45,7 @@ struct RecognizedFields {
   func unreadKey(in record: StateRecord, _ states: PrintedStates) -> String? {
     guard !record.isDown else { return nil }
     if let field = record.unreadable.first(where: { hidesState($0, of: record) }) { return field.key.path }
-    if let key = isTable ? missingCell(of: record) ?? emptyCell(of: record) : nil { return key.path }
+    if let key = isTable ? emptyCell(of: record) : nil { return key.path }
     if record.role == nil, !record.has(.isLeader) {
       let isOtherThanLeader = record[.role] != nil && states.knowsLeaderCode
       if let field = record.field(.role), !isOtherThanLeader { return field.key.path }
@@ -60,11 +61,6 @@ struct RecognizedFields {
       !states.votes.isPlausible(name)
     else { return nil }
     return record.field(.vote)?.key.path
-  }
-
-  /// The first column that a short row does not reach; an empty log and no commit may be left out.
-  private func missingCell(of record: StateRecord) -> FieldKey? {
-    record.fields.first { [.role, .vote].contains($0.meaning) && $0.value.isEmptyQuotation }?.key
   }
 
   private func emptyCell(of record: StateRecord) -> FieldKey? {

@@ -89,6 +89,16 @@ struct StateRecord {
     unreadable.removeAll { $0.meaning == meaning }
   }
 
+  /// The cells that a short row of a table does not reach show neither no vote nor an empty log.
+  mutating func dropMissingCells() {
+    for meaning in [FieldMeaning.role, .vote, .log] {
+      guard let field = field(meaning), field.value.isEmptyQuotation else { continue }
+      remove(meaning)
+      // An absent log is judged like an empty cell.
+      if meaning != .log { unreadable.append(field) }
+    }
+  }
+
   subscript(meaning: FieldMeaning) -> Int? {
     guard let place = place(of: meaning), let number = fields[place].number else { return nil }
     return meaning == .term || meaning == .lastTerm ? number + termShift : number
