@@ -29,6 +29,7 @@ package final class PrintedStates {
   private(set) var notes = PrintedStateNotes()
   /// A field that differs between two copies of an entry, with the file and the line of the second.
   private(set) var dispute: (key: String, file: String, line: Int)?
+  private var areTables = false
   /// Whether logs have no brackets, so that an empty cell is an empty log.
   private var bareLogKey: FieldKey?
   /// Whether each log is printed as one number.
@@ -96,6 +97,14 @@ package final class PrintedStates {
       }
     }
     for meaning in unreadMeanings { record.remove(meaning) }
+    if let key = notes.stateMachineKey, StateMachineField.isShown(by: record, under: key) {
+      record.forget(.role)
+    }
+    if let blank = votes.blank, let vote = record.printed(.vote), vote.value == blank {
+      record.forget(.vote)
+      record.fields.append(StateRecord.Field(meaning: .vote, key: vote.key, value: PrintedValue([])))
+    }
+    if areTables { record.dropMissingCells() }
     if let code = record[.role] { record.role = roleCodes?[code] }
     if let bareLogKey, record[.commitIndex] ?? 1 <= 0, !record.has(.log) {
       record.fields.append(StateRecord.Field(meaning: .log, key: bareLogKey, value: PrintedValue([])))
@@ -109,11 +118,13 @@ package final class PrintedStates {
     let finder = StateFinder(options.lexicon, patterns: patterns, keepsUnknown: true)
     let samples = unsampled.map { StateSample($0, finder) }
     let places = zip(unsampled, samples).flatMap { file, sample in sample.lines.map { (file.name, $0) } }
-    let areTables = unsampled.allSatisfy(\.unwrapping.isTable)
+    areTables = unsampled.allSatisfy(\.unwrapping.isTable)
     unsampled = []
     let found = samples.flatMap(\.records)
     servers.formUnion(found.compactMap(\.server))
-    findUnreadFields(in: found, areTables: areTables)
+    votes = PrintedVotes()
+    notes.stateMachineKey = StateMachineField.key(in: found)
+    findUnreadFields(in: found)
     self.finder.recognized = RecognizedFields(found.map(completed), isTable: areTables)
     logs.brackets = LogBrackets(found)
     if found.contains(where: { $0[.term] == -1 || $0[.term] == 0 && $0.role == .leader }) {
@@ -126,7 +137,7 @@ package final class PrintedStates {
       records = found.map(completed)
       if roleCodes != nil { _ = learn(from: records, places: places) }
     }
-    votes = PrintedVotes(records) { votes.aliases[$0] == nil && server(called: $0) != nil }
+    votes = PrintedVotes(records) { server(called: $0) != nil }
     for record in records where record.role == .leader && !record.has(.group) && samples.count > 1 {
       if let term = record[.term], let server = record.server { leaders[term, default: []].insert(server) }
     }
@@ -166,7 +177,7 @@ package final class PrintedStates {
     return mayCountRecords || mayBeOfMessage || records.contains { !$0.rivals.isEmpty }
   }
 
-  private func findUnreadFields(in records: [StateRecord], areTables: Bool) {
+  private func findUnreadFields(in records: [StateRecord]) {
     let printed = records.compactMap { $0.field(.log) }
     logs.usesCommas = printed.contains { PrintedList($0.value)?.hasCommas == true }
     // A log of one number may be its length.

@@ -35,7 +35,10 @@ struct RecognizedFields {
   func areShown(by record: StateRecord) -> Bool {
     guard usual.count > 1, record.fields.count + record.unreadable.count > 1 else { return false }
     let shown = (record.fields + record.unreadable).count { isUsual($0.key, for: $0.meaning) }
-    return isTable ? shown >= usual.count - 1 && !record.describesStep : shown >= usual.count
+    guard isTable else { return shown >= usual.count }
+    let isComment = record.server?.hasPrefix("#") == true
+    let isOnlyState = shown > 1 && record.has(.term) && !record.has(.event) && !isComment
+    return !record.describesStep && (shown >= usual.count - 1 || isOnlyState)
   }
 
   /// The key of a field whose value is unreadable; whether a log's entries are is known only once they are parsed.
