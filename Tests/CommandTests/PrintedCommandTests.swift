@@ -49,7 +49,7 @@ struct PrintedCommandTests {
     Form("$N577006791947779410", "$N.577006791947779e+18"),
     Form("'set x $V'", "{'op': 'set', 'key': 'x', 'value': '$V'}"),
     Form("{'value': '$V', 'callback': <function done>}", "{'value': '$V'}"),
-    Form("{'value': '$V', 'origin': 'local'}", "{'value': '$V', 'origin': 'remote'}"),
+    Form("Put(value='$V', origin='local')", "{'value': '$V', 'origin': 'remote'}"),
     Form("{'value': '$V', 'at': 170000$N$S.5}", "{'value': '$V', 'at': 170000$N$S.5}"),
     Form("{'value': '$V', 'at': datetime.date(2031, 1, $N)}", "{'value': '$V', 'at': '2031-01-0$N'}"),
     Form(#"<ByteString@7f$R size=1 contents="$V">"#, #"<ByteString@6e$R size=1 contents="$V">"#),
@@ -107,7 +107,9 @@ struct PrintedCommandTests {
   }
 
   /// The logs of a leader and its followers in term 1.
-  private func logs(_ logs: [String]...) -> [String] {
+  private func logs(_ commands: [String]...) -> [String] { logs(commands) }
+
+  private func logs(_ logs: [[String]]) -> [String] {
     logs.enumerated().map { server, commands in
       let entries = commands.map { "Entry(term=1, command=\($0))" }.joined(separator: ", ")
       return
@@ -136,6 +138,86 @@ struct PrintedCommandTests {
     let agreed = ["'set z 3'", "Put(key='z', value=3)", "3", "{'z': 3}"]
     let outcome = try run(logs(agreed + [own], agreed + [other]))
     #expect(outcome.output.hasPrefix("VIOLATES LogMatching"), "\(outcome)")
+  }
+
+  /// The verdict on logs whose commands are separated by semicolons: the leader's, then each follower's.
+  private func verdict(_ commands: [String]) throws -> String {
+    let outcome = try run(logs(commands.map { $0.components(separatedBy: "; ") }))
+    return String(outcome.output.prefix { $0 != " " })
+  }
+
+  @Test(arguments: [
+    ["'set x 1'; 'set x 2'; 'set x 3'; 'set x 4'", "'set x 1'; 'set y 2'; 'set y 3'; 'set y 4'"],
+    ["'set x 1'; 'set x 2'; 'set x 3'", "'set x 1'; 'set X 2'; 'set X 3'"],
+    ["P(k='a', v=1); P(k='b', v=3); P(k='c', v=3)", "P(k='a', v=1); P(k='b', v=4); P(k='c', v=4)"],
+    ["P(k='x', v=1); P(k='x', v=2); P(k='x', v=3)", "{k: x, v: 1}; {k: y, v: 2}; {k: y, v: 3}"],
+    ["Set(key='x'); Set(key='z')", "Set(key='x'); SetNX(key='z')"],
+    ["Add(n=1); AddServer(n=4)", "Add(n=1); Add(n=4)"],
+    ["Put(k='x'); Put(k='y'); Put(k='z')", "{op: put, k: x}; {op: put, k: y}; {op: delete, k: z}"],
+    ["'x<1'; 'x<2'", "'x<1'; 'x>2'"],
+    ["{q: 'x<1'}; {q: 'x<2'}; {q: 'x<3'}", "{q: 'x<1'}; {q: 'x>2'}; {q: 'x>3'}"],
+    ["'set x a'; 'set z $'", "'set x a'; 'set z #'"],
+    ["'rm a'; 'rm a.txt'", "'rm a'; 'rm txt'"],
+    ["[1, 2]; [3, 4, 0]", "[1, 2]; [3, 4]"],
+    ["['a']; ['c', 'd']", "['a']; ['c']"],
+    ["'x=1'; 'z=0'", "'x=1'; 'z'"],
+    ["'set x a'; 'set z none'", "'set x a'; 'set z null'"],
+    ["{k: x, v: 1}; {k: z, v: '007'}", "{k: x, v: 1}; {k: z, v: '7'}"],
+    ["'put x a'; 'put z hello world'", "'put x a'; 'put z hello'"],
+    ["'incr x'; 'incr z'", "'incr x'; 'incr z 5'"],
+  ])
+  func `A divergence after entries that agree is a violation`(commands: [String]) throws {
+    #expect(try verdict(commands) == "VIOLATES")
+  }
+
+  @Test(arguments: [
+    ["'set x 1'; 'set x 2'", "'set x 1'; 'set x 2'", "'set y 1'; 'set y 2'"],
+    ["P(k='x', v=1); P(k='x', v=2)", "{k: x, v: 1}; {k: x, v: 2}", "{k: y, v: 1}; {k: y, v: 2}"],
+    ["P(k='x', v=1); P(k='y', v=2)", "P(k='x', v=3); P(k='y', v=4)", "P(k='x', v=5); P(k='y', v=6)"],
+    ["{client: 1, seq: 1}; {client: 1, seq: 2}", "{client: 2, seq: 1}; {client: 2, seq: 2}"],
+    ["AddVoter(id=4); AddVoter(id=5)", "RemoveVoter(id=4); RemoveVoter(id=5)"],
+    ["55770067; 86746652", "40372007; 39165896", "61294846; 63348247"],
+    ["'x<1'", "'x>1'"],
+  ])
+  func `Different values in one notation never conform`(commands: [String]) throws {
+    let verdict = try verdict(commands)
+    #expect(["INCONCLUSIVE", "VIOLATES"].contains(verdict))
+  }
+
+  @Test func `A value that is another on the leader in every entry is a doubt`() throws {
+    let form = Form("{'value': '$V', 'origin': 'local'}", "{'value': '$V', 'origin': 'remote'}")
+    #expect(try run(Self.states(form, isFaulty: false)).status == 2)
+    #expect(try run(Self.states(form, isFaulty: true)).status == 1)
+  }
+
+  @Test(arguments: [
+    ["Put[key=x]; Put[key=y]; Remove[key=x]", "PUT x; PUT y; DELETE x"],
+    [
+      "Put { k: 1 }; Put { k: 2 }; CompareAndSwap { k: 3 }", "{t: put, k: 1}; {t: put, k: 2}; {t: cas, k: 3}",
+    ],
+    ["{op: PUT, k: x}; {op: COMPARE_AND_SWAP, k: y}", "{op: put, k: x}; {op: cas, k: y}"],
+    ["'noop'; 'set x 1'; 'set y 1'", "'noop'; '9dd4e461'; '41529076'"],
+    ["Cfg[m=[a, b]]; Cfg[m=[c, a, b]]", "Cfg[m=[a, b]]; Cfg[m=[a, b, c]]"],
+    ["{k: x, t: 1700000000}; {k: y, t: 1700000001}", "{k: x, t: 1700000000}; {k: y, t: 1700000002}"],
+    ["'noop'; 'x=1'", "'noop'; 'c1:7:x=1'"],
+    ["'get x'; 'set x 1'; 'set y 2'", "'get x'; 'set x 1 c7'; 'set y 2 c7'"],
+    ["Get(k='x'); PutCommand(k='y')", "Get(k='x'); PutCommandDto(k='y')"],
+    ["{k: x, v: 1}; {k: y, v: NaN}", "{k: x, v: 1}; {k: y, v: null}"],
+    ["{k: x, v: 1}; {k: y, v: undefined}", "{k: x, v: 1}; {k: y}"],
+    ["{k: x, v: a}; {k: y, v: Color.RED}", "{k: x, v: a}; {k: y, v: RED}"],
+    ["[put x 1]; [put y 1000000]", "[put x 1]; [put y 1e+06]"],
+    ["{k: x, v: 1}; {k: y, v: (1, 2)}", "{k: x, v: 1}; {k: y, v: [1, 2]}"],
+    ["'get x'; b'set y'", "'get x'; 'c2V0IHk='"],
+  ])
+  func `A form that only some commands take is not accused`(commands: [String]) throws {
+    let verdict = try verdict(commands)
+    #expect(["CONFORMS", "INCONCLUSIVE"].contains(verdict))
+  }
+
+  @Test(arguments: [false, true])
+  func `A draft predicts the violation that a check reports`(isFaulty: Bool) throws {
+    let outcome = try run(Self.states(Self.forms[0], isFaulty: isFaulty), "formats --draft run.log 2>&1")
+    #expect(outcome.status == 0 && outcome.output.contains("LogMatching") == isFaulty, "\(outcome)")
   }
 
   @Test func `Values of each server's own do not shift a compacted log`() throws {
@@ -171,7 +253,8 @@ struct PrintedCommandTests {
     let outcome = try run(lines)
     let doubt = "run.log:2 has “9f86d081884c” where line 1 has “Put{key: x}”"
     #expect(outcome.status == 2 && outcome.words.contains(doubt), "\(outcome)")
-    #expect(try run(lines, "convert run.log -o run.ndjson", "check run.ndjson").status == 2)
+    let converted = try run(lines, "convert run.log -o run.ndjson", "check run.ndjson")
+    #expect(converted.status == 2 && !converted.words.contains("election line"), "\(converted)")
   }
 
   @Test(arguments: [false, true])

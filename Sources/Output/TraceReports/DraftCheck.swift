@@ -6,18 +6,23 @@ public import TraceFormat
 ///     let draft = try MappingDraft(fileCount: 1, judge: { DraftCheck($0) }) { _ in LineReader(source) }
 public struct DraftCheck: DraftJudge {
   private let symbols: TraceSymbols
+  private var events: ComparedEvents
   private var checker: TraceChecker
 
   public init(_ symbols: TraceSymbols) {
     self.symbols = symbols
+    events = ComparedEvents(symbols: symbols)
     checker = TraceChecker(symbols: symbols)
   }
 
   public mutating func consider(_ event: TraceEvent, dialect: SourceDialect, file: Int) {
-    checker.consider(event, dialect: dialect, input: file)
+    events.add(event, dialect: dialect, file: file) {
+      checker.consider($0, dialect: $1.dialect, input: $1.file)
+    }
   }
 
   public mutating func finish() -> [DraftObjection] {
+    events.finish { checker.consider($0, dialect: $1.dialect, input: $1.file) }
     let report = checker.finish()
     let sentences = Sentences(symbols: symbols)
     let violations = report.violations.map { violation in

@@ -21,8 +21,10 @@ struct CommandComparison {
       case leftOver
       /// One field has two structures, such as a date and its text, or an equal value may have taken a part's partner.
       case uncertain
-      /// They differ only in letter case.
+      /// They differ only in letter case, or in the ending of a type.
       case respelled
+      /// A list in a field has the same values in another order, as a set may.
+      case reordered
     }
 
     let part: CommandPart
@@ -35,9 +37,17 @@ struct CommandComparison {
   }
 
   private(set) var shared: [(slot: Slot, text: String)] = []
+  /// The names that are shared in two spellings, such as `Put` and `PUT`.
+  private(set) var respellings: [(slot: Slot, texts: [String])] = []
   private(set) var differences: [Difference] = []
+  private(set) var edit: TextEdit?
+  /// The shape of one print, if the other may be its hash.
+  private(set) var digestedShape: String?
+  let prints: [CommandParts]
   let outlines: Set<String>
-  /// Whether the prints have the same brackets and keys, so that their values are compared in order.
+  /// Whether the prints have the same brackets and keys.
+  let hasOneNotation: Bool
+  /// Whether they also have as many values, so that these are compared in order.
   let hasOneLayout: Bool
   /// Whether a print leaves something out.
   let isElided: Bool
@@ -56,15 +66,23 @@ struct CommandComparison {
       }
     }
     self = best
+    if hasOneNotation, !isElided {
+      edit = TextEdit(prints[0], prints[1], haveSameValues: differences.isEmpty)
+    }
+    if !sharesValue, !differences.isEmpty, first[0].mayBeDigest != second[0].mayBeDigest {
+      digestedShape = first[0].mayBeDigest ? second[0].shape : first[0].shape
+    }
   }
 
   private init(_ a: CommandParts, _ b: CommandParts) {
+    prints = [a, b]
     outlines = [a.outline, b.outline]
     isElided = a.isElided || b.isElided
     left = a.parts
     right = b.parts
+    hasOneNotation = a.outline == b.outline && a.brackets == b.brackets && a.keys == b.keys
     hasOneLayout =
-      a.outline == b.outline && a.brackets == b.brackets && a.keys == b.keys
+      hasOneNotation
       && a.parts.elementsEqual(b.parts) { $0.key == $1.key && ($0.kind == .type) == ($1.kind == .type) }
     guard !hasOneLayout else {
       compareInOrder()
@@ -86,16 +104,24 @@ struct CommandComparison {
   private mutating func compareInOrder() {
     let isSingle = left.count == 1
     for (a, b) in zip(left, right) {
-      if a.hasSameValue(as: b) {
+      if a.isRelatedType(to: b) {
+        differ(a, b, .respelled)
+      } else if a.hasSameValue(as: b) {
         share(a, b)
       } else if a.isRespelled(as: b) {
         differ(a, b, .respelled)
+      } else if a.isNested, Self.list(at: a.key, in: left) == Self.list(at: a.key, in: right) {
+        differ(a, b, .reordered)
       } else {
         // One word may be the hash or the encoding of another, and a field may hold a pointer.
         let mayStandFor = isSingle ? a.isLong != b.isLong : a.mayBeAddress && b.mayBeAddress
         differ(a, b, mayStandFor ? .leftOver : .aligned)
       }
     }
+  }
+
+  private static func list(at key: String?, in parts: [CommandPart]) -> [String] {
+    parts.filter { $0.isNested && $0.key == key }.map(\.text).sorted()
   }
 
   private mutating func matchValues() {
@@ -208,10 +234,13 @@ struct CommandComparison {
   }
 
   private mutating func share(_ a: CommandPart, _ b: CommandPart) {
-    shared.append((b.kind == .type ? Slot(b, beside: a) : Slot(a, beside: b), min(a.text, b.text)))
+    let slot = b.kind == .type ? Slot(b, beside: a) : Slot(a, beside: b)
+    shared.append((slot, min(a.text, b.text)))
+    if a.kind != .number, a.text != b.text { respellings.append((slot, [a.text, b.text])) }
   }
 
   private mutating func differ(_ a: CommandPart, _ b: CommandPart, _ relation: Difference.Relation) {
     differences.append(Difference(part: a, other: b, relation: relation))
+    if relation == .respelled { respellings.append((Slot(a, beside: b), [a.text, b.text])) }
   }
 }

@@ -31,8 +31,31 @@ struct CommandPart {
 
   var isCapitalized: Bool { text.utf8.first?.isCapital == true }
 
-  /// `PUT` for `Op.PUT`.
-  private var unqualified: Substring { text.split(separator: ".").last ?? "" }
+  /// Whether its field is named like a time.
+  var isInTimeField: Bool {
+    guard let key else { return false }
+    return ["at", "ts", "now"].contains(key) || ["time", "stamp", "edat"].contains(where: key.hasSuffix)
+  }
+
+  /// `PUT` for `Op.PUT`, but not `txt` for `a.txt`.
+  private var unqualified: Substring {
+    let isName = kind == .type || text.utf8.contains(where: \.isCapital)
+    return isName ? text.split(separator: ".").last ?? "" : text[...]
+  }
+
+  /// Whether the two may be what two servers read from their clocks for one entry.
+  func mayBeClock(beside other: CommandPart) -> Bool {
+    if isInTimeField { return true }
+    guard let a = Double(text), let b = Double(other.text) else { return false }
+    // The time since 1970 in seconds, or in a fraction of a second.
+    let unit = [1, 1e3, 1e6, 1e9].first { 1e9..<4e9 ~= a / $0 }
+    return unit.map { abs(a - b) / $0 < 60 } ?? false
+  }
+
+  /// Whether the two are types of which one has a further word, as `Set` and `SetNX` are.
+  func isRelatedType(to other: CommandPart) -> Bool {
+    kind == .type && other.kind == .type && unqualified != other.unqualified && hasSameValue(as: other)
+  }
 
   func hasSameValue(as other: CommandPart) -> Bool {
     if text == other.text { return true }

@@ -3,6 +3,8 @@
 /// Quotation marks count for nothing, so a command within a string has the same parts as the command itself.
 struct CommandParts {
   private(set) var parts: [CommandPart] = []
+  /// Its values together with the signs and the null values that `parts` leaves out.
+  private(set) var tokens: [CommandPart] = []
   private(set) var keys: Set<String> = []
   /// Its opening brackets, in order.
   private(set) var brackets: [UInt8] = []
@@ -15,7 +17,10 @@ struct CommandParts {
   private struct Level {
     /// The field that holds the brackets.
     let outerKey: String?
+    /// That field as the print spells it.
+    let outerName: String?
     var key: String?
+    var name: String?
     /// The sign after its first key.
     var mark: UInt8?
   }
@@ -51,20 +56,40 @@ struct CommandParts {
     }
   }
 
+  /// Whether it is a string or a single value, and no struct or list.
+  var isPlain: Bool { outline.isEmpty && keys.isEmpty }
+
+  /// Its outline, which for plain text tells one word from several.
+  var shape: String { !outline.isEmpty ? outline : tokens.count > 1 ? "text" : "word" }
+
+  /// Whether it may be the hash of a command.
+  var mayBeDigest: Bool {
+    guard isPlain, parts.count == 1 else { return false }
+    let digits = parts[0].text.utf8
+    return parts[0].isLong || digits.count >= 6 && digits.allSatisfy(\.isHexadecimal)
+  }
+
+  static func isNothing(_ word: String) -> Bool { nothings.contains(word.lowercased()) }
+
   private mutating func read(sign: UInt8, isFirst: Bool) {
     if sign.isOpeningBracket {
       if isFirst { outline = String(Unicode.Scalar(sign)) }
       brackets.append(sign)
-      levels.append(Level(outerKey: levels.last?.key ?? levels.last?.outerKey))
+      let outer = levels.last
+      levels.append(
+        Level(outerKey: outer?.key ?? outer?.outerKey, outerName: outer?.name ?? outer?.outerName))
       followsKey = false
     } else if sign.isClosingBracket {
       _ = levels.popLast()
       followsKey = false
     } else if sign.is(","), !levels.isEmpty {
       levels[levels.count - 1].key = nil
+      levels[levels.count - 1].name = nil
       followsKey = false
     } else if sign.isOne(of: "+-*/!|^") {
       add(.symbol, String(Unicode.Scalar(sign)))
+    } else if !sign.isOne(of: " \t\r\n\"'\\"), !(followsKey && sign.isOne(of: ":=>")) {
+      tokens.append(part(.symbol, String(Unicode.Scalar(sign))))
     }
   }
 
@@ -100,10 +125,11 @@ struct CommandParts {
   /// False if the word belongs to a value, as `x` does in `{command: set x=1}`.
   private mutating func addKey(_ word: String, mark: UInt8) -> Bool {
     guard let level = levels.last, level.mark ?? mark == mark, !followsKey else { return false }
-    if level.mark == nil, let outer = level.outerKey { parts.append(CommandPart(kind: .type, text: outer)) }
+    if level.mark == nil, let outer = level.outerName { parts.append(CommandPart(kind: .type, text: outer)) }
     let key = CommandPart.folded(word)
     levels[levels.count - 1].mark = mark
     levels[levels.count - 1].key = key
+    levels[levels.count - 1].name = word
     keys.insert(key)
     followsKey = true
     return true
@@ -111,7 +137,7 @@ struct CommandParts {
 
   private mutating func addValue(_ word: String) {
     let lowercase = word.lowercased()
-    if Self.nothings.contains(lowercase) { return }
+    if Self.isNothing(word) { return tokens.append(part(.word, word)) }
     if lowercase == "true" || lowercase == "false" { return add(.word, lowercase) }
     if word.utf8.contains(where: \.isControl) { return add(.binary, word) }
     // Java writes `3L` and `1.5f`, JavaScript `3n`, and Clojure `1.5M`.
@@ -122,12 +148,17 @@ struct CommandParts {
   }
 
   private mutating func add(_ kind: CommandPart.Kind, _ text: String) {
+    let new = part(kind, text)
+    parts.append(new)
+    tokens.append(new)
+    if kind != .type { valueCount += 1 }
+  }
+
+  private func part(_ kind: CommandPart.Kind, _ text: String) -> CommandPart {
     let own = levels.last?.key
     let outer = levels.last?.outerKey
-    parts.append(
-      CommandPart(
-        kind: kind, text: text, key: own ?? outer, isNested: own == nil && outer != nil, place: valueCount))
-    if kind != .type { valueCount += 1 }
+    return CommandPart(
+      kind: kind, text: text, key: own ?? outer, isNested: own == nil && outer != nil, place: valueCount)
   }
 }
 

@@ -68,7 +68,8 @@ struct EntryCopies {
         // Long texts may differ only in the middle, which is not kept.
         if earlier.command != later.command, texts[earlier.command] == texts[later.command] { continue }
         let pair = PrintingHabits.Pair(
-          comparison: CommandComparison(first, second), writers: [earlier.writers, later.writers])
+          comparison: CommandComparison(first, second), writers: [earlier.writers, later.writers],
+          isVerbatim: earlier.command == later.command)
         pairs.append(([i, j], pair))
       }
     }
@@ -100,12 +101,18 @@ struct EntryCopies {
         copies[i].meaning = copies[i].command
         continue
       }
-      let found = finding(i, best)
+      // Two prints that each resemble a third may still contradict each other.
+      let doubted = all.first { j in
+        copies[j].meaning == copies[best].command && terms[j].agrees(with: terms[i])
+          && finding(i, j).finding == .doubt
+      }
+      let other = doubted ?? best
+      let found = finding(i, other)
       copies[i].meaning = copies[best].command
       guard found.finding != .sameCommand else { continue }
       copies[i].isCompared = found.finding == .printing && found.sharesValue
       let mismatch = PrintedCommands.Mismatch(
-        index: index, first: copies[min(i, best)].print, second: copies[max(i, best)].print,
+        index: index, first: copies[min(i, other)].print, second: copies[max(i, other)].print,
         sharesParts: copies[i].isCompared)
       mismatches.append((found.finding, mismatch))
     }

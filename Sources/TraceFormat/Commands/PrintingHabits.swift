@@ -1,7 +1,7 @@
 /// What the entries of a run show about the way in which its program prints commands.
 ///
 /// A difference between two copies of an entry is a fault if the same writers agree on that part of other entries. It is due to
-/// printing if it recurs, and they never agree there.
+/// printing if it recurs and they never agree there, unless it is between two values in one notation.
 struct PrintingHabits {
   typealias Slot = CommandComparison.Slot
   typealias Difference = CommandComparison.Difference
@@ -16,6 +16,10 @@ struct PrintingHabits {
     let comparison: CommandComparison
     /// The writers of each copy.
     let writers: [CommandWriters]
+    /// Whether they have one text.
+    let isVerbatim: Bool
+
+    var allWriters: CommandWriters { writers[0].union(writers[1]) }
   }
 
   /// A place and a manner in which prints differ.
@@ -39,40 +43,75 @@ struct PrintingHabits {
   private var tallies: [Way: DifferenceTally] = [:]
   /// For two notations, how many more entries differ between them than agree.
   private var outlineLeads: [Set<String>: Int] = [:]
-  /// The number of entries on which all of some writers agree, by slot.
-  private var agreements: [Slot: [CommandWriters: Int]] = [:]
+  private var agreements = Agreements<Slot>()
   /// The same for the entries of which another writer has the slot in another form.
-  private var partialAgreements: [Slot: [CommandWriters: Int]] = [:]
+  private var partialAgreements = Agreements<Slot>()
+  /// The fields of the entries that have one text wherever they are in one notation.
+  private var verbatimFields = Agreements<TextEdit.Field>()
+  /// The shapes of the entries that no writer prints as a hash.
+  private var legibleShapes = Agreements<String>()
+  private var edits: [TextEdit.Field: DifferenceTally] = [:]
+  private var digests = DifferenceTally()
+  /// The first values that the copies of an entry spell alike, and the first that they spell in two ways.
+  private var agreedValues: [Slot: Set<String>] = [:]
+  private var respelledValues: [Slot: Set<String>] = [:]
 
   /// - Parameter pairs: the copies of one entry, each with every other, and with itself if it has several writers.
   mutating func learn(from pairs: [Pair], at place: CommandStage.Place) {
+    count(agreementsOf: pairs)
+    count(differencesOf: pairs.map(\.comparison), at: place)
+    count(textsOf: pairs, at: place)
+  }
+
+  private mutating func count(agreementsOf pairs: [Pair]) {
     let differences = pairs.flatMap(\.comparison.differences)
-    let disputed = Set(differences.filter { $0.relation != .leftOver && $0.isOfOneKind }.flatMap(\.slots))
+    let respellings = pairs.flatMap(\.comparison.respellings)
+    let otherValues = differences.filter { $0.relation != .leftOver && $0.isOfOneKind }
+    let disputed = Set(otherValues.flatMap(\.slots) + respellings.map(\.slot))
     let varying = Set(differences.flatMap(\.slots).map(\.name))
     var agreeing: [Slot: CommandWriters] = [:]
     for pair in pairs {
       let differing = Set(pair.comparison.differences.flatMap(\.slots).map(\.name))
-      for (slot, _) in pair.comparison.shared where !disputed.contains(slot) && !differing.contains(slot.name)
-      {
-        for writers in pair.writers { agreeing[slot, default: []].formUnion(writers) }
+      for (slot, text) in pair.comparison.shared
+      where !disputed.contains(slot) && !differing.contains(slot.name) {
+        agreeing[slot, default: []].formUnion(pair.allWriters)
+        if !varying.contains(slot.name) { Self.keep([text], at: slot, in: &agreedValues) }
       }
     }
-    for (slot, writers) in agreeing.sorted(by: { $0.key.name < $1.key.name }) {
-      if varying.contains(slot.name) {
-        Self.count(writers, at: slot, in: &partialAgreements)
-      } else {
-        Self.count(writers, at: slot, in: &agreements)
-      }
-    }
-    count(differencesOf: pairs.map(\.comparison), at: place)
+    agreements.add(agreeing.filter { !varying.contains($0.key.name) })
+    partialAgreements.add(agreeing.filter { varying.contains($0.key.name) })
+    for (slot, texts) in respellings { Self.keep(texts, at: slot, in: &respelledValues) }
   }
 
-  private static func count(
-    _ writers: CommandWriters, at slot: Slot, in table: inout [Slot: [CommandWriters: Int]]
-  ) {
-    let hasRoom =
-      table[slot].map { $0[writers] != nil || $0.count < exampleMaximum } ?? (table.count < slotMaximum)
-    if hasRoom { table[slot, default: [:]][writers, default: 0] += 1 }
+  private static func keep(_ texts: [String], at slot: Slot, in table: inout [Slot: Set<String>]) {
+    let hasRoom = table[slot].map { $0.count < exampleMaximum } ?? (table.count < slotMaximum)
+    if hasRoom { table[slot, default: []].formUnion(texts) }
+  }
+
+  private mutating func count(textsOf pairs: [Pair], at place: CommandStage.Place) {
+    let entry = [DifferenceTally.Example(values: [], context: [], pair: 0)]
+    let edited = pairs.compactMap(\.comparison.edit?.field).uniqued
+    for field in edited where edits[field] != nil || edits.count < Self.slotMaximum {
+      edits[field, default: DifferenceTally()].add(entry, at: place)
+    }
+    var fields: [TextEdit.Field: CommandWriters] = [:]
+    var shapes: [String: CommandWriters] = [:]
+    for pair in pairs {
+      for print in pair.comparison.prints { shapes[print.shape, default: []].formUnion(pair.allWriters) }
+      guard pair.isVerbatim else { continue }
+      let print = pair.comparison.prints[0]
+      for token in print.tokens {
+        fields[TextEdit.Field(shape: print.shape, key: token.key), default: []].formUnion(pair.allWriters)
+      }
+    }
+    if !pairs.contains(where: { $0.comparison.hasOneNotation && !$0.isVerbatim }) {
+      verbatimFields.add(fields)
+    }
+    if pairs.contains(where: { $0.comparison.digestedShape != nil }) {
+      digests.add(entry, at: place)
+    } else {
+      legibleShapes.add(shapes)
+    }
   }
 
   private mutating func count(differencesOf comparisons: [CommandComparison], at place: CommandStage.Place) {
@@ -97,6 +136,9 @@ struct PrintingHabits {
   }
 
   func finding(for pair: Pair) -> Finding {
+    if let shape = pair.comparison.digestedShape, legibleShapes.count(of: shape, in: pair) == 0 {
+      return digests.entryCount > 1 ? .printing : .doubt
+    }
     let differences = pair.comparison.differences
     let findings = differences.map { finding(for: $0, in: pair) }
     let hasHabit = findings.contains(.printing) || outlineLeads[pair.comparison.outlines] ?? 0 > 1
@@ -104,22 +146,54 @@ struct PrintingHabits {
     let weighed = zip(differences, findings).map { difference, finding in
       finding == .doubt && hasHabit && difference.relation != .aligned ? .printing : finding
     }
-    return (weighed + [pair.comparison.isElided ? .printing : .sameCommand]).max() ?? .sameCommand
+    let ofText = pair.comparison.edit.map { finding(for: $0, in: pair) } ?? .sameCommand
+    return (weighed + [ofText, pair.comparison.isElided ? .printing : .sameCommand]).max() ?? .sameCommand
+  }
+
+  private func finding(for edit: TextEdit, in pair: Pair) -> Finding {
+    let mayBeHabit = !edit.swapsSigns && edits[edit.field]?.entryCount ?? 0 > 1
+    guard verbatimFields.count(of: edit.field, in: pair) > 0 else { return mayBeHabit ? .printing : .doubt }
+    // One kind of command may change its form while the others do not.
+    return mayBeHabit ? .doubt : .otherCommand
   }
 
   private func finding(for difference: Difference, in pair: Pair) -> Finding {
+    let comparison = pair.comparison
     let tally = tallies[Way(difference)] ?? DifferenceTally()
-    let agreed = Set(difference.slots).map { Self.count(of: agreements[$0], between: pair.writers) }
-    let recurs = tally.recurrences(of: difference.values) > agreed.reduce(0, +)
+    let agreed = Set(difference.slots).map { agreements.count(of: $0, in: pair) }
+    let total = agreed.reduce(0, +)
+    let recurs = tally.recurrences(of: difference.values) > total
+    let wasAgreed = total > 0 && difference.hasValue(among: agreedValues)
     switch difference.relation {
-    case .respelled: return agreed == [0] || recurs ? .sameCommand : .otherCommand
+    case .respelled:
+      if wasAgreed { return .otherCommand }
+      if total == 0 || recurs { return .sameCommand }
+      return difference.part.kind == .type ? .doubt : .otherCommand
+    case .reordered: return .doubt
     case .uncertain: return tally.entryCount > 1 ? .printing : .doubt
-    case .aligned, .leftOver:
-      if recurs { return .printing }
-      return difference.isOfOneKind
-        ? finding(forOtherValue: difference, in: pair, tally, agreed: agreed[0])
-        : finding(forOtherKind: difference, in: pair, tally, agreed: agreed)
+    case .aligned, .leftOver: break
     }
+    if isAmongRespelledNames(difference, in: pair) {
+      // `Remove` may arrive as `DELETE`, but not if it arrives as `REMOVE` elsewhere.
+      if difference.hasValue(among: respelledValues) { return recurs ? .doubt : .otherCommand }
+      return recurs ? .printing : .doubt
+    }
+    let isOtherValue = difference.relation == .aligned && difference.isOfOneKind
+    let cannotBeName = wasAgreed || total > 0 && difference.part.kind == .number
+    if recurs, !(isOtherValue && (comparison.hasOneLayout || cannotBeName)) {
+      return total > 0 && (isOtherValue || comparison.hasOneNotation) ? .doubt : .printing
+    }
+    return difference.isOfOneKind
+      ? finding(forOtherValue: difference, in: pair, tally, agreed: agreed[0])
+      : finding(forOtherKind: difference, in: pair, tally, agreed: agreed)
+  }
+
+  /// Whether it is between two names, in a slot in which the writers never spell a name alike.
+  private func isAmongRespelledNames(_ difference: Difference, in pair: Pair) -> Bool {
+    let areNames =
+      difference.other != nil && difference.parts.allSatisfy { $0.kind == .word || $0.kind == .type }
+    return areNames
+      && difference.slots.contains { respelledValues[$0] != nil && agreements.count(of: $0, in: pair) == 0 }
   }
 
   private func finding(
@@ -131,15 +205,19 @@ struct PrintingHabits {
     let count = max(tally.entryCount, 1)
     let isAligned = difference.relation == .aligned
     let isLong = difference.parts.allSatisfy(\.isLong)
+    let mayBeClock = difference.other.map(difference.part.mayBeClock) == true
+    let mayBeLocal = mayBeClock || difference.parts.allSatisfy(\.mayBeAddress)
     let isOwnValue = tally.variedCount > agreed && 2 * tally.variedCount >= count
-    if isOwnValue, isLong { return count > 1 || comparison.sharesValue ? .printing : .doubt }
-    if isOwnValue, count > 1, comparison.sharesValue { return .printing }
+    if isOwnValue, isLong || mayBeLocal || agreed == 0 && count > 1 && comparison.sharesValue {
+      let isExplained = mayBeLocal || !comparison.hasOneLayout
+      return isExplained && (count > 1 || comparison.sharesValue) ? .printing : .doubt
+    }
 
     // The clocks of two servers agree now and then.
-    let mayBeTime = isLong && count > agreed && tally.hasDistinctEntries
-    if agreed > 0, isAligned ? !mayBeTime : count <= agreed { return .otherCommand }
+    if mayBeClock, isAligned, comparison.sharesValue { return .doubt }
+    if agreed > 0, isAligned || count <= agreed { return .otherCommand }
     guard isAligned else { return count > 1 && agreed == 0 ? .printing : .doubt }
-    let agreedInThisForm = Self.count(of: partialAgreements[difference.slots[0]], between: pair.writers)
+    let agreedInThisForm = partialAgreements.count(of: difference.slots[0], in: pair)
     var unaligned = Way(difference)
     unaligned.isAligned = false
     // The values may line up by chance in one entry.
@@ -173,15 +251,13 @@ struct PrintingHabits {
     if isException, isBeyondEncoding { return .otherCommand }
     return count > 1 && total == 0 ? .printing : .doubt
   }
-
-  /// The number of entries on which writers of both copies agree.
-  private static func count(of agreements: [CommandWriters: Int]?, between writers: [CommandWriters]) -> Int {
-    agreements?.filter { agreeing, _ in writers.allSatisfy { !$0.isDisjoint(with: agreeing) } }.values.reduce(
-      0, +) ?? 0
-  }
 }
 
 extension CommandComparison.Difference {
   fileprivate var isOfOneKind: Bool { part.kind == other?.kind }
   fileprivate var values: Set<String> { Set(parts.map(\.text)) }
+
+  fileprivate func hasValue(among known: [CommandComparison.Slot: Set<String>]) -> Bool {
+    slots.contains { known[$0]?.isDisjoint(with: values) == false }
+  }
 }

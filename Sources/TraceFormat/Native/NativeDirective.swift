@@ -3,7 +3,8 @@
 /// `Documentation/TraceFormat.md` defines the directives that a recorder writes. Only raft-trace writes these:
 ///
 /// - `source`: the input with this number has this dialect from here on. A `gap` with `at` makes its input incomplete.
-/// - `unreadElection`: election lines were not read, so the trace cannot conform. `assumedStart`: a restart was assumed.
+/// - `unreadElection`: election lines were not read or commands not compared, so the trace cannot conform.
+/// - `assumedStart`: a restart was assumed.
 /// - `unread`: some input was unreadable, so `check` exits with 65 unless it finds a violation.
 /// - `sameServer`: the server is called `other` from here on. `alias`: its peers know it by this name.
 /// - `ambiguous`: two servers used one name, so their lines prove no violation. `displayName`: a server's name in reports.

@@ -332,6 +332,7 @@ package struct InconclusiveReason {
     case .uncheckedVote: "the log seems to show votes, but none was checked"
     case .uncheckedLogStep:
       "the log seems to show \(records?.step.flatMap { changesOfLog[$0] } ?? "applied commands"), but none was checked"
+    case .lostInConversion: "a part of the original logs could not be checked"
     default: "\(Numerals.count(count, cause == .onlyInCopy ? "line" : "election line")) could not be checked"
     }
   }
@@ -387,7 +388,7 @@ package struct InconclusiveReason {
     case .onlyInCopy:
       "is missing from another copy of the log, which was read for that period. Check each copy by itself."
     case .lostInConversion:
-      "records that the conversion could not read such lines. Check the original logs to see why."
+      "records that the conversion could not read or compare some lines. Check the original logs to see why."
     case .unknownFormat:
       "has an election message in an unknown wrapper or line format. Pass the log as the server wrote it. A mapping of your own may lack a rule."
     }
