@@ -140,6 +140,11 @@ struct PrintingHabits {
       return digests.entryCount > 1 ? .printing : .doubt
     }
     let differences = pair.comparison.differences
+    let onlyAddsValues = differences.allSatisfy { $0.other == nil }
+    // An agreement on `noop` does not show how longer commands are printed.
+    if let edit = pair.comparison.edit, onlyAddsValues, verbatimFields.count(of: edit.field, in: pair) == 0 {
+      return finding(for: edit, in: pair)
+    }
     let findings = differences.map { finding(for: $0, in: pair) }
     let hasHabit = findings.contains(.printing) || outlineLeads[pair.comparison.outlines] ?? 0 > 1
     // Beside a known change of form, a value without a certain partner raises no doubt of its own.
