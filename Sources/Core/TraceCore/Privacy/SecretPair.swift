@@ -113,7 +113,7 @@ struct SecretPair {
     let isPlainItem = !text.bytes[item].contains { $0.isOne(of: "/=") } && !text.has(" ", at: item.upperBound)
     // A longer list that has the word is probably one of names.
     let endsTuple = text.has(oneOf: ")]", at: text.quoteEnd(at: item.upperBound) ?? item.upperBound)
-    let isPasswordPair = field == .password && isString && endsTuple && !followsString(first)
+    let isPasswordPair = field == .password && !isPath && isString && endsTuple && !followsString(first)
     let isStoredString = hasVerb || isPasswordPair || isPath && isString && isPlainItem
     let isStored = quoted != nil ? isStoredString : hasVerb && isPath && isPlainItem
     return looksSecret || isStored ? field.secret(in: item, of: text, mayBeProse: false) : nil
