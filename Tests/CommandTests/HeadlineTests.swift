@@ -10,7 +10,7 @@ struct HeadlineTests {
   }
 
   @Test(arguments: [
-    ("samples/etcd-two-leaders", nil, "n2 and n3"),
+    ("samples/etcd-two-leaders", "FAULT", "n2 and n3"),
     ("Tests/Clusters/Recordings/etcd-7-kill", "NO FAULT", "leads term"),
     ("samples/etcd-certificate-expired", "DEGRADED", "certificate"),
     ("samples/vote-forgotten", nil, "n3 forgot its vote"),
@@ -42,8 +42,10 @@ struct HeadlineTests {
     ]
     // A picture of a fault that is over has that fault as its title.
     let picture = state == "NO FAULT" ? [] : [try title("render -o - --view timeline --output-format svg")]
+    // A violation's title is the violation, and the state follows later.
+    let word = report["verdict"] as? String == "violates" ? nil : state
     for title in titles + picture {
-      #expect(letters(title).contains(letters((state ?? "") + sentence)), "\(title)")
+      #expect(letters(title).contains(letters((word ?? "") + sentence)), "\(title)")
     }
   }
 

@@ -169,7 +169,7 @@ package struct ClusterRow: Sendable {
       $0.member("cluster", name)
       $0.member("verdict", verdict)
       $0.member("exitStatus", exitStatus)
-      $0.member("state", state?.word)
+      $0.member("state", (standing == .violates ? report?.state : state)?.word)
       $0.member("finding", finding)
       $0.member("summary", summary)
       $0.member("errors", errors.map(\.description))

@@ -84,11 +84,13 @@ public struct ReportJSON {
   }
 
   /// Without the errors of the logs, the text names no state, but scripts still get the one that the events show.
+  var state: Phase.State? {
+    context.diagnosis(of: report).ignoringMissingErrors.course(report, context.symbols)?.phase.state
+  }
+
   private func writeState(to writer: inout JSONWriter) {
-    let diagnosis = context.diagnosis(of: report)
-    let course = diagnosis.ignoringMissingErrors.course(report, context.symbols)
-    writer.member("state", course?.phase.state?.word)
-    if diagnosis.statistics?.lacksErrorLines == true { writer.member("lacksErrorLines", true) }
+    writer.member("state", state?.word)
+    if context.diagnosis?.statistics?.lacksErrorLines == true { writer.member("lacksErrorLines", true) }
   }
 
   /// Writes the damage, and what the verdict leaves out.
