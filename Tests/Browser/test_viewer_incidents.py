@@ -11,6 +11,7 @@ PARTITION = sorted((TESTS / "Clusters/Recordings/etcd-105-partition+quota").glob
 LONG_NAMES = TESTS / "Fixtures/Output/RunsToDraw/long-names"
 DUPLICATE_NAME = TESTS / "Fixtures/Output/RunsToDraw/vault-duplicate-name"
 FORCED = TESTS / "Fixtures/Output/RunsToDraw/etcd-forced-new-cluster"
+RECOVERED = TESTS / "Fixtures/Diagnosis/DisasterRecoveries/etcd-force-then-old-members-return"
 
 
 def drag(page, first, last):
@@ -188,6 +189,9 @@ def test_an_incident_has_the_status_that_the_header_gives_it(page, viewer):
     expect(page.locator("h1")).to_contain_text("DEGRADED Probably two servers used the same name")
     expect(page.locator(".incident", has_text="the same name").locator(".status")).to_have_text("current")
     page.goto(viewer(FORCED))
+    expect(page.locator("h1")).to_have_text("FAULT Writes may have been lost.")
+    expect(page.locator(".incident.ongoing, .incident.current").first).to_be_attached()
+    page.goto(viewer(RECOVERED))
     expect(page.locator("h1")).to_contain_text("NO FAULT")
     expect(page.locator(".incident").first).to_be_attached()
     expect(page.locator(".incident.ongoing, .incident.current")).to_have_count(0)
