@@ -165,6 +165,7 @@ struct PrintedCommandTests {
     ["{k: x, v: 1}; {k: z, v: '007'}", "{k: x, v: 1}; {k: z, v: '7'}"],
     ["'put x a'; 'put z hello world'", "'put x a'; 'put z hello'"],
     ["'incr x'; 'incr z'", "'incr x'; 'incr z 5'"],
+    ["'incr a[1]'; 'incr a[2]'", "'incr a[1]'; 'incr b[2]'"],
   ])
   func `A divergence after entries that agree is a violation`(commands: [String]) throws {
     #expect(try verdict(commands) == "VIOLATES")

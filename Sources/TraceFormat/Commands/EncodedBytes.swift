@@ -9,9 +9,7 @@ enum EncodedBytes {
     var i = 0
     while i < text.count {
       if let (bytes, end) = list(at: i, in: text) {
-        // Drops the type of the list, such as `Buffer` or `[]byte`.
-        while result.last?.isWordByte == true { result.removeLast() }
-        if result.suffix(2).elementsEqual("[]".utf8) { result.removeLast(2) }
+        dropTypeOfBytes(from: &result)
         result += legible(bytes)
         i = end
         continue
@@ -35,6 +33,19 @@ enum EncodedBytes {
     }
     result = joiningCharacters(result)
     return result == text ? nil : result
+  }
+
+  private static let typesOfBytes = ["buffer", "byte", "bytes", "int8", "u8", "array"]
+
+  /// Drops a final `Buffer` or `[]byte`.
+  ///
+  /// Any other word is a part of the command, as `a` is of `set a[1]`.
+  private static func dropTypeOfBytes(from text: inout [UInt8]) {
+    let length = text.reversed().prefix(while: \.isWordByte).count
+    let word = String(decoding: text.suffix(length), as: UTF8.self).lowercased()
+    guard typesOfBytes.contains(where: word.hasSuffix) else { return }
+    text.removeLast(length)
+    if text.suffix(2).elementsEqual("[]".utf8) { text.removeLast(2) }
   }
 
   /// Joins the characters that stand for the bytes of one, as those of `b'\xc3\xa9'` do.
