@@ -34,6 +34,10 @@ package final class RunDescription {
   /// Whether the user accepts guessed events as the basis of a verdict.
   package var trustsGuess = false
   package var voters: DeclaredVoters?
+  /// Whether the user promises that each step of a recorded kind has its line, and that each file is in true order.
+  ///
+  /// The voters are then the servers that are shown, unless the trace or `voters` names them.
+  package var declaresEveryStep = false
   /// Whether further lines may arrive, so that the end of a server's lines proves nothing.
   package var isGrowing = false
   /// The text of the guessed lines that findings cite, without secrets, by `file:line` as a report shows it.
