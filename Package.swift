@@ -71,7 +71,9 @@ let analyses =
     "TraceDiagnosis", "TraceStatistics", "TraceProperties", "TraceStory", "TraceMinimization",
   ]
 let checker = analyses + ["RaftTraceChecker"]
-let readers: [Target.Dependency] = ["LoggedErrors", "ServerLogs", "SpecTraces", "SystemTraces"]
+let readers: [Target.Dependency] = [
+  "LoggedErrors", "ServerLogs", "ProgramOutput", "SpecTraces", "SystemTraces",
+]
 let rendering = checker + ["TraceWording", "TraceReports", "TraceScenes", "TraceDiagrams"]
 
 let graphviz = TargetDependencyCondition.when(traits: ["Graphviz"])
@@ -152,6 +154,7 @@ let package = Package(
     library("Input/LoggedErrors", ["TraceCore", "TraceIO", "MappingSyntax", "BuiltInMappings"]),
 
     library("Input/ServerLogs", reading + ["MappingSyntax", "BuiltInMappings", "LoggedErrors"]),
+    library("Input/ProgramOutput", reading + ["ServerLogs"]),
     library(
       "Input/SpecTraces", reading + ["MappingSyntax", "ProtobufDecoding"], exclude: ["FizzBee/fizzbee.proto"],
       settings: compact),
@@ -168,7 +171,8 @@ let package = Package(
     library(
       "Diagnosis/TraceStatistics",
       ["TraceCore", "TraceEvidence", "LoggedErrors", "TraceHistory", "TraceDiagnosis"], settings: compact),
-    library("TraceFormat", inlined + ["MappingSyntax", "ServerLogs", "SpecTraces", "SystemTraces"]),
+    library(
+      "TraceFormat", inlined + ["MappingSyntax", "ServerLogs", "ProgramOutput", "SpecTraces", "SystemTraces"]),
 
     library(
       "Verdict/TraceProperties",

@@ -1,5 +1,6 @@
 // `import TraceFormat` offers the event types and every reader.
 @_exported public import MappingSyntax
+@_exported public import ProgramOutput
 @_exported public import ServerLogs
 @_exported public import SpecTraces
 @_exported public import SystemTraces

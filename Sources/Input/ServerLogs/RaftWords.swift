@@ -48,7 +48,9 @@ package enum RaftWords {
     contains(stateWords, text, isWordStart: false) || hasShorthand(text)
   }
 
-  static func mayShowLeader(_ text: Span<UInt8>) -> Bool { contains(leaderWords, text, isWordStart: false) }
+  package static func mayShowLeader(_ text: Span<UInt8>) -> Bool {
+    contains(leaderWords, text, isWordStart: false)
+  }
 
   /// Whether a guess may find anything in a line: a state, a message or a crash.
   static func mayShowStep(_ text: Span<UInt8>) -> Bool {
@@ -59,7 +61,7 @@ package enum RaftWords {
   /// Whether a message is about applying, committing or voting.
   ///
   /// A field of a message, such as `LeaderCommit`, does not count, and neither do `application` and `voters`.
-  static func mentionsCheckedStep(_ text: Span<UInt8>) -> Bool {
+  package static func mentionsCheckedStep(_ text: Span<UInt8>) -> Bool {
     mentionsApplyOrCommit(text) || contains(voteWords, text, isWordStart: true, unlessBefore: "r")
   }
 

@@ -67,43 +67,24 @@ public struct MappingDraft {
     }
   }
 
-  /// Drafts the mapping of printed states, with the fields that a check reads.
+  /// Drafts the mapping of printed states.
+  ///
+  /// - Parameters:
+  ///   - read: the fields that a check reads.
+  ///   - suggestions: the fields that it might also read.
   package init(
-    statesIn files: [LineReader], stating patterns: [LinePattern], options: RecordOptions,
-    judge makeJudge: (TraceSymbols) -> any DraftJudge
-  ) throws(ReadingError) {
-    let states = PrintedStates(options, patterns: patterns)
-    let symbols = TraceSymbols()
-    let names = ServerAliases(symbols: symbols)
-    var readers = files.map { PrintedStateReader($0, among: states, names: names) }
-    var judge = makeJudge(symbols)
-    for file in readers.indices { try Self.read(&readers[file], file: file, into: &judge) }
-    warnings = Self.reports(judge.finish(), symbols).map(Self.warning)
-    let read = RecordOptions(fields: states.readFields).adding(options)
-    let questions = states.unread.suggestions.map { "# Possibly also: \(ReadingError.escape($0.text))\n" }
+    statesReadBy read: RecordOptions, stating patterns: [LinePattern], unmatched: [LinePattern],
+    suggestions: [Lexicon.Statement], objections: [DraftObjection], _ symbols: TraceSymbols
+  ) {
+    let questions = suggestions.map { "# Possibly also: \(ReadingError.escape($0.text))\n" }
     text =
       "# Draft mapping: how raft-trace reads these printed states. Correct the fields, and pass it to --mapping.\n"
       + "mapping: draft\ntitle: drafted from printed states\nlines: states\n"
       + DraftText.text(of: read, patterns) + questions.joined()
+    warnings = Self.reports(objections, symbols).map(Self.warning)
     ruleCount = read.lexicon.statements.count + patterns.count
     questionCount = questions.count
-    unmatchedPatterns = states.unmatchedPatterns
-  }
-
-  private static func read(_ reader: inout PrintedStateReader, file: Int, into judge: inout any DraftJudge)
-    throws(ReadingError)
-  {
-    var hasMore = true
-    while hasMore {
-      var events: [TraceEvent] = []
-      do throws(ReadingError) {
-        hasMore = try reader.read(into: &events)
-      } catch {
-        // A malformed record is for the check to report.
-        guard error.line != nil else { throw error }
-      }
-      for event in events { judge.consider(event, dialect: SourceDialect(), file: file) }
-    }
+    unmatchedPatterns = unmatched
   }
 
   private static func warning(about report: String) -> String {

@@ -1,7 +1,7 @@
 /// How the lines of an unknown program show their server and its term, as samples of its logs suggest.
-struct LogStyle {
+package struct LogStyle {
   /// Enough for the servers of one cluster and their replacements.
-  static let serverCountMaximum = 15
+  package static let serverCountMaximum = 15
 
   /// The ways in which the logs write the server of a line.
   var forms: Set<ServerMention.Form> = [.labelled]

@@ -1,5 +1,5 @@
 /// A name that consists of letters and a small number, such as `S1` or `node-2`.
-struct ServerName {
+package struct ServerName {
   private static let usualPrefixes: Set<String> = [
     "s", "n", "p", "r", "node", "server", "srv", "peer", "raft", "rf", "member", "replica", "process",
     "leader", "follower", "candidate",
@@ -7,9 +7,9 @@ struct ServerName {
 
   /// The text before the number, as it is written.
   let prefix: String
-  let number: Substring
+  package let number: Substring
 
-  init?(_ text: String) {
+  package init?(_ text: String) {
     guard let digit = text.firstIndex(where: \.isNumber), digit > text.startIndex,
       text[digit...].utf8.allSatisfy(\.isDigit), text[digit...].utf8.count <= 3,
       !text.contains("."), !text.contains("/")
@@ -19,7 +19,7 @@ struct ServerName {
   }
 
   /// The number of the server after which a file or else its folder is named: `node1.log`, `raft_node_1/out.txt`.
-  static func number(ofPath path: String) -> Substring? {
+  package static func number(ofPath path: String) -> Substring? {
     let numbers = path.split(separator: "/").suffix(2).compactMap { component -> Substring? in
       let stem = component.prefix { $0 != "." }
       let end = stem.lastIndex(where: \.isNumber).map(stem.index(after:)) ?? stem.startIndex
@@ -35,5 +35,5 @@ struct ServerName {
   var isOnlyLabel: Bool { isUsual && Phrase(text: prefix).words.allSatisfy(Self.usualPrefixes.contains) }
 
   /// Whether programs commonly name their servers like this.
-  var isUsual: Bool { Phrase(text: prefix).words.last.map(Self.usualPrefixes.contains) == true }
+  package var isUsual: Bool { Phrase(text: prefix).words.last.map(Self.usualPrefixes.contains) == true }
 }

@@ -1,5 +1,5 @@
 /// The groups of synonyms that several recognizers of a message's wording share.
-enum Vocabulary {
+package enum Vocabulary {
   static let becomes: Set = ["become", "becomes", "became", "becoming"]
   static let votes: Set = ["vote", "votes", "voted", "voting"]
   static let grants: Set = ["grant", "grants", "granted", "granting"]
@@ -23,7 +23,7 @@ enum Vocabulary {
     "delivered", "rx", "incoming", "inbound",
   ]
   /// Words that mark the following value as a server.
-  static let serverLabels: Set = ["node", "server", "self", "member", "replica", "id"]
+  package static let serverLabels: Set = ["node", "server", "self", "member", "replica", "id"]
   /// Words that may stand between a preposition and a server.
   static let serverNouns = serverLabels.union([
     "peer", "leader", "candidate", "follower", "raft", "instance", "port", "the", "s", "n",

@@ -43,13 +43,13 @@ struct UnreadValues {
     switch meaning {
     case .term:
       if line.fields[.term] != nil { return field.key.sense?.isVague == true ? true : nil }
-      return value.held.isNothing || PrintedVotes.meansNobody(value.held.text) ? nil : false
+      return value.held.isNothing || VoteText.meansNobody(value.held.text) ? nil : false
     case .commitIndex: return value.isNothing ? nil : value.number != nil
     case .role:
       return line.fields.role != nil ? true : value.isNothing || value.printedRole.isDown ? nil : false
     case .vote, .candidate:
       guard let name = value.serverName else { return value.held.isNothing ? nil : false }
-      return PrintedVotes.meansNobody(name) ? nil : PrintedVotes.mayBeName(name)
+      return VoteText.meansNobody(name) ? nil : VoteText.mayBeName(name)
     default: return nil
     }
   }

@@ -1,5 +1,5 @@
 /// Splits the lines of one log.
-final class LineSplitter {
+package final class LineSplitter {
   /// The longest line whose fields are read, and the part of it in which a pattern is looked for.
   private static let recordLengthMaximum = 1 << 20
   private static let searchedLengthMaximum = 16 << 10
@@ -74,7 +74,7 @@ final class LineSplitter {
   }
 
   /// The text without colour codes and `http://`, and with one space for each run of white space inside it.
-  static func plain(_ line: Span<UInt8>) -> [UInt8] {
+  package static func plain(_ line: Span<UInt8>) -> [UInt8] {
     let unindented = line.extracting(line.skipping(from: 0) { $0.is(" ") }...)
     let bytes = unindented.copied
     if isPlain(unindented) { return bytes }

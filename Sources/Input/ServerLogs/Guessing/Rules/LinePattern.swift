@@ -2,7 +2,7 @@
 ///
 /// What the pattern has no slot for comes from the line's fields.
 package struct LinePattern: Sendable {
-  enum Kind: String, CaseIterable {
+  package enum Kind: String, CaseIterable {
     case leader, candidate, follower, vote, append, truncate, commit, apply, start, crash, term, state
     case voteRequest = "vote-request"
     case voteReply = "vote-reply"
@@ -26,7 +26,7 @@ package struct LinePattern: Sendable {
   package let text: String
   /// The slot that its step needs, if lines match the pattern but have no field for it.
   package var missingSlot: String?
-  let kind: Kind
+  package let kind: Kind
   let template: Template
   let rule: LineRule
   /// The meaning of each placeholder.
@@ -55,7 +55,7 @@ package struct LinePattern: Sendable {
       if case .field(let field) = $0.target { .field(field) } else { .ignored }
     }
     rule = LineRule(slots: slots, events: kind.event.asList, isPart: true)
-    for meaning in RecognizedFields.meanings
+    for meaning in FieldMeaning.essential
     where kind == .state && meaning != .log && meanings.contains(meaning) {
       var others: [FieldMeaning?] = []
       let part = try Self.part(for: pattern[...], kind, loosening: meaning, &others)
@@ -74,12 +74,12 @@ package struct LinePattern: Sendable {
   var lists: Set<Int> { Set(meanings.indices.filter { meanings[$0] == .log }) }
 
   /// The values of the slots; nil if a line does not have the pattern.
-  func values(in text: [UInt8]) -> [(meaning: FieldMeaning, value: PrintedValue)]? {
+  package func values(in text: [UInt8]) -> [(meaning: FieldMeaning, value: PrintedValue)]? {
     template.values(within: text, lists: lists).map(meanings(of:))
   }
 
   /// The values of a line that has the pattern but for one slot, which holds one value of another form.
-  func valuesWithOneMisfit(in text: [UInt8]) -> [(meaning: FieldMeaning, value: PrintedValue)]? {
+  package func valuesWithOneMisfit(in text: [UInt8]) -> [(meaning: FieldMeaning, value: PrintedValue)]? {
     for (loose, template) in loosened {
       guard let values = template.values(within: text, lists: lists).map(meanings(of:)) else { continue }
       let fits = values.allSatisfy { meaning, value in

@@ -47,7 +47,7 @@ struct UnreadWords {
     let isEnclosed = word.hasPrefix("[") || word.hasPrefix("<") || word.hasPrefix("{")
     let isOnlySigns = !word.contains { $0.isLetter || $0.isNumber }
     let hasValue = word.contains { $0.isNumber } || Lexicon.role(constant: word) != nil
-    return (isEnclosed || isOnlySigns) && !hasValue && !PrintedVotes.meansNobody(word)
+    return (isEnclosed || isOnlySigns) && !hasValue && !VoteText.meansNobody(word)
   }
 
   /// Nil for a word that is none of the checked values.

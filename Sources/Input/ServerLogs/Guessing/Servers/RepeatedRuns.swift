@@ -1,5 +1,5 @@
 /// Finds where a log of all servers begins another run, if no tester says so.
-struct RepeatedRuns {
+package struct RepeatedRuns {
   /// What a server's earlier lines show, without the parts that are costly to copy.
   struct Standing {
     var logsStarts = false
@@ -28,7 +28,7 @@ struct RepeatedRuns {
     if highestTerm != nil, Self.isHeading(line) { followsHeading = true }
   }
 
-  static func isHeading(_ line: Span<UInt8>) -> Bool {
+  package static func isHeading(_ line: Span<UInt8>) -> Bool {
     let start = line.skipping(from: 0) { !$0.isWordByte }
     guard line.byte(start).isOne(of: "RrTtSsIiEe") else { return false }
     let word = line.extracting(start..<line.skipping(from: start, while: \.isLetter)).decoded.lowercased()

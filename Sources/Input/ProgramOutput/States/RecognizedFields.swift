@@ -1,8 +1,5 @@
 /// The keys under which a program prints the parts of a state, by which an unreadable value is told from an absent field.
 struct RecognizedFields {
-  /// A run cannot conform if a field of one of these meanings has a value that was not read.
-  static let meanings: [FieldMeaning] = [.term, .role, .isLeader, .vote, .log, .commitIndex]
-
   /// The keys that most states have.
   private var usual: [FieldMeaning: FieldKey] = [:]
   /// Whether a row omits a field only because its cell is empty.
@@ -17,7 +14,7 @@ struct RecognizedFields {
   init(_ records: [StateRecord], isTable: Bool) {
     self.isTable = isTable
     let states = records.filter { $0.isState && !$0.isDown }
-    for meaning in Self.meanings + [.server] {
+    for meaning in FieldMeaning.essential + [.server] {
       let keys = states.compactMap { $0.field(meaning)?.key }
       let commonest = Dictionary(grouping: keys, by: \.path).values.first { $0.count * 2 > states.count }
       usual[meaning] = commonest?.first
@@ -73,7 +70,7 @@ struct RecognizedFields {
 
   /// False if the name probably means something else here, or other fields show what the value would.
   private func hidesState(_ field: StateRecord.Field, of record: StateRecord) -> Bool {
-    guard Self.meanings.contains(field.meaning) else { return false }
+    guard FieldMeaning.essential.contains(field.meaning) else { return false }
     if isUsual(field.key, for: field.meaning) { return true }
     switch field.meaning {
     case .role, .isLeader:

@@ -8,7 +8,7 @@ extension PrintedValue {
   ]
 
   /// The role in `leader`, `Leader { next: … }`, `Symbol(leader)`, `{type: 'leader'}` or `LeaderState@1b6d3586`.
-  var printedRole: (role: Role?, isDown: Bool) {
+  package var printedRole: (role: Role?, isDown: Bool) {
     var value = present
     for _ in 0..<Self.roleDepthMaximum {
       let brackets = value.brackets
@@ -23,7 +23,9 @@ extension PrintedValue {
   }
 
   /// Whether a wrapper may keep a role under this key.
-  static func mayHoldRole(key: String) -> Bool { roleKeys.contains(key.lowercased()) || isHolding(key: key) }
+  package static func mayHoldRole(key: String) -> Bool {
+    roleKeys.contains(key.lowercased()) || isHolding(key: key)
+  }
 
   /// A word without Java's identity hash and outer class.
   private var constant: String {

@@ -19,10 +19,6 @@ struct PrintedVotes {
     }
   }
 
-  /// The words for no server that `isNobody` lacks, without underscores.
-  private static let blanks: Set = ["false", "nan", "nothing", "nullopt", "empty", "novote", "notvoted"]
-  private static let dashes: Set = ["-", "–", "—"]
-
   /// The server that has voted for itself under each other name, such as its address.
   private(set) var aliases: [String: String] = [:]
   /// The program's own value for no vote.
@@ -57,7 +53,7 @@ struct PrintedVotes {
       // One damaged record shows no other name, and neither does a vote for a server without records.
       let isRepeated = counts[name] ?? 0 > 1
       let isNamedAlike = name.filter { !$0.isNumber } == server.filter { !$0.isNumber }
-      let isAlias = direct.isEmpty ? isRepeated || Self.mayBeName(name) : isRepeated && !isNamedAlike
+      let isAlias = direct.isEmpty ? isRepeated || VoteText.mayBeName(name) : isRepeated && !isNamedAlike
       if isAlias { aliases[name] = server }
     }
     usesOnlyAliases = direct.isEmpty && !aliases.isEmpty
@@ -91,7 +87,7 @@ struct PrintedVotes {
       if record.role != .candidate { beforeCampaign[server] = record }
       guard record.role == .leader || record.role == .candidate && hasVotedAnew,
         let vote = record.value(.vote), vote != blank, vote.number ?? 0 >= 0,
-        let name = vote.serverName, !Self.meansNobody(name), name.lowercased() != "true"
+        let name = vote.serverName, !VoteText.meansNobody(name), name.lowercased() != "true"
       else { continue }
       ownNames[server, default: []].insert(name)
     }
@@ -101,23 +97,8 @@ struct PrintedVotes {
   /// Whether a value that names no known server stands for no vote, or for a server without records.
   func isPlausible(_ name: String) -> Bool {
     if name == "-1" { return true }
-    if Self.meansNobody(name) { return !printsNull || name == "0" }
-    guard !usesOnlyAliases, Self.mayBeName(name), !name.hasPrefix("-") else { return false }
+    if VoteText.meansNobody(name) { return !printsNull || name == "0" }
+    guard !usesOnlyAliases, VoteText.mayBeName(name), !name.hasPrefix("-") else { return false }
     return styles.isEmpty || styles.contains(Style(name))
-  }
-
-  static func meansNobody(_ name: String) -> Bool {
-    if dashes.contains(name) { return true }
-    guard name.utf8.contains(where: \.isWordByte) else { return false }
-    let constant = (name.split(separator: ".").last ?? "").lowercased().filter { $0 != "_" }
-    return name == "0" || name.meansNobody || blanks.contains(constant)
-  }
-
-  static func mayBeName(_ name: String) -> Bool {
-    let bytes = Array(name.utf8)
-    let hasOnlyNameBytes = bytes.allSatisfy { $0.isWordByte || $0 >= 0x80 || $0.isOne(of: ".-:/@") }
-    let isHidden = bytes.span.isUnknown || PrintedValue(bytes[...]).isReference
-    let isFraction = name.contains(".") && Double(name) != nil
-    return hasOnlyNameBytes && !isHidden && !isFraction && name.contains { $0.isLetter || $0.isNumber }
   }
 }

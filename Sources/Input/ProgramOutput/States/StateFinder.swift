@@ -9,6 +9,8 @@ final class StateFinder {
     static let wrappedLog = 500
   }
 
+  /// The most texts of roles that are remembered.
+  private static let roleCountMaximum = 20_000
   private static let stepMeanings: [FieldMeaning] = [
     .sender, .receiver, .candidate, .command, .granted, .success, .prevIndex, .leaderCommit,
   ]
@@ -183,7 +185,7 @@ final class StateFinder {
   private func add(_ candidate: StateRecord.Field, to record: inout StateRecord) {
     var field = candidate
     guard let penalty = penalty(of: field) else {
-      if field.meaning.isNumeric || RecognizedFields.meanings.contains(field.meaning) {
+      if field.meaning.isNumeric || FieldMeaning.essential.contains(field.meaning) {
         record.unreadable.append(field)
       }
       return
@@ -236,7 +238,7 @@ final class StateFinder {
     let text = value.text
     if let known = roles[text] { return known }
     let meaning = value.printedRole
-    if roles.count < RuleBook.shapeCountMaximum { roles[text] = meaning }
+    if roles.count < Self.roleCountMaximum { roles[text] = meaning }
     return meaning
   }
 

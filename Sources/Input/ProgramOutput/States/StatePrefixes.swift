@@ -2,8 +2,7 @@
 struct StatePrefixes {
   private static let lengthMaximum = 200
 
-  private let splitter = LineSplitter(names: [])
-  private var known: [MessageShape: (server: Int?, isLabelled: Bool)] = [:]
+  private var servers = PrefixServers()
 
   mutating func complete(_ record: inout StateRecord, from printed: PrintedRecord) {
     if !record.hasRole {
@@ -12,25 +11,11 @@ struct StatePrefixes {
     }
     guard record.server == nil || record.field(.server)?.key.meaning == .peer,
       case let prefix = printed.prefix.prefix(Self.lengthMaximum),
-      !prefix.isEmpty, let line = splitter.split(prefix.span).first
+      !prefix.isEmpty, let found = servers.server(in: prefix.span)
     else { return }
-    let found = known[line.shape] ?? Self.server(in: line)
-    if known.count < RuleBook.shapeCountMaximum { known[line.shape] = found }
-    guard let place = found.server else { return }
     record.remove(.server)
-    record.server = line.pieces[place].value
+    record.server = found.name
     record.hasVagueServer = !found.isLabelled
-  }
-
-  private static func server(in line: GuessedLine) -> (server: Int?, isLabelled: Bool) {
-    let mentions = ServerMention.all(in: line, Phrase(line.wording))
-    if let labelled = mentions.first(where: { $0.form == .labelled }) { return (labelled.place, true) }
-    let tags = mentions.filter { mention in
-      let opens = line.pieces.text(before: mention.place).last.map("[(<".contains) ?? true
-      let next = line.pieces.dropFirst(mention.place + 1).first?.text?.first
-      return opens && next.map("])>:".contains) == true
-    }
-    return (tags.sole?.place, false)
   }
 
   /// A role in a sentence may be another server's, so it counts only among labels.

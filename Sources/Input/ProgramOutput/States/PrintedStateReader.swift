@@ -1,3 +1,7 @@
+// ProgramOutput takes what a program prints about its own state, and hands on one observation for each
+// record. It borrows the words for servers and the patterns of `--line` from ServerLogs, and needs no
+// mapping. Start with `PrintedStateReader`.
+
 /// Reads the states that a program prints under its own names, in any notation that `PrintedValue` parses.
 ///
 /// `StateFinder` finds the records of a line, `PrintedStates` how the program numbers its entries, and `PrintedServer`
