@@ -225,6 +225,7 @@ struct LayerChecker {
   /// Ends the check, and returns the findings of both layers with the objections that the recording gives rise to.
   mutating func findings() -> Ruling {
     releaseHeldLines()
+    terms.decideHabits(symbols)
     let names = ServerNames(symbols: symbols, nameless: nameless)
     var replayed = ReplayResult(replay)
     let steps = checkSteps(beside: &replayed)
@@ -269,6 +270,7 @@ struct LayerChecker {
 
   mutating func supports(in group: GroupID) -> StepSupports {
     releaseHeldLines()
+    terms.decideHabits(symbols)
     return StepSupports(record(of: group), symbols)
   }
 

@@ -23,11 +23,13 @@ package final class RunDescription {
   /// It changes behind the gate, so reading it needs no lock.
   package private(set) var hasLinkChanges = false
 
-  // Analyses use these two only at the end of the input, or while no other thread reads it.
+  // Analyses use these three only at the end of the input, or while no other thread reads it.
 
   /// The behavior from which the events of each group were derived, if the input holds the states of a model.
   package var behaviors: [GroupID: CheckedBehavior] = [:]
   package var lifetimes = ClusterLifetimes()
+  /// What the readers have found out about the program's habits; the record of terms adds the rest.
+  package var habits = Habits()
 
   /// The rules and properties whose departures the user accepts, for every check of this run or of a part of it.
   package var allowedNames: Set<String> = []

@@ -11,9 +11,7 @@ struct PrintedServer {
   private var highestCommit = 0
   private var highestApplied = 0
   private var lastIndex = LogIndex.zero
-  /// A vote that the program did not clear when its term ended.
-  private var oldVote: String?
-  private var vote: String?
+  private var ballot = PrintedBallot()
   /// The number of elections and commits that the file had shown at its latest event.
   var decisionCount = 0
 
@@ -21,16 +19,26 @@ struct PrintedServer {
   struct Reading {
     var observation = Observation()
     var log: ObservedLog?
+    var withheld = WithheldValues()
     /// Whether the server has lost state that only a restart may lose.
     var needsRestart = false
-    var ignoresDecrease = false
-    var ignoresVote = false
+    /// Whether its commit index is back where a restart puts it, although it has lost nothing else.
+    var seemsRestarted = false
+    /// Whether a new term has cleared its vote.
+    var dropsOldVote = false
     var hasUnplacedLog = false
     var hasUnreadLog = false
     var hidesCommands = false
     var mayPreVote = false
     /// Whether a commit was left out that is wrong only if the index counts from 1.
     var withholdsCommit = false
+  }
+
+  /// The server after a restart that a line marks.
+  func restarted(into new: StateRecord) -> PrintedServer {
+    var next = PrintedServer()
+    next.ballot = ballot.restarted(from: record, into: new)
+    return next
   }
 
   func isRepeated(by new: StateRecord) -> Bool {
@@ -97,7 +105,7 @@ struct PrintedServer {
       return
     }
     reading.hasUnreadLog = states.logs.form == .lengths && !log.isEmpty
-    let first = firstIndex(of: log, in: new, states)
+    let first = firstIndex(of: log, in: new, states, symbols)
     isPlaced = first != nil
     reading.hidesCommands = log.last.map { $0.hidesCommand && !$0.mayBeSentinel } ?? false
     entries = log
@@ -122,7 +130,9 @@ struct PrintedServer {
     if base == .zero || listed.isEmpty { reading.observation.snapshotIndex = .known(base) }
   }
 
-  private func firstIndex(of log: [EntryLayout.Entry], in new: StateRecord, _ states: PrintedStates) -> Int? {
+  private func firstIndex(
+    of log: [EntryLayout.Entry], in new: StateRecord, _ states: PrintedStates, _ symbols: TraceSymbols
+  ) -> Int? {
     let numbering = states.numbering
     if states.placement.isOpen, new.has(.logOffset) || new.has(.lastIndex) {
       states.placement.learn(from: new, log, numbering)
@@ -134,8 +144,14 @@ struct PrintedServer {
       let commit =
         numbering.index(.commitIndex, of: new) ?? (new.isUnreadable(.commitIndex) ? highestCommit : 0)
       let mayBeCompacted = LogPlacement.mayBeCompacted(log, after: entries, commit: commit)
-      if mayBeCompacted { states.hidesCompaction = true }
       let own = log.drop(while: \.mayBeSentinel)
+      let isShort = mayBeCompacted || commit > own.count
+      if isShort, new.role != .leader, !states.hidesCompaction,
+        symbols.run.habits.isRuledOut(.compactsSilently)
+      {
+        return states.placement.firstIndex(of: log, in: new, numbering)
+      }
+      if mayBeCompacted { states.hidesCompaction = true }
       let keepsFirstCommand = own.first?.command != nil && own.first == entries.first { !$0.mayBeSentinel }
       // Another server's compaction does not move a log that still begins as it did.
       let staysInPlace = isPlaced && keepsFirstCommand && !mayBeCompacted
@@ -153,11 +169,15 @@ struct PrintedServer {
       // Without a restart, a server keeps its committed entries, and a former leader all of them until its term ends.
       let leavesOffice = record.role == .leader && new.role == .follower && new[.term] == record[.term]
       let kept = max(LogIndex(printed: highestCommit), leavesOffice ? lastIndex : .zero)
-      // The commit index is volatile, so its fall proves neither a fault nor a restart.
-      guard last.map({ $0 < kept }) == true else {
-        return reading.ignoresDecrease = true
+      if last.map({ $0 < kept }) == true {
+        reading.needsRestart = true
+      } else if isReset(commit, in: new, numbering, reading) {
+        reading.seemsRestarted = true
+      } else {
+        let mayBeOneAhead = numbering.isCommitOpen && new.role == .leader
+        if !mayBeOneAhead { reading.withheld.commitIndex = .known(LogIndex(printed: commit)) }
+        return
       }
-      reading.needsRestart = true
       highestApplied = 0
     }
     highestCommit = commit
@@ -178,38 +198,32 @@ struct PrintedServer {
     reading.observation.lastApplied = .known(LogIndex(printed: applied))
   }
 
+  /// Whether the commit index and the applied index are those of a server that has just loaded its snapshot, if it has one.
+  private func isReset(_ commit: Int, in new: StateRecord, _ numbering: LogNumbering, _ reading: Reading)
+    -> Bool
+  {
+    let snapshot = reading.log?.base.index ?? LogIndex(printed: numbering.offset(of: new) ?? 0)
+    let applied = LogIndex(printed: numbering.index(.appliedIndex, of: new) ?? 0)
+    let leadsAgain = new.role == .leader && new[.term] == record[.term]
+    return LogIndex(printed: commit) <= snapshot && applied <= snapshot && !leadsAgain
+  }
+
   private mutating func readVote(
     _ new: StateRecord, _ states: PrintedStates, _ names: ServerAliases, _ campaigns: (String) -> Bool,
     _ reading: inout Reading
   ) {
-    if new[.term] != record[.term] {
-      let printed = record.value(.vote)?.serverName.flatMap(states.server)
-      oldVote = record.isUnreadable(.vote) ? vote ?? oldVote : printed
-      vote = nil
-    }
-    if new.role == .candidate || new.role == .leader { vote = vote ?? new.server }
-    if vote == nil, let printed = new.value(.vote), printed.serverName == nil || printed.number == -1 {
+    switch ballot.read(new, after: record, states, names.symbols.run.habits, campaigns: campaigns) {
+    case .unknown: break
+    case .none(let dropsOldVote):
       reading.observation.votedFor = .known(nil)
-      let dropsVote = new[.term] != record[.term] && oldVote != nil
-      if dropsVote { states.clearsVotes = true }
+      reading.dropsOldVote = dropsOldVote
+    case .given(let name): reading.observation.votedFor = .known(names.server(name))
+    case .repeated(let name):
+      reading.withheld.votedFor = .known(names.server(name))
+      reading.withheld.repeatsOldVote = true
+    case .cleared: reading.withheld.votedFor = .known(nil)
+    case .changed(let name): reading.withheld.votedFor = .known(names.server(name))
     }
-    guard let name = new.value(.vote)?.serverName, let printed = states.server(called: name) else {
-      if new.has(.vote) { oldVote = nil }
-      return
-    }
-    let isGivenAgain =
-      states.clearsVotes && new[.term] != record[.term] && vote == nil && campaigns(printed)
-    guard printed != oldVote || isGivenAgain else { return }
-    oldVote = nil
-    guard new[.term] ?? 0 > 0 else { return }
-    let electsRival =
-      new[.term].flatMap { states.leaders[$0] }?.isSuperset(of: [vote ?? "", printed]) == true
-    // Some programs keep the name of their leader in this field.
-    guard vote ?? printed == printed || campaigns(printed) || electsRival else {
-      return reading.ignoresVote = true
-    }
-    vote = printed
-    reading.observation.votedFor = .known(names.server(printed))
   }
 }
 

@@ -49,6 +49,10 @@ package struct PrintedStateReader: TraceReader {
   package mutating func read(into events: inout [TraceEvent]) throws(ReadingError) -> Bool {
     states.survey()
     if tally.lines == 0 { notebook.begin(states, of: lines, &tally) }
+    if tally.lines == 0, let (name, line) = states.uncompactedLog {
+      let position = SourcePosition(file: symbols.file(name), line: UInt32(clamping: line))
+      symbols.run.habits.ruleOut(.compactsSilently, by: position)
+    }
     defer { dialect.isGuess = states.isGuess || mayHideRun }
     let lines = lines
     var length = 0
@@ -190,7 +194,8 @@ package struct PrintedStateReader: TraceReader {
     }
     let showsRestart = stopped.remove(owner) != nil || record.namesRestart
     var server =
-      servers.removeValue(forKey: owner).flatMap { showsRestart ? nil : $0 } ?? PrintedServer()
+      servers.removeValue(forKey: owner).map { showsRestart ? $0.restarted(into: record) : $0 }
+      ?? PrintedServer()
     defer { servers[owner] = server }
     // A repetition shows that the server has had no part in a decision since its previous record.
     if server.decisionCount == decisionCount, server.isRepeated(by: record) { return }
@@ -200,16 +205,18 @@ package struct PrintedStateReader: TraceReader {
       campaigns[LineOwner(server: names.server($0), group: owner.group)] == record[.term]
     }
     if reading.mayPreVote { campaigns[owner] = nil }
+    if reading.dropsOldVote { symbols.run.habits.ruleOut(.keepsVoteInNewTerm, by: position) }
     if reading.needsRestart, tally.assumedStarts.count < ReadingTally.assumedStartMaximum {
       tally.assumedStarts.append(number)
     }
     notebook.note(reading, of: record, in: owner.group, at: lines.unwrapping.line(of: number), states, &tally)
     // A record may follow the start by several steps, so only a stated restart shows the recovered state.
-    if reading.needsRestart || showsRestart && !record.namesRestart {
+    if reading.needsRestart || reading.seemsRestarted || showsRestart && !record.namesRestart {
       event.kind = .start
       events.append(event)
     }
     event.show(record.namesRestart ? .start : .observed, reading.observation, log: reading.log)
+    if !reading.withheld.isEmpty { event.withheld = reading.withheld }
     events.append(event)
   }
 

@@ -10,8 +10,8 @@ package final class PrintedStates {
   var openCommits = OpenCommits()
   /// Whether the program seems to compact its logs without printing where they begin.
   var hidesCompaction = false
-  /// Whether the program is seen to clear its vote in a new term.
-  var clearsVotes = false
+  /// The first record whose log is shorter than its commit index, if the sample shows that no log is compacted.
+  private(set) var uncompactedLog: (file: String, line: Int)?
   /// Whether a server is seen to print the role of a candidate before it raises its term.
   var printsPreVotes = false
   /// The servers that lead each term, if each has a file of its own.
@@ -137,6 +137,10 @@ package final class PrintedStates {
       records = found.map(completed)
       if roleCodes != nil { _ = learn(from: records, places: places) }
     }
+    uncompactedLog = CompactionSurvey(records, logs: entries, numbering).recordWithoutCompaction.map {
+      places[$0]
+    }
+    notes.takesShortLogAsWhole = uncompactedLog != nil
     votes = PrintedVotes(records) { server(called: $0) != nil }
     for record in records where record.role == .leader && !record.has(.group) && samples.count > 1 {
       if let term = record[.term], let server = record.server { leaders[term, default: []].insert(server) }

@@ -28,7 +28,9 @@ struct StateNotebook {
     _ states: PrintedStates,
     _ tally: inout ReadingTally
   ) {
-    if reading.ignoresDecrease { tally.ignoredDecreaseLine = tally.ignoredDecreaseLine ?? line }
+    if reading.seemsRestarted || reading.withheld.commitIndex.isKnown {
+      tally.ignoredDecreaseLine = tally.ignoredDecreaseLine ?? line
+    }
     if let cause = doubt(about: reading, of: record, in: group, states) {
       tally.unreadElectionLines.add(cause, line: line)
     }
@@ -37,7 +39,9 @@ struct StateNotebook {
     if notes.rival == nil { notes.rival = record.rivals.first?.named }
     if reading.hidesCommands { notes.hidesCommands = true }
     if reading.mayPreVote { notes.hasPreVotes = true }
-    if reading.ignoresVote { notes.changedVoteLine = notes.changedVoteLine ?? line }
+    if case .known(_?) = reading.withheld.votedFor, !reading.withheld.repeatsOldVote {
+      notes.hasChangedVote = true
+    }
     if case .known(_?) = reading.observation.votedFor { notes.hasVotes = true }
     if let log = reading.log {
       if log.base.index > .zero { notes.isCompacted = true }

@@ -12,8 +12,10 @@ package struct PrintedStateNotes: Hashable, Sendable {
   package var lacksEntryTerms = false
   package var hidesCommands = false
   package var hasVotes = false
-  /// The first line whose vote changes within a term to a server that is not known to be a candidate.
-  package var changedVoteLine: Int?
+  /// Whether a vote changes within a term to a server that is not known to be a candidate.
+  package var hasChangedVote = false
+  /// Whether a log that is shorter than its commit index was taken to be whole, because nothing shows a compaction.
+  package var takesShortLogAsWhole = false
   /// The number that was taken for the role of leader.
   package var leaderCode: Int?
   /// A second key that could have the meaning of one that was read.

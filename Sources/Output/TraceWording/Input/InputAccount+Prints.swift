@@ -88,9 +88,7 @@ extension InputAccount {
       notes.hidesCommands
         ? "The entries' commands were not compared. Print their values, or name their field with --field command=NAME."
         : nil,
-      notes.changedVoteLine.map {
-        "Possibly a second vote: the vote changes within a term at \(file):\($0). The field may also name the leader."
-      },
+      notes.takesShortLogAsWhole ? "No record shows a snapshot, so no log was taken to be compacted." : nil,
       notes.firstOtherLine.map {
         "Not read: \(Numerals.count(notes.otherLineCount, "line")) without a state, such as \(file):\($0)."
       },

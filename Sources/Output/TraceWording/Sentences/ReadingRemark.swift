@@ -28,8 +28,9 @@ package struct ReadingRemark {
       let place = "\(LinePlaces(context.symbols).name(input.file)):\(line)"
       return ReadingRemark(
         kind: "ignoredDecrease",
-        summary:
-          "Not checked: a term or an index decreases at \(place), which may be a late print or a restart.",
+        summary: input.tally.printedStates == nil
+          ? "Not checked: a term or an index decreases at \(place), which may be a late print or a restart."
+          : "A commit index falls at \(place), which may be a restart or a late print.",
         advice: "Print each start, and print while holding the server's lock.")
     }
     return nil

@@ -8,6 +8,8 @@ extension FaultyStep {
     case .lowersTerm(_, _, inRestart: true), .forgetsVote(_, inRestart: true):
       "Check that the term and the vote are saved before each reply, and loaded."
     case .lowersTerm: "Check where currentTerm is assigned, and that it is saved and loaded."
+    case .forgetsVote where seemsRestarted:
+      "Check that the vote is saved before each reply, and loaded at a start."
     case .forgetsVote: "Check that votedFor is cleared only for a higher term, and is saved."
     case .votesTwice: "Check how the RequestVote handler tests votedFor, and what clears it."
     case .votesForStaleLog: "Check that the RequestVote handler compares last terms, then lengths."
@@ -20,6 +22,10 @@ extension FaultyStep {
     case .storesForeignEntry: "Check that AppendEntries rejects an old term, and where it puts entries."
     case .acceptsAfterVote, .countsLaterTerm: "Check that the AppendEntries handler rejects an earlier term."
     case .storesOtherCommand: "Check where AppendEntries puts the entries of a repeated request."
+    case .removesEntry where seemsRestarted:
+      "Check that the log is saved before each reply, and loaded at a start."
+    case .removesEntry where losesOwnCommit && !step.statement.changesLog:
+      "Check that an old snapshot or AppendEntries request cannot shorten the log. If the server restarted here, check that it saves its log."
     case .removesEntry where step.statement.changesLog:
       "Check that the AppendEntries handler truncates only at a conflict."
     case .removesEntry:
@@ -29,6 +35,9 @@ extension FaultyStep {
     case .commitsOldTerm: "Check that the leader tests the entry's term before it sets commitIndex."
     case .fewCopies:
       "Either the leader counts matchIndex wrongly, or a follower's AppendEntries handler acknowledges entries that it has not stored."
+    case .lowersCommit: "Check that neither an old snapshot nor a lower leaderCommit replaces commitIndex."
+    case .appliesAgain:
+      "Check that one thread applies the entries, and that it raises lastApplied under the lock."
     case .disjointQuorums, .commitsOutOfOrder, .appendsAfterSteppingDown: nil
     }
   }

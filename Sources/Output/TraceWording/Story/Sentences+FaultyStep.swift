@@ -17,9 +17,11 @@ package struct TracedWords {
 extension Sentences {
   package func words(for faulty: FaultyStep) -> TracedWords {
     let (deed, explanation) = FaultWords(faulty: faulty, sentences: self).parts
-    return TracedWords(server: name(faulty.step.server), deed: deed, explanation: explanation)
+    let answers = faulty.answers.compactMap(sentence)
+    return TracedWords(
+      server: name(faulty.step.server), deed: deed,
+      explanation: ([explanation] + answers).joined(separator: " "))
   }
-
 }
 
 private struct FaultWords {
@@ -32,6 +34,8 @@ private struct FaultWords {
     switch faulty.fault {
     case .lowersTerm(let had, let now, inRestart: true):
       ("forgot term \(had) when it restarted", "It went on in term \(now).")
+    case .lowersTerm(let had, let now, inRestart: false) where !faulty.answers.isEmpty:
+      ("lost term \(had)", "It went on in term \(now), as if it had restarted.")
     case .lowersTerm(let had, let now, inRestart: false):
       (
         "went back from term \(had) to term \(now)",
@@ -42,12 +46,17 @@ private struct FaultWords {
         "forgot its vote for \(name(candidate)) when it restarted",
         "It could then vote again in term \(term)."
       )
+    case .forgetsVote(let candidate, inRestart: false) where faulty.seemsRestarted:
+      (
+        "lost its vote for \(name(candidate))",
+        "Its commit index was reset too, as in a restart. \(secondVote)"
+      )
     case .forgetsVote(let candidate, inRestart: false):
-      ("cleared its vote for \(name(candidate))", "It could then vote again in term \(term).")
+      ("cleared its vote for \(name(candidate))", secondVote)
     case .votesTwice(let first, let second):
       (
         "voted for \(name(second)) in term \(term), after it had voted for \(name(first))",
-        "Both leaders could therefore count it."
+        "Both candidates could therefore count it."
       )
     case .votesForStaleLog(let candidate, let theirs, let own):
       (
@@ -101,6 +110,10 @@ private struct FaultWords {
         (isInterrupted ? "The vote came between the request's arrival and its reply. " : "")
           + "So \(sentences.name(faulty.step.server)) helped to commit entry \(index) and to elect a leader that lacks it."
       )
+    case .removesEntry(let own, _) where faulty.seemsRestarted:
+      ("lost \(entry(own))\(ownCommit)", "Its commit index was reset too, as in a restart.")
+    case .removesEntry(let own, _) where faulty.losesOwnCommit:
+      ("dropped \(entry(own))\(ownCommit)", "No leader that lacks this entry was shown.")
     case .removesEntry(let own, let leader):
       (
         "dropped \(entry(own)) without a conflict",
@@ -110,7 +123,9 @@ private struct FaultWords {
     case .forgetsEntry(let own):
       (
         "lost entry \(own.index) when it restarted",
-        "It had to keep each entry that a leader may count toward a commit."
+        faulty.losesOwnCommit
+          ? "It had committed that entry."
+          : "It had to keep each entry that a leader may count toward a commit."
       )
     case .lacksEntry(let index):
       ("did not store entry \(index), or did not keep it", "It had acknowledged that entry.")
@@ -138,6 +153,13 @@ private struct FaultWords {
         "committed entry \(index) with the help of a server in a later term",
         "\(name(helper)) was already in term \(later) when it stored that entry."
       )
+    case .lowersCommit(let had, let index):
+      ("lowered its commit index from \(had) to \(index)", "Only a restart may do that.")
+    case .appliesAgain(let index, let last):
+      (
+        index == last ? "applied entry \(index) twice" : "applied entry \(index) after entry \(last)",
+        "Only a restart may take a state machine back."
+      )
     case .disjointQuorums(let first, let firstQuorum, let second, let secondQuorum):
       (
         "moved to a configuration whose quorums need not overlap those of one still in use",
@@ -155,6 +177,13 @@ private struct FaultWords {
       )
     }
   }
+
+  private var secondVote: String {
+    faulty.laterVote.map { "It then voted for \(name($0)), still in term \(term)." }
+      ?? "It could then vote again in term \(term)."
+  }
+
+  private var ownCommit: String { faulty.losesOwnCommit ? ", which it had committed" : "" }
 
   private func name(_ peer: ServerID) -> String { sentences.name(peer, from: faulty.step.server) }
 

@@ -56,8 +56,8 @@ extension CheckReport {
       || record.offices.contains { $0.firstLog.map { record[$0].statesLog } == true }
     let isAboutLogs = violations.contains { $0.group == group && $0.isSymptom && $0.kind != .electionSafety }
     let needs: [Need?] = [
-      record.habits.showsVotes ? nil : .votes, showsLogs || !isAboutLogs ? nil : .logs,
-      record.habits.committers.isEmpty && isAboutLogs ? .commits : nil,
+      record.coverage.showsVotes ? nil : .votes, showsLogs || !isAboutLogs ? nil : .logs,
+      record.coverage.committers.isEmpty && isAboutLogs ? .commits : nil,
     ]
     return needs.allSatisfy { $0 == nil } ? [.everyStep] : needs.compactMap(\.self)
   }

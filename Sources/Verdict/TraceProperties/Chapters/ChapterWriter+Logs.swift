@@ -24,21 +24,29 @@ extension ChapterWriter {
     if openCommit?.servers != committers { closeCommit() }
     var first = earlier.index.next
     if case .commits(let indices, _)? = openCommit?.kind { first = indices.lowerBound }
-    openCommit = ChapterFact(
-      kind: .commits(first...state.commitIndex, holders: []), servers: committers, line: state.position,
-      order: order)
     committed = CommittedEntry(index: state.commitIndex, term: entryTerm)
+    openCommit = ChapterFact(
+      kind: .commits(first...state.commitIndex, holders: holders(besides: committers)), servers: committers,
+      line: state.position, order: order)
     outdateNextEnd()
     for number in courses.indices where courses[number].reach < earlier.index {
       courses[number].missedCommits += 1
     }
   }
 
+  /// The other servers that have stored the latest commit by now.
+  private func holders(besides committers: [ServerID]) -> [ServerID] {
+    committers.isEmpty ? [] : servers.filter { $0 != committers[0] && self[$0].mayHold(committed) }
+  }
+
   /// Adds the fact about the latest commits, with the servers that have stored them by now.
+  ///
+  /// Copies that follow a commit without a quorum are left out, because they did not support it.
   mutating func closeCommit() {
-    guard var fact = openCommit.take(), case .commits(let indices, _) = fact.kind else { return }
-    let others = fact.servers.isEmpty ? [] : servers.filter { $0 != fact.servers[0] }
-    let holders = others.filter { self[$0].mayHold(committed) }
+    guard var fact = openCommit.take(), case .commits(let indices, let timely) = fact.kind else { return }
+    let voterCount = members.flatMap { record.configurations[$0]?.voters.count } ?? servers.count
+    let isEarly = steps.recording.showsOrder && timely.count + 1 < Quorum.majority(of: voterCount)
+    let holders = isEarly && record.kinds.hasOnlyStates ? timely : holders(besides: fact.servers)
     fact.kind = .commits(indices, holders: holders)
     for holder in holders {
       let request = self[holder].takeRequest(through: indices.upperBound)

@@ -43,7 +43,7 @@ struct RunSteps {
     recording = turns.recording
     let beginnings = record.histories.compactMap(\.states.first?.position)
     let takeTurns = beginnings.allSatisfy { supports.areInOrder($0, beginnings[0]) }
-    recording.showsOrder = takeTurns && record.habits.seemsOrdered || beginnings.count == 1
+    recording.showsOrder = takeTurns && !record.habits.isShown(.mixesUpLines) || beginnings.count == 1
     if record.kinds.firstGap != nil { recording.isIncomplete = true }
 
     let keptBySlot = Dictionary(grouping: kept.indices) { turns.states[$0].slot }

@@ -90,7 +90,7 @@ struct CommitJudge {
       return step.wrong(.fewCopies(index, tally), shown, because: lines, indices: indices)
     }
     // A line of an append may be written after the term has changed.
-    guard judge.assumes(.noHabits) else { return .unknown }
+    guard judge.excludes(.recordsAfterTermChange) else { return .unknown }
     let fault = RuleFault.countsLaterTerm(index, helper: helpers[0], helperTerm: judge.record[helper].term)
     return step.wrong(fault, shown, because: lines + [judge.record.logWitness(at: helper)], indices: indices)
   }
@@ -193,7 +193,7 @@ struct CommitJudge {
   /// A leader with what it had committed by this step.
   private func leader(of office: TermRecord.Office) -> TermLeader {
     let kinds = judge.record.kinds
-    let showsCommits = judge.record.habits.showsLeadersCommits && kinds.hasCommitLines && !kinds.hasReplies
+    let showsCommits = judge.record.coverage.showsLeadersCommits && kinds.hasCommitLines && !kinds.hasReplies
     let last = Place(history: office.stay.history, index: office.stay.indices.upperBound - 1)
     let next = judge.record.place(after: last).map { judge.record[$0] }
     let mayHaveCommitted =
@@ -238,11 +238,11 @@ struct CommitJudge {
     let isWhole = step.trustsAbsence(inHistory: last.history, through: entry.term)
     guard log.holds(entry) == false else {
       let wouldShowCopy =
-        kinds.hasAcknowledgements || judge.record.habits.followersAppend && kinds.isReadAsWritten
+        kinds.hasAcknowledgements || judge.record.coverage.followersAppend && kinds.isReadAsWritten
       return (isInferred && isWhole && wouldShowCopy ? .absent : .unknown, nil)
     }
     // Some programs record appends only in the code of a leader.
-    let followersAppend = judge.record.habits.followersAppend || isInferred
+    let followersAppend = judge.record.coverage.followersAppend || isInferred
     guard followersAppend || judge.record[last].statesLog else { return (.unknown, nil) }
     if let next = judge.record.place(after: last), judge.log(at: next) == log, !judge.record[next].isRestart,
       followersAppend || judge.record[next].statesLog

@@ -74,29 +74,31 @@ struct ElectionJudge {
     }
     // A vote whose line lacks a term may be of any.
     if judge.record.hasReply(of: voter, to: step.server, in: .zero) { return (nil, nil) }
-    let habits = judge.record.habits
+    let coverage = judge.record.coverage
     let unread = stay.first { judge.record[$0].hidesVote }
-    if let unread, judge.record.kinds.hasOnlyStates, habits.showsVotes,
+    if let unread, judge.record.kinds.hasOnlyStates, coverage.showsVotes,
       !step.comesTooEarly(for: .vote(term), at: unread)
     {
       return (nil, nil)
     }
     // A candidate may give up its own vote, which only its votes would show.
-    if let rival, judge.record.habits.showsVotes || judge.assumes(.noHabits) { return (false, rival) }
+    if let rival, judge.record.coverage.showsVotes || judge.excludes(.withdrawsOwnVote) {
+      return (false, rival)
+    }
     guard judge.assumes(.writing), let own = judge.record.histories(of: voter).sole else { return (nil, nil) }
     let earlier = judge.record.lastPlace(inHistory: own, before: term)
-    let showsNoVote = habits.showsVotes && (!habits.clearsVotesInTerm || judge.record.kinds.isComplete)
+    let showsNoVote = coverage.showsVotes && (!coverage.clearsVotesInTerm || judge.record.kinds.isComplete)
     let showsEachVote = judge.record.kinds.hasOnlyStates || judge.record.kinds.hasVoteLines
     let unvoted = showsNoVote && showsEachVote ? stay.filter { judge.record[$0].vote == .known(nil) } : []
     if let later = (earlier.asList + unvoted).first(where: {
       judge.record[$0].isTermExact && step.isOutlasted(by: $0)
     }),
-      history != nil, !judge.record.habits.historiesWithFalls.contains(own)
+      history != nil, !judge.record.coverage.historiesWithFalls.contains(own)
     {
       return (false, step.precedes(later) ? later : nil)
     }
     guard step.trustsAbsence(inHistory: own, through: term), let earlier,
-      term >= judge.record.habits.firstWholeTerm || judge.record[earlier].isTermExact
+      term >= judge.record.coverage.firstWholeTerm || judge.record[earlier].isTermExact
     else { return (nil, nil) }
     return (recordsVote(in: stay, unvoted: unvoted) ? false : nil, nil)
   }
@@ -104,7 +106,7 @@ struct ElectionJudge {
   private func votesForRival(at place: Place) -> Bool {
     let state = judge.record[place]
     let isOfThisTerm = state.isTermExact || state.deed == .sendsVote || state.deed == .sendsVoteRequest
-    guard isOfThisTerm || judge.assumes(.inference) else { return false }
+    guard isOfThisTerm || judge.assumes(.inference), judge.isOfItsTerm(voteIn: state) else { return false }
     let asksItself = judge.record.kinds.divergences.contains(.asksItself)
     let vote = state.votedFor ?? (state.seeksOffice && !asksItself ? judge.record.server(at: place) : nil)
     return vote.map { $0 != step.server && !judge.record.histories(of: $0).isEmpty } ?? false
@@ -114,7 +116,7 @@ struct ElectionJudge {
   private func recordsVote(in stay: [Place], unvoted: [Place]) -> Bool {
     let kinds = judge.record.kinds
     if kinds.hasVoteLines || kinds.hasVoteReplies && judge.assumes(.inference) { return true }
-    guard kinds.hasOnlyStates, judge.record.habits.showsVotes || kinds.isComplete else { return false }
+    guard kinds.hasOnlyStates, judge.record.coverage.showsVotes || kinds.isComplete else { return false }
     return stay.first.map { step.comesTooEarly(for: .vote(term), at: $0) } == true
       || stay.count { judge.record[$0].deed != .mayStart } == unvoted.count
   }
@@ -132,13 +134,15 @@ struct ElectionJudge {
     if let follower = inTerm.last(where: { judge.record[$0].role == .follower }),
       step.after.deed == .sendsAsLeader
     {
-      guard judge.assumes(former == nil ? .inference : .noHabits) else { return nil }
+      guard former == nil ? judge.assumes(.inference) : judge.excludes(.recordsAfterTermChange) else {
+        return nil
+      }
       return step.wrong(
         .followerLeads(deposedIn: former?.term), shown,
         because: [election, judge.record.roleWitness(at: follower)])
     }
     guard inTerm.isEmpty, isOutvoted, let former, step.after.votedFor != step.server,
-      judge.record.habits.showsVotes
+      judge.record.coverage.showsVotes
     else { return nil }
     return step.wrong(.keepsOffice(of: former.term), shown, because: [election])
   }

@@ -18,7 +18,7 @@ struct Electorate: Sendable {
   init(_ lookup: @escaping Lookup) { self.lookup = lookup }
 
   init(_ record: TermRecord, _ symbols: TraceSymbols) {
-    shown = record.habits.named.union(record.servers).subtracting(record.habits.learners).sorted()
+    shown = record.coverage.named.union(record.servers).subtracting(record.coverage.learners).sorted()
     let all = record.configurations.sorted { $0.key.rawValue < $1.key.rawValue }.map(\.value)
     configurations =
       all.map {
@@ -30,8 +30,9 @@ struct Electorate: Sendable {
     let lacksOne = changesSilently || !record.showsInitialConfiguration
     isInDoubt = record.kinds.hasUnrecordedChange || lacksOne || !members.isSuperset(of: shown)
     switch symbols.run.voters {
-    case _ where !configurations.isEmpty, nil: break
-    case .count(let count)?: declared = .count(count, among: record.habits.learners.union(shown).sorted())
+    case _ where !configurations.isEmpty: break
+    case nil: if symbols.run.declaresEveryStep { declared = .count(shown.count, among: shown) }
+    case .count(let count)?: declared = .count(count, among: record.coverage.learners.union(shown).sorted())
     case .names(let names)?:
       declared = .count(names.count, among: names.compactMap(symbols.knownServer).uniqued)
     }
@@ -95,14 +96,6 @@ struct Electorate: Sendable {
 }
 
 extension TermRecord {
-  /// Whether a server neither votes nor campaigns until a second leader is elected, as one does that waits to be added.
-  var hasSpareServer: Bool {
-    guard habits.showsVotes, let second = offices.dropFirst().first else { return false }
-    return histories.contains { history in
-      !history.states.contains { $0.term <= second.term && ($0.votedFor != nil || $0.seeksOffice) }
-    }
-  }
-
   /// False if lines show only changes, so that a server may use, or return to, the configuration before them.
   fileprivate var showsInitialConfiguration: Bool {
     histories.contains { history in

@@ -2,6 +2,14 @@ package import TraceCore
 
 /// A step that one of the six rules contradicts, under some assumptions.
 package struct FaultyStep: Hashable, Sendable {
+  /// A line which speaks against a habit that would explain the step.
+  package struct Answer: Hashable, Sendable {
+    package let habit: Habit
+    package let line: SourcePosition
+    /// The number of steps that speak against it together.
+    package let occasions: Int
+  }
+
   package let fault: RuleFault
   package let group: GroupID
   package let step: Witness
@@ -13,6 +21,15 @@ package struct FaultyStep: Hashable, Sendable {
   /// The indices that the step adds, removes or commits.
   var indices: ClosedRange<LogIndex>?
   let place: TermRecord.Place
+  package var answers: [Answer] = []
+  /// Whether the server's volatile state is reset at this step, although no line marks a restart.
+  package var seemsRestarted = false
+  /// Whether the server loses an entry that it had committed itself.
+  package var losesOwnCommit = false
+  /// The candidate for which the server votes after it has lost its vote.
+  package var laterVote: ServerID?
+  /// Whether it can decide a verdict; otherwise the replay judges the step, and it only explains damage.
+  var bearsOnVerdict = false
 
   /// Whether damage leaves no other reading of the step.
   package var isCertain: Bool {
@@ -23,7 +40,7 @@ package struct FaultyStep: Hashable, Sendable {
   }
 
   /// Whether it only lacks support, and no line contradicts it.
-  package var restsOnAbsence: Bool { !needs.isDisjoint(with: [.absence, .ending]) }
+  package var restsOnAbsence: Bool { !needs.isDisjoint(with: [.absence, .ending, .promptness]) }
 
   /// The order of Raft's proof.
   func precedes(_ other: FaultyStep, _ order: LineOrder = LineOrder()) -> Bool {
@@ -63,6 +80,10 @@ package struct FaultyStep: Hashable, Sendable {
     }
     switch fault {
     case .forgetsVote(let candidate, _): return miss(.server(candidate), .server(nil))
+    case .votesTwice(let first, let second): return miss(.server(first), .server(second))
+    case .lowersTerm(let had, let term, _): return miss(.term(had), .term(term))
+    case .lowersCommit(let had, let index): return miss(.index(had), .index(index))
+    case .appliesAgain(let index, let last): return miss(.index(last.next), .index(index))
     case .votesForStaleLog(_, let theirs, let own): return miss(.position(own), .position(theirs))
     case .fewVotes(let tally), .fewCopies(_, let tally):
       return miss(.count(tally.needed), .servers(tally.supporters))

@@ -37,22 +37,25 @@ struct LogJudge {
       return step.wrong(.removesAsLeader(first), shown, because: [origin], indices: indices)
     }
     // What a start recovers is no leader's doing.
-    let offices = step.after.isRestart ? [] : step.offices(in: step.terms)
+    var offices = step.after.isRestart ? [] : step.offices(in: step.terms)
+    if step.seemsRestarted { offices.removeAll { $0 == nil } }
     let leaders = offices.filter { $0?.server != step.server || step.before.leads }.map {
       $0.map { leader(of: $0) }
     }
     let support = LeadersEntries.judge(removingFrom: removed, leaders: leaders)
     guard support == .contradicted, judge.assumes(.writing) else { return .init(support) }
     let commit = dependentCommit(from: first)
-    // A restart, which printed states need not show, may lose a copy that was not written yet.
-    guard commit != nil || step.after.deed == .truncates || judge.assumes(.noHabits) || isShownRunning else {
+    let losesOwnCommit = losesOwnCommit(from: first)
+    guard commit != nil || step.after.deed == .truncates || !mayBeUnwritten(losesOwnCommit: losesOwnCommit)
+    else {
       return .unknown
     }
     let reliance = commit.map(judge.record.commitWitness)
     if let restart, judge.record[restart].deed == .starts {
       let lines = [origin, reliance, restart == step.place ? nil : shown]
       return step.wrong(
-        .forgetsEntry(removed), judge.record.startWitness(at: restart), because: lines, indices: indices)
+        .forgetsEntry(removed), judge.record.startWitness(at: restart), because: lines, indices: indices
+      ) { $0.losesOwnCommit = losesOwnCommit }
     }
     if case .acknowledged? = origin?.statement, step.after.deed != .truncates {
       return step.wrong(.lacksEntry(first), shown, because: [origin], indices: indices)
@@ -60,7 +63,11 @@ struct LogJudge {
     let office = offices.last { $0?.server != step.server } ?? nil
     return step.wrong(
       .removesEntry(removed, leader: office?.server), shown,
-      because: [origin, reliance] + lines(of: office, at: removed.index), indices: indices)
+      because: [origin, reliance] + lines(of: office, at: removed.index), indices: indices
+    ) { faulty in
+      faulty.losesOwnCommit = losesOwnCommit
+      faulty.seemsRestarted = step.seemsRestarted
+    }
   }
 
   var addition: RecordJudge.Outcome? {
@@ -87,7 +94,8 @@ struct LogJudge {
     }
     // A line of an append may be written when the entry reaches the disk, and so after the term has changed.
     let showsItsTime =
-      step.after.deed != .appends || judge.assumes(.noHabits) || step.trustsAbsence && judge.assumes(.order)
+      step.after.deed != .appends || judge.excludes(.recordsAfterTermChange)
+      || step.trustsAbsence && judge.assumes(.order)
     guard support == .contradicted, showsItsTime else { return .unknown }
     let foreign =
       office.flatMap { office in added.firstEntry(from: first) { leader(of: office).holds($0) == false } }
@@ -105,8 +113,25 @@ struct LogJudge {
       || judge.record.offices(in: step.terms).count == 1 && judge.assumes(.inference)
   }
 
-  /// Whether a trace of events, in which each start has a line, shows none at this step.
-  private var isShownRunning: Bool { restart == nil && !judge.record.kinds.hasOnlyStates }
+  /// Whether a restart, which printed states need not show, may have lost a copy that was not written yet.
+  private func mayBeUnwritten(losesOwnCommit: Bool) -> Bool {
+    if judge.assumes(.noHabits) { return false }
+    guard judge.record.kinds.hasOnlyStates else { return restart != nil }
+    guard step.isInTime else { return true }
+    let isUnmarked = restart.map { judge.record[$0].deed == .mayStart } ?? true
+    if isUnmarked, judge.excludes(.restartsWithoutMark) { return false }
+    let keepsCommit = restart == nil && step.before.commitIndex > .zero && !step.after.isCommitWithheld
+    if keepsCommit, judge.excludes(.keepsCommitInRestart) { return false }
+    if losesOwnCommit, judge.assumes(.durability) { return false }
+    return restart == nil || !judge.excludes(.losesUnsentEntries)
+  }
+
+  /// Whether the server had printed a commit index that covers an entry which it now loses.
+  private func losesOwnCommit(from first: LogIndex) -> Bool {
+    let history = judge.record.histories[step.place.history]
+    let earlier = history.stateBeforeRestart(shownAt: step.place.index) ?? step.before
+    return judge.record.kinds.hasOnlyStates && first <= earlier.commitIndex
+  }
 
   /// Only an ordered trace of every append shows that a leader has created no further entry.
   private func leader(of office: TermRecord.Office) -> TermLeader {
@@ -160,7 +185,9 @@ struct LogJudge {
     let isInterrupted = request.map { $0.position < judge.record[vote].position } ?? false
     // Without such a line, the server may have stored the entry before its vote, and only sent the reply late.
     let storesLate = step.before.deed == .appends || request != nil && !isInterrupted
-    guard judge.assumes(storesLate ? .noHabits : .inference) else { return .unknown }
+    guard storesLate ? judge.excludes(.recordsAfterTermChange) : judge.assumes(.inference) else {
+      return .unknown
+    }
     return step.wrong(
       .acceptsAfterVote(promise.index, requestTerm: promise.term, isInterrupted: isInterrupted),
       judge.record.logWitness(at: step.place), because: [request, judge.record.voteWitness(at: vote)],

@@ -3,7 +3,7 @@ import TraceCore
 
 /// Gives the six rules of SafetyRules the values of a record of terms, as far as some assumptions make them known.
 ///
-/// `VoteJudge`, `ElectionJudge`, `LogJudge` and `CommitJudge` each ask the rules about one part of a step.
+/// `PromiseJudge`, `VoteJudge`, `ElectionJudge`, `LogJudge` and `CommitJudge` each ask the rules about one part of a step.
 struct RecordJudge: Sendable {
   typealias Place = TermRecord.Place
 
@@ -17,6 +17,7 @@ struct RecordJudge: Sendable {
     case commitTerm
     case commitQuorum
     case learnedCommit
+    case commitIndex
   }
 
   enum Outcome {
@@ -38,11 +39,13 @@ struct RecordJudge: Sendable {
   @Indirect private(set) var record: TermRecord
   @Indirect private(set) var electorate: Electorate
   private(set) var assumptions: Assumptions
+  private var habits: Habits
 
   init(_ record: TermRecord, _ electorate: Electorate, assuming assumptions: Assumptions) {
     self.record = record
     self.electorate = electorate
     self.assumptions = assumptions
+    habits = record.habits
   }
 
   func assuming(_ others: Assumptions) -> RecordJudge {
@@ -52,6 +55,19 @@ struct RecordJudge: Sendable {
   }
 
   func assumes(_ some: Assumptions) -> Bool { assumptions.contains(some) }
+
+  /// Whether a rule may disregard a habit.
+  func excludes(_ habit: Habit) -> Bool { assumes(.noHabits) || relies(onAbsenceOf: habit) }
+
+  /// Whether the lines rule out a habit, and are believed.
+  func relies(onAbsenceOf habit: Habit) -> Bool {
+    assumes(habit.dependsOnDisk ? .durability : .answers) && habits.isRuledOut(habit)
+  }
+
+  /// Whether a state's vote cannot be left over from an earlier term.
+  func isOfItsTerm(voteIn state: RecordedState) -> Bool {
+    !state.mayBeLeftover || excludes(.keepsVoteInNewTerm)
+  }
 
   /// Judges each part of each step.
   func forEachOutcome(_ body: (Aspect, Outcome, Place) -> Void) {
@@ -70,7 +86,7 @@ struct RecordJudge: Sendable {
   func outcome(of aspect: Aspect, at place: Place) -> Outcome? {
     guard let step = RecordedStep(at: place, by: self), !step.after.isSummary else { return nil }
     switch aspect {
-    case .promise: return VoteJudge(step).promise
+    case .promise: return PromiseJudge(step).promise
     case .vote: return VoteJudge(step).vote
     case .election: return ElectionJudge(step).outcome
     case .removal: return LogJudge(step).removal
@@ -78,6 +94,7 @@ struct RecordJudge: Sendable {
     case .commitTerm: return CommitJudge(step).entryTerm
     case .commitQuorum: return CommitJudge(step).quorum
     case .learnedCommit: return CommitJudge(step).learned
+    case .commitIndex: return PromiseJudge(step).commitIndex
     }
   }
 
@@ -90,20 +107,40 @@ struct RecordJudge: Sendable {
     var step = found
     for candidate in candidates {
       let fewer = needed.subtracting(candidate.subtracting(declared))
-      guard fewer != needed, let same = assuming(fewer).outcome(of: aspect, at: found.place)?.faulty else {
+      guard fewer != needed, let same = assuming(fewer).confirming(found, aspect) else {
         continue
       }
       needed = fewer
       if needed.isSubset(of: declared) { step = same }
     }
     step.needs = needed.subtracting(declared)
+    step.answers = assuming(needed).answers(behind: step, aspect)
     return step
+  }
+
+  /// The step as this judge finds it, if it is as wrong.
+  func confirming(_ found: FaultyStep, _ aspect: Aspect) -> FaultyStep? {
+    let same = outcome(of: aspect, at: found.place)?.faulty
+    return found.bearsOnVerdict && same?.bearsOnVerdict == false ? nil : same
+  }
+
+  /// The habits that would explain a step, with the lines that rule them out.
+  private func answers(behind found: FaultyStep, _ aspect: Aspect) -> [FaultyStep.Answer] {
+    Habit.allCases.compactMap { habit in
+      guard relies(onAbsenceOf: habit), case .ruledOut(let line, let occasions) = habits[habit] else {
+        return nil
+      }
+      var doubting = self
+      doubting.habits = habits.reopening(habit)
+      let isNeeded = doubting.confirming(found, aspect) == nil
+      return isNeeded ? FaultyStep.Answer(habit: habit, line: line, occasions: occasions) : nil
+    }
   }
 
   /// What is known of a state's log.
   func log(at place: Place) -> KnownLog {
     let state = record[place]
-    if state.mayHideSnapshot, !assumes(.noHabits) { return .unknown }
+    if state.mayHideSnapshot, !excludes(.compactsSilently) { return .unknown }
     let isInferred = assumes(.inference)
     let isOutdated = record.kinds.mayOmitEntries(of: record.server(at: place), at: state.position)
     let isCarried =
@@ -176,7 +213,7 @@ struct RecordJudge: Sendable {
 extension TermRecord {
   var declaredAssumptions: Assumptions {
     [
-      kinds.isComplete ? [.writing, .absence] : [], kinds.hasLastLines ? .ending : [],
+      kinds.isComplete ? [.writing, .absence, .answers, .promptness] : [], kinds.hasLastLines ? .ending : [],
       kinds.isOrdered ? .order : [],
     ]
   }
@@ -197,6 +234,7 @@ extension RecordedState {
         leads && before.leads && before.log.lastKnown.term == term && log.lastKnown.term == term
       if !extendsOwnRun { body(.addition) }
     }
+    if isCommitWithheld || before.deed == .mayStart { body(.commitIndex) }
     guard commitIndex > before.commitIndex, !isRestart, deed != .installs else { return }
     guard leads else { return body(.learnedCommit) }
     body(.commitTerm)

@@ -31,6 +31,31 @@ struct RecordedStep {
     sequence(first: previous, next: \.previous).prefix(RecordJudge.lookaround)
   }
 
+  /// The last state before a restart that a reader has assumed at this step.
+  var beforeAssumedRestart: RecordedState? {
+    before.deed == .mayStart ? previous.previous.map { judge.record[$0] } : nil
+  }
+
+  /// Whether the step looks like a restart, in a run that need not mark its restarts.
+  var seemsRestarted: Bool {
+    guard let earlier = beforeAssumedRestart, !judge.record.habits.isRuledOut(.restartsWithoutMark) else {
+      return false
+    }
+    return after.commitIndex == .zero || after.term < earlier.term
+  }
+
+  /// Whether the line cannot be an earlier state that was printed late.
+  var isInTime: Bool {
+    judge.assumes([.promptness, .order])
+      || !judge.record.histories[place.history].mayBeLatePrint(at: place.index)
+  }
+
+  /// Whether a server that appears in the field of the vote at this step is not merely its leader.
+  var excludesNamingLeader: Bool {
+    if after.term != before.term || before.isRestart { return judge.excludes(.namesLeaderInNewTerm) }
+    return judge.excludes(before.role == .candidate ? .candidateNamesLeader : .followerNamesLeader)
+  }
+
   /// Whether what has no line did not happen before this step.
   var trustsAbsence: Bool {
     guard judge.assumes([.writing, .absence]) else { return false }
@@ -54,9 +79,9 @@ struct RecordedStep {
   var terms: ClosedRange<Term> { min(before.term, after.term)...latestTerm }
 
   var latestTerm: Term {
-    let habits = judge.record.habits
-    let keepsOffice = after.leads && judge.assumes(.writing) && habits.recordsStepDowns
-    if after.isTermExact || keepsOffice || judge.assumes(.noHabits) && habits.recordsTerms {
+    let coverage = judge.record.coverage
+    let keepsOffice = after.leads && judge.assumes(.writing) && coverage.recordsStepDowns
+    if after.isTermExact || keepsOffice || judge.excludes(.joinsSteps) && coverage.recordsTerms {
       return after.term
     }
     let future = judge.record.histories[place.history].states[(place.index + 1)...].prefix(
@@ -85,7 +110,8 @@ struct RecordedStep {
     if showsLack, after.rank < judge.record[earlier].lastRank { return true }
     // A restart only loads what the server had stored at some earlier time.
     guard !judge.record[other].isRestart else { return false }
-    let showsItsTime = kinds.hasOnlyStates ? kinds.isComplete : support.isTaken(at: other, by: judge)
+    let showsItsTime =
+      kinds.hasOnlyStates ? judge.assumes(.promptness) : support.isTaken(at: other, by: judge)
     return showsItsTime && !judge.record[other].followsDropped
   }
 
@@ -107,16 +133,21 @@ struct RecordedStep {
     return entry.index <= elected.log.reach && before.term <= first.term && !precedesStep(first.election)
   }
 
+  /// - Parameter describe: adds the circumstances.
   func wrong(
-    _ fault: RuleFault, _ shown: Witness?, because evidence: [Witness?], indices: ClosedRange<LogIndex>? = nil
+    _ fault: RuleFault, _ shown: Witness?, because evidence: [Witness?],
+    indices: ClosedRange<LogIndex>? = nil,
+    describe: (inout FaultyStep) -> Void = { _ in }
   ) -> RecordJudge.Outcome {
     guard let shown else { return .unknown }
     let lines = evidence.compactMap(\.self).filter { $0 != shown }.uniqued
-    return .wrong(
-      FaultyStep(
-        fault: fault, group: judge.record.group, step: shown, term: max(before.term, after.term),
-        evidence: lines,
-        indices: indices, place: place))
+    var faulty = FaultyStep(
+      fault: fault, group: judge.record.group, step: shown, term: max(before.term, after.term),
+      evidence: lines,
+      indices: indices, place: place)
+    faulty.bearsOnVerdict = fault.bearsOnVerdict
+    describe(&faulty)
+    return .wrong(faulty)
   }
 
   private func precedesStep(_ other: Place) -> Bool { isOrdered(with: other) && !precedes(other) }
@@ -124,9 +155,9 @@ struct RecordedStep {
   private func showsEachLeader(since term: Term) -> Bool {
     let kinds = judge.record.kinds
     let recordsElections =
-      kinds.hasOnlyStates || kinds.hasRoleLines && !judge.record.habits.hidesTermOfElection
+      kinds.hasOnlyStates || kinds.hasRoleLines && !judge.record.coverage.hidesTermOfElection
     guard recordsElections || judge.assumes(.inference) else { return false }
-    return trustsAbsence && judge.assumes(.ending) && term >= judge.record.habits.firstWholeTerm
+    return trustsAbsence && judge.assumes(.ending) && term >= judge.record.coverage.firstWholeTerm
       && judge.electorate.areAllShown(in: judge.record, judge.assumptions)
   }
 
@@ -137,6 +168,6 @@ struct RecordedStep {
     }
     if judge.record.kinds.isOrdered { return true }
     let states = judge.record.histories[other.history].states
-    return judge.record.habits.seemsOrdered && (states.count == 1 || states[0].rank < after.rank)
+    return !judge.record.habits.isShown(.mixesUpLines) && (states.count == 1 || states[0].rank < after.rank)
   }
 }

@@ -52,6 +52,10 @@ package enum RuleFault: Hashable, Sendable {
   case fewCopies(LogIndex, Tally)
   case countsLaterTerm(LogIndex, helper: ServerID, helperTerm: Term)
 
+  // A running server's commit index and applied index only increase (Raft Figure 2).
+  case lowersCommit(from: LogIndex, to: LogIndex)
+  case appliesAgain(LogIndex, after: LogIndex)
+
   // The six rules assume fixed voters and uninterrupted steps.
   /// Each list is a quorum of its configuration.
   case disjointQuorums(ConfigurationID, [ServerID], ConfigurationID, [ServerID])
@@ -67,7 +71,7 @@ package enum RuleFault: Hashable, Sendable {
     case .removesAsLeader, .createsInOtherTerm, .keepsConflict, .storesForeignEntry, .storesOtherCommand,
       .acceptsAfterVote, .removesEntry, .forgetsEntry, .lacksEntry, .appendsAfterSteppingDown:
       4
-    case .commitsAhead: 5
+    case .commitsAhead, .lowersCommit, .appliesAgain: 5
     case .commitsOldTerm, .fewCopies, .countsLaterTerm, .commitsOutOfOrder: 6
     }
   }
@@ -95,21 +99,21 @@ package enum RuleFault: Hashable, Sendable {
     case .commitsOldTerm: .commitNeedsCurrentTerm
     case .fewCopies, .countsLaterTerm: .commitNeedsQuorum
     case .disjointQuorums: .changeIsOneStep
-    case .commitsOutOfOrder: .commitDoesNotFall
+    case .commitsOutOfOrder, .lowersCommit: .commitDoesNotFall
+    case .appliesAgain: .appliedInOrder
     case .appendsAfterSteppingDown: .onlyLeaderAppends
     }
   }
 
-  /// Whether it can decide a verdict.
+  /// Whether it can always decide a verdict.
   ///
-  /// The others only explain damage. One server's lines prove them, and the replay and the properties weigh what that
-  /// server had stored.
+  /// One server's lines prove the others, so the replay and the properties judge them, unless a value is withheld.
   var bearsOnVerdict: Bool {
     switch self {
     case .votesForStaleLog, .winsWithStaleLog, .fewVotes, .keepsOffice, .keepsConflict, .storesForeignEntry,
       .removesEntry, .forgetsEntry, .forgetsVote(_, inRestart: true), .commitsAhead, .commitsOldTerm,
       .fewCopies,
-      .countsLaterTerm, .followerLeads:
+      .countsLaterTerm, .followerLeads, .lowersCommit:
       true
     default: false
     }

@@ -27,11 +27,11 @@ struct StepCheck {
     add(findings.proven, of: record, to: &replayed)
     credit(findings, judge)
     if raisesSuspicions(record) { suspected += findings.suspected }
+    if raisesSuspicions(record) { suspected += repeatedApply(in: replayed, record).asList }
     if record.kinds.hasPrintedSteps { suspected += contradictedAsWritten(record) }
     let hasPeers = record.histories.count > 1
-    if record.habits.committers.count > 1 || hasPeers && findings.counts[.commitQuorum]?.supported ?? 0 > 0 {
-      comparesCommits = true
-    }
+    let countsCopies = findings.counts[.commitQuorum].map { $0.supported + $0.wrong > 0 } ?? false
+    if record.coverage.committers.count > 1 || hasPeers && countsCopies { comparesCommits = true }
   }
 
   /// The steps that a native trace with the same lines would prove wrong; a guess may have missed a line, so they are suspected.
@@ -43,6 +43,23 @@ struct StepCheck {
     }
   }
 
+  /// The first entry that a server applies again without a start between; the trace must show that starts have lines.
+  private func repeatedApply(in replayed: ReplayResult, _ record: TermRecord) -> SuspectedStep? {
+    let own = replayed.repeatedApplies.filter { $0.group == record.group }
+    let steps = own.compactMap { FaultyStep(applyingAgain: $0, in: record) }
+    // A service may ignore an entry that it is given twice in a row.
+    let goingBack = steps.first {
+      if case .appliesAgain(let index, let last) = $0.fault { index < last } else { false }
+    }
+    guard var step = goingBack ?? steps.first else { return nil }
+    if case .ruledOut(let line, let occasions) = record.habits[.restartsWithoutMark] {
+      step.answers = [FaultyStep.Answer(habit: .restartsWithoutMark, line: line, occasions: occasions)]
+    }
+    return SuspectedStep(
+      faulty: step, deciding: .completeness, voters: record.servers, otherCount: 0,
+      isContradicted: goingBack != nil && !step.answers.isEmpty, isPrinted: false)
+  }
+
   /// A model's states are judged with its failure, and a server's log shows too few steps for one to be missed.
   private func raisesSuspicions(_ record: TermRecord) -> Bool {
     record.kinds.isDeliberate && symbols.run.kind != .model && !record.kinds.declaresMessages
@@ -51,10 +68,10 @@ struct StepCheck {
   private func assumptions(for record: TermRecord) -> Assumptions {
     var assumptions = record.declaredAssumptions
     if record.kinds.isReadAsWritten { assumptions.insert(.writing) }
-    if raisesSuspicions(record) { assumptions.formUnion([.declarable, .noHabits]) }
+    if raisesSuspicions(record) { assumptions.formUnion([.declarable, .noHabits, .durability]) }
     let mayLackLastLines = symbols.run.isGrowing && !record.kinds.isOrdered
     if mayLackLastLines { assumptions.remove(.ending) }
-    let isSampled = record.kinds.hasOnlyStates && record.habits.skipsCampaigns && !record.kinds.isComplete
+    let isSampled = record.kinds.hasOnlyStates && record.coverage.skipsCampaigns && !record.kinds.isComplete
     if isSampled || record.kinds.deniesCompleteness { assumptions.remove(.absence) }
     return assumptions
   }
@@ -114,5 +131,20 @@ struct StepCheck {
       else { continue }
       unusedEvidence.note(reason, server: first.server, at: first.position)
     }
+  }
+}
+
+extension FaultyStep {
+  fileprivate init?(applyingAgain line: Refutation, in record: TermRecord) {
+    guard case .index(let next)? = line.nearMisses.first?.expected,
+      case .index(let index)? = line.nearMisses.first?.found,
+      let history = record.histories(of: line.server).first
+    else { return nil }
+    let states = record.histories[history].states
+    let place = TermRecord.Place(
+      history: history, index: states.lastIndex { $0.position <= line.position } ?? 0)
+    self.init(
+      fault: .appliesAgain(index, after: next.previous), group: line.group, step: line.witness,
+      term: record[place].term, evidence: line.causes, needs: .answers, place: place)
   }
 }

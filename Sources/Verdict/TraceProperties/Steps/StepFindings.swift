@@ -27,6 +27,11 @@ struct StepFindings {
     var firstUnknown: Witness?
   }
 
+  /// The assumptions in the order in which a suspicion does without them.
+  private static let leastWanted: [Assumptions] = [
+    .noHabits, .promptness, .ending, .absence, .durability, .answers, .order, .voters, .writing,
+  ]
+
   /// The steps that are wrong under the declared assumptions, or by one server's lines as they are written.
   private(set) var proven: [FaultyStep] = []
   /// The first of each rule, those that lines contradict first.
@@ -44,10 +49,9 @@ struct StepFindings {
         if counts[aspect]?.firstUnknown == nil {
           counts[aspect]?.firstUnknown = judge.record.roleWitness(at: place)
         }
-      case .wrong(let found) where found.fault.bearsOnVerdict:
+      case .wrong(let found) where found.bearsOnVerdict:
         counts[aspect, default: Count()].wrong += 1
-        let step = judge.narrowing(
-          found, aspect, dropping: [.noHabits, .ending, .absence, .order, .voters, .writing])
+        let step = judge.narrowing(found, aspect, dropping: Self.leastWanted)
         let isWritten = aspect == .commitTerm && step.needs == .writing && judge.record.kinds.isReadAsWritten
         if step.needs.isEmpty || isWritten { proven.append(step) } else { open.append((step, aspect)) }
       case .wrong: break
@@ -55,9 +59,10 @@ struct StepFindings {
     }
     proven.sort { $0.precedes($1) }
     open.removeAll { !Self.isWorthCiting($0.step, judge.record.kinds) }
-    let hasSpareServer = !open.isEmpty && judge.record.hasSpareServer
+    let mayHaveFewerVoters = judge.record.habits.isShown(.changesMembersSilently)
+    let exception = EarlySteps(among: open.map(\.step), in: judge.record).exception
     func isContradicted(_ step: FaultyStep) -> Bool {
-      step.isContradicted && !(hasSpareServer && step.fitsFewerVoters)
+      (step.isContradicted || step == exception) && !(mayHaveFewerVoters && step.fitsFewerVoters)
     }
     open.sort {
       isContradicted($0.step) == isContradicted($1.step) ? $0.step.precedes($1.step) : isContradicted($0.step)
@@ -65,7 +70,7 @@ struct StepFindings {
     var rules: Set<RuleTable> = []
     let declaring = judge.assuming(.declarable)
     for (step, aspect) in open where rules.insert(step.fault.rule).inserted {
-      let deciding = declaring.outcome(of: aspect, at: step.place)?.faulty.map {
+      let deciding = declaring.confirming(step, aspect).map {
         declaring.narrowing($0, aspect, dropping: [.order, .completeness, .voters]).needs
       }
       suspected.append(

@@ -27,7 +27,7 @@ enum SupportingStep {
     switch self {
     case .vote(let term):
       let hasVoteWithoutTerm = judge.record.histories[place.history].replies.first?.term == .zero
-      return deed == .votes && !hasVoteWithoutTerm && term >= judge.record.habits.firstWholeTerm
+      return deed == .votes && !hasVoteWithoutTerm && term >= judge.record.coverage.firstWholeTerm
     case .election: return deed == .wins
     case .copy(let entry):
       return (deed == .appends || deed == .installs) && judge.log(at: earlier).holds(entry) == false

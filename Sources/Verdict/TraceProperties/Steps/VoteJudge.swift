@@ -1,7 +1,7 @@
 import SafetyRules
 import TraceCore
 
-/// Asks rules 1 and 2 about a step.
+/// Asks rule 2 about a step.
 struct VoteJudge {
   private typealias Place = TermRecord.Place
 
@@ -9,40 +9,6 @@ struct VoteJudge {
   private var judge: RecordJudge { step.judge }
 
   init(_ step: RecordedStep) { self.step = step }
-
-  /// Whether the step keeps the server's term and vote.
-  var promise: RecordJudge.Outcome? {
-    guard OneVote.judge(term: step.after.term, after: step.before.term) == .supported else { return lostTerm }
-    let inTerm = step.past.prefix { judge.record[$0].term == step.after.term }
-    guard case .known(let vote) = ballot(at: step.place),
-      let latest = inTerm.first(where: { ballot(at: $0).isKnown }),
-      case .known(let given?) = ballot(at: latest)
-    else { return nil }
-    guard OneVote.judge(vote: vote, after: given) == .contradicted else { return .supported }
-    let since = [step.place] + inTerm.prefix { $0 != latest }
-    guard judge.assumes(.inference) || !since.contains(where: { judge.record[$0].deed == .skips }) else {
-      return .unknown
-    }
-    let origin = inTerm.drop { $0 != latest }.prefix { ballot(at: $0) == .known(given) }.last ?? latest
-    let lines = [origin, step.place].map(judge.record.voteWitness)
-    guard let restart = since.first(where: { judge.record[$0].deed == .starts }) else {
-      let fault: RuleFault =
-        vote.map { .votesTwice(first: given, second: $0) } ?? .forgetsVote(given, inRestart: false)
-      return step.wrong(fault, lines[1], because: lines)
-    }
-    // A server that restarts without showing its vote may also have ignored it.
-    guard vote == nil || restart == step.place || judge.assumes(.inference) else { return .unknown }
-    guard
-      judge.assumes(.noHabits)
-        || isNeeded(by: given, without: { $0 == step.server }) && !votesAgain(for: given)
-    else { return .unknown }
-    let election = judge.record.office(of: given, in: step.after.term).map {
-      judge.record.roleWitness(at: $0.election)
-    }
-    return step.wrong(
-      .forgetsVote(given, inRestart: true), judge.record.startWitness(at: restart),
-      because: [lines[0], election, restart == step.place ? nil : lines[1]])
-  }
 
   /// Whether the vote that the step gives goes to an up-to-date log.
   var vote: RecordJudge.Outcome? {
@@ -68,36 +34,12 @@ struct VoteJudge {
       because: [origin] + (candidacy.map { campaignLines(at: $0.place, $0.last) } ?? []))
   }
 
-  private var lostTerm: RecordJudge.Outcome {
-    let restart = [step.place, step.previous].first { judge.record[$0].deed == .starts }
-    let inTerm = step.past.prefix { judge.record[$0].term == step.before.term }
-    let earlier = inTerm.last { judge.record[$0].votedFor != nil } ?? inTerm.last
-    let shown = judge.record.witness(.inTerm(step.after.term), at: step.place)
-    return step.wrong(
-      .lowersTerm(from: step.before.term, to: step.after.term, inRestart: restart != nil),
-      restart.map(judge.record.startWitness) ?? shown,
-      because: [earlier.map(judge.record.voteWitness), restart == step.place ? nil : shown])
-  }
-
-  /// A campaign is a vote for oneself, unless the state shows another.
-  private func ballot(at place: Place) -> Observed<ServerID?> {
-    let state = judge.record[place]
-    let isImplied = state.role == .candidate && !judge.record.kinds.divergences.contains(.asksItself)
-    return state.vote.or(isImplied ? .known(step.server) : .unknown)
-  }
-
   private func isFirstVote(for candidate: ServerID) -> Bool {
-    guard !step.after.isRestart else { return false }
+    guard !step.after.isRestart, judge.isOfItsTerm(voteIn: step.after) else { return false }
     let first = judge.record.vote(of: step.server, for: candidate, in: step.after.term)
     // A state may show the vote just before the line of the decision.
     return first == step.place
       || first == step.previous && step.after.deed == .votes && step.before.deed == .shows
-  }
-
-  private func votesAgain(for candidate: ServerID) -> Bool {
-    judge.record.places(of: step.server, in: step.after.term).contains {
-      $0.index > step.place.index && judge.record[$0].votedFor == candidate
-    }
   }
 
   /// The voter's last entry; a printed state may show the vote together with later changes of the log.
@@ -110,13 +52,13 @@ struct VoteJudge {
     if step.after.deed == .votes { return later }
     guard let earlier = last(at: step.previous) else { return nil }
     if earlier == later { return judge.assumes(.writing) ? earlier : nil }
-    return step.trustsAbsence && judge.assumes(.noHabits) ? later.map { min($0, earlier) } : nil
+    return step.trustsAbsence && judge.excludes(.joinsSteps) ? later.map { min($0, earlier) } : nil
   }
 
   /// Whether the line shows a vote at the time of its decision, and not the server's leader or a late reply.
   private func isDecision(for candidate: ServerID, _ offered: LogPosition) -> Bool {
     if step.after.deed == .sendsVote { return judge.assumes(.inference) }
-    if step.after.deed == .votes || judge.assumes(.noHabits) { return true }
+    if step.after.deed == .votes || step.excludesNamingLeader { return true }
     let term = step.after.term
     guard let office = judge.record.office(of: candidate, in: term) else { return true }
     return step.precedes(office.election)
@@ -127,7 +69,7 @@ struct VoteJudge {
   }
 
   /// Whether a candidate has won, and has no quorum without some servers.
-  private func isNeeded(by candidate: ServerID, without isLeftOut: (ServerID) -> Bool) -> Bool {
+  func isNeeded(by candidate: ServerID, without isLeftOut: (ServerID) -> Bool) -> Bool {
     guard let office = judge.record.office(of: candidate, in: step.after.term),
       let election = RecordedStep(at: office.election, by: judge)
     else { return false }

@@ -66,7 +66,7 @@ extension StepSupports {
 
   private func election(at place: Place) -> StepSituation? {
     let term = record[place].term
-    guard record.habits.showsVotes else {
+    guard record.coverage.showsVotes else {
       let winner = record.server(at: place)
       return StepSituation(peers: .unknownVoters, messages: [voteRequest(of: winner, in: term, at: place)])
     }

@@ -54,7 +54,7 @@ package struct StepSupports: Sendable {
   }
 
   /// Whether each new term of a follower seems to have a line.
-  package var recordsTerms: Bool { record.habits.recordsTerms }
+  package var recordsTerms: Bool { record.coverage.recordsTerms }
 
   /// Whether the order of two servers' lines is probably that of their steps.
   package func areInOrder(_ a: SourcePosition, _ b: SourcePosition) -> Bool {
@@ -120,7 +120,7 @@ package struct StepSupports: Sendable {
     let winner = record.server(at: place)
     let term = record[place].term
     let votes = record.servers.filter { $0 != winner }.compactMap { voter in
-      guard !record.habits.showsVotes else { return record.vote(of: voter, for: winner, in: term) }
+      guard !record.coverage.showsVotes else { return record.vote(of: voter, for: winner, in: term) }
       // If no vote is shown, a voter has at least entered the term.
       return record.places(of: voter, in: term).first.flatMap { record[$0].seeksOffice ? nil : $0 }
     }

@@ -75,7 +75,7 @@ struct HistoryReader {
     let showsNothing = event.observation.isEmpty
     state.deed = event.isUnseen && showsNothing ? .skips : .starts
     state.role = nil
-    state.vote = .unknown
+    state.show(vote: .unknown)
     state.commitIndex = .zero
     state.showsCommit = false
     if state.deed == .skips { state.configuration = nil }
@@ -101,7 +101,7 @@ struct HistoryReader {
     state.role = nil
     state.hidesVote = false
     state.showsCommit = false
-    state.vote = .unknown
+    state.show(vote: .unknown)
   }
 
   /// Enters a term that an action implies, and returns whether the server is then in that term.
@@ -119,7 +119,12 @@ struct HistoryReader {
       state.statesTerm = true
     }
     if let role = event.shownRole { state.assume(role) }
-    if let index = event.observation.commitIndex.value, state.deed != .commits { state.commit(index) }
+    if let index = event.observation.commitIndex.value, state.deed != .commits {
+      state.commit(index)
+    } else if let index = event.withheld?.commitIndex.value {
+      state.commit(index)
+      state.isCommitWithheld = true
+    }
     if let configuration = event.observation.configuration.value {
       state.configuration = configuration
       state.statesConfiguration = true
@@ -128,12 +133,15 @@ struct HistoryReader {
     if let vote = event.observation.votedFor.value {
       let isOwn = vote == event.server && state.seeksOffice
       if vote != leftoverVote || vote == nil || isOwn || state.isSummary { return cast(vote, &state) }
+      if case .observed = event.kind, !state.seeksOffice { return state.withhold(vote, mayBeLeftover: true) }
+    } else if let withheld = event.withheld, case .known(let vote) = withheld.votedFor {
+      return state.withhold(vote, mayBeLeftover: withheld.repeatsOldVote)
     }
     if case .observed = event.kind, !state.seeksOffice { state.hidesVote = true }
   }
 
   private mutating func cast(_ vote: ServerID?, _ state: inout RecordedState) {
-    state.vote = .known(vote)
+    state.show(vote: .known(vote))
     leftoverVote = nil
   }
 
@@ -255,6 +263,18 @@ extension RecordedState {
     isSummary = false
     isPinned = false
     followsOwnState = false
+    isCommitWithheld = false
+  }
+
+  fileprivate mutating func show(vote new: Observed<ServerID?>) {
+    vote = new
+    withheldVote = .unknown
+    mayBeLeftover = false
+  }
+
+  fileprivate mutating func withhold(_ printed: ServerID?, mayBeLeftover: Bool) {
+    withheldVote = .known(printed)
+    self.mayBeLeftover = mayBeLeftover
   }
 
   fileprivate mutating func assume(_ new: Role?) {

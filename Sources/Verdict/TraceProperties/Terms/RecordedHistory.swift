@@ -32,11 +32,13 @@ struct RecordedHistory: Sendable {
   /// The index whose arrival is to be pinned.
   private var awaited = LogIndex(.max)
   private var termStart = 0
+  private var hasWithheldVotes = false
 
   init(of server: ServerID) { self.server = server }
 
   mutating func add(_ state: RecordedState) {
     if state.deed == .skips { hasGap = true }
+    if state.isVoteWithheld { hasWithheldVotes = true }
     // A server that loses its term again and again would otherwise add states without limit.
     if !states.isEmpty, state.term > states[termStart].term {
       if states.count > Self.shortLength { thin() }
@@ -98,10 +100,29 @@ struct RecordedHistory: Sendable {
   /// Gives each server the one name that it has when the input ends.
   mutating func rename(_ canonical: (ServerID) -> ServerID) {
     server = canonical(server)
-    for place in states.indices { states[place].vote = states[place].vote.map { $0.map(canonical) } }
+    for place in states.indices {
+      states[place].vote = states[place].vote.map { $0.map(canonical) }
+      states[place].withheldVote = states[place].withheldVote.map { $0.map(canonical) }
+    }
     replies = replies.map {
       Reply(
         term: $0.term, supporter: canonical($0.supporter), receiver: canonical($0.receiver), index: $0.index)
+    }
+  }
+
+  /// Takes the withheld votes for what they seem to be, except those that may be left over from an earlier term.
+  mutating func settleVotes(by habits: Habits) {
+    guard hasWithheldVotes else { return }
+    let mayKeepVotes = !habits.isRuledOut(.keepsVoteInNewTerm)
+    var termWithLeftover: Term?
+    for place in states.indices {
+      if states[place].mayBeLeftover, mayKeepVotes {
+        termWithLeftover = states[place].term
+        states[place].withheldVote = .unknown
+        states[place].mayBeLeftover = false
+      }
+      states[place].vote = states[place].printedVote
+      if states[place].term == termWithLeftover { states[place].hidesVote = true }
     }
   }
 

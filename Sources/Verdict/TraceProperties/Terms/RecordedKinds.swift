@@ -9,6 +9,7 @@ struct RecordedKinds: Sendable {
   private(set) var divergences: DivergenceSet = []
   /// Whether a program's author has not chosen the lines to record its steps, as in a server's log.
   private(set) var isIncidental = false
+  private(set) var isGuess = false
   private(set) var hasOnlyStates = true
   private(set) var hasRoleLines = false
   private(set) var hasVoteLines = false
@@ -71,6 +72,7 @@ struct RecordedKinds: Sendable {
     if dialect.summarizesAppends { summarizesAppends = true }
     isIncidental = isIncidental || dialect.mixesClusters || dialect.reusesIdentities
     isFromPrints = isFromPrints || dialect.isFromPrints
+    isGuess = isGuess || dialect.isGuess
     divergences.formUnion(dialect.divergences)
   }
 

@@ -57,6 +57,12 @@ struct RecordedState: Sendable {
   var statesConfiguration = false
   var log = KnownLog.unknown
   var vote: Observed<ServerID?> = .unknown
+  /// A printed vote that a habit may explain; the record makes it the `vote` unless it may be left over.
+  var withheldVote: Observed<ServerID?> = .unknown
+  /// Whether that vote repeats the one of the previous term.
+  var mayBeLeftover = false
+  /// Whether the commit index is a printed one that a habit may explain.
+  var isCommitWithheld = false
   /// Whether states before this one were dropped.
   var followsDropped = false
   /// Whether its line stands for steps that `minimize` has removed, so that it is no step.
@@ -86,6 +92,9 @@ struct RecordedState: Sendable {
   var isRestart: Bool { deed == .starts || deed == .mayStart }
   var votedFor: ServerID? { vote.value ?? nil }
 
+  var isVoteWithheld: Bool { withheldVote.isKnown }
+  var printedVote: Observed<ServerID?> { withheldVote.or(vote) }
+
   func hasValues(of other: RecordedState) -> Bool {
     hasStanding(of: other) && commitIndex == other.commitIndex && showsCommit == other.showsCommit
       && log == other.log
@@ -94,12 +103,13 @@ struct RecordedState: Sendable {
   /// Whether only the log and the commit index have advanced, as they do for every command.
   func isRoutine(after earlier: RecordedState) -> Bool {
     let extendsRun = log.lastKnown.term == earlier.log.lastKnown.term && log.reach >= earlier.log.reach
-    return hasStanding(of: earlier) && extendsRun && !isRestart && deed != .skips && !isSummary
+    let advances = extendsRun && commitIndex >= earlier.commitIndex
+    return hasStanding(of: earlier) && advances && !isRestart && deed != .skips && !isSummary
   }
 
   private func hasStanding(of other: RecordedState) -> Bool {
     term == other.term && role == other.role && vote == other.vote && hidesVote == other.hidesVote
-      && configuration == other.configuration
+      && withheldVote == other.withheldVote && configuration == other.configuration
   }
 }
 

@@ -47,13 +47,18 @@ struct TermRecord: Sendable {
   private(set) var offices: [Office] = []
   private(set) var configurations: [ConfigurationID: Configuration] = [:]
   private var historiesByServer: [ServerID: [Int]] = [:]
-  private(set) var habits = TermHabits()
+  private(set) var coverage = TermCoverage()
+  private(set) var habits = Habits()
 
+  /// - Parameter known: the habits of the whole run.
   init(
     of group: GroupID, _ histories: [RecordedHistory], _ kinds: RecordedKinds,
+    habits known: Habits = Habits(),
     configuration: (ConfigurationID) -> Configuration?
   ) {
     self.group = group
+    var histories = histories
+    for place in histories.indices { histories[place].settleVotes(by: known) }
     self.histories = histories
     self.kinds = kinds
     for (number, history) in histories.enumerated() {
@@ -75,7 +80,8 @@ struct TermRecord: Sendable {
     configurations = configurations.filter { !$0.value.voters.isEmpty }
     stays.sort { ($0.term, $0.server) < ($1.term, $1.server) }
     offices = stays.compactMap(office)
-    habits = TermHabits(self)
+    coverage = TermCoverage(self)
+    habits = habits(adding: known)
   }
 
   subscript(place: Place) -> RecordedState { histories[place.history].states[place.index] }
@@ -128,7 +134,7 @@ struct TermRecord: Sendable {
       if let place = copy(of: entry, from: last) { return place }
     }
     // A server that has lost its term may be in it more than once.
-    guard !habits.historiesWithFalls.isEmpty else { return nil }
+    guard !coverage.historiesWithFalls.isEmpty else { return nil }
     return stays(of: server, in: entry.term).compactMap {
       $0.places.first.flatMap { copy(of: entry, from: $0) }
     }.first

@@ -11,6 +11,7 @@ struct TermRecorder {
   private var readers = SlotArray(HistoryReader(of: ServerID(0)))
   private var groups: [Group] = []
   private var turns = TurnRecorder()
+  private var habits = Habits()
   var keepsEveryState = false
 
   var groupCount: Int { groups.count }
@@ -42,6 +43,15 @@ struct TermRecorder {
     if !context.dialect.showsMessages { pinEarlyCommit(at: event.position, context) }
   }
 
+  /// Decides the habits of the program from the lines so far; a server's log shows too few of its steps for that.
+  mutating func decideHabits(_ symbols: TraceSymbols) {
+    var survey = HabitSurvey(after: symbols.run.habits)
+    for group in groups where group.kinds.isDeliberate && symbols.run.kind != .model {
+      survey.consider(histories(of: group, symbols), group.kinds)
+    }
+    habits = survey.habits
+  }
+
   func record(of group: GroupID, _ symbols: TraceSymbols, omissions: Omissions, hasUnrecordedChange: Bool)
     -> TermRecord
   {
@@ -50,9 +60,13 @@ struct TermRecorder {
     if !omissions.isEmpty { own.kinds.omitsEntries = true }
     if symbols.run.kind == .model { own.kinds.noteModel() }
     own.kinds.hasUnrecordedChange = hasUnrecordedChange
-    var histories = own.slots.map { readers[$0].history }
+    return TermRecord(of: group, histories(of: own, symbols), own.kinds, habits: habits) { symbols[$0] }
+  }
+
+  private func histories(of group: Group, _ symbols: TraceSymbols) -> [RecordedHistory] {
+    var histories = group.slots.map { readers[$0].history }
     for place in histories.indices where symbols.hasUnions { histories[place].rename(symbols.canonical) }
-    return TermRecord(of: group, histories, own.kinds) { symbols[$0] }
+    return histories
   }
 
   /// The groups whose turns are all kept.

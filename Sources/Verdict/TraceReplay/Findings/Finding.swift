@@ -147,6 +147,7 @@ package struct DoubtedStep: Sendable {
     case unrecordedChange = "every change of a log or a commit index, and declare isComplete"
     case unrecordedApply = "every apply, append and snapshot, and declare isComplete"
     case unrecordedSnapshot = "each snapshot that a server installs, and declare isComplete"
+    case unrecordedRestart = "each start of a server, and declare isComplete"
   }
 
   package let step: Refutation

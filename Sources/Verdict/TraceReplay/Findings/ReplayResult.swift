@@ -11,6 +11,8 @@ package struct ReplayResult {
   package private(set) var conformance: ConformanceResult
   package var contradictions: [PropertyFinding]
   package private(set) var doubtedSteps: [DoubtedStep] = []
+  /// The lines that apply an entry again, which only a restart without a line would explain.
+  package private(set) var repeatedApplies: [Refutation] = []
   /// Whether a finding that was only counted may hold, although the listed ones of its sort do not.
   package private(set) var mayHideFinding = false
   private var testCounts: [Int]
@@ -105,6 +107,7 @@ package struct ReplayResult {
       == true:
       break
     case .doubted(let reason):
+      guard reason != .unrecordedRestart else { return repeatedApplies.append(line) }
       doubtedSteps.append(DoubtedStep(step: line, reason: reason))
       if reason == .undeliveredResponse, line.unlistedCount > 0 { mayHideFinding = true }
     case .void: if line.unlistedCount > 0 { mayHideFinding = true }

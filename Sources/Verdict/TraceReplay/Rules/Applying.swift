@@ -48,11 +48,17 @@ extension Step {
     let isOvertaken = index == earlier.overtaken && index <= earlier.own?.index ?? .zero
     if isOwn { process.applied.overtaken = isOvertaken ? index.next : nil }
     process.applied.advance(to: line, isOwn: isOwn && !isOvertaken)
-    guard showsEachPromise else { return }
     func step(after last: AppliedEntries.Line?) -> Finding {
       finding(
         line.witness.statement, missOfOrder(index, expected: (last?.index ?? .zero).next),
         because: [last?.witness])
+    }
+    guard showsEachPromise else {
+      guard dialect.isReadAsWritten, isOwn, !isOvertaken, let last = earlier.own, index <= last.index,
+        !earlier.hasGoneBack
+      else { return }
+      process.applied.hasGoneBack = index < last.index
+      return record(step(after: last).provided(.inDoubt(.unrecordedRestart)))
     }
     // A restarted service may begin from its own snapshot.
     let knowsLast = earlier.last != nil || server.restart == nil && !server.followsGap

@@ -1,8 +1,8 @@
 import SafetyRules
 import TraceCore
 
-/// What the states of a whole record show about the way in which it was written.
-struct TermHabits: Sendable {
+/// Which servers and which kinds of step have lines in a whole record.
+struct TermCoverage: Sendable {
   /// Whether a vote for another server is ever shown; if not, the votes are unknown.
   private(set) var showsVotes = false
   private(set) var showsLeadersCommits = false
@@ -11,8 +11,6 @@ struct TermHabits: Sendable {
   private(set) var clearsVotesInTerm = false
   /// Whether a server takes office in a term whose campaign has no line, as in states that are printed from time to time.
   private(set) var skipsCampaigns = false
-  /// Whether nothing shows that a file has an effect before its cause.
-  private(set) var seemsOrdered = true
   /// The first term that begins after each server's first line.
   private(set) var firstWholeTerm = Term.zero
   private(set) var historiesWithFalls: Set<Int> = []
@@ -53,7 +51,6 @@ struct TermHabits: Sendable {
         if state.term < before.term { historiesWithFalls.insert(number) }
         guard !state.isSummary else { continue }
         note(state, after: before)
-        if seemsOrdered, !record.kinds.isOrdered { checkOrder(of: state, after: before, record) }
       }
     }
   }
@@ -77,16 +74,5 @@ struct TermHabits: Sendable {
     if before.leads, state.role != .follower { hidesStepDown = true }
     if state.deed != .shows, state.deed != .wins { hidesNewTerm = true }
     if before.role == .follower, state.role == .follower { showsNewTerm = true }
-  }
-
-  /// A follower's copy must come after the line in which its leader creates the entry.
-  private mutating func checkOrder(of state: RecordedState, after before: RecordedState, _ record: TermRecord)
-  {
-    let entry = state.log.lastKnown
-    guard !state.leads, entry > before.log.lastKnown,
-      let office = record.offices(in: entry.term...entry.term).sole,
-      let origin = record.copy(of: entry, at: office.server).map({ record[$0] }), !origin.followsDropped
-    else { return }
-    if origin.position.file == state.position.file, state.rank < origin.rank { seemsOrdered = false }
   }
 }

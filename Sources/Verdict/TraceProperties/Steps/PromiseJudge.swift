@@ -1,0 +1,145 @@
+import SafetyRules
+import TraceCore
+
+/// Asks rule 1 about a step, and whether a running server keeps its commit index.
+struct PromiseJudge {
+  private typealias Place = TermRecord.Place
+
+  private let step: RecordedStep
+  private var judge: RecordJudge { step.judge }
+
+  init(_ step: RecordedStep) { self.step = step }
+
+  /// Whether the step keeps the server's term and vote.
+  var promise: RecordJudge.Outcome? {
+    guard OneVote.judge(term: step.after.term, after: step.before.term) == .supported else { return lostTerm }
+    let inTerm = step.past.prefix { judge.record[$0].term == step.after.term }
+    guard case .known(let vote) = ballot(at: step.place),
+      let latest = inTerm.first(where: { ballot(at: $0).isKnown }),
+      case .known(let given?) = ballot(at: latest)
+    else { return nil }
+    guard OneVote.judge(vote: vote, after: given) == .contradicted else { return .supported }
+    let since = [step.place] + inTerm.prefix { $0 != latest }
+    guard judge.assumes(.inference) || !since.contains(where: { judge.record[$0].deed == .skips }) else {
+      return .unknown
+    }
+    let origin = inTerm.drop { $0 != latest }.prefix { ballot(at: $0) == .known(given) }.last ?? latest
+    if let restart = since.first(where: { judge.record[$0].deed == .starts }) {
+      return lostVote(for: given, givenAt: origin, in: restart)
+    }
+    guard let vote else { return clearedVote(for: given, givenAt: origin) }
+    let isWithheld = step.after.isVoteWithheld || judge.record[origin].isVoteWithheld
+    guard !isWithheld || isVote(at: step.place) else { return .unknown }
+    let lines = [origin, step.place].map(judge.record.voteWitness)
+    return step.wrong(.votesTwice(first: given, second: vote), lines[1], because: lines) {
+      $0.bearsOnVerdict = isWithheld
+    }
+  }
+
+  /// Whether a printed commit index falls although its server has not restarted.
+  var commitIndex: RecordJudge.Outcome? {
+    let before = step.beforeAssumedRestart ?? step.before
+    let isWithheld = step.before.deed == .mayStart || step.after.isCommitWithheld
+    guard isWithheld, step.after.showsCommit, step.after.commitIndex < before.commitIndex,
+      step.after.term >= before.term, judge.record.kinds.hasOnlyStates
+    else { return nil }
+    guard judge.relies(onAbsenceOf: .restartsWithoutMark), step.isInTime else { return .unknown }
+    let origin = step.past.drop { judge.record[$0].isRestart }.prefix {
+      judge.record[$0].commitIndex == before.commitIndex
+    }.last
+    return step.wrong(
+      .lowersCommit(from: before.commitIndex, to: step.after.commitIndex),
+      judge.record.witness(.commitIs(step.after.commitIndex), at: step.place),
+      because: [origin.map(judge.record.commitWitness)])
+  }
+
+  private var lostTerm: RecordJudge.Outcome {
+    let restart = [step.place, step.previous].first { judge.record[$0].deed == .starts }
+    let inTerm = step.past.prefix { judge.record[$0].term == step.before.term }
+    let earlier = inTerm.last { judge.record[$0].votedFor != nil } ?? inTerm.last
+    let shown = judge.record.witness(.inTerm(step.after.term), at: step.place)
+    return step.wrong(
+      .lowersTerm(from: step.before.term, to: step.after.term, inRestart: restart != nil),
+      restart.map(judge.record.startWitness) ?? shown,
+      because: [earlier.map(judge.record.voteWitness), restart == step.place ? nil : shown]
+    ) { $0.bearsOnVerdict = judge.relies(onAbsenceOf: .losesUnsentTerm) && step.isInTime }
+  }
+
+  private func lostVote(for given: ServerID, givenAt origin: Place, in restart: Place) -> RecordJudge.Outcome
+  {
+    // A server that restarts without showing its vote may also have ignored it.
+    guard step.after.votedFor == nil || restart == step.place || judge.assumes(.inference) else {
+      return .unknown
+    }
+    let next = nextVote(after: given)
+    let isCounted =
+      VoteJudge(step).isNeeded(by: given, without: { $0 == step.server }) && !votesAgain(for: given)
+    let isReplaced = judge.assumes(.durability) && next.map(isVote) == true
+    guard isCounted || isReplaced || judge.excludes(.losesUnsentVote) else { return .unknown }
+    let election = judge.record.office(of: given, in: step.after.term).map {
+      judge.record.roleWitness(at: $0.election)
+    }
+    let lines = [origin, restart == step.place ? nil : step.place, next == step.place ? nil : next]
+    return step.wrong(
+      .forgetsVote(given, inRestart: true), judge.record.startWitness(at: restart),
+      because: [election] + lines.map { $0.map(judge.record.voteWitness) })
+  }
+
+  /// A vote that is gone although no line marks a restart.
+  private func clearedVote(for given: ServerID, givenAt origin: Place) -> RecordJudge.Outcome {
+    let next = nextVote(after: given)
+    let isWithheld = step.after.isVoteWithheld || judge.record[origin].isVoteWithheld
+    let isReplaced = next.map(isVote) == true
+    let isNeverSaved = step.seemsRestarted && judge.relies(onAbsenceOf: .losesUnsentVote)
+    guard !isWithheld || isReplaced || isNeverSaved || judge.excludes(.clearsVote) else { return .unknown }
+    let lines = [origin, step.place].map(judge.record.voteWitness)
+    // The replay has seen both votes, unless one of them is withheld.
+    let isSeenByReplay =
+      next.map { !judge.record[$0].isVoteWithheld && !judge.record[origin].isVoteWithheld } ?? false
+    return step.wrong(
+      .forgetsVote(given, inRestart: false), lines[1], because: lines + [next.map(judge.record.voteWitness)]
+    ) { faulty in
+      faulty.bearsOnVerdict = isWithheld && !isSeenByReplay
+      faulty.seemsRestarted = step.seemsRestarted
+      faulty.laterVote = next.flatMap { judge.record[$0].votedFor }
+    }
+  }
+
+  /// A campaign is a vote for oneself, unless the state shows another.
+  private func ballot(at place: Place) -> Observed<ServerID?> {
+    let state = judge.record[place]
+    guard judge.isOfItsTerm(voteIn: state) else { return .unknown }
+    let isImplied = state.role == .candidate && !judge.record.kinds.divergences.contains(.asksItself)
+    return state.vote.or(isImplied ? .known(step.server) : .unknown)
+  }
+
+  /// The server's states from this step to the end of its term.
+  private var rest: some Sequence<Place> {
+    sequence(first: step.place, next: judge.record.place(after:)).prefix {
+      judge.record[$0].term == step.after.term
+    }
+  }
+
+  private func nextVote(after given: ServerID) -> Place? {
+    rest.first { judge.record[$0].votedFor ?? given != given }
+  }
+
+  private func votesAgain(for candidate: ServerID) -> Bool {
+    rest.dropFirst().contains { judge.record[$0].votedFor == candidate }
+  }
+
+  /// Whether the first state with a name in the field of the vote shows a vote, and not the server's leader.
+  private func isVote(at place: Place) -> Bool {
+    guard let later = RecordedStep(at: place, by: judge), let candidate = later.after.votedFor else {
+      return false
+    }
+    if candidate == step.server || later.excludesNamingLeader { return true }
+    if let office = judge.record.office(of: candidate, in: later.after.term) {
+      return later.precedes(office.election)
+    }
+    // A server that goes on to a later term without having led this one was never named as its leader.
+    return judge.record.histories(of: candidate).sole.map {
+      later.trustsAbsence(inHistory: $0, through: later.after.term)
+    } ?? false
+  }
+}
