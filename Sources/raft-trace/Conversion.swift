@@ -123,7 +123,7 @@ struct Conversion {
       sources: files.sources(), options: CheckOptions(reading: input.options))
     guard result.report.restsOnWriting else { return }
     Console.say(
-      "\(format.rawValue) gets only the values that each line states, which may hide this trace's violation; if no line is missing, add --complete"
+      "\(format.rawValue) gets only the values that each line states, which may hide this trace's violation; if each step has its line, in true order, add --every-step"
     )
   }
 

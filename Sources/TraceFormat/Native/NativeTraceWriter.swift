@@ -19,6 +19,7 @@ public struct NativeTraceWriter {
   private var source = 0
   /// The numbers of the unordered parts of files, in the order of their first appearance.
   private var parts: [FileID: Int] = [:]
+  private var promisedVoters = PromisedVoters()
   private var headerWasTaken = false
   private var version: UInt8 = 1
   /// Whether batches are being written; a later one may need a directive, and therefore version 2.
@@ -87,7 +88,11 @@ public struct NativeTraceWriter {
 
   public mutating func write(_ event: TraceEvent) {
     recorder.note(event)
-    writeObject(of: event)
+    if let shown = promisedVoters.adding(to: event, symbols) {
+      writeObject(of: shown)
+    } else {
+      writeObject(of: event)
+    }
     endLine()
   }
 

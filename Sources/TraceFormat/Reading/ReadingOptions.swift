@@ -19,6 +19,8 @@ public struct ReadingOptions: Sendable {
   /// Whether guessed events give a verdict, as with `--trust-guess`.
   package var trustsGuess = false
   package var voters: DeclaredVoters?
+  /// The promise `--every-step`, which adds to `assumesWholeLogs`.
+  package var declaresEveryStep = false
 
   private var overrides: [(parameter: String, value: String)] = []
 
@@ -36,6 +38,15 @@ public struct ReadingOptions: Sendable {
     guard dialect.set(parameter, to: value) else { return false }
     overrides.append((parameter, value))
     return true
+  }
+
+  /// Whether an override says that steps or lines are missing.
+  var deniesCompleteness: Bool {
+    var whole = SourceDialect()
+    whole.isComplete = true
+    whole.coverage = .whole
+    let overridden = overriding(whole)
+    return !overridden.isComplete || overridden.coverage != .whole
   }
 
   /// A file's dialect with the overrides applied.

@@ -50,6 +50,8 @@ public struct TraceInput {
   /// Nil once it has decided all lifetimes and passed on its last batch.
   private var stage: LifetimeStage<Batch>?
   private var commands: CommandStage
+  /// Nil unless every step or the voters are declared.
+  var declarations: DeclarationStage?
   private var hasDecided = false
   private var latestFile = 0
   /// The kind of run that the files show.
@@ -117,6 +119,7 @@ public struct TraceInput {
     aliases = ServerAliases(symbols: symbols)
     stage = LifetimeStage(symbols: symbols)
     commands = CommandStage(symbols: symbols)
+    declarations = DeclarationStage(options, symbols: symbols)
     // The searches for the format and for the order open a file again.
     let pipes = HeldPipes(among: sources.map(\.name))
     defer { withExtendedLifetime(pipes) {} }
@@ -177,6 +180,7 @@ public struct TraceInput {
     self.symbols = symbols
     aliases = ServerAliases(symbols: symbols)
     commands = CommandStage(symbols: symbols)
+    declarations = DeclarationStage(options, symbols: symbols)
     sourceCount = fileMaximum
   }
 
@@ -217,6 +221,7 @@ public struct TraceInput {
     }
     symbols.run.trustsGuess = options.trustsGuess
     symbols.run.voters = options.voters
+    symbols.run.declaresEveryStep = options.declaresEveryStep
     sources.append(Source(lines: lines, reader: reader, kind: own))
   }
 
@@ -258,7 +263,7 @@ public struct TraceInput {
   ///
   /// `Batch.dialect` is more exact for a trace that was converted from several sources.
   public func dialect(of file: Int) -> SourceDialect {
-    var dialect = currentDialect(of: file)
+    var dialect = promised(currentDialect(of: file), of: file)
     if !sources[file].sections.isEmpty { dialect.isOrdered = false }
     return dialect
   }
@@ -316,6 +321,11 @@ public struct TraceInput {
   ///
   /// - Returns: where they come from, or nil when all files have ended.
   public mutating func read(into events: inout [TraceEvent]) -> Batch? {
+    declarations == nil ? readCompared(into: &events) : readDeclared(into: &events)
+  }
+
+  /// Appends the next events whose printed commands have been compared.
+  mutating func readCompared(into events: inout [TraceEvent]) -> Batch? {
     while true {
       if let batch = commands.next(into: &events) { return batch }
       let start = events.count
@@ -334,7 +344,7 @@ public struct TraceInput {
     let start = events.count
     guard let batch = readUnplaced(into: &events) else { return nil }
     _ = commands.add(&events, from: start, in: batch, isPrinted: hasPrintedCommands(batch), mayWait: false)
-    return batch
+    return promised(batch, ofGrowing: events[start...])
   }
 
   /// Whether a batch's payloads are whatever a program prints; other formats define theirs.
@@ -436,6 +446,7 @@ public struct TraceInput {
     if queue.isEmpty {
       batch.notes += reasonsForUnreadInput.map { (batch.source, .unread(reason: $0)) }
       linkSideLogs()
+      noteLimitsOfPromise()
       batch.logs = files.flatMap(\.logs)
     }
     if queue.isEmpty, symbols.hasGuesses || files.allSatisfy({ $0.format.mapping?.findsLayout == true }) {

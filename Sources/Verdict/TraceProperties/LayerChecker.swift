@@ -25,6 +25,7 @@ struct LayerChecker {
   private var guessedFiles: Set<FileID> = []
   private var printedFiles: Set<FileID> = []
   private var showsLeader = false
+  private var promise = PromiseWatch()
   private var isExcerpt = false
   /// The first line of a program's own trace that appends an entry at index 0.
   private var entryZero: [GroupID: SourcePosition] = [:]
@@ -77,6 +78,7 @@ struct LayerChecker {
     if dialect.isFromPrints, !dialect.declaresOneRun(symbols) { printedFiles.insert(event.position.file) }
     if !showsLeader { event.forEachLeadership { _ in showsLeader = true } }
     suspicions.consider(asRead: event)
+    promise.consider(event, dialect: dialect, symbols)
     switch event.kind {
     case .troubleReported(let report) where event.observation.isEmpty:
       guard report.trouble == .secondVote, let slot = slots.knownSlot(of: event, input: input) else {
@@ -317,6 +319,7 @@ struct LayerChecker {
     ruling.considerOmissions(doubts)
     ruling.considerWrittenReading()
     ruling.considerPrintedCommands()
+    ruling.consider(promise)
   }
 }
 

@@ -33,6 +33,12 @@ struct InputOptions: ParsableArguments {
 
   @Flag(
     help:
+      "Promise that each step of a recorded kind has its line, and that each file is in true order. The voters are the servers shown, unless the trace or --voters names them."
+  )
+  var everyStep = false
+
+  @Flag(
+    help:
       "Declare that no line of the logs was filtered out or lost. A missing line for a step that the program always logs is then a violation instead of a warning. For a native trace, it means isComplete. For printed states, each step has its record."
   )
   var complete = false
@@ -102,7 +108,8 @@ struct InputOptions: ParsableArguments {
 
   private var flags: [String] {
     let switches: KeyValuePairs = [
-      "--complete": complete, "--trust-guess": trustGuess, "--keep-going": keepGoing,
+      "--every-step": everyStep, "--complete": complete, "--trust-guess": trustGuess,
+      "--keep-going": keepGoing,
     ]
     let declared: [String] = voters.map { ["--voters", $0] } ?? []
     return switches.filter(\.value).map(\.key) + declared
@@ -145,7 +152,8 @@ struct InputOptions: ParsableArguments {
       options.format = .mapped(LogMapping(stating: try stated.patterns(), guessesOthers: trustGuess))
     }
     options.kind = kind
-    options.assumesWholeLogs = complete
+    options.assumesWholeLogs = complete || everyStep
+    options.declaresEveryStep = everyStep
     options.trustsGuess = trustGuess
     options.voters = voters.flatMap(DeclaredVoters.init)
     guard voters == nil || options.voters != nil else {

@@ -38,6 +38,10 @@ package final class RunDescription {
   ///
   /// The voters are then the servers that are shown, unless the trace or `voters` names them.
   package var declaresEveryStep = false
+  /// The voters that follow from those two declarations, for each group whose lines show no configuration.
+  package var declaredConfigurations: [GroupID: ConfigurationID] = [:] { willSet { gate.waitForAnalyses() } }
+  /// Known at the end of the input.
+  package var promiseLimits = PromiseLimits()
   /// Whether further lines may arrive, so that the end of a server's lines proves nothing.
   package var isGrowing = false
   /// The text of the guessed lines that findings cite, without secrets, by `file:line` as a report shows it.

@@ -56,6 +56,9 @@ public struct MinimizationText {
     let trust = summary.report.guess == .trusted ? [GuessWords.option] : []
     let voters: [String] =
       switch summary.symbols.run.voters {
+      // The result has them as its configuration.
+      case _
+      where summary.symbols.run.declaresEveryStep && !summary.symbols.run.declaredConfigurations.isEmpty: []
       case .count(let count)?: ["--voters", "\(count)"]
       case .names(let names)?: ["--voters", ShellCommand.quote(names.joined(separator: ","))]
       case nil: []

@@ -4,7 +4,7 @@ import TraceFormat
 extension ReportText {
   /// Writes the commands to run next for this verdict.
   func writeNext(to page: inout TextPage) {
-    let commands = (fullerReading ?? commandAfterGuess).map { [$0] } ?? nextCommands
+    let commands = (decision?.command ?? commandAfterGuess).map { [$0] } ?? nextCommands
     page.next { width in commands.flatMap { $0.lines(width: width, fileMaximum: options.fileMaximum) } }
   }
 
@@ -14,9 +14,7 @@ extension ReportText {
     let isUsable = report.findsViolation || report.showsLeader && report.reservation == nil
     if isUsable, report.guess == .trusted { return nil }
     if isUsable, report.isConditional {
-      let isLong = report.suspectsViolation && report.events > ScreenFrame.drawableEvents
-      return onInput(isLong ? ["minimize", "-o", "small.ndjson"] : ["check", GuessWords.option]).first
-        ?? .explain("guess")
+      return onInput(["check", GuessWords.option]).first ?? .explain("guess")
     }
     let logs = context.inputs.filter { $0.format == LogGuess.format.name }.map(\.file)
     guard report.events > 0, !logs.isEmpty, !logs.contains(ByteSource.standardInputName) else {
@@ -25,27 +23,26 @@ extension ReportText {
     return ShellCommand(["raft-trace", "formats", "--draft"], options: [], files: logs)
   }
 
-  /// The command that decides about a suspected step, and what it declares.
+  /// The check that would decide more than this one, and the condition for running it.
+  ///
+  /// It has every option that helps, so that one further run is enough.
   var decision: (text: String, command: ShellCommand)? {
-    guard let suspicion = report.suspicion, let condition = suspicion.condition(by: sentences) else {
-      return fullerReading.map { ("With these options:", $0) }
+    guard !report.findsViolation else { return nil }
+    let input = InputAccount(report, context: context)
+    let reading = input.suggestedOptions
+    guard let condition = input.promise else {
+      return reading.isEmpty ? nil : ("With these options:", check(adding: reading))
     }
-    let fuller = InputAccount(report, context: context).suggestedOptions.filter {
-      $0 != GuessWords.option || !suspicion.decidingOptions.contains($0)
-    }
-    let words = ["check"] + suspicion.decidingOptions + fuller
-    let text = fuller.isEmpty ? "\(condition):" : "\(condition), with these options:"
-    return (text, onInput(words).first ?? ShellCommand(["raft-trace"] + words))
+    let needsTrust = report.isGuess && report.guess != .trusted && !reading.contains(GuessWords.option)
+    let options = [EveryStep.option] + (needsTrust ? [GuessWords.option] : []) + reading
+    return (reading.isEmpty ? "\(condition):" : "\(condition), with these options:", check(adding: options))
   }
 
-  /// The check with the options that would read the unread fields and records.
-  private var fullerReading: ShellCommand? {
-    let options = report.findsViolation ? [] : InputAccount(report, context: context).suggestedOptions
-    guard !options.isEmpty else { return nil }
-    let files = context.arguments ?? context.inputs.map(\.file)
-    return ShellCommand(
+  /// This check with further options; standard input must be given to it again.
+  private func check(adding options: [String]) -> ShellCommand {
+    ShellCommand(
       ["raft-trace", "check"], options: context.readingOptions + context.allowingOptions + options,
-      files: files)
+      files: context.arguments ?? context.inputs.map(\.file))
   }
 
   private var nextCommands: [ShellCommand] {

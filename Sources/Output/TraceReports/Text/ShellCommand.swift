@@ -26,9 +26,16 @@ struct ShellCommand {
       ? [abridged(arguments, width: width)] : continued(arguments, width: width)
   }
 
+  /// The command as it can be run, even if a word is wider than the page; only very many files are abridged.
+  func runnableLines(width: Int) -> [String] {
+    guard files.count <= Self.runnableFileMaximum else { return lines(width: width, fileMaximum: 0) }
+    return line.count <= width ? [line] : continued(files.map { Self.quote(Self.argument($0)) }, width: width)
+  }
+
   /// The whole command on one line, however long it is.
   var line: String { (words + files.map { Self.quote(Self.argument($0)) }).joined(separator: " ") }
 
+  private static let runnableFileMaximum = 16
   private static let indent = "    "
   private static let continuation = " \\"
 

@@ -69,6 +69,14 @@ package struct TextPage {
     }
   }
 
+  /// Adds a command after a label or a margin, and never cuts it.
+  mutating func command(_ command: ShellCommand, after label: String) {
+    for (i, text) in command.runnableLines(width: width - label.count).enumerated() {
+      let isLabelled = i == 0 && !label.allSatisfy(\.isWhitespace)
+      lines.append([isLabelled ? TextSpan(label, .heading) : LineFiller.margin(label.count), TextSpan(text)])
+    }
+  }
+
   /// Adds a label with its body starting at `column`; a label that is too wide gets its own line.
   mutating func entry(
     _ label: TextSpan, indent: Int = 2, column: Int, _ body: [TextSpan], maximum: Int = .max

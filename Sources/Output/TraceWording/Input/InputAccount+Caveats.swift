@@ -68,7 +68,7 @@ extension InputAccount {
     return "All servers seem to start anew, so each lifetime was checked by itself."
   }
 
-  private var namedFields: String? {
+  var namedFields: String? {
     let fields = context.inputs.flatMap(\.tally.namedFields).uniqued.map { field in
       "“\(VisibleText.name(Redaction.quotation(field.key)))” as \(field.meaning)"
     }

@@ -7,6 +7,10 @@ extension InputAccount {
   private static let sampleWidth = 80
   private static let quotationMinimum = 30
 
+  static let checkedSampleOpening = "Read as"
+  static let sentinelRemark = "The first element of each log was taken for a sentinel."
+  static let compactionRemark = "The logs are compacted."
+
   /// For leaders, votes and applied commands: a line that was read as one, or the likeliest with the option that reads it.
   var stepSamples: [String] {
     let printFormats = [LogGuess.format.name, LogMapping.statedLinesName]
@@ -26,7 +30,8 @@ extension InputAccount {
   }
 
   private func sentence(_ sample: StepSample, of kind: StepSample.Kind, at place: String) -> String {
-    let opening = sample.isChecked ? "Read as \(kind.noun): \(place)" : "Not checked: \(place)"
+    let opening =
+      sample.isChecked ? "\(Self.checkedSampleOpening) \(kind.noun): \(place)" : "Not checked: \(place)"
     let room = max(Self.sampleWidth - opening.count - 3, Self.quotationMinimum)
     let text = VisibleText.escaped(Redaction.quotation(sample.text))
     guard let pattern = sample.pattern else { return "\(opening) “\(ClippedText.end(text, limit: room))”" }
@@ -79,8 +84,8 @@ extension InputAccount {
         "\(Self.quoted($0)) is mostly 1 above the commit index, so it probably names the next entry to apply."
       },
       notes.cutLine.map { "\(file):\($0) has no newline and may be cut, so its last value was not read." },
-      notes.hasSentinel ? "The first element of each log was taken for a sentinel." : nil,
-      notes.isCompacted ? "The logs are compacted." : nil,
+      notes.hasSentinel ? Self.sentinelRemark : nil,
+      notes.isCompacted ? Self.compactionRemark : nil,
       notes.isCommitOpen
         ? "The commit index may count from 0 or 1; only what holds for both is reported." : nil,
       notes.lacksEntryTerms

@@ -33,7 +33,7 @@ extension InputAccount {
     let symbols = context.symbols
     switch symbols.run.voters {
     case nil: return nil
-    case _ where !symbols.configurations.isEmpty:
+    case _ where symbols.configurations.count > Set(symbols.run.declaredConfigurations.values).count:
       return "--voters is not used where the input shows a configuration."
     case .count(let count)?:
       guard count < report.servers.count, report.groups == 1 else { return nil }
@@ -84,7 +84,9 @@ extension InputAccount {
   }
 
   package func sentence(_ unused: UnusedEvidence) -> String {
-    ([omission(unused)] + (isNative ? Self.remedy(for: unused.reason).asList : [])).joined(separator: " ")
+    let promise = EveryStep(context.symbols).condition(using: unused.reason).map(EveryStep.advice)
+    let remedy = isNative ? promise ?? Self.remedy(for: unused.reason) : nil
+    return ([omission(unused)] + remedy.asList).joined(separator: " ")
   }
 
   private func omission(_ unused: UnusedEvidence) -> String {
@@ -135,17 +137,15 @@ extension InputAccount {
     case .unrecordedChange: "Record `configurationInUse` whenever a server's configuration changes."
     case .unknownChangeIndex: "Record `configurationProposed` with its `index`."
     case .unknownChangeTerm: "Record its state when it becomes leader."
-    case .omittedEntries, .omittedFollowers: "If no line is missing, pass --complete."
+    case .omittedEntries, .omittedFollowers: "Record each server's `entriesAppended`."
     case .unexplainedEntries: "Record each `snapshotInstalled`, before the lines that show its entries."
-    case .undeclaredMessages:
-      #"If all are recorded, add "coverage":"whole" and "showsMessages":true to the header's dialect."#
+    case .undeclaredMessages: "Record each request and each response, when it is sent and when it arrives."
     case .missingStart: "Record its `start` as a follower before them."
     case .incompleteMessage: "Record `to` and `term` in each message."
     case .undeclaredOperations: #"If all are recorded, add "coverage":"whole" to the header's dialect."#
     case .uncountedVotes: "Record each server's `voteGranted`."
     case .uncountedCopies: "Record each server's `entriesAppended`, and its log at each start."
-    case .unorderedOperations:
-      #"If all lines are in one order, add "isOrdered":true to the header's dialect."#
+    case .unorderedOperations: "Record all servers' operations in one file, in true order."
     case .stepsAfterGap: "Record each server's state and `configuration` after a gap."
     case .operationsAfterGap, .commandForms, .partialCommands: nil
     }

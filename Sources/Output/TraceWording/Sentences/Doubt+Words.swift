@@ -23,9 +23,11 @@ extension Doubt {
   }
 
   func remedy(by sentences: Sentences) -> String {
-    guard let suspicion, let condition = suspicion.condition(by: sentences) else {
-      return "To decide, the input must show \(need)."
+    if let suspicion, let condition = EveryStep(sentences.symbols).condition(deciding: suspicion) {
+      return EveryStep.advice(condition)
     }
-    return "\(condition), check with \(suspicion.decidingOptions.joined(separator: " "))."
+    let needsOrder = suspicion?.deciding?.contains(.order) == true
+    return
+      "To decide, the input must show \(needsOrder ? "all servers' steps in one file, in true order" : need)."
   }
 }

@@ -155,6 +155,8 @@ package struct InconclusiveReason {
       self.init(
         "noLeaderRead", "no line was read as a leader with its term",
         detail: "Print each new leader, as in “S1 T3 became leader”.")
+    case .unusedPromise(let unused):
+      self.init("tooLittleInformation", unused.clause, detail: unused.remedy)
     case .omittedLines(let violation):
       let lines = violation.witnesses.map { symbols.located($0.position) }.uniqued.sorted()
       self.init(
@@ -177,12 +179,13 @@ package struct InconclusiveReason {
         detail: "Other lines explain those that were examined. Check a shorter run.")
     case .unorderedOperations(let position):
       let line = symbols.located(position)
+      let advice = EveryStep(symbols).condition(lifting: reservation).map(EveryStep.advice)
       self.init(
         "unknownOrder", "a client got a wrong result, if the lines are in order",
         at: Place(file: symbols[line.file], line: Int(line.line)),
         detail:
           "contradicts the operations in earlier lines. "
-          + "If all servers' lines are in the order in which they happened, add --dialect isOrdered=true.")
+          + (advice ?? "To decide, record all servers' operations in one file, in true order."))
     case .lifetimesDecidedLate:
       self.init(
         "undecidedLifetime", "the logs may hold two lifetimes of the cluster",
@@ -217,12 +220,13 @@ package struct InconclusiveReason {
     let damage = doubt?.claim(by: sentences) ?? "a rule of Raft is broken"
     let takesHeaders = context.inputs.map(\.format) == [InputFormat.native.name]
     let separation = takesHeaders ? "begin each with a header" : "check each by itself"
+    let proof = symbols.run.declaresEveryStep ? "" : ": pass \(EveryStep.option) to see the proof"
     self.init(
       "undecidedLifetime", "either restarts lost state, or the trace holds several runs",
       at: Place(file: symbols[line.file], line: Int(line.line)),
       detail:
         "shows \(sentences.name(first.server)) starting again, and no server is shown to keep its state. "
-        + "If this is one run, \(damage): pass --complete to see the proof. "
+        + "If this is one run, \(damage)\(proof). "
         + "If it is several runs, \(separation).")
   }
 

@@ -67,6 +67,15 @@ package struct QuorumRecord {
     return groups[group].first.flatMap { groups[group].hasChanged ? nil : [$0] } ?? []
   }
 
+  /// The configuration that the user has declared for a group; nil if its lines show one, or a change.
+  package func declaredConfiguration(of group: GroupID) -> ConfigurationID? {
+    guard !symbols.run.declaredConfigurations.isEmpty, self[group].first == nil, !self[group].hasChanged
+    else {
+      return nil
+    }
+    return symbols.run.declaredConfigurations[group]
+  }
+
   /// Takes in the next line of a server.
   ///
   /// - Parameter ledTerm: the term that the server leads, if that is known.
@@ -243,7 +252,7 @@ extension QuorumRecord {
     }
     let further = (logged?.possible ?? []) + (late?.configurations ?? [])
     let count = QuorumCount(in: further + backing.configurations, symbols, by: agrees)
-    guard count != .reached else { return count }
+    guard count != .reached, declaredConfiguration(of: backing.group) == nil else { return count }
     if group.unrecordedChange != nil {
       // Before the first sign of a change, only a removal can have gone unseen.
       let voters = count.votersWithoutMajority ?? []

@@ -31,6 +31,8 @@ extension CheckReport {
     case skippedLeader(file: String, line: Int)
     /// A trusted guess read no leader with its term.
     case noLeaderGuessed
+    /// Every step was promised to have its line, but the lines that would make use of that were not read.
+    case unusedPromise(UnusedPromise)
     /// The trace violates a property as written, but seems to omit lines.
     case omittedLines(Violation)
     /// This line appends an entry at index 0, which stands for an empty log.

@@ -37,6 +37,12 @@ extension Ruling {
       })
   }
 
+  /// Withholds the `conforms` of a check that could not use the user's promise.
+  mutating func consider(_ promise: PromiseWatch) {
+    guard frame.reservation == nil, frame.decisiveDoubt == nil, !hasProof else { return }
+    frame.reservation = promise.shortcoming(of: frame, symbols).map { .unusedPromise($0) }
+  }
+
   /// Withholds the `held` and the `conforms` that would rest on what a reader left out.
   mutating func considerOmissions(_ doubts: InputDoubts) {
     for kind in Self.monotonic where doubts.hasIgnoredDecrease {

@@ -24,7 +24,7 @@ package struct Assumptions: OptionSet, Hashable, Sendable {
 
   /// What `--complete` declares.
   package static let completeness: Assumptions = [.writing, .absence, .ending]
-  /// What a user can declare.
+  /// What `--every-step` declares.
   package static let declarable: Assumptions = [.completeness, .voters, .order]
   static let all: Assumptions = [.declarable, .noHabits, .inference]
 }

@@ -60,6 +60,8 @@ struct Finding {
   var contradiction: PropertyFinding?
   /// Whether it rests on the state at its own line; such a finding explains the line better than one from bounds.
   var isDirect = false
+  /// Whether it counts a quorum among declared voters, which a later line may contradict.
+  var countsDeclaredVoters = false
   var input = 0
   var shortfall: Shortfall?
   var condition: Condition?

@@ -18,6 +18,9 @@ struct FindingJudge {
   var servers: [ReplayedServer] = []
 
   func outcome(of finding: Finding) -> Outcome {
+    if finding.countsDeclaredVoters, quorums.declaredConfiguration(of: finding.refutation.group) == nil {
+      return .unknownConfiguration
+    }
     let outcome = testCondition(of: finding)
     guard case .proven = outcome, let shortfall = finding.shortfall else { return outcome }
     let backing = shortfall.backing

@@ -145,6 +145,8 @@ extension Step {
   func record(_ found: Finding) {
     var finding = found
     finding.input = input
+    let countsQuorum = [.leaderHasVotes, .commitNeedsQuorum].contains(finding.refutation.firstRule)
+    finding.countsDeclaredVoters = declaredConfiguration != nil && (countsQuorum || finding.shortfall != nil)
     if !isComplete { finding.refutation.nearMisses[0].dialectParameter = nil }
     if case let miss = finding.refutation.nearMisses[0], miss.isHarmless {
       return shared.findings.deviations.add(miss, at: event) { finding.refutation }

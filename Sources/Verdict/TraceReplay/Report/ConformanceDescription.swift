@@ -18,7 +18,7 @@ public enum ConformanceDescription {
     lines. If a line needs a step that the program always logs, and that step has no line, the result is the warning \
     MissingStep. With --complete it is a violation or a deviation.
     Six of the rules need no messages: they compare a vote, an election, a change of a log or a commit with what the other \
-    servers showed in that term. --voters and --complete declare what a count of votes or copies needs.
+    servers showed in that term. --every-step declares what a count of votes or copies needs.
     The replay does not run the model of explore. It tracks what is known about each server, and calls the same functions as the \
     model for the conditions that both evaluate.
     """

@@ -106,7 +106,7 @@ extension Step {
     guard server.campaigns[k].leads == nil else { return }
     server.campaigns[k].leads = event.witness(shown())
     if server.hasEveryMessage { checkOwnVote(k, shown()) }
-    let configuration = implied.configuration ?? state.configuration.value
+    let configuration = implied.configuration ?? state.configuration.value ?? declaredConfiguration
     if winsHere, let configuration {
       checkVotes(k, shown(), under: configuration)
     } else if server.hasEveryMessage {

@@ -19,7 +19,8 @@ extension Step {
     if showsReplies, LeaderCommit.judge(entryTerm: entryTerm, in: term) == .contradicted {
       refute(shown, [missOfEntryTerm(entryTerm, term)], because: causes)
     }
-    let known = [prior.configuration ?? implied.configuration, state.configuration.value].compactMap(\.self)
+    let earlier = prior.configuration ?? implied.configuration ?? declaredConfiguration
+    let known = [earlier, state.configuration.value].compactMap(\.self)
     let needsBounds = known.isEmpty || server.campaigns[k].hasBareReplies
     if server.hasEveryMessage, needsBounds { return checkCommitSoFar(commit, k, shown) }
     guard server.campaigns[k].counts(commit), keepsConfiguration else { return }

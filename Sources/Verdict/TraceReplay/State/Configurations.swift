@@ -11,11 +11,20 @@ extension Step {
   var groupMembership: GroupMembership { shared.quorums.groups[Int(event.group.rawValue)] }
 
   var possibleConfigurations: [ConfigurationID] {
-    shared.quorums.configurations(ofSlot: slot, group: Int(event.group.rawValue))
+    if let declaredConfiguration { return [declaredConfiguration] }
+    return shared.quorums.configurations(ofSlot: slot, group: Int(event.group.rawValue))
+  }
+
+  /// The voters that the user has declared, if the lines show each reply that could count toward a quorum.
+  var declaredConfiguration: ConfigurationID? {
+    guard let declared = shared.quorums.declaredConfiguration(of: event.group) else { return nil }
+    return showsEachPromise ? declared : nil
   }
 
   /// Whether the configuration in use is certain at this event.
-  var showsConfiguration: Bool { state.configuration.isKnown || kinds.showsConfigurations }
+  var showsConfiguration: Bool {
+    state.configuration.isKnown || kinds.showsConfigurations || declaredConfiguration != nil
+  }
 
   /// Whether the configuration that was shown last still applies, as far as the lines say.
   var keepsConfiguration: Bool { dialect.showsMessages || showsConfiguration || !groupMembership.hasChanged }

@@ -1,5 +1,7 @@
 /// How much each part of a screen may show.
 struct ScreenBudget: Sendable {
+  typealias Stage = @Sendable (inout ScreenBudget) -> Void
+
   static let standard = ScreenBudget()
   /// No limits, for `--details`.
   static let unlimited = ScreenBudget(
@@ -13,6 +15,8 @@ struct ScreenBudget: Sendable {
   var steps = 12
   /// Whether a story includes the events that are neither cause nor proof.
   var showsContext = true
+  /// Whether a story that has a cause also quotes the rule.
+  var showsRule = true
   /// The lines of any other paragraph.
   var textLines = 4
   var warnings = 5
@@ -50,7 +54,7 @@ struct ScreenBudget: Sendable {
   var isDetailed = false
 
   /// The reductions in order: what `--details` also shows is cut first, and the proof last.
-  static let stages: [@Sendable (inout Self) -> Void] = [
+  static let stages: [Stage] = [
     { $0.explainedWarnings = 1 }, { $0.findings = 2 }, { $0.wrapsCommand = false }, { $0.notes = 3 },
     { $0.answers = 5 }, { $0.leaders = 7 }, { $0.chapterLines = 17 }, { $0.chapterLines = 15 },
     { $0.chapterLines = 14 }, { $0.chapterLines = 13 },
@@ -72,4 +76,19 @@ struct ScreenBudget: Sendable {
     { $0.leaders = 1 }, { $0.errors = 0 }, { $0.quotationLines = 2 }, { $0.advice = 1 },
     { $0.textLines = 1 }, { $0.steps = 3 }, { $0.steps = 2 },
   ]
+
+  /// The reductions of a test's report, which gives up everything else before a line of its proof.
+  static let shortStages: [Stage] = {
+    var short: [Stage] = []
+    for stage in stages {
+      short.append { budget in
+        let steps = budget.steps
+        stage(&budget)
+        budget.steps = steps
+      }
+    }
+    short.append { $0.showsRule = false }
+    for count in (2..<standard.steps).reversed() { short.append { $0.steps = count } }
+    return short
+  }()
 }

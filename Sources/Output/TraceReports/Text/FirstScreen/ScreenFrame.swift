@@ -24,6 +24,14 @@ struct ScreenFrame {
     (words, rows) = (StatisticsSentences(whole.context), EventRows(whole.context.symbols))
   }
 
+  /// Whether the run is a test or a simulation, whose report leaves all but the finding to `--details`.
+  var isShort: Bool {
+    let run = context.symbols.run
+    guard headline.cluster == nil, headline.violatedCluster == nil else { return false }
+    let isOwnTrace = !run.declaresKind && context.inputs.allSatisfy { $0.format == InputFormat.native.name }
+    return run.kind == .test || run.kind == .cluster && isOwnTrace && !context.symbols.hasServerLogs
+  }
+
   func section(_ write: (inout TextPage) -> Void) -> TextPage { TextPage(width: whole.options.width, write) }
 
   /// A section that is laid out again only when a limit that it reads has changed.
@@ -37,7 +45,9 @@ struct ScreenFrame {
   func fitted(_ sections: (ScreenLimits) -> [TextPage]) -> TextPage {
     let height = whole.options.heightMaximum
     let extra = context.symbols.run.quotations.isEmpty ? 0 : min(height / 2, .max - max(height, 0))
-    return ScreenLimits.page(height: height + extra, width: whole.options.width, sections: sections)
+    return ScreenLimits.page(
+      height: height + extra, width: whole.options.width,
+      stages: isShort ? ScreenBudget.shortStages : ScreenBudget.stages, sections: sections)
   }
 
   /// The first line.
@@ -67,17 +77,18 @@ struct ScreenFrame {
   private func newEnding(_ limits: ScreenLimits, request: (text: String, command: String)?) -> TextPage {
     section { page in
       if let failure = input.failure { page.paragraph(failure, .violated, hanging: 2) }
-      for caveat in input.qualifications + input.caveats(atMost: limits.remarks) {
+      let decision = whole.decision
+      let qualifications =
+        isShort ? input.shortQualifications(advises: decision == nil) : input.qualifications
+      for caveat in qualifications + input.caveats(atMost: limits.remarks) {
         page.paragraph(caveat, .undecided, hanging: 2)
       }
       if let period = input.period, diagnosis.story == nil { page.paragraph(period, .faint) }
-      page.paragraph(([input.coverage] + input.age.asList).joined(separator: " "), .faint)
-      if let decision = whole.decision {
+      let coverage = isShort ? input.shortCoverage : input.coverage
+      page.paragraph((coverage.asList + input.age.asList).joined(separator: " "), .faint)
+      if let decision {
         page.paragraph(decision.text, .heading)
-        for line in decision.command.lines(width: page.width - 2, fileMaximum: whole.options.fileMaximum) {
-          page.line([LineFiller.margin(2), TextSpan(line)])
-        }
-        return
+        return page.command(decision.command, after: "  ")
       }
       // An operator cannot change what a released program logs.
       if report.verdict == .inconclusive, report.reservation == nil, !context.isFromLogs, !report.isGuess,
@@ -91,6 +102,7 @@ struct ScreenFrame {
       }
       let listsUnits = ShellCommand(["journalctl", "--field", "_SYSTEMD_UNIT"])
       let command = context.hasOnlyEmptyJournals ? listsUnits : whole.commandAfterGuess ?? nextCommand
+      if isShort { return page.command(command, after: "Next: ") }
       page.next { width in
         let wrapped = command.lines(width: width, fileMaximum: whole.options.fileMaximum)
         let fits = wrapped.count == 1 || limits.wrapsCommand && wrapped.count == 2

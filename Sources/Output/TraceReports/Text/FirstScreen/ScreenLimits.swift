@@ -27,10 +27,10 @@ struct ScreenLimits {
   /// Lays out the sections with the largest limits that fit a height.
   ///
   /// - Parameter refills: whether the room that the last cut leaves goes back to the parts that were cut before it.
-  static func page(height: Int, width: Int, refills: Bool = false, sections: (ScreenLimits) -> [TextPage])
-    -> TextPage
-  {
-    let stages = ScreenBudget.stages
+  static func page(
+    height: Int, width: Int, stages: [ScreenBudget.Stage] = ScreenBudget.stages, refills: Bool = false,
+    sections: (ScreenLimits) -> [TextPage]
+  ) -> TextPage {
     let cache = SectionCache()
     func layout(_ cuts: [Int]) -> TextPage {
       let budget = cuts.reduce(into: ScreenBudget.standard) { stages[$1](&$0) }

@@ -9,10 +9,13 @@ struct StoryList {
   let symbols: TraceSymbols
   /// Whether the steps are chapters, which have no times, and in which a count stands below the other sentences.
   var hasChapters = false
+  /// Whether the reader is an implementer, although the run may not declare its kind.
+  var isOfTest = false
 
   func write(_ steps: [RunStory.Step], to page: inout TextPage) {
     // An operator looks a line up by its time, and an implementer by its number.
-    let showsTimes = !hasChapters && symbols.run.kind != .test && steps.contains { $0.line?.time != nil }
+    let isForOperator = !hasChapters && !isOfTest && symbols.run.kind != .test
+    let showsTimes = isForOperator && steps.contains { $0.line?.time != nil }
     let timeWidth = showsTimes ? ClockWords.timeWidth + 2 : 0
     let widths = steps.compactMap(\.line).map { timeWidth + rows.place($0).text.count + 4 }
     let column = widths.filter { $0 + EventRows.sentenceWidthMinimum <= page.width }.max() ?? 4

@@ -8,7 +8,9 @@ struct StoryScreen {
   init(_ frame: ScreenFrame) { self.frame = frame }
 
   private var isViolation: Bool { frame.diagnosis.story != nil || frame.report.suspicion != nil }
-  private var list: StoryList { StoryList(rows: frame.rows, symbols: frame.context.symbols) }
+  private var list: StoryList {
+    StoryList(rows: frame.rows, symbols: frame.context.symbols, isOfTest: frame.isShort)
+  }
 
   var page: TextPage {
     let (verdict, finding) = (
@@ -94,9 +96,12 @@ struct StoryScreen {
   }
 
   private func writeRule(of story: RunStory, _ limits: ScreenLimits, to page: inout TextPage) {
-    if let rule = story.rule { page.labelled("Rule:", rule) }
-    if let damage = story.damage { page.labelled("Damage:", damage) }
+    let isShort = frame.isShort && isViolation && !limits.isDetailed
+    let isExplained = story.cause != nil || story.isSuspicion
+    if let rule = story.rule, limits.showsRule || !isExplained { page.labelled("Rule:", rule) }
+    if let damage = story.damage, !isShort { page.labelled("Damage:", damage) }
     if let advice = story.advice { page.labelled("Hint:", advice) }
+    if isShort { return }
     if !story.alsoViolated.isEmpty {
       page.flow(
         [
