@@ -64,7 +64,7 @@ class Options:
             if word.partition("=")[0] in ("--output-format", "--json", "--output", "-o", "--follow", "--"):
                 raise SetupError(f"The input 'options' cannot contain {word}.")
         view = [f"{name}={value}" for name, given in vars(values).items() for value in given]
-        flags = ("--complete", "--keep-going", "--redact", "--trust-guess")
+        flags = ("--complete", "--every-step", "--keep-going", "--redact", "--trust-guess")
         return Options(words, view + [word for word in words if word in flags])
 
 

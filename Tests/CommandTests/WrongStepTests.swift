@@ -33,7 +33,7 @@ struct WrongStepTests {
 
   @Test func aSuspicionNamesTheCommandThatDecidesIt() throws {
     let folder = "printed-commit-on-one-server"
-    let command = "check --voters 3 --complete states.jsonl"
+    let command = "check --every-step states.jsonl"
     let report = try run("check states.jsonl", in: folder)
     #expect(report.hasPrefix("INCONCLUSIVE – S1 probably committed entry 1 without a quorum"))
     #expect(report.contains("> states.jsonl:5 ") && report.contains("raft-trace \(command)"))
@@ -42,8 +42,10 @@ struct WrongStepTests {
     #expect(
       try run("check --allow commitNeedsQuorum states.jsonl", in: folder).contains(
         "apart from what is allowed"))
-    let long = try run("check ../\(folder)/states.jsonl", in: folder)
-    #expect(long.contains("--complete \\ ../\(folder)/states.jsonl"), "\(long)")
+    #expect(try run("check --voters 3 --complete states.jsonl", in: folder).hasPrefix("VIOLATES"))
+    let path = "../\(folder)/../\(folder)/states.jsonl"
+    let long = try run("check \(path)", in: folder)
+    #expect(long.contains("--every-step \\ \(path)"), "\(long)")
   }
 
   @Test func thePictureOfASuspicionSaysProbably() throws {

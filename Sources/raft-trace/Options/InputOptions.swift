@@ -33,7 +33,7 @@ struct InputOptions: ParsableArguments {
 
   @Flag(
     help:
-      "Promise that each step of a recorded kind has its line, and that each file is in true order. The voters are the servers shown, unless the trace or --voters names them."
+      "Promise that each step has its line, in order. That covers each kind of step that is recorded, and the order within each file. The voters are the servers shown, unless the trace or --voters names them."
   )
   var everyStep = false
 

@@ -26,8 +26,8 @@ struct Check: Subcommand {
       """)
 
   static let commonOptions = [
-    "--details", "--why", "--since", "--until", "--json", "--output-format", "--fail-on", "--each",
-    "--follow", "--mapping", "--redact",
+    "--details", "--why", "--every-step", "--since", "--until", "--json", "--output-format", "--fail-on",
+    "--each", "--follow", "--mapping", "--redact",
   ]
   static let outputFormats = Output.allValueStrings
 
