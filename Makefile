@@ -31,7 +31,7 @@ PROGRAM = $(if $(RAFT_TRACE),,release)
 home    = $(if $(filter ~ ~/%,$(firstword $1)),$(HOME)$(subst <start>~,,<start>$1),$1)
 TARGET  = $(call home,$(DESTDIR))$(call home,$(PREFIX))
 
-.PHONY: demo test test-all unoptimized compiled-tests quick test-swift test-browser test-recordings test-clusters test-live-etcd test-spark spark-tools test-go go-tools test-tlc benchmark fuzz fuzz-briefly sanitize images tools release install uninstall package test-package client lint build without-graphviz protobuf dependencies clean
+.PHONY: demo test test-all unoptimized compiled-tests quick test-swift test-browser test-recordings test-clusters test-live-etcd test-spark spark-tools test-go go-tools test-printing printing-tools test-tlc benchmark fuzz fuzz-briefly sanitize images tools release install uninstall package test-package client lint build without-graphviz protobuf dependencies clean
 
 unoptimized: dependencies
 	$(SWIFT) build $(SWIFT_FLAGS) $(UNOPTIMIZED) --product raft-trace
@@ -117,6 +117,13 @@ test-go: go-tools $(PROGRAM)
 go-tools:
 	@integrations/go/install
 
+# The prints of `explain printing`. A language without its toolchain is skipped, or fails if REQUIRE_TOOLCHAINS is set.
+test-printing: tools $(PROGRAM)
+	$(PYTOOL)/pytest -q -rs Tests/Printing
+
+printing-tools:
+	@Tests/Printing/install
+
 # minimize --spec on the real TLC. It downloads a jar unless TLA2TOOLS names one.
 test-tlc: tools $(PROGRAM)
 	jar=$$(Tests/TLC/install) && TLA2TOOLS=$$jar $(PYTOOL)/pytest -q -rs Tests/TLC
@@ -177,12 +184,12 @@ without-graphviz: dependencies
 lint: tools spark-tools
 	$(SWIFT) format lint --strict --recursive Sources Tests Packaging Package.swift
 	@Packaging/require-tool shellcheck shellcheck
-	shellcheck .ci/run Scripts/install-dependencies Tests/Browser/install integrations/spark/install integrations/go/install integrations/go/test Benchmarks/Speed/install Tests/TLC/install $$(find Tests Packaging -maxdepth 1 -type f -perm -u+x)
+	shellcheck .ci/run Scripts/install-dependencies Tests/Browser/install integrations/spark/install integrations/go/install integrations/go/test Benchmarks/Speed/install Tests/TLC/install Tests/Printing/install $$(find Tests Packaging -maxdepth 1 -type f -perm -u+x)
 	@Packaging/require-tool eslint eslint
 	NODE_PATH=/usr/share/nodejs eslint --format unix Sources/Support/*/Page
 	@Packaging/require-tool tsc node-typescript
 	tsc -p .
-	$(PYTOOL)/ruff check Tests/Browser Tests/Sanitizer Tests/TLC
+	$(PYTOOL)/ruff check Tests/Browser Tests/Sanitizer Tests/TLC Tests/Printing
 	$(PYTOOL)/mypy --strict --cache-dir .build-browser/mypy --exclude '/(test_|conftest|diagram_inputs)' Tests/Browser
 	$(PYTOOL)/ruff check Tests/Clusters
 	$(PYTOOL)/mypy --strict --cache-dir .build-browser/mypy --exclude '/tests/' Tests/Clusters

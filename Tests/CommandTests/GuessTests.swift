@@ -49,7 +49,7 @@ struct GuessTests {
       to: "t.log")
     let outcome = try sandbox.run("raft-trace check --fail-on warning t.log")
     #expect(outcome.status == 1)
-    for part in ["TestX failed", "t.log:3", "not applied by enough servers", "S1 T3 became leader"] {
+    for part in ["TestX failed", "t.log:3", "not applied by enough servers", "add this Go method"] {
       #expect(
         outcome.output.split(whereSeparator: \.isWhitespace).joined(separator: " ").contains(part),
         "\(outcome)")

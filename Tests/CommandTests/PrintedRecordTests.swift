@@ -240,7 +240,7 @@ struct PrintedRecordTests {
       "event=applied node=2 term=2 index=1",
     ]
     let bare = try run("\(command) run.log", lines)
-    #expect(bare.status == 2 && bare.words.contains("print the command too"), "\(bare)")
+    #expect(bare.status == 2 && bare.words.contains("--field command=NAME"), "\(bare)")
     #expect(try run("\(command) --line apply=applied run.log", lines).status == 0)
     let older = lines + ["event=became_follower node=1 term=2", "event=applied node=1 term=1 index=1"]
     let open = try run("\(command) run.log", older)

@@ -76,6 +76,10 @@ public struct ReadingTally: Hashable, Sendable {
   package var unreadRecords = UnreadRecords()
   /// What was added to the indices of a guessed log, so that they count from 1.
   package var indexShift = 0
+  /// The language that a guessed log shows.
+  package var languages = LanguageSurvey()
+  /// Whether a collector has named the host, pod or service of a guessed log's lines.
+  package var isFromCollector = false
   /// How the steps that decide a verdict were read from a program's prints.
   package var stepSamples: [StepSample.Kind: StepSample] = [:]
   /// Nil unless the file has printed states.

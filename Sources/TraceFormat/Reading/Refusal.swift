@@ -6,6 +6,8 @@ struct Refusal {
   private static let draft =
     "`raft-trace formats` lists the known formats; for another program's log, draft a mapping with "
     + "`raft-trace formats --draft LOG` (see Documentation/Mappings.md)"
+  private static let addPrint =
+    "if the program is your own, add the print that `raft-trace explain printing` shows"
   private static let giveLogs = "pass the log files of the servers"
 
   /// Describes the first bytes of an input; `ownMappings` are the names of the user's mappings.
@@ -69,14 +71,16 @@ struct Refusal {
       )
     }
     if let line = lines.first(where: { RaftWords.occur(in: $0.span) || $0.hasTerm }) {
-      return (ReadingError.quote(line.span), draft)
+      return (ReadingError.quote(line.span), "\(addPrint); \(draft)")
     }
     let firstLine = lines.first ?? []
     let first = ReadingError.quote(firstLine.span)
     let extent =
       prefix.count >= FormatTable.prefixLength ? " in its first \(FormatTable.prefixLength >> 10) KiB" : ""
     guard lines.prefix(20).contains(where: \.hasTimestamp) else {
-      return ("text without any line about Raft\(extent), beginning with \(first)", giveLogs)
+      return (
+        "text without any line about Raft\(extent), beginning with \(first)", "\(giveLogs); \(addPrint)"
+      )
     }
     return (
       "a log without any line about Raft\(extent), beginning with \(first)",

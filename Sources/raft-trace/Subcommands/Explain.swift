@@ -11,10 +11,12 @@ struct Explain: Subcommand {
       Examples:
         raft-trace explain ElectionSafety
         raft-trace explain voteIsKept
+        raft-trace explain printing
         raft-trace explain --list
 
       You can look up properties, requirements of the replay, the model's invariants, mutants and "sometimes" \
-      conditions, the questions and findings of stats, formats, events and dialect parameters.
+      conditions, the questions and findings of stats, formats, events and dialect parameters. \
+      "printing" shows the print of a server's state to add to your program.
       """)
 
   static let commonOptions = ["--list"]

@@ -104,6 +104,8 @@ package struct GuessingLogReader: TraceReader, ErrorKeepingReader {
     }
     latestLine = line.number
     lines.withBytes(of: line) { bytes in
+      tally.languages.consider(bytes)
+      if lines.origin.source != nil { tally.isFromCollector = true }
       // `==> n1 is leader <==` is no heading of a section.
       let isEmphasized = bytes.byte(0).is("=") && leaderLines.kind(of: bytes) != .none
       guard isEmphasized || writers.enter(bytes, lines.origin, at: position) == .program else { return }

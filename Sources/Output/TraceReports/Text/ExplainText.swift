@@ -24,6 +24,7 @@ public struct ExplainText {
     switch topic {
     case .property(let kind): text(PropertyDescription(kind))
     case .conformance: conformance
+    case .printing: printing
     case .rule(let rule): text(rule: rule)
     case .other(let explanation): text(explanation)
     }

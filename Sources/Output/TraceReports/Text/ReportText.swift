@@ -61,7 +61,7 @@ public struct ReportText {
       writeProperties(to: &page)
       if report.isConditional { page.blank() } else { writeReplay(to: &page) }
     }
-    writeNext(to: &page)
+    if let advice = frame.input.printAdvice { write(advice, to: &page) } else { writeNext(to: &page) }
     return page
   }
 

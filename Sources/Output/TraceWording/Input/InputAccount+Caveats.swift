@@ -39,11 +39,11 @@ extension InputAccount {
     }
     guard report.events == 0 else { return Self.guessNotice }
     if context.hasOnlyErrors(report) { return nil }
-    guard context.inputs.contains(where: \.tally.tests.isLabOutput) || testResults != nil else {
+    let showsTests = context.inputs.contains(where: \.tally.tests.isLabOutput) || testResults != nil
+    guard showsTests || printAdvice != nil else {
       return "No line shows a Raft server's role or errors. Pass the logs of the servers themselves."
     }
-    return
-      "No line shows a server's role. Print the server and its term at each change, as in “S1 T3 became leader”."
+    return "No line was read as a server's role."
   }
 
   private var excerpt: String? {

@@ -33,14 +33,13 @@ extension InputAccount {
     let option = VisibleText.escaped(Redaction.quotation(pattern)).replacing("'", with: "'\\''")
     let hasEntryTerm = pattern.contains("{entryTerm}")
     let condition = hasEntryTerm ? "If its term is the entry's" : "If it shows \(kind.noun)"
-    let remedy =
-      switch kind {
-      case .vote where !pattern.contains("{term}"): "print its term too"
-      case .apply where !pattern.contains("{command}") && !hasEntryTerm:
-        "print the command too, or name its field with --field command=NAME"
-      default: "add --line '\(kind.rawValue)=\(option)'"
-      }
-    return "\(opening) “\(ClippedText.end(text, limit: Self.sampleWidth))”. \(condition), \(remedy)"
+    let quotation = "\(opening) “\(ClippedText.end(text, limit: Self.sampleWidth))”."
+    switch kind {
+    case .vote where !pattern.contains("{term}"): return "\(quotation) It shows no term."
+    case .apply where !pattern.contains("{command}") && !hasEntryTerm:
+      return "\(quotation) If it shows a command, name its field with --field command=NAME"
+    default: return "\(quotation) \(condition), add --line '\(kind.rawValue)=\(option)'"
+    }
   }
 
   /// What the reader of printed states has decided or left out.

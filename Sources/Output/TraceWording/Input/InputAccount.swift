@@ -23,7 +23,10 @@ package struct InputAccount {
   func name(_ file: String) -> String { VisibleText.keepingEnd(of: places.name(file), width: nameWidth) }
 
   /// Why the verdict is inconclusive, if its line does not say all.
-  package var indecision: String? { InconclusiveReason(report, context: context)?.explanation(name: name) }
+  package var indecision: String? {
+    let reason = InconclusiveReason(report, context: context)
+    return printAdvice == nil ? reason?.explanation(name: name) : reason?.cause(name: name)
+  }
 
   /// A failure that the input reports itself, and how the check relates to it.
   package var statedVerdict: (place: String, text: String)? {

@@ -25,6 +25,8 @@ package struct InconclusiveReason {
   ///
   /// If there is a place, the text continues a sentence that begins with the place.
   private var detail: String?
+  /// What to print instead, which follows the detail.
+  private var request: String?
   /// The lines of a violation that a guess suspects, each with its reading and its text.
   package private(set) var lines: [(position: SourcePosition, says: String)] = []
 
@@ -100,6 +102,7 @@ package struct InconclusiveReason {
         "unreadElectionLines",
         Self.clause(lines.firstCause, count: count, records),
         at: Place(file: file, line: lines.firstLine), detail: Self.advice(lines.firstCause))
+      request = Self.request(after: lines.firstCause)
     case .unknownOrder(let file):
       self.init(
         "unknownOrder", "the order of some events is unknown", at: Place(file: file),
@@ -152,9 +155,8 @@ package struct InconclusiveReason {
         detail:
           "seems to show a new leader, but the mapping does not read it as one. Add a rule for that line.")
     case .noLeaderGuessed:
-      self.init(
-        "noLeaderRead", "no line was read as a leader with its term",
-        detail: "Print each new leader, as in “S1 T3 became leader”.")
+      self.init("noLeaderRead", "no line was read as a leader with its term")
+      request = "Print each new leader, as in “S1 T3 became leader”."
     case .omittedLines(let violation):
       let lines = violation.witnesses.map { symbols.located($0.position) }.uniqued.sorted()
       self.init(
@@ -286,6 +288,11 @@ package struct InconclusiveReason {
   ///
   /// - Parameter name: makes a file's path fit for display.
   package func explanation(name: (String) -> String = VisibleText.name) -> String? {
+    String(joining: [cause(name: name), request])
+  }
+
+  /// The explanation without what to print, for a report that has a `PrintAdvice`.
+  func cause(name: (String) -> String) -> String? {
     guard let detail, let place else { return detail }
     return name(place.file) + (place.line.map { ":\($0)" } ?? "") + " " + detail
   }
@@ -365,6 +372,14 @@ package struct InconclusiveReason {
     }
   }
 
+  private static func request(after cause: UnreadElectionLines.Cause) -> String? {
+    switch cause {
+    case .reportedDamage: "Print each server's term, role, log and commit index to find the step."
+    case .noTerm: "Print it, as in “S1 T3 became leader”."
+    default: nil
+    }
+  }
+
   private static func advice(_ cause: UnreadElectionLines.Cause) -> String {
     switch cause {
     case .unreadState: "is malformed or too long. Repair or remove the record."
@@ -381,12 +396,12 @@ package struct InconclusiveReason {
     case .mergedServers:
       "repeats the win of a term, and no server's name was found in it. "
         + "Say where the name is, as in --trust-guess --line 'any=[{server}]'."
-    case .reportedDamage: "reports it. Print each server's term, role, log and commit index to find the step."
+    case .reportedDamage: "reports it."
     case .uncheckedVote, .uncheckedLogStep: "is the likeliest such line."
     case .noServer:
       "names no server, and the file seems to hold several servers' logs. "
         + "Pass one file per server, or keep the pod or host name on each line."
-    case .noTerm: "shows a new leader, but no line shows its term. Print it, as in “S1 T3 became leader”."
+    case .noTerm: "shows a new leader, but no line shows its term."
     case .truncated:
       "may be truncated. Pass the whole log, with its final newline and without wrapped lines."
     case .unparsed: "is malformed. Repair the line, or copy the log again."

@@ -12,7 +12,7 @@ extension WarningKind {
       (
         "The input is the output of a test run, such as that of MIT's Raft lab, and the tester reports a failure.",
         "The tester's message names a symptom. The servers' lines before it usually show the cause.",
-        "Print the server and its term at each change of role, vote and applied entry, and check the output of a failing run. Documentation/Guides/DebugARaftLab.md shows how."
+        "Print each server's state after each step, and check the output of a failing run. raft-trace explain printing shows how."
       )
     case .splitCluster:
       (

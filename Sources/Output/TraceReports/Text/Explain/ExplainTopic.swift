@@ -5,12 +5,13 @@ import TraceFormat
 package enum ExplainTopic: Hashable, Sendable {
   case property(PropertyKind)
   case conformance
+  case printing
   case rule(ReplayRule)
   case other(Explanation)
 
   /// Every topic; several may share a name: `transfer` is a feature of the model and a reason in `stats`.
   package static let all: [ExplainTopic] =
-    PropertyKind.all.map(property) + [.conformance] + ReplayRule.all.map(rule)
+    PropertyKind.all.map(property) + [.conformance, .printing] + ReplayRule.all.map(rule)
     + [
       ModelExplanations.all, ReportExplanations.all, StatisticsExplanations.all, TraceExplanations.all,
       WarningExplanations.all, HistoryExplanations.all, OutcomeExplanations.all,
@@ -21,6 +22,7 @@ package enum ExplainTopic: Hashable, Sendable {
     switch self {
     case .property(let kind): kind.name
     case .conformance: ConformanceDescription.name
+    case .printing: StatePrint.topic
     case .rule(let rule): rule.name
     case .other(let explanation): explanation.name
     }

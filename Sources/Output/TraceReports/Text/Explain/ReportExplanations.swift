@@ -26,7 +26,7 @@ enum ReportExplanations {
     paragraphs: [
       "A guess finds leaders, terms, votes and applied entries in lines such as “S1 T3 became leader”. They get the same check as any trace. A guess can misread a line, so the verdict is INCONCLUSIVE, and the report quotes the lines that decide.",
       "If those lines were read correctly, add --trust-guess. The verdict and the exit status are then those of any other log. A log in which no leader with its term was read never conforms.",
-      "Print the server and its current term on every line. Log each start, each change of role, each granted vote, and each applied entry with its index and command.",
+      "If you can change the program, print each server's state instead, which needs no guess. raft-trace explain printing shows how.",
       "To state what a line or a field means, pass --line or --field, as the report suggests. To correct the whole reading, run raft-trace formats --draft LOG > my.yaml, edit the rules, and run raft-trace check --mapping my.yaml LOG.",
     ], source: "Documentation/Guessing.md")
 

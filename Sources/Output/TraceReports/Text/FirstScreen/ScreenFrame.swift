@@ -72,6 +72,7 @@ struct ScreenFrame {
       }
       if let period = input.period, diagnosis.story == nil { page.paragraph(period, .faint) }
       page.paragraph(([input.coverage] + input.age.asList).joined(separator: " "), .faint)
+      if let advice = input.printAdvice { return whole.write(advice, to: &page) }
       if let decision = whole.decision {
         page.paragraph(decision.text, .heading)
         for line in decision.command.lines(width: page.width - 2, fileMaximum: whole.options.fileMaximum) {
