@@ -13,8 +13,8 @@ package struct PrintAdvice {
 
   /// The sentences before the code.
   package func introduction(of print: StatePrint) -> String {
-    "\(purpose), add this \(print.language.rawValue) method. Call it under the lock, with \"step\" after each "
-      + "handler and timer, and with \"restart\" at each start (raft-trace explain \(StatePrint.topic))."
+    "\(purpose), add this \(print.language.rawValue) method, and call it after each step "
+      + "(raft-trace explain \(StatePrint.topic) says where):"
   }
 
   /// The sentence between the code and the command.

@@ -155,8 +155,9 @@ package struct InconclusiveReason {
         detail:
           "seems to show a new leader, but the mapping does not read it as one. Add a rule for that line.")
     case .noLeaderGuessed:
-      self.init("noLeaderRead", "no line was read as a leader with its term")
-      request = "Print each new leader, as in “S1 T3 became leader”."
+      self.init(
+        "noLeaderRead", "no line was read as a leader with its term",
+        detail: "Print each new leader, as in “S1 T3 became leader”.")
     case .omittedLines(let violation):
       let lines = violation.witnesses.map { symbols.located($0.position) }.uniqued.sorted()
       self.init(
@@ -288,12 +289,12 @@ package struct InconclusiveReason {
   ///
   /// - Parameter name: makes a file's path fit for display.
   package func explanation(name: (String) -> String = VisibleText.name) -> String? {
-    String(joining: [cause(name: name), request])
+    String(joining: [cause(name: name) ?? detail, request])
   }
 
-  /// The explanation without what to print, for a report that has a `PrintAdvice`.
+  /// The part of the explanation that is about a place, for a report whose `PrintAdvice` replaces the rest.
   func cause(name: (String) -> String) -> String? {
-    guard let detail, let place else { return detail }
+    guard let detail, let place else { return nil }
     return name(place.file) + (place.line.map { ":\($0)" } ?? "") + " " + detail
   }
 

@@ -72,7 +72,6 @@ struct ScreenFrame {
       }
       if let period = input.period, diagnosis.story == nil { page.paragraph(period, .faint) }
       page.paragraph(([input.coverage] + input.age.asList).joined(separator: " "), .faint)
-      if let advice = input.printAdvice { return whole.write(advice, to: &page) }
       if let decision = whole.decision {
         page.paragraph(decision.text, .heading)
         for line in decision.command.lines(width: page.width - 2, fileMaximum: whole.options.fileMaximum) {
@@ -85,6 +84,10 @@ struct ScreenFrame {
         let wish = LoggingWish.all(in: report.properties).first
       {
         page.paragraph(InputAccount.wish(toLog: wish.fact), maximum: 2)
+      }
+      if let advice = input.printAdvice {
+        page.blank()
+        return whole.write(advice, to: &page)
       }
       if let request, whole.commandAfterGuess == nil, !context.hasOnlyEmptyJournals {
         page.paragraph(request.text, .heading)
