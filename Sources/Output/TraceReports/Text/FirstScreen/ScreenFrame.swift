@@ -96,6 +96,10 @@ struct ScreenFrame {
       {
         page.paragraph(InputAccount.wish(toLog: wish.fact), maximum: 2)
       }
+      if let advice = input.printAdvice {
+        page.blank()
+        return whole.write(advice, to: &page)
+      }
       if let request, whole.commandAfterGuess == nil, !context.hasOnlyEmptyJournals {
         page.paragraph(request.text, .heading)
         return page.line([LineFiller.margin(2), TextSpan(request.command)])
