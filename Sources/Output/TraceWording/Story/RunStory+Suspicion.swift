@@ -1,4 +1,4 @@
-package import RaftTraceChecker
+import RaftTraceChecker
 import TraceFormat
 
 /// The story of a step that lines contradict, under assumptions that the trace does not declare.
