@@ -33,9 +33,15 @@ struct EveryStepTests {
   }
 
   @Test func theSuggestedCommandProvesTheStep() throws {
-    let suggested = commands(in: try run("raft-trace check --allow LogMatching run.log").output)
-    #expect(suggested == ["raft-trace check --allow LogMatching --every-step run.log"])
-    let outcome = try run(try #require(suggested.first))
+    let copy = "cp Documentation/WrongSteps/commit.jsonl ."
+    let suggested = commands(in: try run("\(copy); raft-trace check --allow LogMatching commit.jsonl").output)
+    #expect(suggested == ["raft-trace check --allow LogMatching --every-step commit.jsonl"])
+    let outcome = try run("\(copy); \(try #require(suggested.first))")
+    #expect(outcome.status == 1 && outcome.output.contains("> commit.jsonl:2 "), "\(outcome)")
+  }
+
+  @Test func theOrderOfOneFileIsAProof() throws {
+    let outcome = try run("raft-trace check --every-step run.log")
     #expect(outcome.status == 1 && outcome.output.contains("> run.log:9 "), "\(outcome)")
   }
 

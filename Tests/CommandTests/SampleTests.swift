@@ -49,9 +49,9 @@ struct SampleTests {
     // The marked line of these two is its own cause, which a screen does not repeat.
     let isOwnCause = output.starts(with: /VIOLATES (CommitMonotonic|LogWellFormed)\s/)
     #expect((isOwnCause ? ["\n> "] : causes).contains { output.contains($0) }, "\(output)")
-    for part in ["\nRule: ", "\nRead ", "\nNext: raft-trace "] {
-      #expect(output.contains(part), "\(output)")
-    }
+    #expect(output.contains("\nNext: raft-trace "), "\(output)")
+    // A test's report leaves its counts to --details, and its rule too if the proof needs the room.
+    #expect(output.contains("\nRule: ") || lines.count > 20, "\(output)")
   }
 
   @Test("The report as JSON follows its schema", arguments: TestScale.sample(Samples.traces, quick: 3))

@@ -188,7 +188,7 @@ public struct MinimizationText {
     if !summary.tellsStoryOfCheck { story.alsoViolated = others }
     // With --only, the result may end before the damage.
     if report.damage.isEmpty { story.damage = nil }
-    let screen = StoryScreen(frame)
+    let screen = StoryScreen(frame, mayBeShort: false)
     let steps = ExcerptSteps(summary, story: story).map { steps in
       section { steps.write(with: StoryList(rows: frame.rows, symbols: context.symbols), to: &$0) }
     }

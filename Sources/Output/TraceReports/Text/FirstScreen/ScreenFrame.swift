@@ -91,7 +91,8 @@ struct ScreenFrame {
         return page.command(decision.command, after: "  ")
       }
       // An operator cannot change what a released program logs.
-      if report.verdict == .inconclusive, report.reservation == nil, !context.isFromLogs, !report.isGuess,
+      let lacksFacts = report.verdict == .inconclusive && report.reservation == nil && report.suspicion == nil
+      if lacksFacts, !context.isFromLogs, !report.isGuess,
         let wish = LoggingWish.all(in: report.properties).first
       {
         page.paragraph(InputAccount.wish(toLog: wish.fact), maximum: 2)
@@ -130,6 +131,8 @@ struct ScreenFrame {
       return ShellCommand(
         ["raft-trace", "check", "--each"], options: context.readingOptions, files: context.inputs.map(\.file))
     }
+    let isNative = context.inputs.allSatisfy { $0.format == InputFormat.native.name }
+    if case .unusedPromise? = report.reservation, !isNative { return .explain(StatePrint.topic) }
     guard report.verdict != .violates else {
       return (isDrawable ? whole.treeOfEntries.first ?? run("view") : run("minimize", "-o", "small.ndjson"))
         ?? .explain(ReportedViolation.all(in: report).first?.rule ?? ConformanceDescription.name)

@@ -5,11 +5,17 @@ import TraceFormat
 struct StoryScreen {
   @Indirect private var frame: ScreenFrame
 
-  init(_ frame: ScreenFrame) { self.frame = frame }
+  /// Whether the damage and the other violations are left to `--details`.
+  private let isShort: Bool
+
+  init(_ frame: ScreenFrame, mayBeShort: Bool = true) {
+    self.frame = frame
+    isShort = mayBeShort && frame.isShort
+  }
 
   private var isViolation: Bool { frame.diagnosis.story != nil || frame.report.suspicion != nil }
   private var list: StoryList {
-    StoryList(rows: frame.rows, symbols: frame.context.symbols, isOfTest: frame.isShort)
+    StoryList(rows: frame.rows, symbols: frame.context.symbols, isOfTest: isShort)
   }
 
   var page: TextPage {
@@ -96,12 +102,11 @@ struct StoryScreen {
   }
 
   private func writeRule(of story: RunStory, _ limits: ScreenLimits, to page: inout TextPage) {
-    let isShort = frame.isShort && isViolation && !limits.isDetailed
     let isExplained = story.cause != nil || story.isSuspicion
     if let rule = story.rule, limits.showsRule || !isExplained { page.labelled("Rule:", rule) }
     if let damage = story.damage, !isShort { page.labelled("Damage:", damage) }
     if let advice = story.advice { page.labelled("Hint:", advice) }
-    if isShort { return }
+    if isShort, isViolation { return writeHarmToClients(in: story, to: &page) }
     if !story.alsoViolated.isEmpty {
       page.flow(
         [
@@ -115,6 +120,13 @@ struct StoryScreen {
     guard !seen.isEmpty else { return }
     page.labelled(
       "Also seen:", seen.joined(separator: " ") + (rest > 0 ? " --details lists \(rest) more." : ""))
+  }
+
+  /// A story of the servers' steps does not say that clients have noticed.
+  private func writeHarmToClients(in story: RunStory, to page: inout TextPage) {
+    let ofClients = frame.report.violations.filter(\.kind.isAboutClients).map(\.kind.name)
+    let names = story.alsoViolated.filter(ofClients.contains)
+    if !names.isEmpty { page.labelled(story.alsoViolatedLabel, names.joined(separator: ", ")) }
   }
 
   private func writeCause(of story: RunStory, to page: inout TextPage) {
