@@ -56,6 +56,9 @@ public struct MinimizationText {
     let trust = summary.report.guess == .trusted ? [GuessWords.option] : []
     let voters: [String] =
       switch summary.symbols.run.voters {
+      // The result has them as its configuration.
+      case _
+      where summary.symbols.run.declaresEveryStep && !summary.symbols.run.declaredConfigurations.isEmpty: []
       case .count(let count)?: ["--voters", "\(count)"]
       case .names(let names)?: ["--voters", ShellCommand.quote(names.joined(separator: ","))]
       case nil: []
@@ -185,7 +188,7 @@ public struct MinimizationText {
     if !summary.tellsStoryOfCheck { story.alsoViolated = others }
     // With --only, the result may end before the damage.
     if report.damage.isEmpty { story.damage = nil }
-    let screen = StoryScreen(frame)
+    let screen = StoryScreen(frame, mayBeShort: false)
     let steps = ExcerptSteps(summary, story: story).map { steps in
       section { steps.write(with: StoryList(rows: frame.rows, symbols: context.symbols), to: &$0) }
     }

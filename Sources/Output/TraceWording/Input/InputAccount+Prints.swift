@@ -7,6 +7,10 @@ extension InputAccount {
   private static let sampleWidth = 80
   private static let quotationMinimum = 30
 
+  static let checkedSampleOpening = "Read as"
+  static let sentinelRemark = "The first element of each log was taken for a sentinel."
+  static let compactionRemark = "The logs are compacted."
+
   /// For leaders, votes and applied commands: a line that was read as one, or the likeliest with the option that reads it.
   var stepSamples: [String] {
     let printFormats = [LogGuess.format.name, LogMapping.statedLinesName]
@@ -26,21 +30,21 @@ extension InputAccount {
   }
 
   private func sentence(_ sample: StepSample, of kind: StepSample.Kind, at place: String) -> String {
-    let opening = sample.isChecked ? "Read as \(kind.noun): \(place)" : "Not checked: \(place)"
+    let opening =
+      sample.isChecked ? "\(Self.checkedSampleOpening) \(kind.noun): \(place)" : "Not checked: \(place)"
     let room = max(Self.sampleWidth - opening.count - 3, Self.quotationMinimum)
     let text = VisibleText.escaped(Redaction.quotation(sample.text))
     guard let pattern = sample.pattern else { return "\(opening) “\(ClippedText.end(text, limit: room))”" }
     let option = VisibleText.escaped(Redaction.quotation(pattern)).replacing("'", with: "'\\''")
     let hasEntryTerm = pattern.contains("{entryTerm}")
     let condition = hasEntryTerm ? "If its term is the entry's" : "If it shows \(kind.noun)"
-    let remedy =
-      switch kind {
-      case .vote where !pattern.contains("{term}"): "print its term too"
-      case .apply where !pattern.contains("{command}") && !hasEntryTerm:
-        "print the command too, or name its field with --field command=NAME"
-      default: "add --line '\(kind.rawValue)=\(option)'"
-      }
-    return "\(opening) “\(ClippedText.end(text, limit: Self.sampleWidth))”. \(condition), \(remedy)"
+    let quotation = "\(opening) “\(ClippedText.end(text, limit: Self.sampleWidth))”."
+    switch kind {
+    case .vote where !pattern.contains("{term}"): return "\(quotation) It shows no term."
+    case .apply where !pattern.contains("{command}") && !hasEntryTerm:
+      return "\(quotation) If it shows a command, name its field with --field command=NAME"
+    default: return "\(quotation) \(condition), add --line '\(kind.rawValue)=\(option)'"
+    }
   }
 
   /// What the reader of printed states has decided or left out.
@@ -79,8 +83,8 @@ extension InputAccount {
         "\(Self.quoted($0)) is mostly 1 above the commit index, so it probably names the next entry to apply."
       },
       notes.cutLine.map { "\(file):\($0) has no newline and may be cut, so its last value was not read." },
-      notes.hasSentinel ? "The first element of each log was taken for a sentinel." : nil,
-      notes.isCompacted ? "The logs are compacted." : nil,
+      notes.hasSentinel ? Self.sentinelRemark : nil,
+      notes.isCompacted ? Self.compactionRemark : nil,
       notes.isCommitOpen
         ? "The commit index may count from 0 or 1; only what holds for both is reported." : nil,
       notes.lacksEntryTerms

@@ -29,7 +29,7 @@ package struct Assumptions: OptionSet, Hashable, Sendable {
 
   /// What `--complete` declares.
   package static let completeness: Assumptions = [.writing, .absence, .ending, .answers, .promptness]
-  /// What a user can declare.
+  /// What `--every-step` declares.
   package static let declarable: Assumptions = [.completeness, .voters, .order]
   /// The assumptions under which the cause of proven damage is sought.
   static let all: Assumptions = [.writing, .absence, .ending, .voters, .order, .noHabits, .inference]
