@@ -1,0 +1,34 @@
+package import TraceFormat
+package import TraceProperties
+
+extension RecordedTrace {
+  /// The trace with the withheld values on which a report's wrong steps rest as facts; nil if they rest on none.
+  ///
+  /// An excerpt lacks the lines that decided the program's habits, and a native trace has no withheld values.
+  package func confirming(_ report: CheckReport) -> RecordedTrace? {
+    let steps = report.blamedSteps
+    let cited = Set(steps.flatMap { ([$0.step] + $0.evidence).map(\.position) })
+    let withoutRestart = Set(steps.filter(\.deniesRestart).map(\.step.position))
+    var confirmed = self
+    var hasChanged = false
+    for place in lines.indices where cited.contains(lines[place].event.position) {
+      var event = lines[place].event
+      if let withheld = event.withheld {
+        event.observation.votedFor = event.observation.votedFor.or(withheld.votedFor)
+        event.observation.commitIndex = event.observation.commitIndex.or(withheld.commitIndex)
+        event.withheld = nil
+      } else if event.kind == .start, event.observation.isEmpty, withoutRestart.contains(event.position) {
+        event.kind = .observed
+      } else {
+        continue
+      }
+      confirmed.lines[place].event = event
+      hasChanged = true
+    }
+    return hasChanged ? confirmed : nil
+  }
+}
+
+extension FaultyStep {
+  fileprivate var deniesRestart: Bool { answers.contains { $0.habit == .restartsWithoutMark } }
+}
