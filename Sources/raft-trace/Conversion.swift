@@ -88,7 +88,7 @@ struct Conversion {
     let survey = try survey(files)
     guard !symbols.hasGuesses else {
       throw Console.fail(
-        "\(format.rawValue) cannot record that the events are a guess; draft a mapping with 'raft-trace formats --draft' and pass it with --mapping",
+        "\(format.rawValue) cannot record that the events are a guess; 'raft-trace explain guess' says how to state their meaning",
         .undecided)
     }
     try survey.requireStates(symbols)

@@ -41,7 +41,7 @@ extension NativeTraceWriter {
     write("durableIndex", observation.durableIndex)
     write("snapshotIndex", observation.snapshotIndex)
     write("stateHash", observation.stateHash)
-    write("configuration", observation.configuration)
+    if !symbols.run.guessesVoters { write("configuration", observation.configuration) }
     if let log { writeLog(log, snapshotIndex: observation.snapshotIndex.value ?? .zero) }
     json.endObject()
   }

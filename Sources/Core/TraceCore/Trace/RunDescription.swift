@@ -43,6 +43,9 @@ package final class RunDescription {
   /// The text of the guessed lines that findings cite, without secrets, by `file:line` as a report shows it.
   package var quotations: [String: String] = [:]
 
+  /// Whether the configurations of printed states may list other servers than the voters, so that they prove nothing.
+  package var guessesVoters = false
+
   /// Whether a guess or a user's mapping reads any file.
   package var hasUnknownSystem = false
 

@@ -41,12 +41,25 @@ struct FieldSuggestions {
     let isMissing =
       meaning == .server ? servers.allSatisfy { $0 == nil } : !records.contains { $0.has(meaning) }
     guard isMissing else { return nil }
-    let scores = columns.map { score($0.values) }
+    var scores = columns.map { score($0.values) }
+    if scores.allSatisfy({ $0 <= 0 }) { scores = columns.map { isNamed(like: meaning, $0) ? 1 : 0 } }
     guard let highest = scores.max(), highest > 0, let place = scores.firstIndex(of: highest) else {
       return nil
     }
     all.append(Lexicon.Statement(meaning, columns[place].key))
     return columns.remove(at: place).values
+  }
+
+  /// Whether a column has the word for a vote or a commit index in its name, and values that could be one.
+  private func isNamed(like meaning: FieldMeaning, _ column: (key: String, values: [PrintedValue?])) -> Bool {
+    let name = column.key.lowercased()
+    let values = column.values.compactMap(\.self)
+    switch meaning {
+    case .vote: return name.contains("voted") && values.contains { servers.contains($0.serverName ?? "") }
+    case .commitIndex:
+      return name.contains("commit") && !name.contains("uncommit") && values.allSatisfy { $0.number != nil }
+    default: return false
+    }
   }
 
   /// The places of each record and of the previous one of its server.

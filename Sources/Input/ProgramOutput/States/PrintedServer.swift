@@ -36,6 +36,7 @@ struct PrintedServer {
   func isRepeated(by new: StateRecord) -> Bool {
     record.role == new.role && record.fields.count == new.fields.count
       && record[.commitIndex] == new[.commitIndex] && record.value(.log) == new.value(.log)
+      && record.hasSameSupplements(as: new)
       && new.fields.allSatisfy {
         $0.meaning == .time || $0.meaning == .event || record.value($0.meaning) == $0.value
       }
@@ -114,8 +115,8 @@ struct PrintedServer {
         term: Observed(log[i].term.flatMap { $0 > 0 ? Term(printed: $0) : nil }),
         payload: log[i].payload)
     }
-    let observed = ObservedLog(
-      base: LogEntry(index: base, term: base == .zero ? .known(.zero) : .unknown), entries: listed)
+    let baseTerm = states.snapshots.term(at: base, head: skipped == 1 ? log.first : nil, in: new, states)
+    let observed = ObservedLog(base: LogEntry(index: base, term: baseTerm), entries: listed)
     reading.log = observed
     reading.observation.lastLogIndex = .known((listed.last ?? observed.base).index)
     reading.observation.lastLogTerm = (listed.last ?? observed.base).term

@@ -30,6 +30,7 @@ package struct PrintedStateReader: TraceReader {
   /// Whether the only server of the file went back to its first term, which the other files may do too.
   private var mayHideRun = false
   private var notebook = StateNotebook()
+  private var supplements = StateSupplements()
   /// The field for which the latest line is refused, if one is to blame.
   private var refusedKey: String?
   private var symbols: TraceSymbols { names.symbols }
@@ -210,6 +211,7 @@ package struct PrintedStateReader: TraceReader {
       events.append(event)
     }
     event.show(record.namesRestart ? .start : .observed, reading.observation, log: reading.log)
+    supplements.add(of: record, to: &event, states, names, &tally)
     events.append(event)
   }
 

@@ -20,6 +20,9 @@ package final class PrintedStates {
   private(set) var isGuess = false
   private(set) var servers: Set<String> = []
   private(set) var votes = PrintedVotes()
+  private(set) var voters = PrintedVoters()
+  private(set) var progress = PrintedProgress()
+  private(set) var snapshots = SnapshotTerms()
   /// The meanings that no record has in a form that can be read.
   private(set) var unreadMeanings: Set<FieldMeaning> = []
   private(set) var unread = UnreadRecords()
@@ -59,6 +62,7 @@ package final class PrintedStates {
   package static func recognizes(_ lines: LineReader, _ options: RecordOptions) -> Bool {
     guard !BinaryContent.begins(lines.prefix(LineReader.probeLength)[...]) else { return false }
     let finder = StateFinder(options.lexicon, patterns: [], keepsUnknown: true)
+    finder.sentences = StateSentences(in: [lines], options.lexicon)
     let sample = StateSample(lines, finder, recordMaximum: 500)
     // Such states cannot be checked, but their reader says why.
     return sample.showsStates
@@ -116,6 +120,8 @@ package final class PrintedStates {
   func survey() {
     guard !unsampled.isEmpty else { return }
     let finder = StateFinder(options.lexicon, patterns: patterns, keepsUnknown: true)
+    if patterns.isEmpty { finder.sentences = StateSentences(in: unsampled, options.lexicon) }
+    self.finder.sentences = finder.sentences
     let samples = unsampled.map { StateSample($0, finder) }
     let places = zip(unsampled, samples).flatMap { file, sample in sample.lines.map { (file.name, $0) } }
     areTables = unsampled.allSatisfy(\.unwrapping.isTable)
@@ -150,6 +156,7 @@ package final class PrintedStates {
       records.prefix(1000).flatMap(\.fields).filter { !$0.key.path.hasPrefix("{") }.map {
         Lexicon.Statement($0.meaning, $0.key.path)
       }.uniqued
+    surveySupplements(of: records, logs: entries, places: places, samples)
     notes.leaderCode = roleCodes?.leader
     notes.termShift = logs.termShift
     notes.hasSentinel = numbering.hasSentinel
@@ -168,6 +175,16 @@ package final class PrintedStates {
     let hasOnlyNumbers = roleCodes == nil && records.allSatisfy { $0[.role] != nil }
     let hasEntries = logs.contains { $0?.allSatisfy(\.mayBeSentinel) == false }
     return hasOnlyNumbers && !hasEntries ? .numberedRoles : nil
+  }
+
+  private func surveySupplements(
+    of records: [StateRecord], logs: [[EntryLayout.Entry]?], places: [(file: String, line: Int)],
+    _ samples: [StateSample]
+  ) {
+    voters = PrintedVoters(records, self, isOfOneCluster: samples.allSatisfy { $0.testCount <= 1 })
+    progress = PrintedProgress(records, servers: servers)
+    snapshots = SnapshotTerms(records, logs: logs, places: places)
+    for key in voters.unreadKeys { unread.note(key: key) }
   }
 
   private func mayMisread(_ records: [StateRecord]) -> Bool {

@@ -28,6 +28,7 @@ final class StateFinder {
   private(set) var matchedPatterns: Set<Int> = []
   /// What the sample has shown.
   var recognized = RecognizedFields()
+  var sentences = StateSentences()
 
   init(_ lexicon: Lexicon, patterns: [LinePattern], keepsUnknown: Bool = false) {
     parser = RecordParser(lexicon)
@@ -38,6 +39,38 @@ final class StateFinder {
   /// The states, and the records that resemble one.
   func records(in line: PrintedValue) -> [StateRecord] {
     let printed = parser.record(in: line)
+    let found = records(of: printed)
+    guard sentences.occur, patterns.isEmpty, found.count <= 1, let spelled = sentence(beside: printed) else {
+      return found
+    }
+    return found.allSatisfy(spelled.showsMore) ? [spelled] : found
+  }
+
+  /// The line as a sentence; nil unless that gives one whole state.
+  private func sentence(beside plain: PrintedRecord) -> StateRecord? {
+    var printed = parser.record(inSentence: plain.line)
+    let plainKeys = Set(plain.fields.map { ObjectIdentifier($0.key) })
+    func isUnusual(_ field: PrintedRecord.Field) -> Bool {
+      guard let meaning = field.meaning.flatMap(Self.meaning(inState:)) else { return false }
+      return !plainKeys.contains(ObjectIdentifier(field.key)) && !sentences.admit(field.key, as: meaning)
+    }
+    let unusual = printed.fields.filter(isUnusual)
+    printed.fields.removeAll(where: isUnusual)
+    var record = record(of: printed, in: 0)
+    let hasRoleField = record.hasRole
+    prefixes.completeServer(of: &record, from: printed)
+    if !hasRoleField {
+      record.role = printed.roles.uniqued.sole
+      record.labelCount = 0
+    }
+    guard record.isWholeState, record.rivals.isEmpty else { return nil }
+    if keepsUnknown { record.unknown += unusual }
+    record.isSentence = true
+    record.isTorn = printed.isOpen
+    return record
+  }
+
+  private func records(of printed: PrintedRecord) -> [StateRecord] {
     var own = record(of: printed, in: 0)
     own.isTorn = own.isTorn || printed.isOpen
     if !patterns.isEmpty { return stated(own, printed).asList }
@@ -140,6 +173,10 @@ final class StateFinder {
         field.key.depth <= depth + 1 || isForeign(field, depth)
       {
         record.describesStep = true
+      }
+      if let meaning = field.meaning, meaning.isSupplement {
+        if field.key.depth <= depth + 1 || !isForeign(field, depth) { record.supplements.append(field) }
+        continue
       }
       guard let sense = field.key.sense, let meaning = Self.meaning(inState: sense.meaning),
         sense.isStated || field.key.depth <= depth + 1 || !isForeign(field, depth)

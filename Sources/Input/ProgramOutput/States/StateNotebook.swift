@@ -16,6 +16,7 @@ struct StateNotebook {
   mutating func begin(_ states: PrintedStates, of lines: LineReader, _ tally: inout ReadingTally) {
     tally.printedStates = states.notes
     tally.unreadRecords = states.unread
+    tally.printedStates?.otherPlaceholderLine = states.snapshots.lineOfOtherTerm(in: lines)
     if let (cause, file, line) = states.doubt, file == lines.name {
       tally.unreadElectionLines.add(cause, line: lines.unwrapping.line(of: line))
     }

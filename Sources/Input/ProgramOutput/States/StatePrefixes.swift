@@ -9,6 +9,10 @@ struct StatePrefixes {
       record.role = Self.role(in: printed)
       record.labelCount = printed.prose.count
     }
+    completeServer(of: &record, from: printed)
+  }
+
+  mutating func completeServer(of record: inout StateRecord, from printed: PrintedRecord) {
     guard record.server == nil || record.field(.server)?.key.meaning == .peer,
       case let prefix = printed.prefix.prefix(Self.lengthMaximum),
       !prefix.isEmpty, let found = servers.server(in: prefix.span)

@@ -37,6 +37,10 @@ struct StateRecord {
   var unreadable: [Field] = []
   /// The fields without a meaning; only a sample keeps them.
   var unknown: [PrintedRecord.Field] = []
+  /// The fields that `StateSupplements` and `SnapshotTerms` read.
+  var supplements: [PrintedRecord.Field] = []
+  /// Whether it was read as a sentence.
+  var isSentence = false
   /// Whether it also describes a message, a vote or a command.
   var describesStep = false
   /// Whether its line ends within a value, or runs into the next record.
@@ -63,6 +67,10 @@ struct StateRecord {
     let name = field.name.split(separator: ".").last ?? ""
     return (fields + unreadable).contains { $0.meaning == field.meaning && $0.key.sense?.isStated == true }
       || value(.log)?.text.contains(name) == true
+  }
+
+  func hasSameSupplements(as other: StateRecord) -> Bool {
+    supplements.elementsEqual(other.supplements) { $0.value == $1.value }
   }
 
   var hasList: Bool { value(.log).map { $0.unquoted.enclosure != nil && $0.number == nil } == true }

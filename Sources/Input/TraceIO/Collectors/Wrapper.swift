@@ -10,12 +10,14 @@ enum Wrapper {
   case prefix(LinePrefix)
   /// A pretty-printer has spread values over several lines.
   case indentation
+  /// A state has one field in each line.
+  case fieldLines
 
   /// Whether each record begins a line of the file.
   var isPerLine: Bool {
     switch self {
     case .document, .table, .csv, .journal: false
-    case .jsonLines, .cloudWatchText, .prefix, .indentation: true
+    case .jsonLines, .cloudWatchText, .prefix, .indentation, .fieldLines: true
     }
   }
 
@@ -38,7 +40,7 @@ enum Wrapper {
     case .document(let layout, _): layout == .envelopes
     case .csv, .cloudWatchText: true
     case .jsonLines(let lines): lines.isSearchResult
-    case .table, .journal, .prefix, .indentation: false
+    case .table, .journal, .prefix, .indentation, .fieldLines: false
     }
   }
 
@@ -52,6 +54,7 @@ enum Wrapper {
     case .jsonLines(let lines): return LineEntries(input, unwrap: lines.unwrap)
     case .cloudWatchText: return LineEntries(input, unwrap: CloudWatchText.unwrap)
     case .indentation: return IndentedValues(input)
+    case .fieldLines: return FieldLines(input)
     case .prefix(let prefix):
       var remover = PrefixRemover(prefix)
       return LineEntries(input) { remover.unwrap(&$0) }

@@ -42,7 +42,8 @@ package struct WrapperDetector {
       return .jsonLines(lines)
     }
     if let linePrefix = linePrefix(prefix, sample) { return .prefix(linePrefix) }
-    return IndentedValues.occur(in: prefix) && !isClaimed(prefix, .all) ? .indentation : nil
+    if IndentedValues.occur(in: prefix) { return isClaimed(prefix, .all) ? nil : .indentation }
+    return FieldLines.occur(in: sample) && !isClaimed(prefix, .all) ? .fieldLines : nil
   }
 
   /// A collector's export has a column with the program's line, and none with a term unless the program is known.

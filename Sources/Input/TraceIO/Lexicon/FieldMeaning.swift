@@ -17,6 +17,8 @@ package enum FieldMeaning: UInt8, CaseIterable, Sendable {
   case isPreVote
   /// The number of a request, and that of the request which a reply answers.
   case requestID, replyTo
+  /// Lists of servers; the outgoing voters are the other half of a joint configuration.
+  case voters, outgoingVoters, learners
   /// The user has said that the field means nothing.
   case ignore
 
@@ -51,6 +53,8 @@ package enum FieldMeaning: UInt8, CaseIterable, Sendable {
     case .prevTerm: "previous term"
     case .leaderCommit: "leader's commit index"
     case .matchIndex: "match index"
+    case .snapshotTerm: "snapshot's term"
+    case .outgoingVoters: "outgoing voters"
     default: "\(self)"
     }
   }

@@ -38,11 +38,11 @@ extension Lexicon {
     .log: Names(
       shared: "log logs logEntries raftLog", records: "logTerms terms", vague: "entries ents",
       models: "entries"),
-    .logLength: Names(records: "logLength logSize"),
+    .logLength: Names(records: "logLength logSize lenLog logCount"),
     .commitIndex: Names(
       shared:
         "commitIndex committedIndex commit highWatermark commitLength committedLength committed lastCommitted",
-      models: "commitIndices commitPoint"),
+      records: "lastCommittedIndex lastCommitIndex", models: "commitIndices commitPoint"),
     .appliedIndex: Names(
       shared: "lastApplied appliedIndex lastAppliedIndex appliedLength applied", models: "applyIndex"),
     .lastIndex: Names(shared: "lastLogIndex lastLogOffset"),
@@ -51,7 +51,9 @@ extension Lexicon {
       shared: """
         snapshotIndex snapshotLastIndex lastIncludedIndex lastSnapshotIndex lastIncludeIndex snapIndex
         """),
-    .snapshotTerm: Names(shared: "snapshotTerm snapshotLastTerm lastIncludedTerm lastSnapshotTerm"),
+    .snapshotTerm: Names(
+      shared: "snapshotTerm snapshotLastTerm lastIncludedTerm lastSnapshotTerm",
+      records: "lastIncludeTerm snapTerm"),
     .logOffset: Names(
       shared: "logOffset logBase logBaseIndex",
       records: """
@@ -81,13 +83,25 @@ extension Lexicon {
     .prevTerm: Names(shared: "prevLogTerm", records: "baseTerm"),
     .leaderCommit: Names(shared: "leaderCommit leaderCommitIndex"),
     .matchIndex: Names(
-      shared: "matchIndex matchedIndex match matched", models: "matchIndices matchIndexes progress prs"),
+      shared: "matchIndex matchedIndex match matched", records: "matchIndices matchIndexes",
+      models: "matchIndices matchIndexes progress prs"),
     .nextIndex: Names(
-      shared: "nextIndex nextLogIndex nextNodeIndex", models: "nextIndices nextIndexes next progress prs"),
+      shared: "nextIndex nextLogIndex nextNodeIndex", records: "nextIndices nextIndexes",
+      models: "nextIndices nextIndexes next progress prs"),
     .conflictIndex: Names(shared: "conflictIndex"),
     .conflictTerm: Names(shared: "conflictTerm"),
     .requestID: Names(records: "msgID rpcID"),
     .replyTo: Names(records: "inReplyTo"),
+    .voters: Names(
+      records: "voters voterIDs votingMembers votingNodes votingServers incomingVoters votersIncoming",
+      vague: """
+        members memberIDs membership clusterMembers configuration config currentConfig cluster clusterNodes \
+        peers peerIDs nodes nodeIDs servers serverIDs
+        """),
+    .outgoingVoters: Names(
+      records: "outgoingVoters votersOutgoing",
+      vague: "oldVoters newVoters oldMembers newMembers oldConfig newConfig jointConfig pendingConfig"),
+    .learners: Names(records: "learners learnerIDs nonVoters nonVotingMembers observers"),
     .group: Names(records: "group groupID shard shardID regionID rangeID run runID trial seed"),
     .time: Names(records: "ts time timestamp dateTime date ascTime timeMillis created t"),
   ]

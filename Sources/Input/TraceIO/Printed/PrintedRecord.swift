@@ -29,6 +29,8 @@ package struct PrintedRecord {
   package var objects = [Object(parent: 0, key: nil, type: [])]
   /// The words and values outside every field.
   package var prose: [PrintedValue] = []
+  /// In a sentence, the roles that stand by themselves, as in `[Leader]` and `is a follower`.
+  package var roles: [Role] = []
   /// Whether a bracket or a quotation is left open, as in a line that was cut.
   package var isOpen = false
 

@@ -8,16 +8,42 @@ package final class RecordParser {
   package let lexicon: Lexicon
   private let root: FieldKey
   private var keyCount = 0
+  private let sentences: SentenceSplitter
+  private var readsSentence = false
 
   package init(_ lexicon: Lexicon = Lexicon()) {
     self.lexicon = lexicon
     root = FieldKey("", in: nil, lexicon)
+    sentences = SentenceSplitter(lexicon)
   }
 
   package func record(in line: PrintedValue) -> PrintedRecord {
     var record = PrintedRecord(line: line)
     record.fields.reserveCapacity(8)
     add(line: line, to: &record, Place(key: root, object: 0, depth: 0))
+    return record
+  }
+
+  /// The fields of a line that spells its names out, as in `voted for 2, commit index is 4`.
+  package func record(inSentence line: PrintedValue) -> PrintedRecord {
+    let record = record(inSentence: line, joinsRoles: true)
+    // In `S1 leader term 2`, the role is the server's own, and no part of a name.
+    let hasRole = !record.roles.isEmpty || record[.role] != nil || record[.isLeader] != nil
+    let lacksOwnTerm = record[.messageTerm] != nil && record[.term] == nil
+    let lacksOwnCommit = record[.leaderCommit] != nil && record[.commitIndex] == nil
+    guard !hasRole, lacksOwnTerm || lacksOwnCommit else { return record }
+    return self.record(inSentence: line, joinsRoles: false)
+  }
+
+  private func record(inSentence line: PrintedValue, joinsRoles: Bool) -> PrintedRecord {
+    readsSentence = true
+    defer { readsSentence = false }
+    sentences.begin(joinsRoles: joinsRoles)
+    var record = record(in: line)
+    record.roles = sentences.roles
+    if let term = sentences.shortTerms.sole, record[.term] == nil {
+      record.fields.append(PrintedRecord.Field(key: key("term"), value: term, object: 0))
+    }
     return record
   }
 
@@ -31,6 +57,7 @@ package final class RecordParser {
   }
 
   private func add(line: PrintedValue, to record: inout PrintedRecord, _ place: Place) {
+    if readsSentence { return add(sentence: line, to: &record, place) }
     if line.bytes.first?.is("{") == true, addObject(line, key: nil, to: &record, place) { return }
     let (items, isOpen) = line.bytes.span.lineItems()
     if isOpen { record.isOpen = true }
@@ -46,6 +73,16 @@ package final class RecordParser {
       } else if !addTag(value, to: &record, place) {
         record.prose.append(value)
       }
+    }
+  }
+
+  private func add(sentence: PrintedValue, to record: inout PrintedRecord, _ place: Place) {
+    for item in sentences.items(of: sentence, isOpen: &record.isOpen) {
+      guard let name = item.key else {
+        record.prose.append(item.value)
+        continue
+      }
+      add(name, item.value, to: &record, place)
     }
   }
 
@@ -108,7 +145,8 @@ package final class RecordParser {
     _ value: PrintedValue, of key: FieldKey, to record: inout PrintedRecord, _ place: Place
   ) {
     guard key.meaning != .command, key.meaning != .log, key.meaning != .time, value.bytes.count > 16,
-      place.depth < Self.depthMaximum, value.bytes.count(where: { $0.is("=") || $0.is(":") }) > 1
+      place.depth < Self.depthMaximum,
+      readsSentence || value.bytes.count(where: { $0.is("=") || $0.is(":") }) > 1
     else { return }
     var inner = PrintedRecord(line: value.unquoted)
     add(line: inner.line, to: &inner, Place(key: place.key, object: 0, depth: place.depth + 1))

@@ -25,7 +25,7 @@ extension Span<UInt8> {
   }
 
   /// The key of a field, which may follow a prefix without a space, as in `DEBUG:root:node=1`.
-  private func keyInLine(at start: Int, after mark: KeyPlace.Mark?) -> KeyPlace? {
+  func keyInLine(at start: Int, after mark: KeyPlace.Mark?) -> KeyPlace? {
     let key = key(at: start)
     if let key, key.mark != .colon { return key.mark == .space ? nil : key }
     if let key, mark == .colon, !isLabel(key, allowsEquals: true) { return key }
@@ -50,13 +50,15 @@ extension Span<UInt8> {
     byte(start - 1).is(":") && 4...5 ~= skipping(from: start, while: \.isDigit) - start
   }
 
-  private func value(after key: KeyPlace, _ isOpen: inout Bool) -> Range<Int> {
+  /// - Parameter isInSentence: whether a comma before any word ends the value.
+  func value(after key: KeyPlace, _ isOpen: inout Bool, isInSentence: Bool = false) -> Range<Int> {
     let start = skipping(from: key.end, while: \.isWhiteSpace)
     let isEmpty = start > key.end && key.mark == .equals && self.key(at: start)?.mark == .equals
     guard !isEmpty else { return key.end..<key.end }
     if byte(start).is("\""), endOfQuotation(at: start) == nil { isOpen = true }
     var i = start
     while i < count, !endsValue(at: i, from: start) {
+      if isInSentence, self[i].isOne(of: ",;"), byte(i + 1).isLetter { break }
       guard let end = endOfPart(at: i) else {
         if self[i].isOpeningBracket { isOpen = true }
         return start..<Swift.max(i, Swift.min(start + 1, count))
@@ -79,7 +81,7 @@ extension Span<UInt8> {
   }
 
   /// The end of a word, or of a word with the brackets that follow it.
-  private func endOfProse(from start: Int, _ isOpen: inout Bool) -> Int {
+  func endOfProse(from start: Int, _ isOpen: inout Bool) -> Int {
     var i = start
     while i < count, !self[i].separatesFields {
       guard let end = endOfPart(at: i) else {
@@ -96,5 +98,5 @@ extension Span<UInt8> {
 }
 
 extension UInt8 {
-  @inline(__always) fileprivate var separatesFields: Bool { separatesItems || self.is("|") }
+  @inline(__always) var separatesFields: Bool { separatesItems || self.is("|") }
 }

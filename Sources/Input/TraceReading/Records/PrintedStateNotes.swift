@@ -26,6 +26,10 @@ package struct PrintedStateNotes: Hashable, Sendable {
   package var nextAppliedKey: String?
   /// A key such as `state` that was not taken for the role, because it holds the state machine.
   package var stateMachineKey: String?
+  /// A key such as `peers` that was taken for the voters, but may list other servers.
+  package var guessedVotersKey: String?
+  /// A line whose compaction changes the term of an entry, so that the first elements of logs are not compared.
+  package var otherPlaceholderLine: Int?
   /// The last line, if it has no newline and its last value was left out.
   package var cutLine: Int?
   /// The lines about Raft that are no states.

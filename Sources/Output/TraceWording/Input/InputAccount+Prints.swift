@@ -78,6 +78,12 @@ extension InputAccount {
       notes.nextAppliedKey.map {
         "\(Self.quoted($0)) is mostly 1 above the commit index, so it probably names the next entry to apply."
       },
+      notes.guessedVotersKey.map {
+        "\(Self.quoted($0)) was taken for the voters, which proves nothing. If no learner is among them, add --field \(Self.argument("voters=\($0)"))"
+      },
+      notes.otherPlaceholderLine.map {
+        "Possibly a wrong term in a snapshot: compaction changes an entry's term at \(file):\($0). To have such terms compared, print lastIncludedIndex and lastIncludedTerm."
+      },
       notes.cutLine.map { "\(file):\($0) has no newline and may be cut, so its last value was not read." },
       notes.hasSentinel ? "The first element of each log was taken for a sentinel." : nil,
       notes.isCompacted ? "The logs are compacted." : nil,

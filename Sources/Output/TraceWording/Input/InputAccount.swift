@@ -4,7 +4,7 @@ import TraceFormat
 /// What a report says about its input: what was read, what that cannot show, and what the input reports itself.
 package struct InputAccount {
   package static let guessNotice =
-    "No mapping describes this log, so its servers, roles and terms were guessed and may be wrong."
+    "The servers, roles and terms in these lines were guessed and may be wrong."
 
   @Indirect private(set) var report: CheckReport
   @Indirect private(set) var context: ReportContext

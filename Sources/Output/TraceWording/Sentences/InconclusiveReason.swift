@@ -302,6 +302,9 @@ package struct InconclusiveReason {
       return
         "TLC printed no behavior. It prints one only for an error, such as a violated invariant. To get one, add an invariant that is deliberately false."
     }
+    if badLines == 0, context.inputs.contains(where: { $0.tally.printedStates != nil }) {
+      return "No line was read as a state. A state needs a server, a term, and a role or a log."
+    }
     if badLines == 0 { return "No line was recognized as a Raft event. Check the format and the log level." }
     return context.inputs.contains { !$0.wasReadToEnd }
       ? "Reading stopped before the first event."
@@ -385,7 +388,7 @@ package struct InconclusiveReason {
     case .uncheckedVote, .uncheckedLogStep: "is the likeliest such line."
     case .noServer:
       "names no server, and the file seems to hold several servers' logs. "
-        + "Pass one file per server, or keep the pod or host name on each line."
+        + "Pass one file per server, or keep the server's name on each line."
     case .noTerm: "shows a new leader, but no line shows its term. Print it, as in “S1 T3 became leader”."
     case .truncated:
       "may be truncated. Pass the whole log, with its final newline and without wrapped lines."

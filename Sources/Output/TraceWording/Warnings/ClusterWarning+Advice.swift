@@ -16,7 +16,7 @@ extension WarningKind {
   package func background(isTest: Bool) -> String { isTest && testAdvice != nil ? meaning : causes }
 
   /// Nil if the usual causes and the remedy also suit a test.
-  private var testAdvice: String? {
+  package var testAdvice: String? {
     switch self {
     case .splitCluster, .clusterRecreated:
       "If the test does not wipe the servers on purpose, check that a restart loads the saved term, vote and log."

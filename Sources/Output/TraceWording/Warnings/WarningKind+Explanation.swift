@@ -288,7 +288,7 @@ extension WarningKind {
       (
         "The term or commit index was reset, but no restart was logged.",
         "Without a restart, this is a violation.",
-        "To remove the doubt, capture the process ID with {life} or set isComplete in the mapping."
+        "If the server restarted there, make each start show in its output. Otherwise, find the code that lowers the value."
       )
     default: nil
     }

@@ -29,6 +29,7 @@ struct Electorate: Sendable {
     let changesSilently = configurations.count > 1 && !record.kinds.hasConfigurationLines
     let lacksOne = changesSilently || !record.showsInitialConfiguration
     isInDoubt = record.kinds.hasUnrecordedChange || lacksOne || !members.isSuperset(of: shown)
+    if symbols.run.guessesVoters { isInDoubt = true }
     switch symbols.run.voters {
     case _ where !configurations.isEmpty, nil: break
     case .count(let count)?: declared = .count(count, among: record.habits.learners.union(shown).sorted())

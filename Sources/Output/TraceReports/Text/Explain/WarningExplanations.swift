@@ -26,10 +26,14 @@ enum WarningExplanations {
 
   private static var warnings: [Explanation] {
     WarningKind.all.map { kind in
-      Explanation(
+      let advice =
+        kind.testAdvice.map {
+          ["In a test of your own program: \($0)", "In a deployed cluster: \(kind.causes)"]
+        } ?? [kind.causes]
+      return Explanation(
         name: kind.name, sentence: kind.summary,
-        paragraphs: [
-          kind.meaning, kind.causes, "What to do: \(kind.remedy)",
+        paragraphs: [kind.meaning] + advice + [
+          "What to do: \(kind.remedy)",
           "This is a warning of check and stats. It changes the exit status only with --fail-on.",
         ], source: "Documentation/Warnings.md")
     }
