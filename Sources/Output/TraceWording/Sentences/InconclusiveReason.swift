@@ -25,6 +25,8 @@ package struct InconclusiveReason {
   ///
   /// If there is a place, the text continues a sentence that begins with the place.
   private var detail: String?
+  /// What to print instead, which follows the detail.
+  private var request: String?
   /// The lines of a violation that a guess suspects, each with its reading and its text.
   package private(set) var lines: [(position: SourcePosition, says: String)] = []
 
@@ -100,6 +102,7 @@ package struct InconclusiveReason {
         "unreadElectionLines",
         Self.clause(lines.firstCause, count: count, records),
         at: Place(file: file, line: lines.firstLine), detail: Self.advice(lines.firstCause))
+      request = Self.request(after: lines.firstCause)
     case .unknownOrder(let file):
       self.init(
         "unknownOrder", "the order of some events is unknown", at: Place(file: file),
@@ -155,6 +158,8 @@ package struct InconclusiveReason {
       self.init(
         "noLeaderRead", "no line was read as a leader with its term",
         detail: "Print each new leader, as in “S1 T3 became leader”.")
+    case .unusedPromise(let unused):
+      self.init("tooLittleInformation", unused.clause, detail: unused.remedy)
     case .omittedLines(let violation):
       let lines = violation.witnesses.map { symbols.located($0.position) }.uniqued.sorted()
       self.init(
@@ -177,12 +182,13 @@ package struct InconclusiveReason {
         detail: "Other lines explain those that were examined. Check a shorter run.")
     case .unorderedOperations(let position):
       let line = symbols.located(position)
+      let advice = EveryStep(symbols).condition(lifting: reservation).map(EveryStep.advice)
       self.init(
         "unknownOrder", "a client got a wrong result, if the lines are in order",
         at: Place(file: symbols[line.file], line: Int(line.line)),
         detail:
           "contradicts the operations in earlier lines. "
-          + "If all servers' lines are in the order in which they happened, add --dialect isOrdered=true.")
+          + (advice ?? "To decide, record all servers' operations in one file, in true order."))
     case .lifetimesDecidedLate:
       self.init(
         "undecidedLifetime", "the logs may hold two lifetimes of the cluster",
@@ -217,12 +223,13 @@ package struct InconclusiveReason {
     let damage = doubt?.claim(by: sentences) ?? "a rule of Raft is broken"
     let takesHeaders = context.inputs.map(\.format) == [InputFormat.native.name]
     let separation = takesHeaders ? "begin each with a header" : "check each by itself"
+    let proof = symbols.run.declaresEveryStep ? "" : ": pass \(EveryStep.option) to see the proof"
     self.init(
       "undecidedLifetime", "either restarts lost state, or the trace holds several runs",
       at: Place(file: symbols[line.file], line: Int(line.line)),
       detail:
         "shows \(sentences.name(first.server)) starting again, and no server is shown to keep its state. "
-        + "If this is one run, \(damage): pass --complete to see the proof. "
+        + "If this is one run, \(damage)\(proof). "
         + "If it is several runs, \(separation).")
   }
 
@@ -286,7 +293,12 @@ package struct InconclusiveReason {
   ///
   /// - Parameter name: makes a file's path fit for display.
   package func explanation(name: (String) -> String = VisibleText.name) -> String? {
-    guard let detail, let place else { return detail }
+    String(joining: [cause(name: name) ?? detail, request])
+  }
+
+  /// The part of the explanation that is about a place, for a report whose `PrintAdvice` replaces the rest.
+  func cause(name: (String) -> String) -> String? {
+    guard let detail, let place else { return nil }
     return name(place.file) + (place.line.map { ":\($0)" } ?? "") + " " + detail
   }
 
@@ -368,6 +380,14 @@ package struct InconclusiveReason {
     }
   }
 
+  private static func request(after cause: UnreadElectionLines.Cause) -> String? {
+    switch cause {
+    case .reportedDamage: "Print each server's term, role, log and commit index to find the step."
+    case .noTerm: "Print it, as in “S1 T3 became leader”."
+    default: nil
+    }
+  }
+
   private static func advice(_ cause: UnreadElectionLines.Cause) -> String {
     switch cause {
     case .unreadState: "is malformed or too long. Repair or remove the record."
@@ -384,12 +404,12 @@ package struct InconclusiveReason {
     case .mergedServers:
       "repeats the win of a term, and no server's name was found in it. "
         + "Say where the name is, as in --trust-guess --line 'any=[{server}]'."
-    case .reportedDamage: "reports it. Print each server's term, role, log and commit index to find the step."
+    case .reportedDamage: "reports it."
     case .uncheckedVote, .uncheckedLogStep: "is the likeliest such line."
     case .noServer:
       "names no server, and the file seems to hold several servers' logs. "
         + "Pass one file per server, or keep the server's name on each line."
-    case .noTerm: "shows a new leader, but no line shows its term. Print it, as in “S1 T3 became leader”."
+    case .noTerm: "shows a new leader, but no line shows its term."
     case .truncated:
       "may be truncated. Pass the whole log, with its final newline and without wrapped lines."
     case .unparsed: "is malformed. Repair the line, or copy the log again."

@@ -60,6 +60,8 @@ struct Finding {
   var contradiction: PropertyFinding?
   /// Whether it rests on the state at its own line; such a finding explains the line better than one from bounds.
   var isDirect = false
+  /// Whether it counts a quorum among declared voters, which a later line may contradict.
+  var countsDeclaredVoters = false
   var input = 0
   var shortfall: Shortfall?
   var condition: Condition?
@@ -147,6 +149,7 @@ package struct DoubtedStep: Sendable {
     case unrecordedChange = "every change of a log or a commit index, and declare isComplete"
     case unrecordedApply = "every apply, append and snapshot, and declare isComplete"
     case unrecordedSnapshot = "each snapshot that a server installs, and declare isComplete"
+    case unrecordedRestart = "each start of a server, and declare isComplete"
   }
 
   package let step: Refutation
