@@ -30,6 +30,7 @@ package struct PrintedStateReader: TraceReader {
   /// Whether the only server of the file went back to its first term, which the other files may do too.
   private var mayHideRun = false
   private var notebook = StateNotebook()
+  private var supplements = StateSupplements()
   /// The field for which the latest line is refused, if one is to blame.
   private var refusedKey: String?
   private var symbols: TraceSymbols { names.symbols }
@@ -217,6 +218,7 @@ package struct PrintedStateReader: TraceReader {
     }
     event.show(record.namesRestart ? .start : .observed, reading.observation, log: reading.log)
     if !reading.withheld.isEmpty { event.withheld = reading.withheld }
+    supplements.add(of: record, to: &event, states, names, &tally)
     events.append(event)
   }
 
