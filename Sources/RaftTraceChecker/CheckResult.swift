@@ -91,8 +91,8 @@ extension CheckPass {
         SourcePosition(file: symbols.file(file.name), line: UInt32(clamping: $0))
       }
     }
-    collector?.failedTest = ClusterWarning.failedTests(in: input.files, symbols).first.flatMap {
-      ($0.facts[0] as? TestFailure)?.test
+    collector?.failedTests = ClusterWarning.failedTests(in: input.files, symbols).flatMap { warning in
+      warning.facts.all(TestFailure.self).map { (group: warning.group, test: $0.test) }
     }
     let statistics = collector?.finish(input.files, symbols)
     return CheckResult(
@@ -113,6 +113,9 @@ extension StatisticsCollector {
     let originals = read.filter { $0.tally.events == 0 && $0.logs.isEmpty || !$0.format.keepsOrigins }
     let files = originals.map { (symbols.file($0.name), $0.tally.linesWithoutServer) }
     let errors = read.flatMap(\.logs).map { ($0.file, $0.errors) }
+    repeatedRecords = read.reduce(into: [:]) { all, file in
+      all.merge(file.tally.repeatedRecords.lines) { $0.merging($1, uniquingKeysWith: +) }
+    }
     var report = finish(
       files: files.map(\.0), linesWithoutServer: Dictionary(files, uniquingKeysWith: +),
       errors: Dictionary(errors) { first, _ in first })

@@ -41,7 +41,7 @@ struct GroupAnalysis {
     report.ledger = keepsLedger || errors != nil ? diagnosis.ledger : nil
     report.warnings =
       WarningEvidence(group, diagnosis, answers, incidents: report.incidents).warnings
-    report.warnings += progressWarnings(diagnosis.ledger)
+    for warning in progressWarnings(diagnosis.ledger) { report.warnings.add(missingStep: warning) }
     return report
   }
 

@@ -27,8 +27,10 @@ public struct StatisticsCollector {
   private var usesStage = false
   private var events = 0
   private var exits: [ProcessExit] = []
-  /// The failure that a tester's output beside the trace reports.
-  package var failedTest: FailedTest?
+  /// The failures that a tester's output reports, each with its group if that is known.
+  package var failedTests: [(group: GroupID, test: FailedTest)] = []
+  /// The latest records of each server that only repeat its state, and so are no events.
+  package var repeatedRecords: [GroupID: [ServerID: [SourcePosition]]] = [:]
   /// The files with client events, which no answer uses.
   private var filesOfClients: Set<FileID> = []
 
@@ -140,8 +142,6 @@ public struct StatisticsCollector {
           hasOperator: symbols.run.kind != .model
         ).report)
     }
-    var test = symbols.run.testNotes
-    if let failedTest { test.failure = (failedTest.name, failedTest.message ?? test.failure?.reason) }
     let sharedTracks = symbols.run.lifetimes.later.isEmpty ? [] : defaultTracks
     let answered = groups.enumerated().map { place, group in
       let places = byGroup[group, default: []]
@@ -149,8 +149,10 @@ public struct StatisticsCollector {
         of: places.map { tracks[$0] }, group, processes: processes, period, &hosts, &alignment)
       record.presumed = identities.presumed
       record.addressChanges = identities.addressChanges
-      record.progress = progress[group]?.failures(test)
-      record.standstills = progress[group]?.standstills ?? []
+      let outcome = progressOutcome(of: group)
+      record.progress = outcome?.recordedFailures
+      record.dueSteps = symbols.run.lifetimes.isReplaced(group) ? [] : outcome?.stalls ?? []
+      record.standstills = outcome?.standstills ?? []
       // A host's lines in one lifetime say nothing about its state in another.
       let allHosts = hosts
       defer { hosts = allHosts }
@@ -164,9 +166,9 @@ public struct StatisticsCollector {
       }
       var answers = analyze(record, place)
       answers.add(symbols.run.lifetimes, in: period)
-      if let watch = progress[group], record.progress != nil {
-        (answers.isFromTest, answers.firstPartialLine) = (true, watch.firstPartialLine)
-        answers.latestEntry = watch.latestEntry(test)
+      if let outcome, record.progress != nil {
+        (answers.isFromTest, answers.firstPartialLine) = (true, outcome.firstPartialLine)
+        answers.latestEntry = outcome.latestEntry
         answers.latestEntry?.relocate(LineNumbers(symbols: symbols).turned)
       }
       answers.isOneOfSeveral = clusterCounts[symbols.source(of: group)] != 1
@@ -190,6 +192,23 @@ public struct StatisticsCollector {
     symbols.run.lifetimes.strays = report.relateSides()
     report.protectData()
     return report
+  }
+
+  private func progressOutcome(of group: GroupID) -> ProgressWatch.Outcome? {
+    guard let watch = progress[group] else { return nil }
+    let source = symbols.source(of: group)
+    // A failure that names no group may be that of any run in the input.
+    let own = failedTests.first {
+      $0.group == TraceSymbols.defaultGroup ? progress.count == 1 : $0.group == source
+    }
+    var test = symbols.run.testNotes
+    let hasFailed = own != nil || test.failure != nil && progress.count == 1
+    if let failed = (own ?? failedTests.first)?.test {
+      test.failure = (failed.name, failed.message ?? test.failure?.reason)
+    }
+    let numbers = LineNumbers(symbols: symbols)
+    let repetitions = repeatedRecords[source, default: [:]].mapValues { $0.map { numbers.turned($0) } }
+    return watch.outcome(test, hasFailed: hasFailed, repetitions: repetitions)
   }
 
   private func timeRange(besides errors: [FileID: FileErrors]) -> ClosedRange<WallTime>? {

@@ -6,6 +6,8 @@
 /// | `  ... Passed --`, `--- PASS: TestX` | it passed |
 /// | `Fatal: …`, `… apply error: …`, `panic: …` | it failed with this message |
 /// | `--- FAIL: TestX`, before or after `    config.go:400: …` | it failed with that message |
+///
+/// `TestFrameworks` adds the failures that other frameworks report.
 package struct TesterOutput: Hashable, Sendable {
   package enum LineKind {
     case beginsTest
@@ -42,6 +44,8 @@ package struct TesterOutput: Hashable, Sendable {
   package private(set) var failedCount = 0
   /// The first failures.
   package private(set) var failures: [Failure] = []
+  /// Whether `passedCount` has all tests that passed, which is known only of Go.
+  package private(set) var countsPasses = true
   /// Whether the tester printed the latest line.
   package private(set) var latestIsFromTester = false
   package private(set) var currentName = ""
@@ -70,13 +74,19 @@ package struct TesterOutput: Hashable, Sendable {
   package private(set) var isActive: Bool
   /// The latest message of the running test, which becomes the failure message if `--- FAIL` follows.
   private var note: Failure?
+  private var earlierNote: Failure?
+  private var frameworks = TestFrameworks()
 
   /// - Parameter expectsTests: whether to look for failures before any test has begun, which costs time on every line.
   package init(expectsTests: Bool = false) { isActive = expectsTests }
 
+  /// - Parameter wasIndented: whether blanks were removed from the beginning of the line.
   @discardableResult
-  package mutating func consider(_ bytes: Span<UInt8>, line: Int) -> LineKind {
-    let kind = kind(of: bytes, line: line)
+  package mutating func consider(_ bytes: Span<UInt8>, line: Int, wasIndented: Bool = false) -> LineKind {
+    var kind = kind(of: bytes, line: line, wasIndented: wasIndented)
+    if kind == .other, isActive, frameworks.mayConcern(bytes), considerFrameworks(bytes, line: line) {
+      kind = .tester
+    }
     latestIsFromTester = kind != .other
     return kind
   }
@@ -91,6 +101,30 @@ package struct TesterOutput: Hashable, Sendable {
     return bytes.byte(end - 1).is(":") && bytes.byte(end - 2).isDigit && end + 1 < bytes.count ? end + 1 : nil
   }
 
+  /// Takes back the message of a line, because the program under test printed it through `t.Logf`.
+  package mutating func withdrawMessage(at line: Int) {
+    if note?.line == line { note = earlierNote }
+    guard stage == .concluded(lacksMessage: false), failures.last?.line == line else { return }
+    changeLatest { $0.message = nil }
+    stage = .concluded(lacksMessage: true)
+  }
+
+  /// Returns whether the line reports a failure, or its reason.
+  private mutating func considerFrameworks(_ bytes: Span<UInt8>, line: Int) -> Bool {
+    let text = bytes.extracting(first: Self.lengthMaximum).decoded.trimmed
+    guard !text.isEmpty, let report = frameworks.consider(text, line: line) else { return false }
+    let found = Failure(
+      test: Redaction.quotation(report.test), group: "", line: report.line,
+      message: report.reason.map(Redaction.quotation))
+    countsPasses = false
+    if let place = failures.lastIndex(where: { $0.message == nil && ["", found.test].contains($0.test) }) {
+      failures[place] = found
+    } else if !failures.contains(where: { $0.test == found.test }) {
+      record(found)
+    }
+    return true
+  }
+
   /// Records a failure that a trace itself notes.
   package mutating func noteFailure(of test: String, message: String?, line: Int) {
     record(
@@ -98,8 +132,9 @@ package struct TesterOutput: Hashable, Sendable {
         test: Redaction.quotation(test), group: "", line: line, message: message.map(Redaction.quotation)))
   }
 
-  private mutating func kind(of bytes: Span<UInt8>, line: Int) -> LineKind {
-    guard bytes.count > 6, isActive || Self.mayBeginTest(bytes), Self.mayBeOfTester(bytes) else {
+  private mutating func kind(of bytes: Span<UInt8>, line: Int, wasIndented: Bool) -> LineKind {
+    guard bytes.count > 6, isActive || Self.mayBeginTest(bytes), wasIndented || Self.mayBeOfTester(bytes)
+    else {
       return .other
     }
     let whole = bytes.withUnsafeBufferPointer {
@@ -107,8 +142,8 @@ package struct TesterOutput: Hashable, Sendable {
     }
     let text = whole.trimmed
     if let kind = considerBeginning(text) { return kind }
-    return isActive && considerOutcome(text, isIndented: whole.first?.isWhitespace == true, line: line)
-      ? .tester : .other
+    let isIndented = wasIndented || whole.first?.isWhitespace == true
+    return isActive && considerOutcome(text, isIndented: isIndented, line: line) ? .tester : .other
   }
 
   static func mayBeginTest(_ bytes: Span<UInt8>) -> Bool { bytes.byte(0).is("=") || bytes.byte(0).is("T") }
@@ -140,7 +175,7 @@ package struct TesterOutput: Hashable, Sendable {
 
   private mutating func begin(_ name: Substring, _ stage: Stage) {
     (currentName, currentGroup, self.stage) = (String(name), String(name), stage)
-    (isActive, note) = (true, nil)
+    (isActive, note, earlierNote) = (true, nil, nil)
   }
 
   private mutating func considerOutcome(_ text: Substring, isIndented: Bool, line: Int) -> Bool {
@@ -162,7 +197,10 @@ package struct TesterOutput: Hashable, Sendable {
     } else if isIndented, case let place = text.prefix(while: { $0 != " " }), place.contains(".go:"),
       place.hasSuffix(":")
     {
-      take(text[place.endIndex...].trimmed, line: line)
+      // The package testify leaves this line empty, and gives the message after `Error:`.
+      if place.endIndex < text.endIndex { take(text[place.endIndex...].trimmed, line: line) }
+    } else if isIndented, let message = text.after("Error:  "), message.contains("\t") {
+      take(message.trimmed, line: line)
     } else {
       return false
     }
@@ -183,7 +221,7 @@ package struct TesterOutput: Hashable, Sendable {
       changeLatest { ($0.line, $0.message) = (line, found.message) }
       stage = .concluded(lacksMessage: false)
     } else if note?.message != "WARNING: DATA RACE" {
-      note = found
+      (earlierNote, note) = (note, found)
     }
   }
 

@@ -56,6 +56,7 @@ public struct ReadingTally: Hashable, Sendable {
 
   /// The tests that the input reports.
   package var tests = TesterOutput()
+  package var repeatedRecords = RepeatedRecords()
   /// The lines about applying, committing or voting that a user's mapping does not read.
   package var unreadSteps = UnreadSteps()
   /// The positions at which the order of a server's lines is in doubt, in this file and those that it continues.

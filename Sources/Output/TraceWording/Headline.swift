@@ -61,6 +61,9 @@ package struct Headline {
         : InconclusiveReason(report, context: context)?.briefClause
       alarmed = ([alarm] + safety.asList).joined(separator: "; ")
     }
+    if report.verdict == .conforms, let stall = story?.stall {
+      alarmed = "\(Self.safety(of: report, context, diagnosis)), but \(stall)"
+    }
     if story?.isUndeclaredTest != false { state = account?.state }
     let warning = diagnosis.statistics?.lacksErrorLines == true ? nil : diagnosis.notableWarnings.first
     finding =
@@ -96,6 +99,16 @@ package struct Headline {
     let isOwnRun = chapters.recording.isOwnRun && !result.symbols.run.declaresKind
     let hasIncident = !isOwnRun && (cluster?.current.isEmpty == false || cluster?.state == .outage)
     return isRoutine && !hasFinding && !hasIncident ? chapters : nil
+  }
+
+  /// What a stalled run's first line says about safety: one word if nothing qualifies it.
+  private static func safety(of report: CheckReport, _ context: ReportContext, _ diagnosis: Diagnosis)
+    -> String
+  {
+    let brief = conformity(of: report, context, diagnosis, isBrief: true)
+    let parts = CheckedParts(report, context: context)
+    let isUnqualified = brief == "no safety violation" + parts.words.checked
+    return isUnqualified ? "safe" + (parts.elections && parts.replication ? "" : parts.words.checked) : brief
   }
 
   /// - Parameter isBrief: whether to name only what was checked.

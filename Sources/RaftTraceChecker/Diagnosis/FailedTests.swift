@@ -16,7 +16,8 @@ extension ClusterWarning {
         if file.format.name == InputFormat.native.name {
           return printed.isEmpty || !printed.contains(where: belongsToTrace)
         }
-        return file.tally.tests.isLabOutput || file.format.name == LogGuess.format.name
+        return file.tally.tests.isLabOutput || file.tally.printedStates != nil
+          || file.format.name == LogGuess.format.name
       }
       return failures.map { failure in
         let fact = TestFailure(

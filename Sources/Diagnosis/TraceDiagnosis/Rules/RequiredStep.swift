@@ -1,7 +1,7 @@
 extension Rule {
-  /// A step that Raft requires did not happen in a recording of every message.
+  /// A step that Raft requires did not happen in an implementer's run.
   static let requiredStep = Rule(name: "RequiredStep") { seen, ledger in
-    for failure in seen.group.progress ?? [] {
+    for failure in seen.group.progress ?? seen.group.dueSteps {
       let party = Party.server(failure.server)
       ledger.conclude(
         Proposition(.noProgress, [party], term: failure.term),

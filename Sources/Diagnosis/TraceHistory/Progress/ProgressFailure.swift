@@ -4,6 +4,12 @@ package import TraceEvidence
 /// A step that Raft requires of a server and that did not happen.
 package struct ProgressFailure: ServerFact {
   package enum Kind: CaseIterable, Sendable {
+    // Four of the five steps, as states show them; the fifth is `applyStalled`.
+    case noLeaderElected
+    case entryNotCopied
+    case entryNotCommitted
+    case commitNotLearned
+    // What messages show.
     case unanswered
     case noElection
     case voteRefused
@@ -40,12 +46,20 @@ package struct ProgressFailure: ServerFact {
   package var request: MessageType?
   /// The index that the server shows, and then the one that is due.
   package var indices: [LogIndex] = []
-  /// The last log index of a follower that keeps rejecting, if its own lines show it.
+  /// The last log index of a follower that keeps rejecting or does not commit, if its own lines show it.
   package var peerLastIndex: LogIndex?
-  /// The last entries of the candidate and of the voter.
+  /// The last entries of the candidate and of the voter, or of the follower and of the leader.
   package var logs: [LogPosition] = []
   /// The other servers that were asked, voted, acknowledged or applied.
   package var voters: [ServerID] = []
+  /// All servers that wait for the same step, or that campaign.
+  package var waiting: [ServerID] = []
+  /// The leader's nextIndex for a follower that lacks entries, if it is printed.
+  package var nextIndex: LogIndex?
+  /// Whether the leader's matchIndex shows the quorum of an uncommitted entry; nil if it is not printed.
+  package var isQuorumMatched: Bool?
+  /// Whether the step is only known to be due, and is named because the test failed.
+  package var isProbable = false
   /// The times between elections or heartbeats.
   package var waits: ClosedRange<Duration>?
   /// The requests that the server sent while it answered none; nil unless it kept sending.

@@ -37,6 +37,8 @@ package struct GroupRecord {
   package let withoutLog: [ServerID]
   /// The required steps that did not happen; nil unless the trace is a recording of a test, whose faults are deliberate.
   package var progress: [ProgressFailure]?
+  /// In any other run of an implementer, the first step that is due at the end and does not happen.
+  package var dueSteps: [ProgressFailure] = []
   /// The stuck followers, stalled commits and stalled state machines, in any kind of trace.
   package var standstills: [ProgressFailure] = []
   /// The servers whose logs do not name them, and were found by a guess.

@@ -39,10 +39,12 @@ public struct ClusterWarning: Hashable, Sendable {
   private var listedKind: WarningKind {
     // A lag that only vote requests show comes after the disruption that they caused.
     if facts.first is LaggingCandidate { return .leaderCrashes }
+    // The warnings that say why elections fail come first.
+    if missingStep?.kind == .noLeaderElected { return .timeoutsNotRandomized }
     return missingStep == nil ? kind : .requestsUnanswered
   }
 
-  private var stepRank: Int { missingStep?.rank ?? 0 }
+  private var stepRank: Int { missingStep.map { $0.rank + 1 } ?? 0 }
 
   public static func == (a: Self, b: Self) -> Bool {
     a.kind == b.kind && a.group == b.group && a.facts.elementsEqual(b.facts) { $0.isSame(as: $1) }

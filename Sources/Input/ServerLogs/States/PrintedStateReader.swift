@@ -75,12 +75,14 @@ package struct PrintedStateReader: TraceReader {
     throws(ReadingError)
   {
     let place = lines.unwrapping.line(of: line.number)
-    let kind = tally.tests.consider(text.bytes.span, line: line.number)
+    let kind = tally.tests.consider(
+      text.bytes.span, line: line.number, wasIndented: text.bytes.startIndex > 0)
     if kind == .beginsTest { return tally.tests.currentGroup = tests.begin(tally.tests.currentName, symbols) }
     var records = states.finder.records(in: text).map {
       states.completed($0.named(lines.origin, orElse: nameOfFile))
     }
     if kind == .tester, !records.contains(where: \.isState) { return }
+    if kind == .tester { tally.tests.withdrawMessage(at: line.number) }
     if let record = records.first, let missing = states.unread.suggestions.first(where: record.lacks) {
       return tally.unreadElectionLines.add(.missingField(noun: missing.meaning.noun), line: place)
     }
@@ -189,7 +191,10 @@ package struct PrintedStateReader: TraceReader {
       servers.removeValue(forKey: owner).flatMap { showsRestart ? nil : $0 } ?? PrintedServer()
     defer { servers[owner] = server }
     // A repetition shows that the server has had no part in a decision since its previous record.
-    if server.decisionCount == decisionCount, server.isRepeated(by: record) { return }
+    if server.decisionCount == decisionCount, server.isRepeated(by: record) {
+      if record.role != .candidate { tally.repeatedRecords.add(event) }
+      return
+    }
     if server.decides(in: record) { decisionCount += 1 }
     server.decisionCount = decisionCount
     let reading = server.read(record, states, names) { [campaigns, names] in

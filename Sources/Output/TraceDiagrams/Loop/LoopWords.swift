@@ -28,6 +28,8 @@ struct LoopWords {
     case .noElection: "\(n) hears from no leader, and starts no election"
     case .leaderSilent: "\(n) sends nothing to \(peer)"
     case .applyStalled: "\(n) does not apply entry \(due)"
+    case .noLeaderElected: "no election is won"
+    case .entryNotCopied, .entryNotCommitted, .commitNotLearned: "\(n) \(mistake)"
     }
   }
 
@@ -40,14 +42,16 @@ struct LoopWords {
     case .votesNotCounted: "has a majority, and does not lead"
     case .timerNotReset: "campaigns although it has just heard from its leader"
     case .staleLeader: "stays leader of term \(failure.term)"
-    case .commitStalled, .commitNotShown: "does not commit entry \(due)"
+    case .noLeaderElected: "wins no election" + length
+    case .entryNotCopied: "does not get entry \(due)"
+    case .commitStalled, .commitNotShown, .entryNotCommitted: "does not commit entry \(due)"
     case .commitNotSent: "does not announce commit index \(due)"
     case .entriesNotSent: "sends nothing after entry \(shown)"
     case .snapshotRepeated: "sends the same snapshot again"
     case .nextIndexStuck: "does not lower prevLogIndex"
     case .slowBackoff: "lowers prevLogIndex by only one"
     case .entriesRejected: "rejects a request that matches its log"
-    case .commitIgnored: "keeps commit index \(shown)"
+    case .commitIgnored, .commitNotLearned: "keeps commit index \(shown)"
     case .entryNotApplied, .applyStalled: "does not apply entry \(due)"
     case .unanswered: "never answers"
     case .noElection: "starts no election" + length
@@ -63,6 +67,29 @@ struct LoopWords {
       log.index == .zero ? "empty" : "term \(log.term), index \(log.index)"
     }
     switch failure.kind {
+    case .noLeaderElected:
+      return (
+        "A connected quorum elects a leader. Here:",
+        ["\(words.few(failure.voters)) entered new terms", "no server wins up to term \(failure.term)"]
+      )
+    case .entryNotCopied:
+      return (
+        "\(peer) must send \(n) entry \(due):",
+        ["\(n) follows it in term \(failure.term)", "\(n) lacks the entry"]
+      )
+    case .entryNotCommitted:
+      return (
+        "\(n) must commit entry \(due):",
+        [
+          "\(words.names(failure.voters)) have it", "that is a quorum",
+          "it is of the current term \(failure.term)",
+        ]
+      )
+    case .commitNotLearned:
+      return (
+        "\(n) must commit entry \(due):",
+        ["it follows \(peer) in term \(failure.term)", "\(peer) has committed it"]
+      )
     case .voteRefused:
       let logs =
         "the candidate's log (\(end(failure.logs[0]))) is at least as up-to-date as its own (\(end(failure.logs[1])))"

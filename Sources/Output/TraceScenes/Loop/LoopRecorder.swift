@@ -88,6 +88,7 @@ package struct LoopRecorder {
     case .entryNotApplied: failure.peer == nil ? .sent(to: nil, nil) : .accepted
     case .unanswered: .unanswered
     case .noElection, .leaderSilent, .applyStalled: .silence
+    case .noLeaderElected, .entryNotCopied, .entryNotCommitted, .commitNotLearned: .silence
     }
   }
 

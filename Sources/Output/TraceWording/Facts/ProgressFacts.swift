@@ -5,7 +5,14 @@ extension ProgressFailure: WordedFact {
   /// A clause that names the server and what it did not do.
   package func headline(_ words: StatisticsSentences) -> String {
     let (who, other) = (words.name(server), peer.map(words.name) ?? "its followers")
+    let (all, doNot) = (
+      waiting.count > 1 ? words.few(waiting) : who, waiting.count > 1 ? "do not" : "does not"
+    )
     return switch kind {
+    case .noLeaderElected: "the cluster has no leader at the end"
+    case .entryNotCopied: "\(all) \(doNot) catch up with leader \(other)"
+    case .entryNotCommitted: "the commit index of leader \(who) stopped advancing"
+    case .commitNotLearned: "\(all) \(doNot) learn what leader \(other) has committed"
     case .unanswered:
       "\(who) received \(count == 1 ? "a request and never answered it" : "requests and never answered them")"
     case .noElection: "\(who) heard from no leader and started no election"
@@ -41,6 +48,10 @@ extension ProgressFailure: WordedFact {
     let (shown, due) = (indices.first ?? .zero, indices.last ?? .zero)
     let again = count > 1 ? " This happened \(words.times(count))." : ""
     switch kind {
+    case .noLeaderElected: return sentenceAboutElections(words)
+    case .entryNotCopied: return sentenceAboutCopy(words)
+    case .entryNotCommitted: return sentenceAboutCommit(words)
+    case .commitNotLearned: return sentenceAboutLearning(words)
     case .unanswered:
       let place = lines[0].caller.map { " at \(words.text($0))" } ?? ""
       let name = request?.rawValue.dropLast("Request".count) ?? ""
@@ -124,6 +135,8 @@ extension ProgressFailure: WordedFact {
   /// What Raft requires, with its source.
   package var rule: String {
     switch kind {
+    case .noLeaderElected: "a quorum of servers that reach each other elects a leader (Raft §5.2)"
+    case .entryNotCopied: "a leader retries until every follower stores all its entries (Raft §5.3)"
     case .unanswered: "a server responds to every RPC (Raft §5.1, Figure 2)"
     case .noElection:
       "a server starts an election when its election timeout elapses, even if it is already a candidate (Raft §5.2, Figure 2)"
@@ -147,10 +160,10 @@ extension ProgressFailure: WordedFact {
     case .entriesRejected:
       "a follower accepts a request of its term if its log has the previous entry (Raft §5.3, Figure 2)"
     case .entriesNotSent: "a leader sends each follower its entries from nextIndex on (Raft §5.3, Figure 2)"
-    case .commitStalled, .commitNotShown:
+    case .commitStalled, .commitNotShown, .entryNotCommitted:
       "a leader commits an entry of its term once a majority stores it (Raft §5.3, Figure 2)"
     case .commitNotSent: "every AppendEntries carries the leader's commit index (Raft §5.3, Figure 2)"
-    case .commitIgnored:
+    case .commitIgnored, .commitNotLearned:
       "a follower raises its commit index to leaderCommit, up to the request's last entry (Raft §5.3, Figure 2)"
     case .applyStalled, .entryNotApplied:
       "a server applies the entries up to its commit index (Raft §5.3, Figure 2)"
@@ -166,6 +179,10 @@ extension ProgressFailure: WordedFact {
 
   private var hintAboutCode: String {
     switch kind {
+    case .noLeaderElected: hintAboutElections
+    case .entryNotCopied: hintAboutCopy
+    case .entryNotCommitted: hintAboutCommit
+    case .commitNotLearned: hintAboutLearning
     case .unanswered where sentCount != nil || wasUnlocked:
       "The server is still running. Either it drops these requests without a reply, or their handler waits for something that sending does not need."
     case .unanswered where isRunning && count > 1:

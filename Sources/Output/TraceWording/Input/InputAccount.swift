@@ -77,7 +77,9 @@ package struct InputAccount {
 
   /// How many tests passed and failed; nil unless a guessed log or MIT's Raft lab reports any.
   package var testResults: String? {
-    let tests = context.inputs.map(\.tally.tests).filter { $0.isLabOutput || report.isGuess }
+    let tests = context.inputs.map(\.tally.tests).filter {
+      $0.isLabOutput || report.isGuess && $0.countsPasses
+    }
     let (passed, failed) = (tests.reduce(0) { $0 + $1.passedCount }, tests.reduce(0) { $0 + $1.failedCount })
     guard passed + failed > 0 else { return nil }
     return

@@ -13,8 +13,9 @@ extension RunStory {
   ]
 
   mutating func describeTest(
-    _ report: CheckReport, _ diagnosis: Diagnosis, failed: [ClusterWarning], _ words: StatisticsSentences
+    _ report: CheckReport, _ diagnosis: Diagnosis, failed: [ClusterWarning], _ context: ReportContext
   ) {
+    let words = StatisticsSentences(context)
     let groups = diagnosis.statistics?.groups ?? []
     var warnings = diagnosis.notableWarnings.filter { $0.kind != .testFailed }
     // Of several tests in one log, those that passed do not explain a failure.
@@ -30,7 +31,12 @@ extension RunStory {
       && groups.allSatisfy { !$0.history.leaderships.isEmpty }
     // A simulator that crashes servers also fires their timers at random.
     let hasCrashes = groups.contains { !$0.discontinuities.isEmpty }
-    let expected = hasRecovered ? Self.symptoms.union(hasCrashes ? [.timerNotReset] : []) : []
+    var expected = hasRecovered ? Self.symptoms.union(hasCrashes ? [.timerNotReset] : []) : []
+    stall = warnings.lazy.compactMap { $0.missingStep?.stall(words) }.first
+    // Printed states do not record the tester's faults, and a test that passed has withstood them.
+    let hidesFaults = context.inputs.contains { $0.tally.printedStates != nil }
+    let hasPassed = failed.isEmpty && context.inputs.contains { $0.tally.tests.passedCount > 0 }
+    if hasPassed || stall != nil || hidesFaults && failed.isEmpty { expected.formUnion(Self.symptoms) }
     warnings.removeAll {
       $0.missingStep == nil && (expected.contains($0.kind) || hasRecovered && $0.facts[0] is LaggingCandidate)
     }
@@ -47,7 +53,8 @@ extension RunStory {
         opening.append(outage.sentence(words))
         warnings.removeAll { $0 == outage }
       }
-      opening.append(first.sentence(words))
+      let isProbable = first.missingStep?.isProbable == true
+      opening.append(isProbable ? "The probable cause is that \(first.title(words))." : first.sentence(words))
       warnings.removeAll { $0 == first }
       describe(first, namesGroup: report.groups > 1, words)
     } else if let deviation = deviations.popFirst() {

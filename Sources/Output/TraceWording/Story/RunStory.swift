@@ -35,6 +35,8 @@ package struct RunStory {
   package internal(set) var advice: String?
   /// Sentences that qualify the steps.
   package var remarks: [String] = []
+  /// The step that is missing at the end, as a clause to follow "safe, but".
+  var stall: String?
   /// The faults that the tester had not undone when the trace ends.
   package internal(set) var testerFaults: String?
   /// The names of the other violated properties, those with the same cause first.
@@ -82,7 +84,7 @@ package struct RunStory {
       let group = report.groups == 1 ? report.chapters.keys.first : nil
       chapters = group.flatMap { report.chaptersOfTest(in: $0, context.symbols) }
       isUndeclaredTest = failed.isEmpty && !Self.isTest(report, diagnosis, context)
-      if !isUndeclaredTest || chapters != nil { describeTest(report, diagnosis, failed: failed, words) }
+      if !isUndeclaredTest || chapters != nil { describeTest(report, diagnosis, failed: failed, context) }
     }
     if headline.isEmpty { return nil }
   }

@@ -12,7 +12,7 @@ extension ClusterWarning {
   }
 
   private static let firstWords = Set(
-    WarningKind.all.map { $0.summary.prefix { $0 != " " } } + ["leader", "test", "no", "only"])
+    WarningKind.all.map { $0.summary.prefix { $0 != " " } } + ["leader", "test", "no", "only", "the"])
 
   /// A clause that says what is wrong, with the servers that it is about.
   package func title(_ words: StatisticsSentences) -> String {

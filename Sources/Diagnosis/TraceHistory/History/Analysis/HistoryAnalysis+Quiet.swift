@@ -32,7 +32,7 @@ extension HistoryAnalysis {
   }
 
   private var isWatchedForProgress: Bool {
-    evidence.group.progress != nil || !evidence.group.standstills.isEmpty
+    evidence.group.progress != nil || !evidence.group.standstills.isEmpty || !evidence.group.dueSteps.isEmpty
   }
 }
 

@@ -33,6 +33,9 @@ extension WarningKind {
 extension ProgressFailure {
   var warningKind: WarningKind {
     switch kind {
+    case .noLeaderElected: .leaderless
+    case .entryNotCopied: .followerStuck
+    case .entryNotCommitted, .commitNotLearned: .commitStalled
     case .unanswered: .requestsUnanswered
     case .noElection: .noElection
     case .voteRefused: .voteRefused
@@ -50,7 +53,20 @@ extension ProgressFailure {
   }
 }
 
+extension [ClusterWarning] {
+  /// Adds the warning about a missing step; the facts of an earlier warning of its kind refine it.
+  mutating func add(missingStep warning: ClusterWarning) {
+    guard let place = firstIndex(where: { $0.kind == warning.kind }) else { return append(warning) }
+    let stated = warning.facts.all(ProgressFailure.self)
+    let further = self[place].facts.filter { fact in
+      guard let step = (fact as? ReplicationStall)?.step else { return true }
+      return !stated.contains { $0.kind == step.kind && $0.lines == step.lines }
+    }
+    self[place].facts = warning.facts + further
+  }
+}
+
 extension ClusterWarning {
-  /// The step that did not happen, if the warning comes from a recording of every message.
+  /// The step that did not happen, if the warning is about an implementer's run.
   package var missingStep: ProgressFailure? { facts.first as? ProgressFailure }
 }

@@ -2,8 +2,8 @@ import TraceCore
 
 /// Finds a committed entry that a server does not apply.
 ///
-/// Raft §5.3 and Figure 2 (All Servers). Applying has stalled if lastApplied stays below the commit index for 1 s. If no line shows
-/// both, the commit index is the server's own leaderCommit, or the one that follows from a request that it accepted.
+/// Raft §5.3 and Figure 2 (All Servers). In a cluster's logs, applying has stalled if lastApplied stays below the commit index
+/// for 1 s. In a recording, the commit index is the server's own leaderCommit, or follows from a request that it accepted.
 struct ApplyWatch {
   private struct Commit {
     var index: LogIndex
@@ -51,14 +51,7 @@ struct ApplyWatch {
     if current?.reports.count ?? 0 >= longest?.reports.count ?? 0 { longest = current }
   }
 
-  /// The stall of the running process.
-  func stall(of server: ServerID) -> ProgressFailure? {
-    guard let stall = current, stall.reports.length.isAtLeast(Thresholds.step) else { return nil }
-    return ProgressFailure(
-      .applyStalled, of: server, peer: nil, in: stall.term, stall.reports,
-      indices: [stall.applied, stall.commits.first])
-  }
-
+  /// The longest pause in a cluster's logs, which is of interest to an operator even if it has ended.
   func longestStall(of server: ServerID) -> ProgressFailure? {
     guard let stall = longest, stall.reports.count >= Self.reportMinimum,
       !stall.reports.length.isUnder(Thresholds.step)

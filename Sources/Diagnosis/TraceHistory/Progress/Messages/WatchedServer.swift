@@ -36,7 +36,7 @@ struct WatchedServer {
   }
 
   /// - Parameter isWhole: whether the source shows every message.
-  mutating func consider(_ event: TraceEvent, voters: [ServerID], isWhole: Bool) {
+  mutating func consider(_ event: TraceEvent, voters: [ServerID], isWhole: Bool, readsStates: Bool) {
     let stamp = Stamp(event)
     switch event.kind {
     // A recorder may notice the end of a process long after it.
@@ -66,7 +66,7 @@ struct WatchedServer {
     }
     if !isWhole, let message = event.message { watchLeader(message, event.rpc, stamp) }
     if event.observation.moment == .after { observe(event.observation, stamp) }
-    if let (applied, commit) = event.shownApplication {
+    if let (applied, commit) = event.shownApplication(readsStates: readsStates) {
       applying.show(
         max(applied, event.observation.snapshotIndex.value ?? .zero), behind: commit, in: term, stamp)
     }
@@ -141,7 +141,7 @@ struct WatchedServer {
   private func failuresAsLeader(_ voters: [ServerID]) -> [ProgressFailure] { leading?.failures(voters) ?? [] }
 
   private func failuresOfProcess(_ voters: [ServerID]) -> [ProgressFailure] {
-    handlers.failure(of: server, until: last).asList + following.failures + applying.stall(of: server).asList
+    handlers.failure(of: server, until: last).asList + following.failures
       + failuresAsLeader(voters).filter {
         $0.kind != .staleLeader || !handlers.mayHaveWaited($0.duration)
       }

@@ -1,0 +1,247 @@
+import TraceCore
+import TraceEvidence
+
+/// Follows which steps are due at each server of a group.
+///
+/// A wait ends as soon as its step happens or is no longer due, so a lag that the run repairs leaves nothing behind.
+struct DueSteps {
+  /// A larger group is not followed, because each change of its leader concerns every server.
+  private static let serverMaximum = 64
+
+  private(set) var servers: [Standing] = []
+  private(set) var elections = VainElections()
+  /// The place of the server that leads the latest term with a leader, until it steps down.
+  private(set) var leader: Int?
+  /// The values whose changes have lines of their own, so that they stand still while no such line appears.
+  private(set) var loggedByFollowers: Standing.Values = []
+  private(set) var loggedByLeaders: Standing.Values = []
+  /// Whether the trace shows the replies that a leader receives.
+  private(set) var showsReplies = false
+  /// Whether some line shows that a server has applied entries and done nothing else.
+  private(set) var showsApplying = false
+  /// The most steps that a server has taken before it did apply an entry.
+  private(set) var longestApplyLag = 0
+  private(set) var isTooLarge = false
+  /// Whether a line is a program's print, of which a step has one; a trace has several events for each step.
+  let isPrinted: Bool
+  private let mayOmitEvents: Bool
+  private var configuration: ConfigurationID?
+  private var isJoint = false
+  private var voterCount: Int?
+
+  init(_ dialect: SourceDialect, _ symbols: TraceSymbols) {
+    isPrinted = dialect.isFromPrints
+    mayOmitEvents = dialect.isFromPrints || dialect.coverage == .partial
+    switch symbols.run.voters {
+    case .count(let count): voterCount = count
+    case .names(let names): voterCount = names.count
+    case nil: break
+    }
+  }
+
+  /// Without a configuration, the servers that take part are the voters.
+  var quorum: Int { Quorum.majority(of: max(voterCount ?? servers.count, 1)) }
+
+  func follows(_ place: Int) -> Bool {
+    guard let leader, servers[place].isMember else { return false }
+    return servers[place].role == .follower && servers[place].term == servers[leader].term
+  }
+
+  mutating func consider(_ event: TraceEvent, _ shown: ConfigurationID?, _ symbols: TraceSymbols) {
+    guard let place = place(of: event.server, symbols) else { return }
+    let stamp = Stamp(event)
+    var changed = servers[place].consider(
+      event, stamp, carriesLog: loggedByFollowers.contains(.log), isPrinted: isPrinted)
+    // A recorder may notice the end of a process long after it.
+    guard !servers[place].isDown else { return }
+    noteHabits(of: event, at: place, changed)
+    addStep(of: place, stamp)
+    if event.isStart { changed.insert(.office) }
+    if changed.contains(.office) { noteOffice(of: place, stamp) }
+    if let shown, shown != configuration, leader ?? place == place {
+      use(shown, symbols)
+      changed.insert(.office)
+    }
+    if !changed.isEmpty { revise(after: changed, at: place, stamp) }
+    if place == leader, let state = event.volatileState { note(state, stamp, symbols) }
+    switch event.kind {
+    case .messageSent(let message): note(sent: message, symbols)
+    case .messageReceived(let message): note(received: message, by: place, stamp, symbols)
+    default: break
+    }
+  }
+
+  private mutating func place(of name: ServerID, _ symbols: TraceSymbols) -> Int? {
+    for place in servers.indices where servers[place].server == name { return place }
+    let server = symbols.canonical(name)
+    if let place = servers.firstIndex(where: { symbols.canonical($0.server) == server }) { return place }
+    guard servers.count < Self.serverMaximum else {
+      isTooLarge = true
+      return nil
+    }
+    servers.append(Standing(name))
+    if let configuration { use(configuration, symbols) }
+    return servers.count - 1
+  }
+
+  private mutating func use(_ shown: ConfigurationID, _ symbols: TraceSymbols) {
+    let voters = symbols[shown].voters.map(symbols.canonical)
+    let members = symbols[shown].members.map(symbols.canonical)
+    (configuration, isJoint, voterCount) = (shown, symbols[shown].isJoint, voters.count)
+    for place in servers.indices {
+      let server = symbols.canonical(servers[place].server)
+      servers[place].isVoter = voters.contains(server)
+      servers[place].isMember = members.contains(server)
+    }
+  }
+
+  private mutating func noteHabits(of event: TraceEvent, at place: Int, _ changed: Standing.Values) {
+    if changed == .applied { showsApplying = true }
+    guard !mayOmitEvents else { return }
+    let value: Standing.Values
+    switch event.kind {
+    case .entriesAppended: value = .log
+    case .committed: value = .commit
+    case .applied: value = .applied
+    default: return
+    }
+    if servers[place].role == .leader { loggedByLeaders.insert(value) }
+    if servers[place].role == .follower { loggedByFollowers.insert(value) }
+  }
+
+  private mutating func addStep(of place: Int, _ stamp: Stamp) {
+    let shown = servers[place].shown
+    for i in servers[place].waits.indices {
+      if servers[place].waits[i].kind == .copyFromAnyLeader, !follows(place) { continue }
+      servers[place].waits[i].addStep(stamp, showing: shown)
+    }
+  }
+
+  private mutating func noteOffice(of place: Int, _ stamp: Stamp) {
+    let (term, role) = (servers[place].term, servers[place].role)
+    if role == .leader, term >= elections.ledTerm {
+      if term > elections.ledTerm || leader != place { beginLeadership() }
+      leader = place
+      elections.noteLeader(in: term)
+    } else if leader == place {
+      leader = nil
+    }
+    elections.note(servers[place], stamp)
+  }
+
+  private mutating func beginLeadership() {
+    for place in servers.indices {
+      servers[place].progress = nil
+      servers[place].waits.removeAll { $0.kind != .apply && $0.kind != .copyFromAnyLeader }
+    }
+  }
+
+  /// Begins and ends the waits that a server's change concerns.
+  private mutating func revise(after changed: Standing.Values, at place: Int, _ stamp: Stamp) {
+    reviseApply(at: place, stamp)
+    guard changed != .applied else { return }
+    if changed.contains(.log) { noteLog(of: place) }
+    if place == leader || changed.contains(.office) {
+      for other in servers.indices { reviseFollower(at: other, stamp) }
+    } else {
+      reviseFollower(at: place, stamp)
+    }
+    if place == leader || changed != .commit { reviseCommit(stamp) }
+  }
+
+  private mutating func noteLog(of place: Int) {
+    // A log that was forgotten at a change of term has not changed.
+    guard servers[place].lastIndex != nil else { return }
+    servers[place].waits.removeAll { $0.kind.value == .log }
+    // Only a leader creates entries, even if no line shows it in office.
+    guard let term = servers[place].lastTerm, term > elections.ledTerm, term <= servers[place].term else {
+      return
+    }
+    elections.noteLeader(in: term)
+    leader = nil
+  }
+
+  private mutating func reviseApply(at place: Int, _ stamp: Stamp) {
+    let applied = servers[place].applied
+    if let wait = servers[place].wait(.apply), applied ?? .zero > wait.index {
+      longestApplyLag = max(longestApplyLag, wait.steps?.count ?? 0)
+    }
+    let isDue = applied ?? LogIndex(.max) < servers[place].commit ?? .zero
+    servers[place].wait(.apply, at: isDue ? applied : nil, since: stamp)
+  }
+
+  private mutating func reviseFollower(at place: Int, _ stamp: Stamp) {
+    var (lacksEntry, lacksCommit) = (false, false)
+    let (lastIndex, commit) = (servers[place].lastIndex, servers[place].commit)
+    if let leader, follows(place) {
+      lacksEntry = servers[place].lacksEntry(of: servers[leader])
+      lacksCommit = servers[place].lacksCommit(of: servers[leader])
+      servers[place].wait(.copyFromAnyLeader, at: lacksEntry ? lastIndex : nil, since: stamp)
+    }
+    servers[place].wait(.copy, at: lacksEntry ? lastIndex : nil, since: stamp)
+    servers[place].wait(.learn, at: lacksCommit ? commit : nil, since: stamp)
+  }
+
+  private mutating func reviseCommit(_ stamp: Stamp) {
+    // A joint configuration needs two majorities, so one of them makes no commit due.
+    let isDue = !isJoint && servers.indices.count { isHolder($0) } >= quorum
+    let commit = isDue ? leader.flatMap { servers[$0].commit } : nil
+    for place in servers.indices {
+      let waits = commit != nil && (place == leader || isHolder(place))
+      servers[place].wait(.commit, at: waits ? commit : nil, since: stamp)
+    }
+  }
+
+  /// Whether a server counts toward the quorum of an entry that is not yet committed.
+  func isHolder(_ place: Int) -> Bool {
+    guard let leader, servers[place].isVoter, place == leader || follows(place) else { return false }
+    return servers[place].holdsUncommittedEntry(of: servers[leader])
+  }
+
+  private mutating func note(_ state: VolatileState, _ stamp: Stamp, _ symbols: TraceSymbols) {
+    for progress in state.progress {
+      guard let place = place(of: progress.follower, symbols) else { continue }
+      servers[place].progress = progress
+      if let nextIndex = progress.nextIndex.value { note(nextIndex: nextIndex, of: place, stamp) }
+    }
+  }
+
+  /// A leader that goes back in its log makes progress, although the follower stands still.
+  private mutating func note(nextIndex: LogIndex, of place: Int, _ stamp: Stamp) {
+    guard let i = servers[place].waits.firstIndex(where: { $0.kind == .copy }),
+      servers[place].waits[i].backsOff(to: nextIndex)
+    else { return }
+    renewCopy(at: place, stamp)
+  }
+
+  private mutating func renewCopy(at place: Int, _ stamp: Stamp) {
+    let ownLine = servers[place].latest?.position
+    for i in servers[place].waits.indices where servers[place].waits[i].kind.value == .log {
+      servers[place].waits[i] = servers[place].waits[i].renewed(at: stamp, ownLine: ownLine)
+    }
+  }
+
+  /// A candidate's requests name the voters that have no lines.
+  private mutating func note(sent message: Message, _ symbols: TraceSymbols) {
+    guard message.body.type == .requestVoteRequest, let voter = message.destination.value else { return }
+    _ = place(of: voter, symbols)
+  }
+
+  private mutating func note(
+    received message: Message, by receiver: Int, _ stamp: Stamp, _ symbols: TraceSymbols
+  ) {
+    let isOfOwnTerm = message.term.value == servers[receiver].term
+    switch message.body {
+    case .requestVoteResponse: elections.note(reply: message, to: servers[receiver])
+    case .appendEntriesRequest(let request) where isOfOwnTerm:
+      if let previous = request.prevLogIndex.value { note(nextIndex: previous.next, of: receiver, stamp) }
+    case .installSnapshotRequest(let request) where isOfOwnTerm:
+      if request.isDone == .known(false) { renewCopy(at: receiver, stamp) }
+    case .appendEntriesResponse, .installSnapshotResponse:
+      showsReplies = true
+      guard receiver == leader, isOfOwnTerm, let sender = place(of: message.source, symbols) else { return }
+      for i in servers[sender].waits.indices { servers[sender].waits[i].replies += 1 }
+    default: break
+    }
+  }
+}

@@ -1,0 +1,223 @@
+import TraceCore
+import TraceEvidence
+
+/// Judges the steps that are due when a run ends.
+///
+/// A server is stuck if it has taken 10 further steps, over 0.5 s if the lines have timestamps. A silent or campaigning one may
+/// be down or cut off. If the trace shows replies, as many must have reached the leader.
+struct RunEnd {
+  /// The steps of a wait that show its value standing still.
+  struct Evidence {
+    var count = 0
+    /// Nil without timestamps.
+    var length: Duration?
+    var last: SourcePosition?
+  }
+
+  static let patience = 10
+  /// Events without timestamps may all be in flight at once, and each change of leader costs a follower a few steps.
+  private static let caution = 3
+
+  let steps: DueSteps
+  private let test: TestNotes
+  private let repetitions: [ServerID: [SourcePosition]]
+
+  var servers: [Standing] { steps.servers }
+
+  init(_ steps: DueSteps, _ test: TestNotes, repetitions: [ServerID: [SourcePosition]]) {
+    (self.steps, self.test, self.repetitions) = (steps, test, repetitions)
+  }
+
+  /// The first step for which servers have waited too long, once for each of them.
+  var lastingStalls: [ProgressFailure] {
+    if hasLastingElections, let stall = electionStall { return [stall] }
+    let kinds: [Wait.Kind] = [.copy, .commit, .learn, .apply]
+    return kinds.map { lastingStalls(at: $0) }.first { !$0.isEmpty } ?? []
+  }
+
+  func lastingStalls(at kind: Wait.Kind) -> [ProgressFailure] {
+    stalls(waiting(for: kind).compactMap { place, wait in lastingWait(wait, at: place).map { (place, $0) } })
+  }
+
+  /// The first step that is due at all, which is the probable cause of a failed test.
+  var probableStalls: [ProgressFailure] {
+    var found = hasWorkingLeader ? [] : electionStall.asList
+    // A follower that takes no step may be down, which does not keep a quorum from going on.
+    let copies = waiting(for: .copy).filter { isCurrent($0.wait, at: $0.place) }
+    let liveCopies = copies.filter { evidence(of: $0.wait, at: $0.place).count > 0 }
+    let later = [Wait.Kind.commit, .learn, .apply].map { kind in
+      waiting(for: kind).filter { isCurrent($0.wait, at: $0.place) }
+    }
+    let isCopyFirst = !liveCopies.isEmpty || !hasQuorumWithAllEntries
+    let order = isCopyFirst ? [liveCopies, copies] + later : later + [copies]
+    if found.isEmpty { found = stalls(order.first { !$0.isEmpty } ?? []) }
+    for i in found.indices { found[i].isProbable = true }
+    return found
+  }
+
+  // MARK: - Who waits
+
+  /// Whether a server runs at the end; a tester may stop all of them as it cleans up.
+  private func isRunning(_ place: Int) -> Bool {
+    !servers[place].isDown || servers.allSatisfy { $0.isDown || $0.latest == nil }
+  }
+
+  /// Whether the tester lets a server talk to the leader; it may cut all links as it cleans up.
+  private func reachesLeader(_ place: Int) -> Bool {
+    guard let leader = steps.leader, isRunning(leader) else { return false }
+    let (own, other, all) = (servers[place].server, servers[leader].server, servers.map(\.server))
+    guard all.contains(where: { test.reachesMajority($0, of: all) }) else { return true }
+    if place == leader { return test.reachesMajority(own, of: all) }
+    return test.cutLinks.isDisjoint(with: [
+      TestNotes.Link(from: own, to: other), TestNotes.Link(from: other, to: own),
+    ])
+  }
+
+  private func waiting(for kind: Wait.Kind) -> [(place: Int, wait: Wait)] {
+    guard !steps.isTooLarge else { return [] }
+    return servers.indices.compactMap { place in
+      guard let wait = servers[place].wait(kind), isRunning(place) else { return nil }
+      guard kind != .commit || place == steps.leader else { return nil }
+      return kind == .apply || reachesLeader(place) ? (place, wait) : nil
+    }
+  }
+
+  private var hasWorkingLeader: Bool {
+    guard let leader = steps.leader, isRunning(leader) else { return false }
+    let deserters = servers.count { $0.isVoter && $0.term > servers[leader].term }
+    return deserters < steps.quorum
+  }
+
+  private var hasQuorumWithAllEntries: Bool {
+    let followers = servers.indices.count { steps.follows($0) && servers[$0].wait(.copy) == nil }
+    return followers + 1 >= steps.quorum
+  }
+
+  // MARK: - How long
+
+  /// Whether a change of the value would have had a line of its own.
+  private func isLogged(_ wait: Wait, at place: Int) -> Bool {
+    let logged = place == steps.leader ? steps.loggedByLeaders : steps.loggedByFollowers
+    guard logged.contains(wait.kind.value) else { return false }
+    // An entry that no server applies may be a no-op that is kept from the state machine.
+    let committed = servers[place].commit ?? .zero
+    return wait.kind != .apply
+      || servers.contains { $0.applied.map { $0 > wait.index && $0 <= committed } ?? false }
+  }
+
+  /// Whether the value is known to stand still when the run ends.
+  private func isCurrent(_ wait: Wait, at place: Int) -> Bool {
+    if isLogged(wait, at: place) || evidence(of: wait, at: place).count > 0 { return true }
+    // A program that prints only in its handlers shows an entry as applied one step later.
+    return servers[place].shown.contains(wait.kind.value) && (wait.kind != .apply || steps.showsApplying)
+  }
+
+  /// - Parameter countsAll: whether to count also the steps that do not show the value.
+  func evidence(of wait: Wait, at place: Int, countsAll: Bool = false) -> Evidence {
+    let events = countsAll || isLogged(wait, at: place) ? wait.steps : wait.shownSteps
+    var repeated: [SourcePosition] = []
+    if countsAll || servers[place].shown.contains(wait.kind.value) {
+      repeated = repetitions[servers[place].server, default: []].filter { wait.precedes($0) }
+    }
+    let stamps =
+      (events.map { [$0.first, $0.last] } ?? [])
+      + repeated.map { Stamp(position: $0, time: Observed($0.time)) }
+    guard let first = stamps.min(by: { $0.position < $1.position }),
+      let last = stamps.max(by: { $0.position < $1.position })
+    else { return Evidence() }
+    // Another file may have another clock.
+    let begin = wait.since.position.file == last.position.file ? wait.since : first
+    let isTimed = begin.time.isKnown && last.time.isKnown
+    return Evidence(
+      count: (events?.count ?? 0) + repeated.count,
+      length: isTimed ? begin.bounds(to: last).least ?? .zero : nil,
+      last: last.position)
+  }
+
+  /// - Parameter factor: how many times the usual number of steps is needed.
+  private func isLasting(_ evidence: Evidence, factor: Int = 1) -> Bool {
+    guard let length = evidence.length else {
+      return evidence.count >= Self.patience * factor * (steps.isPrinted ? 1 : Self.caution)
+    }
+    return evidence.count >= Self.patience * factor && length >= Thresholds.stall
+  }
+
+  /// Whether a follower has kept exchanging messages with its leader, as far as the trace can tell.
+  private func keepsFollowing(_ wait: Wait, at place: Int, factor: Int = 1) -> Bool {
+    let evidence = evidence(of: wait, at: place, countsAll: wait.kind == .commit)
+    let replyMinimum = Self.patience * factor * (evidence.length == nil ? Self.caution : 1)
+    return isLasting(evidence, factor: factor) && (!steps.showsReplies || wait.replies >= replyMinimum)
+  }
+
+  /// The wait that shows a server stuck; nil if it may only be late.
+  private func lastingWait(_ wait: Wait, at place: Int) -> Wait? {
+    switch wait.kind {
+    case .copy, .copyFromAnyLeader:
+      guard isKnownToFollow(wait, at: place) else { return nil }
+      if keepsFollowing(wait, at: place) { return wait }
+      guard let whole = servers[place].wait(.copyFromAnyLeader) else { return nil }
+      let isAlive = evidence(of: wait, at: place).count > 0
+      return isAlive && keepsFollowing(whole, at: place, factor: Self.caution) ? whole : nil
+    case .commit: return isCommitOverdue(wait, at: place) ? wait : nil
+    case .learn: return keepsFollowing(wait, at: place) ? wait : nil
+    case .apply: return isApplyOverdue(wait, at: place) ? wait : nil
+    }
+  }
+
+  /// Whether a follower's steps are known to follow the leader's entry, which separate files without timestamps leave open.
+  private func isKnownToFollow(_ wait: Wait, at place: Int) -> Bool {
+    guard let leader = steps.leader, let own = servers[place].latest, let other = servers[leader].latest
+    else {
+      return false
+    }
+    let isOrdered = own.position.file == other.position.file || own.time.isKnown && other.time.isKnown
+    return isOrdered || wait.index < servers[leader].indexAtChange ?? .zero
+  }
+
+  /// A leader takes a step for each of its followers in one round of heartbeats.
+  private var stepsPerRound: Int { max(servers.count - 1, 1) }
+
+  /// Whether the leader's matchIndex shows a quorum for an uncommitted entry; nil if it is not printed.
+  var isQuorumMatched: Bool? {
+    let followers = servers.indices.filter { $0 != steps.leader && steps.isHolder($0) }
+    let matches = followers.compactMap { place in
+      servers[place].progress?.matchIndex.value.map { $0 >= servers[place].lastIndex ?? .zero }
+    }
+    return matches.isEmpty ? nil : matches.count { $0 } + 1 >= steps.quorum
+  }
+
+  /// A leader may have been cut off before the acknowledgements arrived, unless it has them or its followers still hear it.
+  private func isCommitOverdue(_ wait: Wait, at place: Int) -> Bool {
+    let own = evidence(of: wait, at: place)
+    if isQuorumMatched == true, isLasting(own, factor: stepsPerRound) { return true }
+    let followers = servers.indices.count { other in
+      other != place && servers[other].wait(.commit).map { keepsFollowing($0, at: other) } == true
+    }
+    return isLasting(own) && followers + 1 >= steps.quorum
+  }
+
+  /// Applying needs no network, so time alone decides; without timestamps, the lags that the run has repaired are the measure.
+  private func isApplyOverdue(_ wait: Wait, at place: Int) -> Bool {
+    let evidence = evidence(of: wait, at: place)
+    if let length = evidence.length { return length >= Thresholds.step }
+    let factor = servers[place].role == .leader ? stepsPerRound : 1
+    return isLasting(evidence, factor: factor) && evidence.count > 2 * steps.longestApplyLag
+  }
+
+  /// Whether elections keep failing among servers that reach each other, or all campaign and none has ever won.
+  private var hasLastingElections: Bool {
+    let elections = steps.elections
+    let contested = elections.ledTerm == .zero ? elections.count(contestedBy: steps.quorum) : 0
+    let count = max(elections.count(reaching: steps.quorum), steps.isPrinted ? contested : 0)
+    return !steps.isTooLarge && isLasting(Evidence(count: count, length: elections.lines?.length))
+  }
+}
+
+extension Wait {
+  /// Whether a line of the waiting server comes after the one from which the step is due.
+  fileprivate func precedes(_ line: SourcePosition) -> Bool {
+    if line.file == since.position.file { return line > since.position }
+    if let time = line.time, let begin = since.time.value { return time > begin }
+    return ownLine.map { line > $0 } ?? true
+  }
+}

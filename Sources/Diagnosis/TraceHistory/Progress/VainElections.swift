@@ -1,0 +1,70 @@
+import TraceCore
+import TraceEvidence
+
+/// The latest terms since the last one that had a leader.
+///
+/// Servers that are cut off from each other also keep entering new terms, so a term counts only if a quorum took part in it.
+struct VainElections {
+  /// What the servers did in one term.
+  private struct Round {
+    var candidates: Set<ServerID> = []
+    /// The servers that learned of the term from another, with their votes.
+    var followers: [ServerID: ServerID?] = [:]
+    /// The servers whose replies reached each candidate in time.
+    var replies: [ServerID: Set<ServerID>] = [:]
+
+    func hasReached(_ quorum: Int, showsReplies: Bool) -> Bool {
+      let needed = max(quorum - 1, 1)
+      if showsReplies { return replies.values.contains { $0.count >= needed } }
+      let votes = followers.filter { !candidates.contains($0.key) }.map(\.value)
+      // Even if the candidates share the followers evenly, one of them has reached enough.
+      if votes.count > max(candidates.count, 1) * (needed - 1) { return true }
+      return candidates.contains { candidate in votes.count { $0 == candidate } >= needed }
+    }
+  }
+
+  private static let roundMaximum = 128
+
+  /// The latest term that had a leader.
+  private(set) var ledTerm = Term.zero
+  /// The first and the latest line in a later term.
+  private(set) var lines: Repetition?
+  private var rounds: [Term: Round] = [:]
+  private var showsReplies = false
+
+  var candidates: Set<ServerID> { Set(rounds.values.flatMap(\.candidates)) }
+
+  mutating func noteLeader(in term: Term) {
+    guard term > ledTerm else { return }
+    ledTerm = term
+    rounds = rounds.filter { $0.key > term }
+    lines = nil
+  }
+
+  /// Takes in a server's new term, role or vote.
+  mutating func note(_ standing: Standing, _ stamp: Stamp) {
+    guard standing.term > ledTerm else { return }
+    lines.addOrBegin(stamp)
+    if standing.role == .candidate {
+      rounds[standing.term, default: Round()].candidates.insert(standing.server)
+    } else if standing.role == .follower {
+      rounds[standing.term, default: Round()].followers.updateValue(standing.vote, forKey: standing.server)
+    }
+    if rounds.count > Self.roundMaximum, let oldest = rounds.keys.min() { rounds[oldest] = nil }
+  }
+
+  /// Takes in a reply to a vote request that a server receives.
+  mutating func note(reply: Message, to standing: Standing) {
+    showsReplies = true
+    guard reply.term.value == standing.term, standing.role == .candidate else { return }
+    rounds[standing.term]?.replies[standing.server, default: []].insert(reply.source)
+  }
+
+  /// The number of terms in which a candidate reached a quorum.
+  func count(reaching quorum: Int) -> Int {
+    rounds.values.count { $0.hasReached(quorum, showsReplies: showsReplies) }
+  }
+
+  /// The number of terms in which a quorum campaigned.
+  func count(contestedBy quorum: Int) -> Int { rounds.values.count { $0.candidates.count >= max(quorum, 2) } }
+}

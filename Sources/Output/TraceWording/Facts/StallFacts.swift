@@ -1,0 +1,107 @@
+import RaftTraceChecker
+import TraceFormat
+
+/// The words for the first of the five steps that is due when a run ends.
+extension ProgressFailure {
+  private var shown: LogIndex { indices.first ?? .zero }
+  private var due: LogIndex { indices.last ?? .zero }
+
+  /// What follows "safe, but" in the first line of a report; nil if the run recovered.
+  func stall(_ words: StatisticsSentences) -> String? {
+    guard lastsToEnd else { return nil }
+    let probably = isProbable ? "probably " : ""
+    let stuck = "\(words.name(server)) is \(probably)stuck"
+    return switch kind {
+    case .noLeaderElected: "no leader is elected"
+    case .entryNotCopied where waiting.count > 1: "\(words.few(waiting)) are \(probably)stuck"
+    case .entryNotCopied: shown == .zero ? "\(stuck) with an empty log" : "\(stuck) at entry \(shown)"
+    case .entryNotCommitted, .commitNotLearned, .commitStalled, .commitIgnored:
+      "\(stuck) at commit index \(shown)"
+    case .applyStalled, .entryNotApplied: "\(stuck) at applied index \(shown)"
+    case .nextIndexStuck, .slowBackoff, .snapshotRepeated, .entriesNotSent:
+      "\(words.name(peer ?? server)) does not catch up"
+    default: "a step that is due does not happen"
+    }
+  }
+
+  /// How long the server has gone on without the step, with a leading blank.
+  private func persistence(_ words: StatisticsSentences) -> String {
+    guard count > 0 else { return " to the end" }
+    let length = duration.flatMap { $0 > .zero ? " in \(words.duration($0))" : nil } ?? ""
+    return " for at least \(words.count(count, "more step"))\(length)"
+  }
+
+  func sentenceAboutElections(_ words: StatisticsSentences) -> String {
+    let terms = count == 1 ? "term \(term)" : "\(words.grouped(count)) terms, up to term \(term)"
+    let campaign = waiting.count == 1 ? "campaigns" : "campaign"
+    let idle = peer.map { " \(words.name($0)) has a more up-to-date log, but never campaigns." } ?? ""
+    return "From this line on, \(words.few(waiting)) \(campaign), but no server wins in \(terms).\(idle)"
+  }
+
+  func sentenceAboutCopy(_ words: StatisticsSentences) -> String {
+    let (who, leader) = (words.name(server), words.name(peer ?? server))
+    // The terms matter only if the logs conflict, or may.
+    let showsTerms = logs.count == 2 && shown != .zero && logs[0].term != logs[1].term
+    let terms = showsTerms ? logs.map { " (term \($0.term))" } : ["", ""]
+    let place = shown == .zero ? "empty" : "at entry \(shown)\(terms[0])"
+    return
+      "From this line on, \(who) lacks entries of its leader. Its log stays \(place)\(persistence(words)), while that of \(leader), "
+      + "which leads term \(term), reaches entry \(due)\(terms[1])."
+      + (nextIndex.map { " The leader's nextIndex for it is \($0)." } ?? "")
+  }
+
+  func sentenceAboutCommit(_ words: StatisticsSentences) -> String {
+    let matches =
+      switch isQuorumMatched {
+      case true?: " Its matchIndex shows that quorum."
+      case false?: " Its matchIndex does not show that quorum."
+      case nil: ""
+      }
+    let have = voters.count == 1 ? "has" : "have"
+    return
+      "From this line on, a quorum has an uncommitted entry of term \(term). \(words.names(voters)) \(have) entry \(due), "
+      + "but the leader's commit index stays at \(shown)\(persistence(words)).\(matches)"
+  }
+
+  func sentenceAboutLearning(_ words: StatisticsSentences) -> String {
+    let (who, leader) = (words.name(server), words.name(peer ?? server))
+    let copy = peerLastIndex == nil ? "" : ", which \(who) has"
+    return
+      "From this line on, the commit index of \(who) is behind its leader's. It stays at \(shown)\(persistence(words)), "
+      + "although \(leader) has committed entry \(due)\(copy)."
+  }
+
+  var hintAboutElections: String {
+    guard peer == nil else {
+      return
+        "Check that the election timer is reset only by the leader's requests and by granting a vote, and not by every RequestVote."
+    }
+    return
+      "Unless the test separates these servers, check that votedFor is cleared in a new term, how logs are compared and votes counted, and that each election draws a new timeout."
+  }
+
+  var hintAboutCopy: String {
+    guard let nextIndex, nextIndex > shown.next else {
+      return
+        "Unless the test stops this server or cuts it off, check that the leader lowers nextIndex after a rejected AppendEntries. Then check the follower's consistency check, and that compacted entries are sent as a snapshot."
+    }
+    return
+      "The leader's requests begin beyond the end of this log. Unless the test drops the replies, check that the leader lowers nextIndex after a rejected AppendEntries."
+  }
+
+  var hintAboutCommit: String {
+    switch isQuorumMatched {
+    case true?:
+      "Check that the leader recounts after each successful AppendEntries, counts itself, and needs no more than a majority."
+    case false?:
+      "Unless the test drops the replies, check that each successful AppendEntries raises matchIndex."
+    case nil:
+      "Unless the test drops the replies, check that each successful AppendEntries raises matchIndex, and that the leader then recounts and counts itself."
+    }
+  }
+
+  var hintAboutLearning: String {
+    "Unless the test stops this server or cuts it off, check that heartbeats carry leaderCommit, and that a follower uses it even if a request has no entries."
+      + (peerLastIndex == nil ? " No line shows its log, so it may instead lack the entry." : "")
+  }
+}

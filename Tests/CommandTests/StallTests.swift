@@ -1,0 +1,203 @@
+import RaftTraceTestSupport
+import Testing
+
+@Suite("The first step that is due when a run ends is named, and only if it does not happen", .long)
+struct StallTests {
+  private static func state(
+    _ node: String, _ role: String, term: Int = 1, vote: String = "a", log: [Int], commit: Int,
+    applied: Int? = nil
+  ) -> String {
+    "node=\(node) term=\(term) role=\(role) voted_for=\(vote) commit_index=\(commit) "
+      + "last_applied=\(applied ?? commit) log=[\(log.map(String.init).joined(separator: ","))]\n"
+  }
+
+  private static func leader(log: Int, commit: Int, applied: Int? = nil) -> String {
+    state("a", "leader", log: Array(repeating: 1, count: log), commit: commit, applied: applied)
+  }
+
+  private static func follower(_ node: String, log: Int, commit: Int, applied: Int? = nil) -> String {
+    state(node, "follower", log: Array(repeating: 1, count: log), commit: commit, applied: applied)
+  }
+
+  private static func rounds(_ count: Int, _ lines: String...) -> String {
+    String(repeating: lines.joined(), count: count)
+  }
+
+  /// In these 10 lines, a is elected and all commit entry 1.
+  private static let opening = [
+    state("a", "candidate", log: [], commit: 0), follower("b", log: 0, commit: 0),
+    follower("c", log: 0, commit: 0), leader(log: 0, commit: 0), leader(log: 1, commit: 0),
+    follower("b", log: 1, commit: 0), follower("c", log: 1, commit: 0), leader(log: 1, commit: 1),
+    follower("b", log: 1, commit: 1), follower("c", log: 1, commit: 1),
+  ].joined()
+
+  /// From line 11 on, a and b commit entry 2 without c.
+  private static let withoutC = [
+    opening, leader(log: 2, commit: 1), follower("b", log: 2, commit: 1), leader(log: 2, commit: 2),
+    follower("b", log: 2, commit: 2),
+  ].joined()
+
+  /// From line 11 on, all get entry 2.
+  private static let copied = [
+    opening, leader(log: 2, commit: 1), follower("b", log: 2, commit: 1), follower("c", log: 2, commit: 1),
+  ].joined()
+
+  private static let committed = [copied, leader(log: 2, commit: 2), follower("b", log: 2, commit: 2)]
+    .joined()
+
+  private func check(_ text: String, _ options: String = "") throws -> (status: Int32, text: String) {
+    let sandbox = try Sandbox()
+    try sandbox.write(text, to: "run.log")
+    let outcome = try sandbox.run("raft-trace check \(options) run.log")
+    return (outcome.status, outcome.output.split(whereSeparator: \.isWhitespace).joined(separator: " "))
+  }
+
+  private func expectStall(_ text: String, _ phrases: String...) throws {
+    let report = try check(text)
+    #expect(report.status == 0 && report.text.hasPrefix("CONFORMS – safe, but "), "\(report.text)")
+    for phrase in phrases { #expect(report.text.contains(phrase), "\(phrase) is not in \(report.text)") }
+    #expect(try check(text, "--fail-on step").status == 1)
+  }
+
+  private func expectNoStall(_ text: String) throws {
+    let report = try check(text, "--fail-on step")
+    #expect(report.status == 0 && !report.text.contains("safe, but"), "\(report.text)")
+  }
+
+  @Test("A follower that keeps taking steps without the leader's entry")
+  func copy() throws {
+    let idle = Self.follower("c", log: 1, commit: 1)
+    try expectStall(
+      Self.withoutC + Self.rounds(12, idle), "c is stuck at entry 1", "> run.log:11", "lowers nextIndex")
+    try expectNoStall(Self.withoutC + Self.rounds(3, idle))
+    try expectNoStall(Self.withoutC + Self.rounds(40, idle) + Self.follower("c", log: 2, commit: 2))
+  }
+
+  @Test("The steps before the entry existed do not count")
+  func earlierSteps() throws {
+    let idle = Self.rounds(200, Self.leader(log: 1, commit: 1), Self.follower("c", log: 1, commit: 1))
+    try expectNoStall(Self.opening + idle + Self.leader(log: 2, commit: 1))
+  }
+
+  @Test("A silent or campaigning server may be cut off")
+  func cutOff() throws {
+    let others = Self.rounds(40, Self.leader(log: 2, commit: 2), Self.follower("b", log: 2, commit: 2))
+    let campaigns = (2...30).map { Self.state("c", "candidate", term: $0, vote: "c", log: [1], commit: 1) }
+    try expectNoStall(Self.withoutC + others)
+    try expectNoStall(Self.withoutC + others + campaigns.joined())
+  }
+
+  @Test("A leader that does not commit, unless its followers have fallen silent")
+  func commit() throws {
+    let (leader, follower) = (Self.leader(log: 2, commit: 1), Self.follower("b", log: 2, commit: 1))
+    try expectStall(
+      Self.copied + Self.rounds(12, leader, follower), "a is stuck at commit index 1", "> run.log:12",
+      "matchIndex")
+    try expectNoStall(Self.copied + Self.rounds(40, leader))
+  }
+
+  @Test("A follower that does not learn of a commit")
+  func learn() throws {
+    try expectStall(
+      Self.committed + Self.rounds(12, Self.follower("c", log: 2, commit: 1)), "c is stuck at commit index 1",
+      "> run.log:14", "leaderCommit")
+  }
+
+  @Test("A state machine that stands still, unless it catches up")
+  func apply() throws {
+    let lag = Self.committed + Self.rounds(12, Self.follower("c", log: 2, commit: 2, applied: 1))
+    try expectStall(lag, "c is stuck at applied index 1", "wakes the code that applies")
+    try expectNoStall(lag + Self.follower("c", log: 2, commit: 2))
+  }
+
+  @Test("Elections that fail among servers that hear each other, but not among separated ones")
+  func elect() throws {
+    let heard = (2...14).flatMap { term in
+      [
+        Self.state("c", "candidate", term: term, vote: "c", log: [1], commit: 1),
+        Self.state("b", "follower", term: term, vote: "none", log: [1, 1], commit: 2),
+      ]
+    }
+    try expectStall(
+      Self.withoutC + heard.joined(), "no leader is elected", "b has a more up-to-date log", "election timer")
+    let alone = (2...30).flatMap { term in
+      ["b", "c"].map { Self.state($0, "candidate", term: term, vote: $0, log: [1], commit: 1) }
+    }
+    try expectNoStall(Self.opening + alone.joined())
+  }
+
+  @Test(
+    "A failed test gets the first due step as its probable cause, and its reason is quoted",
+    arguments: [
+      "    config.go:590: no agreement\n--- FAIL: TestCatchUp (2.40s)\nFAIL",
+      "--- FAIL: TestCatchUp (2.40s)\n    config.go:590: no agreement\nFAIL",
+      "    a_test.go:9: \n        \tError:      \tno agreement\n--- FAIL: TestCatchUp (2.40s)",
+      "E       AssertionError: no agreement\nE       assert 1 == 2\nFAILED test_a.py::test_CatchUp - Assert...",
+      "FAIL: test_CatchUp (a.B.test_CatchUp)\n-------\nTraceback:\n  File \"a.py\"\nAssertionError: no agreement",
+      "ClusterTest > CatchUp() FAILED\n    org.opentest4j.AssertionFailedError: no agreement",
+      "[ERROR] A.CatchUp -- Time elapsed: 1.1 s <<< FAILURE!\njava.lang.AssertionError: no agreement",
+      "test CatchUp ... FAILED\nthread 'CatchUp' panicked at src/a.rs:1:2:\nno agreement\ntest result: FAILED.",
+      "thread 'CatchUp' panicked at 'no agreement', src/a.rs:1:2\nFAILED\ntest result: FAILED. 0 passed",
+      "  1 failing\n\n  1) cluster\n       CatchUp:\n     Error: no agreement\n      at a.js:1",
+      "a_test.cc:7: Failure\nno agreement\n[  FAILED  ] A.CatchUp (3 ms)\n[  FAILED  ] A.CatchUp",
+    ])
+  func failedTest(_ output: String) throws {
+    try expectStall(
+      Self.withoutC + output + "\n", "CatchUp", "no agreement”",
+      "The probable cause is that c does not catch up")
+  }
+
+  @Test("A test that fails for another reason is not blamed on a lag")
+  func otherFailure() throws {
+    let report = try check(Self.withoutC + "    a_test.go:9: too many RPCs\n--- FAIL: TestCount (1s)\n").text
+    #expect(report.contains("too many RPCs") && !report.contains("probable cause"), "\(report)")
+  }
+
+  @Test("A lag in a test that passed does not explain the failure of the next")
+  func otherTest() throws {
+    let passed = "=== RUN   TestA\n" + Self.withoutC + "--- PASS: TestA (1s)\n"
+    let report = try check(passed + "=== RUN   TestB\n" + Self.opening + "--- FAIL: TestB (1s)\n").text
+    #expect(report.contains("TestB failed") && !report.contains("catch up"), "\(report)")
+  }
+
+  @Test("With messages, a follower is stuck only if its replies reach the leader", arguments: [true, false])
+  func messages(arrive: Bool) throws {
+    func event(_ name: String, _ server: String, _ round: Int, _ rest: String) -> String {
+      #"{"event":"\#(name)","server":"\#(server)","time":\#(1_700_000_000 + round),\#(rest)}"# + "\n"
+    }
+    func state(_ role: String, commit: Int) -> String {
+      #""after":{"currentTerm":1,"role":"\#(role)","lastLogIndex":1,"lastLogTerm":1,"commitIndex":\#(commit)}"#
+    }
+    let request =
+      #""message":{"type":"AppendEntriesRequest","from":"a","to":"b","term":1,"prevLogIndex":1,"prevLogTerm":1,"entries":[]}"#
+    func reply(_ server: String) -> String {
+      #""message":{"type":"AppendEntriesResponse","from":"\#(server)","to":"a","term":1,"success":true}"#
+    }
+    let lines = (1...12).flatMap { round in
+      [
+        event("observed", "a", round, state("leader", commit: 1)),
+        event("messageReceived", "b", round, request),
+        event("observed", "b", round, state("follower", commit: 0)),
+        event("messageReceived", "a", round, reply(arrive ? "b" : "c")),
+      ]
+    }
+    let report = try check(lines.joined(), "--details").text
+    #expect(report.contains("b does not learn") == arrive, "\(report)")
+  }
+
+  @Test(
+    "What real programs printed",
+    arguments: [
+      ("lab-nobackoff", "server 1 does not catch up", "gives no reason"),
+      ("pyraft-live", "erver 1 does not catch up", "probabl"),
+      ("lab-stall", "one(76) failed to reach agreement", "gives no reason"),
+      ("lab-ok1", "CONFORMS", "heartbeat"), ("lab-ok2", "CONFORMS", "heartbeat"),
+      ("pyraft-ok1", "CONFORMS", "heartbeat"), ("pyraft-ok3", "CONFORMS", "heartbeat"),
+    ])
+  func programs(_ name: String, _ said: String, _ unsaid: String) throws {
+    let output = try Sandbox().run("raft-trace check Tests/Fixtures/Verdict/Programs/\(name).log.gz").output
+    let report = output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    #expect(report.contains(said) && !report.contains(unsaid), "\(report)")
+    #expect(!name.contains("-ok") || !report.contains("stuck"), "\(report)")
+  }
+}
