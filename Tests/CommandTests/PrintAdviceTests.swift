@@ -77,6 +77,13 @@ struct PrintAdviceTests {
     #expect(!outcome.words.contains("S1 T3") && !outcome.words.contains("--draft"), "\(outcome)")
   }
 
+  @Test("A promise that the lines cannot keep gets it")
+  func unusedPromise() throws {
+    let outcome = try check(Self.prefixed("INFO:root:"), "--trust-guess --every-step")
+    #expect(outcome.status == 2 && outcome.words.contains("For a verdict, add this Python"), "\(outcome)")
+    #expect(!outcome.words.contains("Print each"), "\(outcome)")
+  }
+
   @Test("A guess that can decide does not get it", arguments: ["", "--trust-guess"])
   func decided(_ options: String) throws {
     let twoLeaders = try check(Self.election + "S3 T1 became leader\n", options)

@@ -16,6 +16,6 @@ extension ReportText {
     let files = context.arguments ?? context.inputs.map(\.file)
     let canBeNamed = !context.inputs.map(\.file).contains(where: InputPath.isFromStandardInput)
     let command = ShellCommand(StatePrint.command, files: canBeNamed ? files : ["FILE"])
-    page.code(command.lines(width: width - TextPage.codeIndent, fileMaximum: options.fileMaximum))
+    page.command(command, after: "  ")
   }
 }

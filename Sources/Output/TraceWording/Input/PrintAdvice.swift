@@ -38,7 +38,7 @@ extension InputAccount {
   private var purposeOfPrint: String? {
     switch report.reservation {
     case nil: break
-    case .noLeaderGuessed?: return "For a verdict"
+    case .noLeaderGuessed?, .unusedPromise?: return "For a verdict"
     case .unreadElectionLines(_, _, let lines)?: return lines.firstCause == .truncated ? nil : "For a verdict"
     default: return nil
     }

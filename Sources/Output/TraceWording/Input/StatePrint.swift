@@ -8,7 +8,7 @@ package struct StatePrint {
   /// The name under which `explain` shows all of them.
   package static let topic = "printing"
   /// The words of the command that checks their output.
-  package static let command = ["raft-trace", "check", "--every-step"]
+  package static let command = ["raft-trace", "check", EveryStep.option]
 
   package let language: ProgramLanguage
 

@@ -44,7 +44,10 @@ struct ScreenFrame {
   /// The most detailed page that fits the height; quoted lines get half a screen more.
   func fitted(_ sections: (ScreenLimits) -> [TextPage]) -> TextPage {
     let height = whole.options.heightMaximum
-    let extra = context.symbols.run.quotations.isEmpty ? 0 : min(height / 2, .max - max(height, 0))
+    // The print to add takes the room of the leaders, but not that of a finding.
+    let yieldsToPrint = headline.story == nil && input.printAdvice != nil
+    let hasQuotations = !context.symbols.run.quotations.isEmpty && !yieldsToPrint
+    let extra = hasQuotations ? min(height / 2, .max - max(height, 0)) : 0
     return ScreenLimits.page(
       height: height + extra, width: whole.options.width,
       stages: isShort ? ScreenBudget.shortStages : ScreenBudget.stages, sections: sections)
