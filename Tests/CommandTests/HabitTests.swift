@@ -95,7 +95,8 @@ struct HabitTests {
     let once = "\(Self.beginning); b 1 follower - 0 [1] \(mark); b 1 follower - 1 [1]"
     try expectConforms(once, [""])
     try expect(
-      "\(once); c 1 follower - 0 [1] \(mark)", isSuspectedAt: 10, saying: ["lost at 2 of 2 restarts", "saved"])
+      "\(once); c 1 follower - 0 [1] \(mark)", isSuspectedAt: 10,
+      saying: ["lost at 2 of 2 restarts", "saved"])
     try expectConforms("\(once); c 1 follower a 0 [1] \(mark)", [""])
   }
 
@@ -103,7 +104,8 @@ struct HabitTests {
     let lost = """
       \(Self.beginning); b 0 follower - 0 [1]; b 1 follower - 1 [1]; c 0 follower - 0 [1]; c 1 follower - 1 [1]
       """
-    try expect(lost, isSuspectedAt: 10, saying: ["b probably lost term 1", "The term is lost at 2 of 2 restarts"])
+    try expect(
+      lost, isSuspectedAt: 10, saying: ["b probably lost term 1", "The term is lost at 2 of 2 restarts"])
   }
 
   @Test func aRestartMustNotLoseAnEntryThatItsServerHasCommitted() throws {

@@ -212,6 +212,10 @@ struct Minimize: Subcommand {
     {
       (trace, report) = (prefix, early)
     }
+    if report.findsViolation, let confirmed = trace.confirming(report) {
+      let again = confirmed.check(symbols: symbols)
+      if again.findsViolation { (trace, report) = (confirmed, again) }
+    }
     trace.isMinimized = source.files.indices.allSatisfy { source.producer(of: $0) == ResultTrace.producer }
     return (trace, report)
   }

@@ -7,24 +7,35 @@ struct StateRecording {
   private static let table = FormatTable()
 
   private(set) var lines: [String]
+  /// The number of the server of each line.
+  private(set) var servers: [Int]
   private let voterCount: Int
 
   /// All servers of the model must be voters throughout the run.
-  init(_ steps: [Step], of model: RaftModel) {
+  init(_ steps: [Step], of model: RaftModel, marksRestarts: Bool = true) {
     let initial = model.initialState
     voterCount = initial.serverCount
     lines = initial.allServers.map { Self.line(of: $0, initial[$0], restarts: false) }
+    servers = Array(0..<voterCount)
     for step in steps {
       guard let server = step.action.server else { continue }
-      lines.append(Self.line(of: server, step.after[server], restarts: step.action == .restart(server)))
+      let isMarked = marksRestarts && step.action == .restart(server)
+      lines.append(Self.line(of: server, step.after[server], restarts: isMarked))
+      servers.append(Int(server.rawValue))
     }
   }
 
   /// Checks the lines as `raft-trace check --complete --voters N` does.
   func check() throws -> CheckResult {
-    var reading = ReadingOptions(table: Self.table)
-    reading.assumesWholeLogs = true
-    reading.voters = DeclaredVoters("\(voterCount)")
+    try Self.check(lines) { reading in
+      reading.assumesWholeLogs = true
+      reading.voters = DeclaredVoters("\(voterCount)")
+    }
+  }
+
+  static func check(_ lines: [String], declare: (inout ReadingOptions) -> Void) throws -> CheckResult {
+    var reading = ReadingOptions(table: table)
+    declare(&reading)
     let source = ByteSource(bytes: Array(lines.map { $0 + "\n" }.joined().utf8), name: "states.jsonl")
     return try TraceChecker.check(sources: [source], options: CheckOptions(reading: reading))
   }

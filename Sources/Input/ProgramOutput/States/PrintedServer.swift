@@ -11,6 +11,8 @@ struct PrintedServer {
   private var highestCommit = 0
   private var highestApplied = 0
   private var lastIndex = LogIndex.zero
+  /// Whether its latest record has a lower term or commit index, which a repetition shows to be no late print.
+  private var hasJustFallen = false
   private var ballot = PrintedBallot()
   /// The number of elections and commits that the file had shown at its latest event.
   var decisionCount = 0
@@ -42,7 +44,7 @@ struct PrintedServer {
   }
 
   func isRepeated(by new: StateRecord) -> Bool {
-    record.role == new.role && record.fields.count == new.fields.count
+    !hasJustFallen && record.role == new.role && record.fields.count == new.fields.count
       && record[.commitIndex] == new[.commitIndex] && record.value(.log) == new.value(.log)
       && record.hasSameSupplements(as: new)
       && new.fields.allSatisfy {
@@ -75,6 +77,7 @@ struct PrintedServer {
     readCommit(new, states.numbering, &reading)
     readVote(new, states, names, campaigns, &reading)
     lastIndex = reading.observation.lastLogIndex.value ?? .zero
+    hasJustFallen = reading.needsRestart || printed[.commitIndex] ?? .max < record[.commitIndex] ?? .min
     record = printed
     return reading
   }

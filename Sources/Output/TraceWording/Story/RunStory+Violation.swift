@@ -8,7 +8,10 @@ extension RunStory {
   ) {
     let (sentences, explanation) = (words.sentences, words.explanation(of: story))
     func group(_ group: GroupID) -> String { " (group \(sentences.name(group)))" }
-    headline = explanation.headline + (report.groups > 1 ? group(story.group) : "")
+    let opening = story.falseCommit.map { step in
+      step.isCertain ? sentences.words(for: step).fault : sentences.words(for: step).probableFault
+    }
+    headline = (opening ?? explanation.headline) + (report.groups > 1 ? group(story.group) : "")
     rule = explanation.rule
     told = story.told
     steps = story.told.steps.map { Step($0, in: story, words) }
@@ -174,6 +177,12 @@ extension StatisticsSentences {
 extension ViolationStory {
   fileprivate var refutation: Refutation? { subject.refutation }
   fileprivate var clash: Clash? { subject.violation?.wordedClash }
+
+  /// A follower's wrong commit, for lack of which the violation would accuse a leader that has broken no rule.
+  fileprivate var falseCommit: FaultyStep? {
+    guard case .leaderLacksCommitted? = clash, case .commitsAhead? = traced?.fault else { return nil }
+    return traced
+  }
 
   fileprivate func breaks(_ rule: ReplayRequirement) -> Bool {
     refutation?.nearMisses.first?.requirement == rule

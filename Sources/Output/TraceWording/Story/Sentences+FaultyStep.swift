@@ -111,21 +111,24 @@ private struct FaultWords {
           + "So \(sentences.name(faulty.step.server)) helped to commit entry \(index) and to elect a leader that lacks it."
       )
     case .removesEntry(let own, _) where faulty.seemsRestarted:
-      ("lost \(entry(own))\(ownCommit)", "Its commit index was reset too, as in a restart.")
+      ("lost \(lostEntry(own))", "Its commit index was reset too, as in a restart.")
     case .removesEntry(let own, _) where faulty.losesOwnCommit:
-      ("dropped \(entry(own))\(ownCommit)", "No leader that lacks this entry was shown.")
+      ("dropped \(lostEntry(own))", "No leader that lacks this entry was shown.")
     case .removesEntry(let own, let leader):
       (
         "dropped \(entry(own)) without a conflict",
         leader.map { "Its leader \(name($0)) had the same entry." }
           ?? "No leader that lacks this entry was shown."
       )
+    case .forgetsEntry(let own) where faulty.losesOwnCommit:
+      (
+        "lost entry \(faulty.indices?.lowerBound ?? own.index) when it restarted",
+        "It had committed that entry."
+      )
     case .forgetsEntry(let own):
       (
         "lost entry \(own.index) when it restarted",
-        faulty.losesOwnCommit
-          ? "It had committed that entry."
-          : "It had to keep each entry that a leader may count toward a commit."
+        "It had to keep each entry that a leader may count toward a commit."
       )
     case .lacksEntry(let index):
       ("did not store entry \(index), or did not keep it", "It had acknowledged that entry.")
@@ -183,7 +186,11 @@ private struct FaultWords {
       ?? "It could then vote again in term \(term)."
   }
 
-  private var ownCommit: String { faulty.losesOwnCommit ? ", which it had committed" : "" }
+  /// Of a log that is known only by its end, an earlier entry may be the committed one.
+  private func lostEntry(_ own: LogPosition) -> String {
+    guard faulty.losesOwnCommit else { return entry(own) }
+    return "entry \(faulty.indices?.lowerBound ?? own.index), which it had committed"
+  }
 
   private func name(_ peer: ServerID) -> String { sentences.name(peer, from: faulty.step.server) }
 

@@ -24,6 +24,9 @@ extension CheckReport {
     faultySteps.first { $0.step.position == line && $0.group == group }
   }
 
+  /// The steps that the six rules have proven wrong, or to which damage is traced.
+  package var blamedSteps: [FaultyStep] { faultySteps + violations.compactMap(tracedCause) }
+
   /// The lines of the steps that are proven wrong, or that the report suspects.
   package var accusedLines: Set<SourcePosition> {
     let violating = violations.filter { !$0.isSymptom }.compactMap(\.firstUnexplained)

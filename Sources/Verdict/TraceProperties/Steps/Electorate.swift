@@ -55,7 +55,8 @@ struct Electorate: Sendable {
     guard assumptions.contains(.voters) else { return nil }
     let present = shown.filter { !joinsLater($0, than: place, in: record) }
     // An even number of servers may lack one that has no lines.
-    let count = assumptions.contains(.inference) && present.count > 2 ? present.count : present.count | 1
+    let showsAll = !assumptions.isDisjoint(with: [.inference, .ending])
+    let count = showsAll && present.count > 2 ? present.count : present.count | 1
     return present.count > 1 ? .count(count, among: present) : nil
   }
 

@@ -74,9 +74,15 @@ package struct FaultyStep: Hashable, Sendable {
     }
   }
 
+  /// A suspicion may cite the rule about restarts where no line marks one.
+  private var rule: RuleTable {
+    guard seemsRestarted, !needs.isEmpty else { return fault.rule }
+    return fault.rule == .voteIsKept ? .restartKeepsVote : .restartKeepsLog
+  }
+
   private var miss: NearMiss {
     func miss(_ expected: ReplayValue?, _ found: ReplayValue?) -> NearMiss {
-      NearMiss(of: fault.rule, expected: expected, found: found)
+      NearMiss(of: rule, expected: expected, found: found)
     }
     switch fault {
     case .forgetsVote(let candidate, _): return miss(.server(candidate), .server(nil))

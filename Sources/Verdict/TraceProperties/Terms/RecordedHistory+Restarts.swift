@@ -16,7 +16,7 @@ extension RecordedHistory {
 
   /// Whether one line that was printed late explains a state.
   ///
-  /// Such a line repeats an earlier state, and the next one goes on from the state before it. A killed process may also
+  /// Such a line repeats an earlier state once, and the next one goes on from the state before it. A killed process may also
   /// print among the first lines of the new one.
   func mayBeLatePrint(at index: Int) -> Bool {
     let state = states[index]
@@ -25,7 +25,8 @@ extension RecordedHistory {
     if past.suffix(Self.overlapLength).contains(where: { $0.deed == .starts && $0.term > .zero }) {
       return true
     }
-    guard past.contains(where: state.isPrintedLike) else { return false }
+    let isPrintedOnce = state.lastRank == state.rank
+    guard isPrintedOnce, past.contains(where: state.isPrintedLike) else { return false }
     let before = stateBeforeRestart(shownAt: index) ?? states[index - 1]
     guard let next = states[(index + 1)...].first(where: { $0.deed != .mayStart }) else { return true }
     let resumesVote = next.term > before.term || next.printedVote == before.printedVote
