@@ -54,7 +54,8 @@ struct DeviationReportTests {
     )
     let outcome = try sandbox.run("raft-trace check t.ndjson")
     #expect(outcome.status == 1 && outcome.output.hasPrefix("VIOLATES"))
-    #expect(outcome.output.contains("t.ndjson:10") && outcome.output.contains("Also seen: n1's "))
+    #expect(outcome.output.contains("t.ndjson:10"))
+    #expect(try sandbox.run("raft-trace check --details t.ndjson").output.contains("nextAboveMatch"))
     #expect(try sandbox.run("raft-trace minimize -o small.ndjson t.ndjson").status == 0)
     #expect(try sandbox.run("raft-trace check small.ndjson").output.contains("TermMonotonic"))
   }

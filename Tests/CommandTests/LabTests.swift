@@ -179,8 +179,8 @@ struct LabTests {
     )
     #expect(try sandbox.text(of: "small.ndjson").split(separator: "\n").count <= 73)
     // The damage needs two elections and a commit among five servers, each with its messages.
-    let check = try sandbox.run("raft-trace check small.ndjson")
-    #expect(check.status == 1 && check.output.contains("A committed entry is missing from a log."))
+    let check = try sandbox.run("raft-trace check --details small.ndjson")
+    #expect(check.status == 1 && check.words.contains("A committed entry is missing from a log."))
   }
 
   @Test("A simulator's random timers and faults are no missing step", arguments: [12, 24, 36, 48])

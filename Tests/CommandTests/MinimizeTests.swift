@@ -38,8 +38,9 @@ struct MinimizeTests {
   func first() throws {
     let sandbox = try Sandbox()
     let found = try sandbox.run("raft-trace check \(Self.trace)")
+    #expect(found.output.contains("\n> trace.ndjson:11 "))
     #expect(
-      found.output.contains("\n> trace.ndjson:11 ") && found.output.contains("Also violated: VoteDurable, "))
+      try sandbox.run("raft-trace check --details \(Self.trace)").output.contains("VIOLATES VoteDurable"))
     let outcome = try sandbox.run("raft-trace minimize \(Self.trace) -o small.ndjson")
     #expect(outcome.output.contains("\n> trace.ndjson:11 "))
     #expect(outcome.output.contains("\nDamage: A term has two leaders."))

@@ -27,6 +27,8 @@ struct SampleTests {
     let outcome = try Sandbox().run("raft-trace check \(files)")
     try #require(outcome.status == 1)
     Self.expectOneScreen(outcome.output)
+    let details = try Sandbox().run("raft-trace check --details \(files)").output
+    #expect(details.contains("\nRead "), "\(details)")
   }
 
   @Test(

@@ -172,8 +172,9 @@ struct SecretValueTests {
     #expect(alone.words.contains("password: [masked]") && !alone.output.contains("sesame"))
     try sandbox.write(run + others.joined(), to: "run")
     let report = try sandbox.run("raft-trace check run")
+    // The last paragraph says which lines were not read.
     #expect(
-      report.output.split(separator: "\nFields read")[0] == alone.output.split(separator: "\nFields read")[0])
+      report.output.split(separator: "\n\n").dropLast() == alone.output.split(separator: "\n\n").dropLast())
   }
 
   @Test("A server's name stays readable if it is also a password")

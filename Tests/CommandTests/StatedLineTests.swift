@@ -49,7 +49,8 @@ struct StatedLineTests {
   @Test func `The suggested option finds what the guess did not read`() throws {
     let lines = Self.election + "S0 T1 apply slot[2] = 55|S1 T1 apply slot[2] = 93"
     let outcome = try run("check --trust-guess", lines)
-    #expect(outcome.status == 2 && outcome.words.contains("Read as a vote: run.log:2"), "\(outcome)")
+    #expect(outcome.status == 2, "\(outcome)")
+    #expect(try run("check --trust-guess --details", lines).words.contains("Read as a vote: run.log:2"))
     let option = try #require(outcome.output.firstMatch(of: /--line\s+('[^']*')/)).1
     #expect(try run("check --line \(option)", lines).output.hasPrefix("VIOLATES StateMachineSafety"))
   }

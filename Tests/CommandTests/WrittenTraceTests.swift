@@ -48,10 +48,11 @@ struct WrittenTraceTests {
   }
 
   @Test func allowIsOfferedOnlyIfTheLogsWereChecked() throws {
-    let checked = try Sandbox().run("head -34 samples/figure-8/trace.ndjson | raft-trace check -")
+    let checked = try Sandbox().run("head -34 samples/figure-8/trace.ndjson | raft-trace check --details -")
     #expect(checked.output.contains("None is shown. If intended, use --allow"))
     let unchecked = try Sandbox().run(
-      #"head -12 samples/vote-forgotten/trace.ndjson | sed 's/,"commitIndex":0//' | raft-trace check -"#)
+      #"head -12 samples/vote-forgotten/trace.ndjson | sed 's/,"commitIndex":0//' | raft-trace check --details -"#
+    )
     #expect(unchecked.output.contains("Damage: Unknown") && !unchecked.output.contains("--allow"))
   }
 }
