@@ -57,7 +57,7 @@ struct StepCheck {
     }
     return SuspectedStep(
       faulty: step, deciding: .completeness, voters: record.servers, otherCount: 0,
-      isContradicted: goingBack != nil && !step.answers.isEmpty, isPrinted: false)
+      isContradicted: goingBack != nil && !step.answers.isEmpty)
   }
 
   /// A model's states are judged with its failure, and a server's log shows too few steps for one to be missed.

@@ -13,8 +13,6 @@ package struct SuspectedStep: Sendable {
 
   /// Whether lines contradict the step, so that the check is inconclusive; otherwise it lacks support, or may be a habit.
   package let isContradicted: Bool
-  /// Whether it is in a program's prints, which may lack a kind of step even if no line was lost.
-  package let isPrinted: Bool
 }
 
 /// What the six rules add to the verdict on one group.
@@ -76,7 +74,7 @@ struct StepFindings {
       suspected.append(
         SuspectedStep(
           faulty: step, deciding: deciding, voters: judge.electorate.shown, otherCount: open.count - 1,
-          isContradicted: isContradicted(step), isPrinted: judge.record.kinds.hasPrintedSteps))
+          isContradicted: isContradicted(step)))
     }
   }
 
