@@ -1,4 +1,4 @@
-package import TraceFormat
+import TraceFormat
 
 extension RecordedTrace {
   /// The trace with the withheld values on which a report's wrong steps rest as facts; nil if they rest on none.

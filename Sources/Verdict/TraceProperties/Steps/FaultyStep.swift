@@ -19,7 +19,7 @@ package struct FaultyStep: Hashable, Sendable {
   /// The undeclared assumptions without which the step may be right.
   package var needs: Assumptions = []
   /// The indices that the step adds, removes or commits.
-  var indices: ClosedRange<LogIndex>?
+  package internal(set) var indices: ClosedRange<LogIndex>?
   let place: TermRecord.Place
   package var answers: [Answer] = []
   /// Whether the server's volatile state is reset at this step, although no line marks a restart.
