@@ -50,7 +50,9 @@ struct SpelledStateTests {
     "me[#ID] state[#ROLE] term[#TERM] votedFor[#VOTE] commitIndex[#COMMIT] log#LOG",
     #"level=info msg="node #ID is #ROLE, current term: #TERM, voted for: #VOTE, commit index: #COMMIT, log: #LOG""#,
     "com.example.Node@1b6d3586[id=#ID,role=#ROLE,currentTerm=#TERM,votedFor=#VOTE,commitIndex=#COMMIT,log=#LOG]",
-    "Node #ID role=#ROLE term=#TERM votedFor=#VOTE commitIndex=#COMMIT log: #PAIRS",
+    "Node #ID is #ROLE in term #TERM, voted for #VOTE, commit index #COMMIT, log #LOG",
+    "<Node #ID #ROLE term=#TERM voted_for=#VOTE commit_index=#COMMIT log=#LOG>",
+    "2024/05/01 10:15:01 #ID #ROLE term=#TERM votedFor=#VOTE commitIndex=#COMMIT log=#LOG",
     "Server #ID state=#ROLE term=#TERM votedFor=#VOTE commitIndex=#COMMIT len(log)=#COUNT",
     "--- Node #ID ---\nState: #ROLE\nCurrent Term: #TERM\nVoted For: #VOTE\nCommit Index: #COMMIT\nLog: #LOG",
     "Node #ID state:\n  role: #ROLE\n  term: #TERM\n  voted_for: #VOTE\n  commit_index: #COMMIT\n  log: #LOG",
@@ -85,6 +87,12 @@ struct SpelledStateTests {
     let outcome = try check(all)
     #expect(outcome.words.contains("--field 'commit=committed up to'"), "\(outcome)")
     #expect(try check(all, "--field 'commit=committed up to'").status == 1)
+  }
+
+  @Test func `Entries without brackets around them are not taken for their first`() throws {
+    let form = "Node #ID role=#ROLE term=#TERM votedFor=#VOTE commitIndex=#COMMIT log: #PAIRS"
+    let outcome = try check(lines(form, isFaulty: false))
+    #expect(outcome.status == 2 && outcome.words.contains("“log” could not be read"), "\(outcome)")
   }
 
   @Test func `A damaged value in a sentence is not passed`() throws {

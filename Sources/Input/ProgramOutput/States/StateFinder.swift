@@ -59,6 +59,10 @@ final class StateFinder {
     var record = record(of: printed, in: 0)
     let hasRoleField = record.hasRole
     prefixes.completeServer(of: &record, from: printed)
+    if record.server == nil, let number = StatePrefixes.numberBeforeRole(in: printed) {
+      record.server = number
+      record.hasVagueServer = true
+    }
     if !hasRoleField {
       record.role = printed.roles.uniqued.sole
       record.labelCount = 0

@@ -22,6 +22,15 @@ struct StatePrefixes {
     record.hasVagueServer = !found.isLabelled
   }
 
+  /// The number in `2 Leader term=3`.
+  static func numberBeforeRole(in printed: PrintedRecord) -> String? {
+    let pair = zip(printed.prose, printed.prose.dropFirst()).first { $1.spelledRole != nil }
+    guard let number = pair?.0, number.bytes.count <= 2, number.bytes.allSatisfy(\.isDigit) else {
+      return nil
+    }
+    return number.text
+  }
+
   /// A role in a sentence may be another server's, so it counts only among labels.
   private static func role(in printed: PrintedRecord) -> Role? {
     let words = printed.prose.flatMap { $0.text.split { !$0.isLetter && !$0.isNumber } }

@@ -71,6 +71,8 @@ final class CSVEntries: EntryReader {
       let fields = best.titles.map(ExportField.titled)
       let texts = fields.indices.filter { fields[$0]?.isText == true || fields[$0]?.role == .body }
       guard let column = texts.min(by: { fields[$0]?.rank ?? 0 < fields[$1]?.rank ?? 0 }),
+        // A sentence about a state may end in `, log []`.
+        !best.titles[column].contains(where: { $0.is("[") }),
         best.titles.allSatisfy({
           $0.count <= Self.titleLengthMaximum && $0.first?.isDigit != true
             && !$0.contains(where: { $0.isOne(of: "={") })

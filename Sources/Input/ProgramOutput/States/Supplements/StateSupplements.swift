@@ -6,7 +6,8 @@ struct StateSupplements {
     var lists: [PrintedValue] = []
     var configuration: Configuration?
     var leads = false
-    /// The highest `matchIndex` of each follower in that term.
+    /// The highest term that the server has led, and the highest `matchIndex` of each follower in it.
+    var ledTerm = Term.zero
     var matches: [ServerID: LogIndex] = [:]
   }
 
@@ -24,13 +25,14 @@ struct StateSupplements {
     defer { latest[owner] = own }
     let leads = event.observation.role == .known(.leader)
     let keepsOffice = leads && own.leads && own.term == event.observation.currentTerm.value
-    if !keepsOffice { own.matches = [:] }
     own.term = event.observation.currentTerm.value
     own.leads = leads
     if let configuration = configuration(in: record, &own, keepsOffice: keepsOffice, states, names, &tally) {
       event.observation.configuration = .known(names.symbols.configuration(configuration))
     }
-    guard leads else { return }
+    guard leads, let term = own.term, term >= own.ledTerm else { return }
+    if term > own.ledTerm { own.matches = [:] }
+    own.ledTerm = term
     let progress = states.progress.followers(in: record, states, names).map {
       Self.consistent($0, lastIndex: event.observation.lastLogIndex.value, &own.matches)
     }

@@ -106,9 +106,11 @@ final class SentenceSplitter {
     return prose.text.lowercased()
   }
 
-  /// What stands between the brackets of `[Leader]` or `Node@1b6d[id=1]`.
+  /// What stands between the brackets of `[Leader]`, `Node@1b6d[id=1]` or `<Node 1 leader>`.
   private static func content(of prose: PrintedValue) -> PrintedValue? {
     let bytes = prose.bytes
+    let isInAngles = bytes.first?.is("<") == true && bytes.last?.is(">") == true
+    if isInAngles { return PrintedValue(bytes.dropFirst().dropLast()) }
     guard bytes.last?.isClosingBracket == true, let opening = bytes.firstIndex(where: \.isOpeningBracket)
     else {
       return nil
@@ -132,7 +134,7 @@ extension PrintedValue {
   }
 
   /// The role in `leader` or `State.LEADER`, but in no word that only a field of roles would explain.
-  var spelledRole: Role? {
+  package var spelledRole: Role? {
     guard 6...40 ~= bytes.count, bytes.first?.isLetter == true else { return nil }
     let word = text.lowercased()
     let isSpelled = word.hasSuffix("leader") || word.hasSuffix("follower") || word.hasSuffix("candidate")
