@@ -31,7 +31,12 @@ struct StateSupplementTests {
   ])
   func `A quorum of the printed voters draws no suspicion`(list: String) throws {
     let outcome = try run(Self.election { _ in list }, "check --complete")
-    #expect(outcome.status == 0 && !outcome.words.contains("quorum"), "\(outcome)")
+    #expect(outcome.status == 0 && !outcome.words.contains("without a quorum"), "\(outcome)")
+  }
+
+  @Test func `A server outside the printed voters does not put them in doubt`() throws {
+    let outcome = try run(Self.election { _ in "voters=[n1,n2,n3,n4]" }, "check --every-step")
+    #expect(outcome.status == 1 && outcome.words.contains("3 of 4 voters"), "\(outcome)")
   }
 
   @Test(arguments: ["voters=[n1,n2,n3,n4,n5]", "voters=[n1,n2,n3] outgoingVoters=[n3,n4,n5]"])
@@ -56,6 +61,8 @@ struct StateSupplementTests {
     let lines = Self.election { own in "peers=\((1...6).filter { $0 != own }.map { "n\($0)" })" }
     let guess = try run(lines, "check --complete --details")
     #expect(guess.status != 1 && guess.words.contains("add --field voters=peers"), "\(guess)")
+    let promised = try run(lines, "check --every-step")
+    #expect(promised.status == 2 && promised.words.contains("the voters are not certain"), "\(promised)")
     #expect(try run(lines, "check --complete --field voters=peers").status == 1)
     let converted = try run(lines, "convert --field voters=peers").output
     #expect(converted.contains(#""voters":["n1","n2","n3","n4","n5","n6"]"#), "\(converted)")
@@ -114,15 +121,15 @@ struct StateSupplementTests {
     ]
   }
 
-  @Test(arguments: [("1", "1", 0), ("1", "2", 1), ("1", "0", 0), ("0", "0", 0)])
+  @Test(arguments: [("1", "1", false), ("1", "2", true), ("1", "0", false), ("0", "0", false)])
   func `The first element of a compacted log has the snapshot's term`(
-    own: String, installed: String, status: Int
+    own: String, installed: String, isWrong: Bool
   )
     throws
   {
     let outcome = try run(Self.snapshots(own: own, installed: installed))
-    #expect(outcome.status == status, "\(outcome)")
-    #expect(outcome.output.contains("> run.log:5") == (status == 1), "\(outcome)")
+    #expect((outcome.status == 1) == isWrong, "\(outcome)")
+    #expect(outcome.output.contains("> run.log:5") == isWrong, "\(outcome)")
   }
 
   @Test func `A placeholder that keeps another term is pointed out, and not accused`() throws {

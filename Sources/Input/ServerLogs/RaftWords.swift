@@ -44,7 +44,7 @@ package enum RaftWords {
   package static func occur(in text: Span<UInt8>) -> Bool { contains(words, text, isWordStart: false) }
 
   /// Whether a message may show a server's term, role, vote or progress, or its start.
-  static func mayShowState(_ text: Span<UInt8>) -> Bool {
+  package static func mayShowState(_ text: Span<UInt8>) -> Bool {
     contains(stateWords, text, isWordStart: false) || hasShorthand(text)
   }
 

@@ -48,6 +48,9 @@ final class StateFinder {
 
   /// The line as a sentence; nil unless that gives one whole state.
   private func sentence(beside plain: PrintedRecord) -> StateRecord? {
+    guard !parser.lexicon.statements.isEmpty || RaftWords.mayShowState(plain.line.bytes.span) else {
+      return nil
+    }
     var printed = parser.record(inSentence: plain.line)
     let plainKeys = Set(plain.fields.map { ObjectIdentifier($0.key) })
     func isUnusual(_ field: PrintedRecord.Field) -> Bool {

@@ -20,6 +20,8 @@ extension ReportText {
     guard report.events > 0, !logs.isEmpty, !logs.contains(ByteSource.standardInputName) else {
       return .explain("guess")
     }
+    // The author of a program can change its prints.
+    if context.symbols.run.kind == .test { return .explain(StatePrint.topic) }
     return ShellCommand(["raft-trace", "formats", "--draft"], options: [], files: logs)
   }
 

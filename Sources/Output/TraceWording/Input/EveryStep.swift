@@ -58,11 +58,13 @@ extension UnusedPromise {
     case .unreadCommits: "no commit index was read, so commits were not checked"
     case .unreadSteps: "some steps were not understood, so quorums were not checked"
     case .uncountedCommits: "the commits could not be compared with the followers' logs"
+    case .guessedVoters: "the voters are not certain, so quorums were not checked"
     }
   }
 
   var remedy: String {
     switch self {
+    case .guessedVoters: "Print each server's voters, without any learners, as a field “voters”."
     case .unreadRoles: "Print each server's role with its term."
     case .unreadCommits: "Print each server's commit index whenever it changes."
     case .unreadSteps:

@@ -83,7 +83,7 @@ extension InputAccount {
         "\(Self.quoted($0)) is mostly 1 above the commit index, so it probably names the next entry to apply."
       },
       notes.guessedVotersKey.map {
-        "\(Self.quoted($0)) was taken for the voters, which proves nothing. If no learner is among them, add --field \(Self.argument("voters=\($0)"))"
+        "\(Self.quoted($0)) may not list just the voters, so quorums were not checked. If it does, add --field \(Self.argument("voters=\($0)"))"
       },
       notes.otherPlaceholderLine.map {
         "Possibly a wrong term in a snapshot: compaction changes an entry's term at \(file):\($0). To have such terms compared, print lastIncludedIndex and lastIncludedTerm."

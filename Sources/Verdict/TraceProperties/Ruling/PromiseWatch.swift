@@ -8,6 +8,8 @@ package enum UnusedPromise: Sendable {
   case unreadSteps
   /// Commits were read, but not what the other servers' logs held.
   case uncountedCommits
+  /// A printed list of servers may not be the voters.
+  case guessedVoters
 }
 
 /// Notes whether the lines show the roles and commits to which such a promise would apply.
@@ -49,7 +51,7 @@ struct PromiseWatch {
     // A native trace without entries has nothing to commit, but a print may have fields that were not understood.
     if !showsCommitIndex, showsEntries || isPrinted { return .unreadCommits }
     if symbols.run.promiseLimits.hasUnreadSteps { return .unreadSteps }
-    return uncounted
+    return symbols.run.guessesVoters ? .guessedVoters : uncounted
   }
 
   private mutating func note(commit index: LogIndex) {

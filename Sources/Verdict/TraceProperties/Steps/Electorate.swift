@@ -28,7 +28,8 @@ struct Electorate: Sendable {
     let members = Set(all.flatMap { $0.voters + $0.outgoingVoters + $0.learners }.map(symbols.canonical))
     let changesSilently = configurations.count > 1 && !record.kinds.hasConfigurationLines
     let lacksOne = changesSilently || !record.showsInitialConfiguration
-    isInDoubt = record.kinds.hasUnrecordedChange || lacksOne || !members.isSuperset(of: shown)
+    let hasStranger = shown.contains { !members.contains($0) && !record.printsConfigurations(of: $0) }
+    isInDoubt = record.kinds.hasUnrecordedChange || lacksOne || hasStranger
     if symbols.run.guessesVoters { isInDoubt = true }
     switch symbols.run.voters {
     case _ where !configurations.isEmpty: break
@@ -98,6 +99,12 @@ struct Electorate: Sendable {
 }
 
 extension TermRecord {
+  /// Whether each printed state of a server lists the voters, so that it is known to be none of them if it is missing.
+  fileprivate func printsConfigurations(of server: ServerID) -> Bool {
+    guard kinds.isFromPrints, let history = histories(of: server).sole else { return false }
+    return histories[history].states.allSatisfy { $0.statesConfiguration || $0.deed == .starts }
+  }
+
   /// False if lines show only changes, so that a server may use, or return to, the configuration before them.
   fileprivate var showsInitialConfiguration: Bool {
     histories.contains { history in

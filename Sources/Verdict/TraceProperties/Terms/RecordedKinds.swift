@@ -30,7 +30,7 @@ struct RecordedKinds: Sendable {
   private(set) var firstGap: UInt64?
   private var declaresEveryEvent = true
   private var declaresEveryLine = true
-  private var isFromPrints = false
+  private(set) var isFromPrints = false
   private var hasOwnVoteLines = false
   private var latestRank: UInt64 = 0
 

@@ -31,7 +31,10 @@ struct PrintedVoters {
       isGuess = mayBeOther && candidate.sense?.isStated != true
       let listsShownServers = lists.allSatisfy { Set(voters($0.names, of: $0.record)) == states.servers }
       // Without a list, the servers that are shown are taken for the voters, so such a guess adds nothing.
-      let addsNothing = listsShownServers || !isOfOneCluster
+      let listsLearners = records.contains {
+        $0.supplements.contains { $0.meaning == .learners && !Self.isEmpty($0.value) }
+      }
+      let addsNothing = listsShownServers && !listsLearners || !isOfOneCluster
       let hasLearnerRoles = records.contains { $0.role == .learner }
       if !isGuess || !addsNothing && !hasLearnerRoles { key = candidate.path }
       return

@@ -59,7 +59,10 @@ struct StateSupplements {
       if voters.isGuess || previous != nil && own.configuration == nil {
         names.symbols.run.guessesVoters = true
       }
-      if voters.isGuess { tally.printedStates?.guessedVotersKey = key }
+      if voters.isGuess, tally.printedStates?.guessedVotersKey == nil {
+        tally.printedStates?.guessedVotersKey = key
+        tally.unreadRecords.suggestions.append(Lexicon.Statement(.voters, key))
+      }
     }
     let isListed = own.configuration?.voters.contains(names.server(record.server ?? "")) == true
     // A guess must not accuse a server of campaigning as an outsider.

@@ -26,16 +26,15 @@ enum WarningExplanations {
 
   private static var warnings: [Explanation] {
     WarningKind.all.map { kind in
-      let advice =
-        kind.testAdvice.map {
-          ["In a test of your own program: \($0)", "In a deployed cluster: \(kind.causes)"]
-        } ?? [kind.causes]
+      let remedy = "What to do: \(kind.remedy)"
+      let advice = kind.testAdvice.map {
+        ["In a test of your own program: \($0)", "In a deployed cluster: \(kind.causes) \(remedy)"]
+      }
+      let status = "This is a warning of check and stats. It changes the exit status only with --fail-on."
       return Explanation(
         name: kind.name, sentence: kind.summary,
-        paragraphs: [kind.meaning] + advice + [
-          "What to do: \(kind.remedy)",
-          "This is a warning of check and stats. It changes the exit status only with --fail-on.",
-        ], source: "Documentation/Warnings.md")
+        paragraphs: [kind.meaning] + (advice ?? [kind.causes, remedy]) + [status],
+        source: "Documentation/Warnings.md")
     }
   }
 }
