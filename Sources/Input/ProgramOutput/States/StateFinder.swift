@@ -48,6 +48,9 @@ final class StateFinder {
 
   /// The line as a sentence; nil unless that gives one whole state.
   private func sentence(beside plain: PrintedRecord) -> StateRecord? {
+    guard !parser.lexicon.statements.isEmpty || RaftWords.mayShowState(plain.line.bytes.span) else {
+      return nil
+    }
     var printed = parser.record(inSentence: plain.line)
     let plainKeys = Set(plain.fields.map { ObjectIdentifier($0.key) })
     func isUnusual(_ field: PrintedRecord.Field) -> Bool {
@@ -59,6 +62,10 @@ final class StateFinder {
     var record = record(of: printed, in: 0)
     let hasRoleField = record.hasRole
     prefixes.completeServer(of: &record, from: printed)
+    if record.server == nil, let number = StatePrefixes.numberBeforeRole(in: printed) {
+      record.server = number
+      record.hasVagueServer = true
+    }
     if !hasRoleField {
       record.role = printed.roles.uniqued.sole
       record.labelCount = 0
