@@ -73,6 +73,16 @@ struct StallTests {
     try expectNoStall(Self.withoutC + Self.rounds(40, idle) + Self.follower("c", log: 2, commit: 2))
   }
 
+  @Test("A follower whose commit index rises is still being served")
+  func catchingUp() throws {
+    let (log, commit) = (20, 18)
+    let start = [
+      Self.opening, Self.leader(log: log, commit: 1), Self.follower("c", log: log, commit: 1),
+      Self.leader(log: log + 1, commit: log),
+    ]
+    try expectNoStall((start + (2...commit).map { Self.follower("c", log: log, commit: $0) }).joined())
+  }
+
   @Test("The steps before the entry existed do not count")
   func earlierSteps() throws {
     let idle = Self.rounds(200, Self.leader(log: 1, commit: 1), Self.follower("c", log: 1, commit: 1))
@@ -85,6 +95,14 @@ struct StallTests {
     let campaigns = (2...30).map { Self.state("c", "candidate", term: $0, vote: "c", log: [1], commit: 1) }
     try expectNoStall(Self.withoutC + others)
     try expectNoStall(Self.withoutC + others + campaigns.joined())
+  }
+
+  @Test("A program that prints at each tick must outlast its election timeout")
+  func ticks() throws {
+    let start = ["a", "b", "c"].map { Self.state($0, "follower", term: 0, vote: "none", log: [], commit: 0) }
+    let run = Self.rounds(100, start.joined()) + Self.withoutC
+    try expectNoStall(run + Self.rounds(200, Self.follower("c", log: 1, commit: 1)))
+    try expectStall(run + Self.rounds(900, Self.follower("c", log: 1, commit: 1)), "c is stuck at entry 1")
   }
 
   @Test("A leader that does not commit, unless its followers have fallen silent")
@@ -183,6 +201,26 @@ struct StallTests {
     }
     let report = try check(lines.joined(), "--details").text
     #expect(report.contains("b does not learn") == arrive, "\(report)")
+  }
+
+  @Test(
+    "A leader that ignores vote requests is not stuck, unless its program sends refusals",
+    arguments: [false, true])
+  func silentRefusal(sendsRefusals: Bool) throws {
+    func event(_ name: String, _ server: String, at second: Int, rpc: Int, _ message: String) -> String {
+      #"{"event":"message\#(name)","server":"\#(server)","time":\#(1_700_000_000 + second),"rpc":\#(rpc),"#
+        + #""message":{\#(message),"term":1}}"# + "\n"
+    }
+    let request = #""type":"RequestVoteRequest","from":"b","to":"a""#
+    let refusal = #""type":"RequestVoteResponse","from":"c","to":"b","voteGranted":false"#
+    let heartbeat = #""type":"AppendEntriesRequest","from":"a","to":"c""#
+    let lines =
+      [#"{"format":"raft-trace","version":2,"dialect":{"coverage":"whole","showsMessages":true}}"# + "\n"]
+      + (sendsRefusals ? [event("Sent", "c", at: 0, rpc: 99, refusal)] : [])
+      + [event("Received", "a", at: 0, rpc: 98, request)]
+      + (1...12).map { event("Sent", "a", at: $0, rpc: $0, heartbeat) }
+    let report = try check(lines.joined(), "--json").text
+    #expect(report.contains("RequestsUnanswered") == sendsRefusals, "\(report)")
   }
 
   @Test(

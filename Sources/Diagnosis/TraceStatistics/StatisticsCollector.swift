@@ -29,8 +29,8 @@ public struct StatisticsCollector {
   private var exits: [ProcessExit] = []
   /// The failures that a tester's output reports, each with its group if that is known.
   package var failedTests: [(group: GroupID, test: FailedTest)] = []
-  /// The latest records of each server that only repeat its state, and so are no events.
-  package var repeatedRecords: [GroupID: [ServerID: [SourcePosition]]] = [:]
+  /// The records that only repeat their server's state, and so are no events.
+  package var idleSteps: [GroupID: [ServerID: IdleSteps]] = [:]
   /// The files with client events, which no answer uses.
   private var filesOfClients: Set<FileID> = []
 
@@ -207,8 +207,12 @@ public struct StatisticsCollector {
       test.failure = (failed.name, failed.message ?? test.failure?.reason)
     }
     let numbers = LineNumbers(symbols: symbols)
-    let repetitions = repeatedRecords[source, default: [:]].mapValues { $0.map { numbers.turned($0) } }
-    return watch.outcome(test, hasFailed: hasFailed, repetitions: repetitions)
+    let idle = idleSteps[source, default: [:]].mapValues { steps in
+      var steps = steps
+      for i in steps.lines.indices { steps.lines[i].line = numbers.turned(steps.lines[i].line) }
+      return steps
+    }
+    return watch.outcome(test, hasFailed: hasFailed, idleSteps: idle)
   }
 
   private func timeRange(besides errors: [FileID: FileErrors]) -> ClosedRange<WallTime>? {

@@ -1,24 +1,36 @@
 package import TraceCore
 
-/// The latest records of each server that only repeat its state.
+/// The records of each server that only repeat its state.
 ///
 /// They are no events, because no rule learns anything from them. But they show that a server keeps taking steps.
 package struct RepeatedRecords: Hashable, Sendable {
-  /// At least half as many are kept of each server.
-  private static let maximum = 128
+  /// Those of one server.
+  package struct Series: Hashable, Sendable {
+    private static let maximum = 128
 
-  /// In order, with their times.
-  package private(set) var lines: [GroupID: [ServerID: [SourcePosition]]] = [:]
+    /// The latest lines and ever fewer of the earlier ones, in order and with their times.
+    package private(set) var lines: [SourcePosition] = []
+    /// The place of each of those among all repetitions.
+    package private(set) var numbers: [Int] = []
+    package private(set) var countInTermZero = 0
 
-  /// Notes the line of an event that is left out.
-  package mutating func add(_ event: TraceEvent) {
-    var line = event.position
-    line.time = event.time.value
-    Self.append(line, to: &lines[event.group, default: [:]][event.server, default: []])
+    fileprivate mutating func add(_ line: SourcePosition, isInTermZero: Bool) {
+      if lines.count == Self.maximum {
+        let kept = lines.indices.filter { $0 >= Self.maximum / 2 || $0 % 2 == 1 }
+        (lines, numbers) = (kept.map { lines[$0] }, kept.map { numbers[$0] })
+      }
+      lines.append(line)
+      numbers.append((numbers.last ?? 0) + 1)
+      if isInTermZero { countInTermZero += 1 }
+    }
   }
 
-  private static func append(_ line: SourcePosition, to kept: inout [SourcePosition]) {
-    if kept.count == maximum { kept.removeFirst(maximum / 2) }
-    kept.append(line)
+  package private(set) var series: [GroupID: [ServerID: Series]] = [:]
+
+  /// Notes the line of an event that is left out.
+  package mutating func add(_ event: TraceEvent, isInTermZero: Bool) {
+    var line = event.position
+    line.time = event.time.value
+    series[event.group, default: [:]][event.server, default: Series()].add(line, isInTermZero: isInTermZero)
   }
 }

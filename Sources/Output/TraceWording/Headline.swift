@@ -108,7 +108,8 @@ package struct Headline {
     let brief = conformity(of: report, context, diagnosis, isBrief: true)
     let parts = CheckedParts(report, context: context)
     let isUnqualified = brief == "no safety violation" + parts.words.checked
-    return isUnqualified ? "safe" + (parts.elections && parts.replication ? "" : parts.words.checked) : brief
+    return isUnqualified
+      ? "safe" + (parts.elections && parts.words.unchecked == nil ? "" : parts.words.checked) : brief
   }
 
   /// - Parameter isBrief: whether to name only what was checked.

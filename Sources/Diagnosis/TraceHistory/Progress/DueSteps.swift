@@ -141,6 +141,9 @@ struct DueSteps {
     reviseApply(at: place, stamp)
     guard changed != .applied else { return }
     if changed.contains(.log) { noteLog(of: place) }
+    // A follower that commits its own entries is being sent them again, on the way to the first one that it lacks.
+    let commitsOwnEntry = servers[place].commit ?? .zero <= servers[place].lastIndex ?? .zero
+    if changed.contains(.commit), commitsOwnEntry { renewCopy(at: place, stamp) }
     if place == leader || changed.contains(.office) {
       for other in servers.indices { reviseFollower(at: other, stamp) }
     } else {

@@ -58,6 +58,8 @@ package struct ProgressFailure: ServerFact {
   package var nextIndex: LogIndex?
   /// Whether the leader's matchIndex shows the quorum of an uncommitted entry; nil if it is not printed.
   package var isQuorumMatched: Bool?
+  /// Whether replies show that the network does not explain it.
+  package var isConnected = false
   /// Whether the step is only known to be due, and is named because the test failed.
   package var isProbable = false
   /// The times between elections or heartbeats.
@@ -75,6 +77,8 @@ package struct ProgressFailure: ServerFact {
   package var isRunning = false
   /// Whether it has even shown its state, so that its lock is free.
   package var wasUnlocked = false
+  /// Whether all requests that it has left unanswered ask for a vote.
+  package var owesOnlyVotes = false
   /// The line from which the step was due, and the last one that shows it missing.
   package var lines: [SourcePosition]
   /// The place among the failures of its group.

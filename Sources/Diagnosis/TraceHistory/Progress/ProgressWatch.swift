@@ -58,13 +58,9 @@ package struct ProgressWatch {
     messages?.consider(event, configuration, dialect, symbols)
   }
 
-  /// - Parameters:
-  ///   - hasFailed: whether the failure in `test` is that of this group.
-  ///   - repetitions: each server's latest records that only repeat its state, and so are no events.
-  package func outcome(_ test: TestNotes, hasFailed: Bool, repetitions: [ServerID: [SourcePosition]])
-    -> Outcome
-  {
-    let end = steps.map { RunEnd($0, test, repetitions: repetitions) }
+  /// - Parameter hasFailed: whether the failure in `test` is that of this group.
+  package func outcome(_ test: TestNotes, hasFailed: Bool, idleSteps: [ServerID: IdleSteps]) -> Outcome {
+    let end = steps.map { RunEnd($0, test, idleSteps: idleSteps) }
     let unapplied = end?.lastingStalls(at: .apply) ?? []
     var outcome = Outcome(standstills: (messages?.standstills ?? []) + unapplied)
     var stalls = end?.lastingStalls ?? []

@@ -36,6 +36,8 @@ extension RunEnd {
       stall.peerLastIndex = own.lastIndex
     case .apply: due = own.commit
     }
+    let asked = wait.kind == .commit ? servers.compactMap { $0.wait(.commit) } : [wait]
+    stall.isConnected = asked.contains { $0.replies >= Self.patience }
     stall.indices = [wait.index, due ?? wait.index.next]
     return stall
   }

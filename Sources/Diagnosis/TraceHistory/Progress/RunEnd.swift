@@ -5,6 +5,9 @@ import TraceEvidence
 ///
 /// A server is stuck if it has taken 10 further steps, over 0.5 s if the lines have timestamps. A silent or campaigning one may
 /// be down or cut off. If the trace shows replies, as many must have reached the leader.
+///
+/// A program may also print at each tick of its timer, even while it is cut off. The steps that it took before the first
+/// election then show how many fit into a timeout, and a server must outlast that.
 struct RunEnd {
   /// The steps of a wait that show its value standing still.
   struct Evidence {
@@ -18,14 +21,24 @@ struct RunEnd {
   /// Events without timestamps may all be in flight at once, and each change of leader costs a follower a few steps.
   private static let caution = 3
 
+  /// So many further lines suffice if each states that the applied index is behind.
+  private static let statementMinimum = 2
+
   let steps: DueSteps
   private let test: TestNotes
-  private let repetitions: [ServerID: [SourcePosition]]
+  private let idleSteps: [ServerID: IdleSteps]
+  /// The steps after which a follower without a leader would have campaigned, and at least `patience`.
+  private let stepMinimum: Int
 
   var servers: [Standing] { steps.servers }
 
-  init(_ steps: DueSteps, _ test: TestNotes, repetitions: [ServerID: [SourcePosition]]) {
-    (self.steps, self.test, self.repetitions) = (steps, test, repetitions)
+  init(_ steps: DueSteps, _ test: TestNotes, idleSteps: [ServerID: IdleSteps]) {
+    (self.steps, self.test, self.idleSteps) = (steps, test, idleSteps)
+    // A server that is cut off from the start stays in term 0, so the first to leave it is the measure.
+    let ticks = steps.servers.filter { $0.latest != nil && $0.term > .zero }.map {
+      $0.stepsInTermZero + (idleSteps[$0.server]?.countInTermZero ?? 0)
+    }
+    stepMinimum = max(Self.patience, Self.caution * (ticks.min() ?? 0))
   }
 
   /// The first step for which servers have waited too long, once for each of them.
@@ -115,13 +128,10 @@ struct RunEnd {
   /// - Parameter countsAll: whether to count also the steps that do not show the value.
   func evidence(of wait: Wait, at place: Int, countsAll: Bool = false) -> Evidence {
     let events = countsAll || isLogged(wait, at: place) ? wait.steps : wait.shownSteps
-    var repeated: [SourcePosition] = []
-    if countsAll || servers[place].shown.contains(wait.kind.value) {
-      repeated = repetitions[servers[place].server, default: []].filter { wait.precedes($0) }
-    }
-    let stamps =
-      (events.map { [$0.first, $0.last] } ?? [])
-      + repeated.map { Stamp(position: $0, time: Observed($0.time)) }
+    let showsValue = countsAll || servers[place].shown.contains(wait.kind.value)
+    let idle = showsValue ? idleSteps[servers[place].server]?.span { wait.precedes($0) } : nil
+    var stamps = (idle?.ends ?? []).map { Stamp(position: $0, time: Observed($0.time)) }
+    if let events { stamps += [events.first, events.last] }
     guard let first = stamps.min(by: { $0.position < $1.position }),
       let last = stamps.max(by: { $0.position < $1.position })
     else { return Evidence() }
@@ -129,24 +139,24 @@ struct RunEnd {
     let begin = wait.since.position.file == last.position.file ? wait.since : first
     let isTimed = begin.time.isKnown && last.time.isKnown
     return Evidence(
-      count: (events?.count ?? 0) + repeated.count,
+      count: (events?.count ?? 0) + (idle?.count ?? 0),
       length: isTimed ? begin.bounds(to: last).least ?? .zero : nil,
       last: last.position)
   }
 
-  /// - Parameter factor: how many times the usual number of steps is needed.
-  private func isLasting(_ evidence: Evidence, factor: Int = 1) -> Bool {
+  private func isLasting(_ evidence: Evidence, minimum: Int) -> Bool {
     guard let length = evidence.length else {
-      return evidence.count >= Self.patience * factor * (steps.isPrinted ? 1 : Self.caution)
+      return evidence.count >= minimum * (steps.isPrinted ? 1 : Self.caution)
     }
-    return evidence.count >= Self.patience * factor && length >= Thresholds.stall
+    return evidence.count >= minimum && length >= Thresholds.stall
   }
 
   /// Whether a follower has kept exchanging messages with its leader, as far as the trace can tell.
   private func keepsFollowing(_ wait: Wait, at place: Int, factor: Int = 1) -> Bool {
     let evidence = evidence(of: wait, at: place, countsAll: wait.kind == .commit)
     let replyMinimum = Self.patience * factor * (evidence.length == nil ? Self.caution : 1)
-    return isLasting(evidence, factor: factor) && (!steps.showsReplies || wait.replies >= replyMinimum)
+    return isLasting(evidence, minimum: stepMinimum * factor)
+      && (!steps.showsReplies || wait.replies >= replyMinimum)
   }
 
   /// The wait that shows a server stuck; nil if it may only be late.
@@ -189,19 +199,22 @@ struct RunEnd {
   /// A leader may have been cut off before the acknowledgements arrived, unless it has them or its followers still hear it.
   private func isCommitOverdue(_ wait: Wait, at place: Int) -> Bool {
     let own = evidence(of: wait, at: place)
-    if isQuorumMatched == true, isLasting(own, factor: stepsPerRound) { return true }
+    if isQuorumMatched == true, isLasting(own, minimum: stepMinimum * stepsPerRound) { return true }
     let followers = servers.indices.count { other in
       other != place && servers[other].wait(.commit).map { keepsFollowing($0, at: other) } == true
     }
-    return isLasting(own) && followers + 1 >= steps.quorum
+    return isLasting(own, minimum: stepMinimum) && followers + 1 >= steps.quorum
   }
 
   /// Applying needs no network, so time alone decides; without timestamps, the lags that the run has repaired are the measure.
   private func isApplyOverdue(_ wait: Wait, at place: Int) -> Bool {
     let evidence = evidence(of: wait, at: place)
-    if let length = evidence.length { return length >= Thresholds.step }
+    if let length = evidence.length {
+      let isStated = wait.shownSteps != nil || steps.isPrinted
+      return length >= Thresholds.step && evidence.count >= (isStated ? Self.statementMinimum : Self.patience)
+    }
     let factor = servers[place].role == .leader ? stepsPerRound : 1
-    return isLasting(evidence, factor: factor) && evidence.count > 2 * steps.longestApplyLag
+    return isLasting(evidence, minimum: stepMinimum * factor) && evidence.count > 2 * steps.longestApplyLag
   }
 
   /// Whether elections keep failing among servers that reach each other, or all campaign and none has ever won.
@@ -209,7 +222,8 @@ struct RunEnd {
     let elections = steps.elections
     let contested = elections.ledTerm == .zero ? elections.count(contestedBy: steps.quorum) : 0
     let count = max(elections.count(reaching: steps.quorum), steps.isPrinted ? contested : 0)
-    return !steps.isTooLarge && isLasting(Evidence(count: count, length: elections.lines?.length))
+    return !steps.isTooLarge
+      && isLasting(Evidence(count: count, length: elections.lines?.length), minimum: Self.patience)
   }
 }
 

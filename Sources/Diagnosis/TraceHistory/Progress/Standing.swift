@@ -31,6 +31,8 @@ struct Standing {
   private(set) var latest: Stamp?
   /// The values that the latest line shows.
   private(set) var shown: Values = []
+  /// The lines that show it before the first election.
+  private(set) var stepsInTermZero = 0
   /// What the latest leader has printed about it.
   var progress: FollowerProgress?
   var isVoter = true
@@ -90,6 +92,7 @@ struct Standing {
     )
     let state = event.observation
     (latest, shown) = (stamp, [])
+    if state.currentTerm == .known(.zero) { stepsInTermZero += 1 }
     if isPrinted, case .observed = event.kind, state.currentTerm.isKnown { role = nil }
     if state.moment == .before { observe(state, carriesLog: carriesLog) }
     follow(event.kind, carriesLog: carriesLog)

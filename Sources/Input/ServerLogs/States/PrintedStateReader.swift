@@ -192,7 +192,7 @@ package struct PrintedStateReader: TraceReader {
     defer { servers[owner] = server }
     // A repetition shows that the server has had no part in a decision since its previous record.
     if server.decisionCount == decisionCount, server.isRepeated(by: record) {
-      if record.role != .candidate { tally.repeatedRecords.add(event) }
+      if record.role != .candidate { tally.repeatedRecords.add(event, isInTermZero: record[.term] == 0) }
       return
     }
     if server.decides(in: record) { decisionCount += 1 }

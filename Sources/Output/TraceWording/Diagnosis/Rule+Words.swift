@@ -232,11 +232,11 @@ extension Rule {
       """
     ),
     "RequiredStep": (
-      "a step that Raft requires did not happen in a recording of every message",
+      "a step that Raft requires did not happen in an implementer's run",
       """
-      In a recording of every message, a message without a line was not sent. A step is missing if the server's own lines show \
-      that it was due, and later ones that it had not happened. The step rests on delivered messages or needs no network, so a \
-      tester's partitions do not explain it.
+      A step is missing if lines show that it was due, and the server's later ones that it had not happened. In a recording of \
+      every message, the step rests on delivered messages or needs no network, so a tester's partitions do not explain it. \
+      States alone show only that the server kept taking other steps to the end.
       """
     ),
     "RisingTerms": (

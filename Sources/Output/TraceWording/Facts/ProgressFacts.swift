@@ -9,7 +9,8 @@ extension ProgressFailure: WordedFact {
       waiting.count > 1 ? words.few(waiting) : who, waiting.count > 1 ? "do not" : "does not"
     )
     return switch kind {
-    case .noLeaderElected: "the cluster has no leader at the end"
+    case .noLeaderElected:
+      isProbable ? "the cluster has no leader" : "the cluster has no leader, and its elections keep failing"
     case .entryNotCopied: "\(all) \(doNot) catch up with leader \(other)"
     case .entryNotCommitted: "the commit index of leader \(who) stopped advancing"
     case .commitNotLearned: "\(all) \(doNot) learn what leader \(other) has committed"

@@ -12,7 +12,7 @@ extension ProgressFailure {
     let probably = isProbable ? "probably " : ""
     let stuck = "\(words.name(server)) is \(probably)stuck"
     return switch kind {
-    case .noLeaderElected: "no leader is elected"
+    case .noLeaderElected: isProbable ? "it ends without a leader" : "no leader is elected"
     case .entryNotCopied where waiting.count > 1: "\(words.few(waiting)) are \(probably)stuck"
     case .entryNotCopied: shown == .zero ? "\(stuck) with an empty log" : "\(stuck) at entry \(shown)"
     case .entryNotCommitted, .commitNotLearned, .commitStalled, .commitIgnored:
@@ -71,10 +71,19 @@ extension ProgressFailure {
       + "although \(leader) has committed entry \(due)\(copy)."
   }
 
+  /// Begins a hint with what a test may have done instead, unless the messages rule that out.
+  private func check(unless excuse: String) -> String {
+    isConnected ? "Check" : "Unless the test \(excuse), check"
+  }
+
   var hintAboutElections: String {
-    guard peer == nil else {
+    if peer != nil {
       return
         "Check that the election timer is reset only by the leader's requests and by granting a vote, and not by every RequestVote."
+    }
+    guard count > 2 else {
+      return
+        "No further election follows. Unless the run was cut short or the machine stalled, check that a candidate's timer fires again, and that no lock is held during an RPC."
     }
     return
       "Unless the test separates these servers, check that votedFor is cleared in a new term, how logs are compared and votes counted, and that each election draws a new timeout."
@@ -83,25 +92,25 @@ extension ProgressFailure {
   var hintAboutCopy: String {
     guard let nextIndex, nextIndex > shown.next else {
       return
-        "Unless the test stops this server or cuts it off, check that the leader lowers nextIndex after a rejected AppendEntries. Then check the follower's consistency check, and that compacted entries are sent as a snapshot."
+        "\(check(unless: "stops this server or cuts it off")) that the leader lowers nextIndex after a rejected AppendEntries. Then check the follower's consistency check, and that compacted entries are sent as a snapshot."
     }
     return
-      "The leader's requests begin beyond the end of this log. Unless the test drops the replies, check that the leader lowers nextIndex after a rejected AppendEntries."
+      "The leader's nextIndex is beyond the end of this log. \(check(unless: "stops this server or cuts it off")) that the leader lowers it after a rejected AppendEntries."
   }
 
   var hintAboutCommit: String {
-    switch isQuorumMatched {
+    let opening = check(unless: "drops the replies")
+    return switch isQuorumMatched {
     case true?:
       "Check that the leader recounts after each successful AppendEntries, counts itself, and needs no more than a majority."
-    case false?:
-      "Unless the test drops the replies, check that each successful AppendEntries raises matchIndex."
+    case false?: "\(opening) that each successful AppendEntries raises matchIndex."
     case nil:
-      "Unless the test drops the replies, check that each successful AppendEntries raises matchIndex, and that the leader then recounts and counts itself."
+      "\(opening) that each successful AppendEntries raises matchIndex, and that the leader then recounts and counts itself."
     }
   }
 
   var hintAboutLearning: String {
-    "Unless the test stops this server or cuts it off, check that heartbeats carry leaderCommit, and that a follower uses it even if a request has no entries."
+    "\(check(unless: "stops this server or cuts it off")) that heartbeats carry leaderCommit, and that a follower uses it even if a request has no entries."
       + (peerLastIndex == nil ? " No line shows its log, so it may instead lack the entry." : "")
   }
 }

@@ -104,7 +104,7 @@ extension RunStory {
   private mutating func describe(_ warning: ClusterWarning, namesGroup: Bool, _ words: StatisticsSentences) {
     self.warning = warning
     let places = LinePlaces(words.sentences.symbols)
-    steps = warning.facts.enumerated().map { rank, fact in
+    steps = warning.toldFacts.enumerated().map { rank, fact in
       let others = fact.lines.filter { fact.needsAllLines && $0 != fact.mainLine }
       let list = Numerals.list(others.map { places.location($0, isNamed: true) }, "and")
       return Step(
@@ -192,6 +192,17 @@ extension RunStory {
     }
     return "When the trace ends, the tester has cut off \(words.names(cutOff)) from a majority."
       + (notes.isUnreliable ? " It also drops and delays messages." : "")
+  }
+}
+
+extension ClusterWarning {
+  /// The facts of a story: of a missing step, the first server's with what its messages add, and then the other servers'.
+  fileprivate var toldFacts: [any Fact] {
+    guard let first = missingStep else { return facts }
+    let refinements = facts.all(ReplicationStall.self).filter {
+      $0.server == first.server && $0.step.term == first.term && $0.step.lastsToEnd
+    }
+    return [any Fact](joining: [first], refinements, Array(facts.all(ProgressFailure.self).dropFirst()))
   }
 }
 

@@ -84,7 +84,10 @@ package struct RunStory {
       let group = report.groups == 1 ? report.chapters.keys.first : nil
       chapters = group.flatMap { report.chaptersOfTest(in: $0, context.symbols) }
       isUndeclaredTest = failed.isEmpty && !Self.isTest(report, diagnosis, context)
-      if !isUndeclaredTest || chapters != nil { describeTest(report, diagnosis, failed: failed, context) }
+      let isStalled = diagnosis.warnings.contains { $0.missingStep != nil }
+      if !isUndeclaredTest || chapters != nil || isStalled {
+        describeTest(report, diagnosis, failed: failed, context)
+      }
     }
     if headline.isEmpty { return nil }
   }

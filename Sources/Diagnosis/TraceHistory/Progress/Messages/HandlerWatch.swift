@@ -19,6 +19,8 @@ struct HandlerWatch {
   private var requests = PendingRequests<Stamp>(maximum: 256)
   /// The first request since the server's last response that it had to answer, and the number of requests from there on.
   private var unanswered: (first: Request, count: Int)?
+  /// Whether all those that it had to answer ask for a vote.
+  private var owesOnlyVotes = false
   /// The server's own requests since then.
   private var sent: Repetition?
 
@@ -42,6 +44,9 @@ struct HandlerWatch {
       }
     }
     requests.add(message, rpc: rpc, stamp)
+    if isDue {
+      owesOnlyVotes = message.body.type == .requestVoteRequest && (unanswered == nil || owesOnlyVotes)
+    }
     if unanswered != nil {
       unanswered?.count += 1
     } else if isDue, let request = requests.open.last {
@@ -87,6 +92,7 @@ struct HandlerWatch {
       lines: [first.stamp.position, last.position])
     failure.isRunning = (lastRunning.flatMap { first.stamp.duration(to: $0) }).isAtLeast(Thresholds.step)
     failure.wasUnlocked = wasUnlocked
+    failure.owesOnlyVotes = owesOnlyVotes
     // A server that sent for a while and then fell silent may be in a deadlock after all.
     if let sent, sent.length.map({ $0 >= Thresholds.stall }) ?? sent.isLasting,
       !sent.last.duration(to: last).isAtLeast(Thresholds.step)

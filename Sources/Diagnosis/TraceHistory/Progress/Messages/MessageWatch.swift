@@ -29,6 +29,8 @@ struct MessageWatch {
   /// Whether the trace shows every step, and not only every message.
   private var isComplete = false
   private var hasRestart = false
+  /// Whether any server has answered a vote request with a refusal; some programs refuse by silence.
+  private var showsRefusals = false
   /// Whether the group's first line is from a recording of every message; nil before that line.
   private(set) var isRecording: Bool?
   /// Whether a lag in applying is taken from the servers' states, which `DueSteps` otherwise does.
@@ -84,6 +86,9 @@ struct MessageWatch {
       }
     }
     let own = voters(of: event.server)
+    if case .requestVoteResponse(let vote)? = event.message?.body, vote.voteGranted == .known(false) {
+      showsRefusals = true
+    }
     if let message = event.message, message.body.isReplication, let term = message.term.value {
       latestLeaderTerm = max(latestLeaderTerm, term)
     }
@@ -195,6 +200,7 @@ struct MessageWatch {
   {
     let hasFailed = test.failure != nil
     if hasRandomTimers, !hasFailed, failure.dependsOnTimers { return nil }
+    if isSilentRefusal(failure) { return nil }
     var failure = failure
     failure.mayBeLate =
       failure.restsOnWaiting
@@ -205,6 +211,12 @@ struct MessageWatch {
     if failure.concernsVotes { failure.lastsToEnd = failure.term > latestLeaderTerm }
     let total = all.filter { $0.kind == failure.kind }.reduce(0) { $0 + $1.count }
     return isSignificant(failure, total: total, hasFailed: hasFailed) ? failure : nil
+  }
+
+  /// Whether a running server has only ignored vote requests, in a program that sends no refusals, and a leader was elected anyway.
+  private func isSilentRefusal(_ failure: ProgressFailure) -> Bool {
+    let isRunning = failure.sentCount != nil || failure.wasUnlocked
+    return failure.owesOnlyVotes && isRunning && !showsRefusals && latestLeaderTerm >= failure.term
   }
 
   /// Whether a failure is too lasting or too frequent for a correct server.
