@@ -103,6 +103,7 @@ struct HabitTests {
   @Test func aTermThatEveryRestartLosesIsNotSaved() throws {
     let lost = """
       \(Self.beginning); b 0 follower - 0 [1]; b 1 follower - 1 [1]; c 0 follower - 0 [1]; c 1 follower - 1 [1]
+      a 1 leader a 1 [1,1]
       """
     try expect(
       lost, isSuspectedAt: 10, saying: ["b probably lost term 1", "The term is lost at 2 of 2 restarts"])
