@@ -76,9 +76,9 @@ struct EveryStepTests {
   }
 
   @Test func aLateServerWithdrawsTheVoters() throws {
-    let idle = #"{"event":"observed","server":"n2","after":{"currentTerm":1}}"#
+    let idle = #"{"event":"observed","server":"n2","after":{"commitIndex":1}}"#
     let late = #"{"event":"start","server":"n4"}"#
-    let trace = "{ sed -n '1,22p;24p' \(Self.messages); yes '\(idle)' | head -17000; } > t.ndjson"
+    let trace = "{ sed 23d \(Self.messages); yes '\(idle)' | head -17000; } > t.ndjson"
     let check = "raft-trace check --complete --voters 3 t.ndjson"
     #expect(try run("\(trace); \(check)").status == 1)
     let outcome = try run("\(trace); echo '\(late)' >> t.ndjson; \(check)")

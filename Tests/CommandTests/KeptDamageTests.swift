@@ -21,7 +21,8 @@ struct KeptDamageTests {
     try #require(!wrongLines(original).isEmpty)
     #expect(wrongLines(report) == wrongLines(original))
     #expect(wrongLines(check) == wrongLines(original))
-    #expect(check.contains("LeaderCompleteness") && !check.contains("--allow"))
+    let details = try sandbox.run("raft-trace check --details small.ndjson").output
+    #expect(details.contains("VIOLATES LeaderCompleteness") && !details.contains("--allow"))
     #expect(!report.contains("1-minimal"))
     #expect(try sandbox.run("raft-trace minimize small.ndjson").output == sandbox.text(of: "small.ndjson"))
   }

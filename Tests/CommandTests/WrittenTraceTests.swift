@@ -27,7 +27,8 @@ struct WrittenTraceTests {
   @Test func completeDecidesATraceWithoutFollowers() throws {
     let check = "grep -v n2 \(Self.twoEntries) > t.ndjson; raft-trace check t.ndjson"
     let open = try Sandbox().run(check)
-    #expect(open.status == 2 && open.output.contains("t.ndjson:2") && open.output.contains("--complete"))
+    #expect(open.status == 2 && open.output.contains("t.ndjson:2") && open.output.contains("--every-step"))
+    #expect(try Sandbox().run("\(check) --every-step").status == 1)
     #expect(try Sandbox().run("\(check) --complete").status == 1)
   }
 

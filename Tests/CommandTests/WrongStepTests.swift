@@ -95,7 +95,7 @@ struct WrongStepTests {
     let report = try run("check learners-print-as-followers.jsonl", in: "Safe")
     #expect(
       report.hasPrefix("CONFORMS – no proven") && report.contains("Possibly, n1 became leader"), "\(report)")
-    #expect(report.contains("--voters 5 --complete"), "\(report)")
+    #expect(report.contains("all 5 servers are voters: raft-trace check --every-step "), "\(report)")
   }
 
   @Test(arguments: [

@@ -4,6 +4,7 @@ package import TraceFormat
 /// The promise `--every-step`, and whether it is worth suggesting.
 package struct EveryStep {
   package static let option = "--every-step"
+  static let condition = "If each step has its line, in true order"
 
   private let symbols: TraceSymbols
 
@@ -20,8 +21,8 @@ package struct EveryStep {
   /// What the user would promise, as a clause that begins with "If"; nil if that would not decide the step.
   package func condition(deciding suspicion: SuspectedStep) -> String? {
     guard isOpen, let needs = suspicion.deciding, givesOrder || !needs.contains(.order) else { return nil }
-    guard needs.contains(.voters) else { return condition }
-    return "\(condition), and all \(suspicion.voters.count) servers are voters"
+    guard needs.contains(.voters) else { return Self.condition }
+    return "\(Self.condition), and all \(suspicion.voters.count) servers are voters"
   }
 
   /// The same for evidence that was not used; nil if the promise would not put it to use.
@@ -32,13 +33,14 @@ package struct EveryStep {
       case .unorderedOperations: givesOrder
       default: false
       }
-    return isOpen && helps ? condition : nil
+    return isOpen && helps ? Self.condition : nil
   }
 
   /// The same for the reason of an inconclusive check.
   package func condition(lifting reservation: CheckReport.Reservation) -> String? {
     switch reservation {
     case .unorderedOperations: condition(using: .unorderedOperations)
+    case .omittedLines: condition(using: .omittedEntries)
     case .undecidedRestart(let restart, _) where restart.kind == .rerun && isOpen:
       "If this is one run, and each step has its line in true order"
     default: nil
@@ -46,8 +48,6 @@ package struct EveryStep {
   }
 
   static func advice(_ condition: String) -> String { "\(condition), check with \(option)." }
-
-  private var condition: String { "If each step has its line, in true order" }
 }
 
 extension UnusedPromise {

@@ -5,12 +5,12 @@ import TraceFormat
 extension InputAccount {
   /// The doubts, the assumptions, and what was not understood or not checked.
   ///
-  /// - Parameter advises: false if the report ends with the command that makes the promise.
-  package func shortQualifications(advises: Bool) -> [String] {
+  /// They do not suggest `--every-step`, because the report's one command does.
+  package var shortQualifications: [String] {
     let routine = Set(routineRemarks)
-    let advice = advises ? nil : promise.map { " " + EveryStep.advice($0) }
+    let advice = (promise.asList + [EveryStep.condition]).map { " " + EveryStep.advice($0) }
     return qualifications.filter { !routine.contains($0) }.map { remark in
-      advice.map { remark.replacing($0, with: "") } ?? remark
+      advice.reduce(remark) { $0.replacing($1, with: "") }
     }
   }
 
@@ -28,6 +28,8 @@ extension InputAccount {
     if let reservation = report.reservation { return everyStep.condition(lifting: reservation) }
     let suspicion = (report.decisiveDoubt ?? doubts.first)?.suspicion
     if let condition = suspicion.flatMap({ everyStep.condition(deciding: $0) }) { return condition }
+    // The next command of a report with another finding explains that finding.
+    guard diagnosis.notableWarnings.isEmpty, report.deviations.isEmpty else { return nil }
     return unusedEvidence.lazy.compactMap { everyStep.condition(using: $0.reason) }.first
   }
 

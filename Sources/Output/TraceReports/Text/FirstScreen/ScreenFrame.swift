@@ -82,7 +82,7 @@ struct ScreenFrame {
       if let failure = input.failure { page.paragraph(failure, .violated, hanging: 2) }
       let decision = whole.decision
       let qualifications =
-        isShort ? input.shortQualifications(advises: decision == nil) : input.qualifications
+        isShort ? input.shortQualifications : input.qualifications
       for caveat in qualifications + input.caveats(atMost: limits.remarks) {
         page.paragraph(caveat, .undecided, hanging: 2)
       }
