@@ -71,11 +71,13 @@ struct PrintedRecordTests {
   }
 
   /// Runs the command that a report suggests.
-  private func follow(_ outcome: Sandbox.Outcome, _ lines: [String]) throws -> Sandbox.Outcome {
+  private func follow(_ outcome: Sandbox.Outcome, _ lines: [String], adding options: String = "") throws
+    -> Sandbox.Outcome
+  {
     try run(
       String(
         try #require(outcome.words.replacing(" \\ ", with: " ").firstMatch(of: /raft-trace check .*run\.log/))
-          .0), lines)
+          .0) + " " + options, lines)
   }
 
   @Test(arguments: [
@@ -89,8 +91,8 @@ struct PrintedRecordTests {
     let lines = text.split(separator: "\n").map(String.init)
     let first = try run("raft-trace check run.log", lines)
     #expect(first.status != 1 && first.words.contains("Fields not read:"), "\(first)")
-    let second = try follow(first, lines)
-    #expect(second.status == 1 && second.words.contains("LeaderCompleteness"), "\(first) \(second)")
+    let second = try follow(first, lines, adding: "--details")
+    #expect(second.status == 1 && second.words.contains("VIOLATES LeaderCompleteness"), "\(first) \(second)")
   }
 
   @Test func `A stated field that no record has prevents an all-clear`() throws {

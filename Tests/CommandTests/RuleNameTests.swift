@@ -25,13 +25,19 @@ struct RuleNameTests {
   @Test(
     "Text has the name of the property",
     arguments: [
-      "check", "check --details", "check --details --layer conformance", "check --output-format markdown",
+      "check --details", "check --details --layer conformance", "check --output-format markdown",
       "check --each", "minimize --only LogMatching",
     ])
   func text(command: String) throws {
     let outcome = try run(command)
     let text = outcome.output + outcome.errors
     #expect(text.contains("CommitQuorum") && !text.contains("commitNeedsQuorum"), "\(outcome)")
+  }
+
+  @Test("The short report has no other name")
+  func shortReport() throws {
+    let outcome = try run("check")
+    #expect(outcome.status == 1 && !outcome.output.contains("commitNeedsQuorum"), "\(outcome)")
   }
 
   @Test("JSON keeps the released name")
