@@ -6,7 +6,8 @@ package import TraceCore
 package struct RepeatedRecords: Hashable, Sendable {
   /// Those of one server.
   package struct Series: Hashable, Sendable {
-    private static let maximum = 128
+    private static let maximum = 256
+    private static let recentCount = 64
 
     /// The latest lines and ever fewer of the earlier ones, in order and with their times.
     package private(set) var lines: [SourcePosition] = []
@@ -15,13 +16,22 @@ package struct RepeatedRecords: Hashable, Sendable {
     package private(set) var countInTermZero = 0
 
     fileprivate mutating func add(_ line: SourcePosition, isInTermZero: Bool) {
-      if lines.count == Self.maximum {
-        let kept = lines.indices.filter { $0 >= Self.maximum / 2 || $0 % 2 == 1 }
-        (lines, numbers) = (kept.map { lines[$0] }, kept.map { numbers[$0] })
-      }
+      if lines.count >= Self.maximum { thin() }
       lines.append(line)
       numbers.append((numbers.last ?? 0) + 1)
       if isInTermZero { countInTermZero += 1 }
+    }
+
+    /// Keeps the recent lines, and earlier ones at distances of a quarter of their age.
+    private mutating func thin() {
+      let latest = numbers[numbers.count - 1]
+      var kept = [0]
+      for i in numbers.indices.dropFirst() {
+        let age = latest - numbers[i]
+        let distance = numbers[i] - numbers[kept[kept.count - 1]]
+        if age < Self.recentCount || distance >= age / 4 { kept.append(i) }
+      }
+      (lines, numbers) = (kept.map { lines[$0] }, kept.map { numbers[$0] })
     }
   }
 
