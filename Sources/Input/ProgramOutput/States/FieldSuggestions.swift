@@ -28,6 +28,7 @@ struct FieldSuggestions {
     _ = suggest(.logOffset, by: scoreAsOffset)
     _ = suggest(.vote, by: scoreAsVote)
     _ = suggest(.commitIndex, by: scoreAsCommit)
+    if lengths.allSatisfy({ $0 == nil }) { _ = suggest(.lastIndex, by: scoreAsLastIndex) }
   }
 
   private static func length(of log: PrintedValue) -> Int? {
@@ -62,18 +63,10 @@ struct FieldSuggestions {
     }
   }
 
-  /// The places of each record and of the previous one of its server.
-  private func steps(of servers: [String?]) -> [(before: Int, after: Int)] {
-    var latest: [String?: Int] = [:]
-    return servers.enumerated().compactMap { place, server in
-      latest.updateValue(place, forKey: server).map { ($0, place) }
-    }
-  }
-
   /// Servers are few, and each one's records continue each other better than the whole file's do.
   private func scoreAsServer(_ values: [PrintedValue?]) -> Int {
     func breaks(_ servers: [String?]) -> Int {
-      steps(of: servers).count { before, after in
+      records.steps(byServers: servers).count { before, after in
         let keepsTerm = terms[before] == terms[after]
         let skipsCampaign = records[before].role == .follower && records[after].role == .leader
         let leavesOffice = keepsTerm && records[before].role == .leader && records[after].role != .leader
@@ -90,7 +83,7 @@ struct FieldSuggestions {
 
   /// A term never falls, stays while a server leads, and rises in each campaign.
   private func scoreAsTerm(_ values: [PrintedValue?]) -> Int {
-    steps(of: servers).reduce(0) { score, step in
+    records.steps(byServers: servers).reduce(0) { score, step in
       guard let old = values[step.before]?.number, let new = values[step.after]?.number else {
         return score - 1
       }
@@ -103,7 +96,7 @@ struct FieldSuggestions {
 
   /// A log is a list that grows at its end, also at followers.
   private func scoreAsLog(_ values: [PrintedValue?]) -> Int {
-    steps(of: servers).count { before, after in
+    records.steps(byServers: servers).count { before, after in
       guard records[after].role == .follower, let old = values[before].flatMap(PrintedList.init)?.content,
         values[after]?.unquoted.unwrapped.brackets != nil,
         let new = values[after].flatMap(PrintedList.init)?.content
@@ -114,7 +107,7 @@ struct FieldSuggestions {
 
   /// The start of a log rises when the log gets shorter, and at no other time.
   private func scoreAsOffset(_ values: [PrintedValue?]) -> Int {
-    steps(of: servers).reduce(0) { score, step in
+    records.steps(byServers: servers).reduce(0) { score, step in
       guard let old = values[step.before]?.number, let new = values[step.after]?.number, new > old else {
         return score
       }
@@ -132,10 +125,23 @@ struct FieldSuggestions {
     }
   }
 
+  /// A last index is never below the commit index, and at a leader it rises first and never falls.
+  private func scoreAsLastIndex(_ values: [PrintedValue?]) -> Int {
+    let indices = values.map { $0?.number }
+    let pairs = zip(records, indices).map { (commit: $0[.commitIndex], last: $1) }
+    guard pairs.allSatisfy({ $0.commit ?? .max <= $0.last ?? .min }),
+      pairs.contains(where: { $0.commit ?? 0 > 1 && $0.commit == $0.last })
+    else { return 0 }
+    let changes = records.steps(byServers: servers).filter {
+      records[$0.before].role == .leader && records[$0.after].role == .leader
+    }.map { (indices[$0.after] ?? 0) - (indices[$0.before] ?? 0) }
+    return changes.contains { $0 < 0 } ? 0 : changes.count { $0 > 0 }
+  }
+
   /// A commit index stays within the log, and rises at a leader while its log does not grow.
   private func scoreAsCommit(_ values: [PrintedValue?]) -> Int {
     guard zip(values, lengths).allSatisfy({ $0?.number ?? 0 <= $1 ?? -1 }) else { return 0 }
-    return steps(of: servers).reduce(0) { score, step in
+    return records.steps(byServers: servers).reduce(0) { score, step in
       guard records[step.before].role == .leader, records[step.after].role == .leader,
         let old = values[step.before]?.number, let new = values[step.after]?.number
       else { return score }

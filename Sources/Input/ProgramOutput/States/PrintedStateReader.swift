@@ -163,7 +163,7 @@ package struct PrintedStateReader: TraceReader {
     guard let first = records.first else { return false }
     defer { followsHeading = false }
     guard let term = first[.term], term <= 1, !first.namesRestart else { return false }
-    if followsHeading, first[.commitIndex] ?? 0 <= 0 { return true }
+    if followsHeading, first[.commitIndex] ?? 0 <= 0, !continuesRun(first) { return true }
     guard term < servers[owner(of: first)]?.record[.term] ?? term else { return false }
     if servers.count == 1 { mayHideRun = true }
     var falls: [LineOwner: Bool] = [:]
@@ -174,6 +174,18 @@ package struct PrintedStateReader: TraceReader {
       falls[owner] = record[.term].map { $0 < before }
     }
     return falls.count > 1 && falls.values.allSatisfy(\.self)
+  }
+
+  /// Whether a record has the vote or the entries of its server's previous one, so that the line before it is no heading.
+  private func continuesRun(_ record: StateRecord) -> Bool {
+    guard let previous = servers[owner(of: record)]?.record, previous[.term] == record[.term],
+      previous.value(.vote) == record.value(.vote), record.role != .candidate
+    else { return false }
+    let hasVote = record.value(.vote)?.serverName.flatMap(states.server) != nil
+    let hasEntries = states.logs.entries(of: record)?.last?.term ?? 0 > 0
+    let keepsStanding = previous.role == record.role && previous[.commitIndex] == record[.commitIndex]
+    let keepsLog = previous.value(.log) == record.value(.log)
+    return keepsStanding && (hasVote || hasEntries) || keepsLog && hasEntries
   }
 
   private func owner(of record: StateRecord) -> LineOwner {

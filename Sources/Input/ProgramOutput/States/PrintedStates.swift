@@ -37,6 +37,8 @@ package final class PrintedStates {
   private var bareLogKey: FieldKey?
   /// Whether each log is printed as one number.
   private var countsEntries = false
+  /// Whether the length of a log is one more than its last index.
+  private(set) var countsSentinel = false
   private var roleCodes: RoleCodes?
   /// The fields of the command line; those of a mapping may be absent from a run.
   private var requiredFields: [Lexicon.Statement] = []
@@ -62,7 +64,7 @@ package final class PrintedStates {
   package static func recognizes(_ lines: LineReader, _ options: RecordOptions) -> Bool {
     guard !BinaryContent.begins(lines.prefix(LineReader.probeLength)[...]) else { return false }
     let finder = StateFinder(options.lexicon, patterns: [], keepsUnknown: true)
-    finder.sentences = StateSentences(in: [lines], options.lexicon)
+    finder.learnWording(of: [lines])
     let sample = StateSample(lines, finder, recordMaximum: 500)
     // Such states cannot be checked, but their reader says why.
     return sample.showsStates
@@ -120,8 +122,9 @@ package final class PrintedStates {
   func survey() {
     guard !unsampled.isEmpty else { return }
     let finder = StateFinder(options.lexicon, patterns: patterns, keepsUnknown: true)
-    if patterns.isEmpty { finder.sentences = StateSentences(in: unsampled, options.lexicon) }
+    finder.learnWording(of: unsampled)
     self.finder.sentences = finder.sentences
+    self.finder.serverColumn = finder.serverColumn
     let samples = unsampled.map { StateSample($0, finder) }
     let places = zip(unsampled, samples).flatMap { file, sample in sample.lines.map { (file.name, $0) } }
     areTables = unsampled.allSatisfy(\.unwrapping.isTable)
@@ -139,7 +142,7 @@ package final class PrintedStates {
     var records = found.map(completed)
     let entries = learn(from: records, places: places)
     if roleCodes == nil, samples.count == 1, records.contains(where: { $0[.role] != nil }) {
-      roleCodes = RoleCodes(records, logs: entries)
+      roleCodes = RoleCodes(records, logs: entries) ?? RoleCodes(byVotesIn: records)
       records = found.map(completed)
       if roleCodes != nil { _ = learn(from: records, places: places) }
     }
@@ -195,7 +198,7 @@ package final class PrintedStates {
     let hasManyNames = servers.count == records.count || servers.count > 4 * LogStyle.serverCountMaximum
     let mayCountRecords = hasManyNames && records.contains(where: \.hasVagueServer)
     let mayBeOfMessage = records.contains { ($0.describesStep || $0.has(.event)) && $0.isVague(.log) }
-    return mayCountRecords || mayBeOfMessage || records.contains { !$0.rivals.isEmpty }
+    return mayCountRecords || mayBeOfMessage || records.contains { !$0.rivals.isEmpty || $0.hasInitials }
   }
 
   private func findUnreadFields(in records: [StateRecord]) {
@@ -214,7 +217,11 @@ package final class PrintedStates {
       return length.map { ($0, record[.commitIndex] ?? 0) }
     }
     let isLastIndex = lengths.contains { $0.0 == 0 } && lengths.allSatisfy { $0 >= $1 }
-    if !isLastIndex || records.contains(where: { $0.has(.logOffset) }) { unreadMeanings.insert(.logLength) }
+    // A log that counts its sentinel has one element before any entry exists.
+    let firstCandidate = records.first { $0.has(.logLength) && $0[.term] == 1 }
+    countsSentinel = firstCandidate?[.logLength] == 1 && firstCandidate?.role != .leader
+      && firstCandidate?.value(.vote)?.serverName == firstCandidate?.server && lengths.allSatisfy { $0 > max($1, 0) }
+    if !isLastIndex && !countsSentinel || records.contains(where: { $0.has(.logOffset) }) { unreadMeanings.insert(.logLength) }
     let leads = records.compactMap { record in
       record[.commitIndex].flatMap { $0 > 0 ? record[.appliedIndex] : nil }.map {
         $0 - (record[.commitIndex] ?? 0)

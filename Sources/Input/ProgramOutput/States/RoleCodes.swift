@@ -29,6 +29,33 @@ struct RoleCodes {
     if let candidate = Self.majority(of: codes) { others[candidate] = .candidate }
   }
 
+  /// Nil unless the votes tell three codes apart.
+  ///
+  /// A follower votes for another server, a candidate enters a term with its own vote, and a leader has been that candidate.
+  init?(byVotesIn records: [StateRecord]) {
+    func votesForItself(_ record: StateRecord) -> Bool { record.value(.vote)?.serverName == record.server }
+    let servers = Set(records.map(\.server))
+    let voters = records.filter { !votesForItself($0) && servers.contains($0.value(.vote)?.serverName ?? "") }
+    var campaigns: [Int] = []
+    var outcomes: [Int] = []
+    var latest: [String?: StateRecord] = [:]
+    for record in records {
+      let before = latest.updateValue(record, forKey: record.server)
+      guard let code = record[.role], votesForItself(record) else { continue }
+      if before?[.term] != record[.term] {
+        campaigns.append(code)
+      } else if before?[.role] != code {
+        outcomes.append(code)
+      }
+    }
+    guard let follower = Self.majority(of: voters.compactMap { $0[.role] }),
+      let candidate = Self.majority(of: campaigns), candidate != follower,
+      let leader = Set(outcomes).subtracting([follower, candidate]).sole
+    else { return nil }
+    self.leader = leader
+    others = [follower: .follower, candidate: .candidate]
+  }
+
   private static func majority(of codes: [Int]) -> Int? {
     Dictionary(codes.map { ($0, 1) }, uniquingKeysWith: +).first { 2 * $0.value > codes.count }?.key
   }

@@ -29,6 +29,9 @@ final class StateFinder {
   /// What the sample has shown.
   var recognized = RecognizedFields()
   var sentences = StateSentences()
+  var serverColumn: ServerColumn?
+  /// Whether a record without a clear server keeps the words of its line.
+  var keepsWords = false
 
   init(_ lexicon: Lexicon, patterns: [LinePattern], keepsUnknown: Bool = false) {
     parser = RecordParser(lexicon)
@@ -36,8 +39,27 @@ final class StateFinder {
     self.keepsUnknown = keepsUnknown
   }
 
+  /// Finds out how the lines of some files spell their states and name their servers.
+  func learnWording(of files: [LineReader]) {
+    guard patterns.isEmpty else { return }
+    sentences = StateSentences(in: files, parser.lexicon)
+    serverColumn = files.sole.flatMap { ServerColumn(in: $0, self) }
+  }
+
   /// The states, and the records that resemble one.
   func records(in line: PrintedValue) -> [StateRecord] {
+    var found = bestReading(of: line)
+    guard keepsWords || serverColumn != nil, found.count == 1, found[0].server == nil || found[0].hasVagueServer
+    else { return found }
+    if keepsWords { found[0].words = ServerColumn.words(in: line) }
+    guard let server = serverColumn?.server(in: line) else { return found }
+    found[0].remove(.server)
+    found[0].rivals.removeAll { $0.meaning == .server }
+    found[0].server = server
+    return found
+  }
+
+  private func bestReading(of line: PrintedValue) -> [StateRecord] {
     let printed = parser.record(in: line)
     let found = records(of: printed)
     guard sentences.occur, patterns.isEmpty, found.count <= 1, let spelled = sentence(beside: printed) else {
@@ -81,7 +103,8 @@ final class StateFinder {
     var own = record(of: printed, in: 0)
     own.isTorn = own.isTorn || printed.isOpen
     if !patterns.isEmpty { return stated(own, printed).asList }
-    if own.has(.log) || own.has(.lastTerm) { prefixes.complete(&own, from: printed) }
+    if !own.has(.term), printed.fields.count >= FieldInitials.minimum { readInitials(of: printed, into: &own) }
+    if own.has(.log) || own.has(.lastTerm) || own.isOwnState { prefixes.complete(&own, from: printed) }
     if own.isState, own.server != nil, own.rivals.isEmpty { return [own] }
     var members = listed(in: printed)
     if members.isEmpty { members = named(in: printed) }
@@ -97,6 +120,18 @@ final class StateFinder {
       member.fields += own.fields.filter { [.group, .time].contains($0.meaning) && !member.has($0.meaning) }
       return member
     }
+  }
+
+  private func readInitials(of printed: PrintedRecord, into record: inout StateRecord) {
+    let fields = FieldInitials.fields(among: printed.fields.filter { $0.key.sense?.isStated != true })
+    guard !fields.isEmpty else { return }
+    for field in fields where !record.has(field.meaning) {
+      record.fields.removeAll { $0.key === field.key }
+      record.unknown.removeAll { $0.key === field.key }
+      add(field, to: &record)
+    }
+    record.hasInitials = true
+    settle(&record)
   }
 
   /// The record with the values of the patterns; nil unless one of them says what the line is.

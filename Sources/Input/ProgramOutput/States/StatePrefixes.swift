@@ -6,7 +6,7 @@ struct StatePrefixes {
 
   mutating func complete(_ record: inout StateRecord, from printed: PrintedRecord) {
     if !record.hasRole {
-      record.role = Self.role(in: printed)
+      record.role = Self.role(in: printed) ?? (record.isOwnState ? Self.roleInLabel(of: printed) : nil)
       record.labelCount = printed.prose.count
     }
     completeServer(of: &record, from: printed)
@@ -29,6 +29,13 @@ struct StatePrefixes {
       return nil
     }
     return number.text
+  }
+
+  /// The role at the end of a label in brackets, as in `[Runtime - Leader]`.
+  private static func roleInLabel(of printed: PrintedRecord) -> Role? {
+    let labels = printed.prefix.prefix(lengthMaximum).split(omittingEmptySubsequences: false) { $0.is("]") }
+    let words = labels.dropLast().compactMap { $0.split { !$0.isLetter }.last }.filter { $0.count > 1 }
+    return words.compactMap { Lexicon.role(word: String(decoding: $0, as: UTF8.self).lowercased()) }.sole
   }
 
   /// A role in a sentence may be another server's, so it counts only among labels.

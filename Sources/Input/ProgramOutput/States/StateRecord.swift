@@ -39,6 +39,10 @@ struct StateRecord {
   var unknown: [PrintedRecord.Field] = []
   /// The fields that `StateSupplements` and `SnapshotTerms` read.
   var supplements: [PrintedRecord.Field] = []
+  /// The first words of its line; only kept while the place of a missing server is sought.
+  var words: [String] = []
+  /// Whether its keys were taken for initials.
+  var hasInitials = false
   /// Whether it was read as a sentence.
   var isSentence = false
   /// Whether it also describes a message, a vote or a command.
@@ -56,6 +60,9 @@ struct StateRecord {
     let hasTerm = has(.term) || isUnreadable(.term)
     return (hasRole || hasList && !describesStep && !isVague(.log)) && (hasTerm || isDown)
   }
+
+  /// Whether it has a term, a vote and a commit index, which no message has together.
+  var isOwnState: Bool { has(.term) && printed(.vote) != nil && has(.commitIndex) }
 
   /// Whether it has most fields of a state, so that the others may only have unknown names.
   var resemblesState: Bool {

@@ -52,6 +52,7 @@ struct StateSample {
   /// A guess reads more of records that describe steps, unless they have logs.
   var showsStates: Bool {
     let named = records.filter { $0.server != nil && $0.isState }
+    if followsServers(in: named) { return true }
     let clearCount = named.count { record in
       // Among lines about elections, a record without a role shows less than those lines do.
       let isWholeState = record.has(.commitIndex) && !record.has(.event) && !record.describesStep
@@ -69,6 +70,17 @@ struct StateSample {
     }
     return hasLogs
       || !hasOtherSteps && !named.contains { $0.describesStep || !$0.has(.server) && $0.has(.event) }
+  }
+
+  /// Whether whole states follow several servers through a change of role, whatever else the program prints.
+  private func followsServers(in named: [StateRecord]) -> Bool {
+    let whole = named.filter { $0.isOwnState && !$0.has(.event) && !$0.isVague(.term) }
+    let roles = whole.map { $0.role.map { "\($0)" } ?? $0[.role].map(String.init) }
+    let steps = whole.steps(byServers: whole.map(\.server))
+    let changesRole = steps.contains { roles[$0.before] != nil && roles[$0.before] != roles[$0.after] }
+    let commits = steps.contains { whole[$0.before][.commitIndex] ?? 0 < whole[$0.after][.commitIndex] ?? 0 }
+    let isInOrder = 2 * whole.breakCount(byServers: whole.map(\.server)) < steps.count
+    return 2 * whole.count > records.count && changesRole && commits && isInOrder && hasOtherSteps
   }
 
   /// Whether each record has a server, a term, a number as its role, and a vote or a commit index.

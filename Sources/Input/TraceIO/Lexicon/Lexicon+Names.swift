@@ -38,7 +38,7 @@ extension Lexicon {
     .log: Names(
       shared: "log logs logEntries raftLog", records: "logTerms terms", vague: "entries ents",
       models: "entries"),
-    .logLength: Names(records: "logLength logSize lenLog logCount"),
+    .logLength: Names(records: "logLength logSize lenLog logCount nLogs numLogs numEntries"),
     .commitIndex: Names(
       shared:
         "commitIndex committedIndex commit highWatermark commitLength committedLength committed lastCommitted",
