@@ -50,7 +50,9 @@ struct HiddenViolationTests {
     #expect(outcome.status == status, "\(outcome)")
   }
 
-  @Test(arguments: [(3, "", Int32(2)), (3, "--dialect isComplete=true", 1), (3, "--every-step", 1), (4, "", 0)])
+  @Test(arguments: [
+    (3, "", Int32(2)), (3, "--dialect isComplete=true", 1), (3, "--every-step", 1), (4, "", 0),
+  ])
   func aPrintedCommitOfAnEarlierTerm(index: Int, options: String, status: Int32) throws {
     let lines = [
       #"{"type":"ELECTION_START","node_id":"node2","term":5,"last_log_index":3}"#,

@@ -92,7 +92,9 @@ struct PrintedRecordTests {
     let first = try run("raft-trace check run.log", lines)
     #expect(first.status != 1 && first.words.contains("Fields not read:"), "\(first)")
     let second = try follow(first, lines, adding: "--details")
-    #expect(second.status == 1 && second.words.contains("VIOLATES LeaderCompleteness"), "\(first) \(second)")
+    // With --every-step, the vote that caused the loss is proven too, and comes first.
+    let loss = /(VIOLATES|Also violated:( \w+,)*) LeaderCompleteness/
+    #expect(second.status == 1 && second.words.contains(loss), "\(first) \(second)")
   }
 
   @Test func `A stated field that no record has prevents an all-clear`() throws {

@@ -28,7 +28,7 @@ struct SampleTests {
     try #require(outcome.status == 1)
     Self.expectOneScreen(outcome.output)
     let details = try Sandbox().run("raft-trace check --details \(files)").output
-    #expect(details.contains("\nRead "), "\(details)")
+    #expect(details.contains("\nRead ") && details.contains("\nRule: "), "\(details)")
   }
 
   @Test(

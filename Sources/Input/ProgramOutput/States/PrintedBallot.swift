@@ -12,10 +12,11 @@ struct PrintedBallot {
     case cleared
     case changed(String)
 
-    var isWithheld: Bool {
+    /// Whether it differs from an earlier vote of the same term.
+    var isChange: Bool {
       switch self {
-      case .repeated, .cleared, .changed: true
-      case .unknown, .none, .given: false
+      case .cleared, .changed: true
+      case .unknown, .none, .given, .repeated: false
       }
     }
   }
@@ -24,14 +25,14 @@ struct PrintedBallot {
   /// The vote of the previous term, as long as the records show it.
   private var oldVote: String?
   private var vote: String?
-  private var isWithheld = false
+  private var hasWithheldChange = false
   /// Whether a restart has kept a withheld value, so that a later vote must not seem to be the fault of that restart.
   private var isCarriedOverRestart = false
 
   /// The ballot after a marked restart, given the records before and after it.
   func restarted(from old: StateRecord, into new: StateRecord) -> PrintedBallot {
     let keepsValue = new[.term] == term && new.value(.vote) == old.value(.vote)
-    guard isWithheld, keepsValue else { return PrintedBallot() }
+    guard hasWithheldChange, keepsValue else { return PrintedBallot() }
     var next = self
     next.isCarriedOverRestart = true
     return next
@@ -60,8 +61,9 @@ struct PrintedBallot {
       oldVote = nil
     }
     // A candidate has voted for itself, whatever the field holds.
-    if seeksOffice, reading.isWithheld { reading = .unknown }
-    isWithheld = reading.isWithheld
+    if seeksOffice, reading.isChange { reading = .unknown }
+    if seeksOffice, case .repeated = reading { reading = .unknown }
+    hasWithheldChange = reading.isChange
     return reading
   }
 

@@ -102,7 +102,9 @@ struct PrintedServer {
   ) {
     guard let log = states.logs.entries(of: new, symbols) else {
       reading.hasUnreadLog = new.has(.log)
-      let last = states.numbering.index(.lastIndex, of: new) ?? new[.logLength].map { states.countsSentinel ? $0 - 1 : $0 }
+      let last =
+        states.numbering.index(.lastIndex, of: new)
+        ?? new[.logLength].map { states.countsSentinel ? $0 - 1 : $0 }
       reading.observation.lastLogIndex = Observed(last.map(LogIndex.init(printed:)))
       let term = last == 0 ? 0 : new[.lastTerm].flatMap { $0 > 0 ? $0 : nil }
       reading.observation.lastLogTerm = Observed(term.map(Term.init(printed:)))

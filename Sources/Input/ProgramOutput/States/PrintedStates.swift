@@ -219,9 +219,13 @@ package final class PrintedStates {
     let isLastIndex = lengths.contains { $0.0 == 0 } && lengths.allSatisfy { $0 >= $1 }
     // A log that counts its sentinel has one element before any entry exists.
     let firstCandidate = records.first { $0.has(.logLength) && $0[.term] == 1 }
-    countsSentinel = firstCandidate?[.logLength] == 1 && firstCandidate?.role != .leader
-      && firstCandidate?.value(.vote)?.serverName == firstCandidate?.server && lengths.allSatisfy { $0 > max($1, 0) }
-    if !isLastIndex && !countsSentinel || records.contains(where: { $0.has(.logOffset) }) { unreadMeanings.insert(.logLength) }
+    countsSentinel =
+      firstCandidate?[.logLength] == 1 && firstCandidate?.role != .leader
+      && firstCandidate?.value(.vote)?.serverName == firstCandidate?.server
+      && lengths.allSatisfy { $0 > max($1, 0) }
+    if !isLastIndex && !countsSentinel || records.contains(where: { $0.has(.logOffset) }) {
+      unreadMeanings.insert(.logLength)
+    }
     let leads = records.compactMap { record in
       record[.commitIndex].flatMap { $0 > 0 ? record[.appliedIndex] : nil }.map {
         $0 - (record[.commitIndex] ?? 0)

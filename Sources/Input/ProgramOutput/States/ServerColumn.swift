@@ -40,7 +40,9 @@ struct ServerColumn {
 
   private static func mayBeServers(_ names: Set<String>, among recordCount: Int, votes: Set<String>) -> Bool {
     let areFew = 2...LogStyle.serverCountMaximum ~= names.count && 2 * names.count <= recordCount
-    let areNames = names.allSatisfy { PrintedVotes.mayBeName($0) && Lexicon.role(word: $0.lowercased()) == nil }
+    let areNames = names.allSatisfy {
+      VoteText.mayBeName($0) && Lexicon.role(word: $0.lowercased()) == nil
+    }
     let spellings = names.union(names.compactMap { ServerName($0).map { String($0.number) } })
     return areFew && areNames && (votes.isEmpty || !votes.isDisjoint(with: spellings))
   }

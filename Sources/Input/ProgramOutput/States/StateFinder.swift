@@ -49,7 +49,8 @@ final class StateFinder {
   /// The states, and the records that resemble one.
   func records(in line: PrintedValue) -> [StateRecord] {
     var found = bestReading(of: line)
-    guard keepsWords || serverColumn != nil, found.count == 1, found[0].server == nil || found[0].hasVagueServer
+    guard keepsWords || serverColumn != nil, found.count == 1,
+      found[0].server == nil || found[0].hasVagueServer
     else { return found }
     if keepsWords { found[0].words = ServerColumn.words(in: line) }
     guard let server = serverColumn?.server(in: line) else { return found }
@@ -103,7 +104,9 @@ final class StateFinder {
     var own = record(of: printed, in: 0)
     own.isTorn = own.isTorn || printed.isOpen
     if !patterns.isEmpty { return stated(own, printed).asList }
-    if !own.has(.term), printed.fields.count >= FieldInitials.minimum { readInitials(of: printed, into: &own) }
+    if !own.has(.term), printed.fields.count >= FieldInitials.minimum {
+      readInitials(of: printed, into: &own)
+    }
     if own.has(.log) || own.has(.lastTerm) || own.isOwnState { prefixes.complete(&own, from: printed) }
     if own.isState, own.server != nil, own.rivals.isEmpty { return [own] }
     var members = listed(in: printed)
