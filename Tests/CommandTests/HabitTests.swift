@@ -109,6 +109,23 @@ struct HabitTests {
       lost, isSuspectedAt: 10, saying: ["b probably lost term 1", "The term is lost at 2 of 2 restarts"])
   }
 
+  @Test func aTermThatFallsBesideItsCommitIndexIsNoRestart() throws {
+    let fall = """
+      \(Self.beginning); b 2 candidate b 1 [1]; b 1 follower - 1 [1]; a 1 leader a 1 [1,1]; b 1 follower - 1 [1,1]
+      """
+    try expect(fall, isSuspectedAt: 11, saying: ["b probably went back from term 2 to term 1"])
+    try expect(fall, isProvenAt: 11)
+  }
+
+  @Test func aLeaderThatPrintsOnlyWhenItSavesShowsItsCommitsLate() throws {
+    let saved = """
+      a 1 candidate a 0 []; b 1 follower a 0 []; c 1 follower a 0 []; a 1 leader a 0 [1]; b 1 follower a 0 [1]
+      b 1 follower a 1 [1]
+      """
+    try expectConforms("\(saved); a 1 leader a 1 [1,1]")
+    try expect("\(saved); a 1 leader a 1 [1]", isProvenAt: 6)
+  }
+
   @Test func aRestartMustNotLoseAnEntryThatItsServerHasCommitted() throws {
     let grown = "\(Self.beginning); a 1 leader a 1 [1,1]; b 1 follower a 1 [1,1]; c 1 follower a 1 [1,1]"
     try expectConforms("\(grown); a 1 leader a 2 [1,1]; c 1 follower a 0 [1] restart")

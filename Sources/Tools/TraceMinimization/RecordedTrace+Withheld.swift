@@ -7,7 +7,7 @@ extension RecordedTrace {
   package func confirming(_ report: CheckReport) -> RecordedTrace? {
     let steps = report.blamedSteps
     let cited = Set(steps.flatMap { ([$0.step] + $0.evidence).map(\.position) })
-    let withoutRestart = Set(steps.filter(\.deniesRestart).map(\.step.position))
+    let withoutRestart = Set(report.faultySteps.filter(\.deniesRestart).map(\.step.position))
     var confirmed = self
     var hasChanged = false
     for place in lines.indices where cited.contains(lines[place].event.position) {
@@ -29,5 +29,7 @@ extension RecordedTrace {
 }
 
 extension FaultyStep {
-  fileprivate var deniesRestart: Bool { answers.contains { $0.habit == .restartsWithoutMark } }
+  fileprivate var deniesRestart: Bool {
+    fault.rule == .termDoesNotFall || answers.contains { $0.habit == .restartsWithoutMark }
+  }
 }

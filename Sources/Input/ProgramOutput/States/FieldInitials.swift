@@ -12,7 +12,7 @@ enum FieldInitials {
 
   /// None unless the fields have the term, the commit index and two more.
   static func fields(among printed: [PrintedRecord.Field]) -> [StateRecord.Field] {
-    let short = printed.filter { $0.key.name.utf8.count <= 3 && $0.object == 0 }
+    let short = printed.filter { $0.key.name.utf8.count <= 3 && $0.object == 0 && $0.value.isPlain }
     guard short.count >= minimum else { return [] }
     let fields = short.compactMap { field in
       meanings[field.key.name.lowercased()].map {
@@ -23,4 +23,9 @@ enum FieldInitials {
     let isState = shown.count >= minimum && shown.isSuperset(of: [.term, .commitIndex])
     return isState && shown.count == fields.count ? fields : []
   }
+}
+
+extension PrintedValue {
+  /// Whether it is one word or number, and not two values such as `2(3)`.
+  fileprivate var isPlain: Bool { !bytes.contains { $0.isOne(of: "([{/") } }
 }

@@ -31,26 +31,26 @@ struct RoleCodes {
 
   /// Nil unless the votes tell three codes apart.
   ///
-  /// A follower votes for another server, a candidate enters a term with its own vote, and a leader has been that candidate.
+  /// A candidate enters a term with its own vote, and a follower without it. A leader has been a candidate in its term.
   init?(byVotesIn records: [StateRecord]) {
-    func votesForItself(_ record: StateRecord) -> Bool { record.value(.vote)?.serverName == record.server }
-    let servers = Set(records.map(\.server))
-    let voters = records.filter { !votesForItself($0) && servers.contains($0.value(.vote)?.serverName ?? "") }
     var campaigns: [Int] = []
-    var outcomes: [Int] = []
+    var arrivals: [Int] = []
+    var changes: [(from: Int, to: Int)] = []
     var latest: [String?: StateRecord] = [:]
     for record in records {
       let before = latest.updateValue(record, forKey: record.server)
-      guard let code = record[.role], votesForItself(record) else { continue }
-      if before?[.term] != record[.term] {
+      guard let code = record[.role], let vote = record.value(.vote) else { continue }
+      if before?[.term] == record[.term], let earlier = before?[.role] {
+        if earlier != code { changes.append((earlier, code)) }
+      } else if vote.serverName == record.server {
         campaigns.append(code)
-      } else if before?[.role] != code {
-        outcomes.append(code)
+      } else {
+        arrivals.append(code)
       }
     }
-    guard let follower = Self.majority(of: voters.compactMap { $0[.role] }),
+    guard let follower = Self.majority(of: arrivals),
       let candidate = Self.majority(of: campaigns), candidate != follower,
-      let leader = Set(outcomes).subtracting([follower, candidate]).sole
+      let leader = Set(changes.filter { $0.from == candidate }.map(\.to)).subtracting([follower]).sole
     else { return nil }
     self.leader = leader
     others = [follower: .follower, candidate: .candidate]

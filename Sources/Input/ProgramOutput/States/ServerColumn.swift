@@ -1,7 +1,7 @@
 /// The place among a line's first words that names its server, if no field or label says so.
 ///
 /// Each server's records continue each other. A place counts only if it sorts the records into servers far better than
-/// the reading without it, and if the votes know its names.
+/// the reading without it, and if votes or other fields know one of its names.
 struct ServerColumn {
   private static let sampledRecordMaximum = 200
   private static let prefixLength = 200
@@ -18,11 +18,15 @@ struct ServerColumn {
     let records = sample.records.filter { $0.isState && !$0.words.isEmpty }
     guard 2 * records.count > sample.records.count else { return nil }
     let present = records.breakCount(byServers: records.map(\.server))
-    let votes = Set(records.compactMap { $0.value(.vote)?.serverName })
+    let known = Set(records.compactMap { $0.value(.vote)?.serverName } + records.compactMap(\.server))
     let places = 0..<(records.map(\.words.count).min() ?? 0)
     let counts = places.compactMap { place -> (place: Int, breaks: Int)? in
       let names = records.map { $0.words[place] }
-      guard Self.mayBeServers(Set(names), among: records.count, votes: votes) else { return nil }
+      let changesRole = records.steps(byServers: names).contains { step in
+        records[step.before].role != records[step.after].role
+          || records[step.before][.role] != records[step.after][.role]
+      }
+      guard changesRole, Self.mayBeServers(Set(names), among: records.count, known: known) else { return nil }
       return (place, records.breakCount(byServers: names))
     }
     guard let best = counts.min(by: { $0.breaks < $1.breaks }), present >= Self.breakMinimum,
@@ -38,13 +42,10 @@ struct ServerColumn {
     return parts.map { String(decoding: $0.last?.is(":") == true ? $0.dropLast() : $0, as: UTF8.self) }
   }
 
-  private static func mayBeServers(_ names: Set<String>, among recordCount: Int, votes: Set<String>) -> Bool {
+  private static func mayBeServers(_ names: Set<String>, among recordCount: Int, known: Set<String>) -> Bool {
     let areFew = 2...LogStyle.serverCountMaximum ~= names.count && 2 * names.count <= recordCount
-    let areNames = names.allSatisfy {
-      VoteText.mayBeName($0) && Lexicon.role(word: $0.lowercased()) == nil
-    }
     let spellings = names.union(names.compactMap { ServerName($0).map { String($0.number) } })
-    return areFew && areNames && (votes.isEmpty || !votes.isDisjoint(with: spellings))
+    return areFew && names.allSatisfy(VoteText.mayBeName) && !known.isDisjoint(with: spellings)
   }
 }
 

@@ -65,7 +65,7 @@ extension InputAccount {
     return [
       notes.rival.map { "\(Self.quoted($0.key)) could be the \($0.meaning) too, so this is a guess." },
       notes.leaderCode.map {
-        "Role \($0) is probably leader, because entries first appear in it. Print roles as words."
+        "Role \($0) is probably leader, judging by the entries and votes. Print roles as words."
       },
       notes.stateMachineKey.map {
         "No role was read: \(Self.quoted($0)) probably holds the state machine. To check elections, print the role too."

@@ -199,13 +199,15 @@ struct CommitJudge {
     let mayHaveCommitted =
       judge.record[last].leads && next?.commitIndex ?? .zero >= index && next?.deed != .commits
       && last != step.previous
-    let showsEach = showsCommits || kinds.hasOnlyStates && judge.record[last].showsCommit
+    let isShownLate =
+      kinds.hasOnlyStates && judge.record.coverage.showsCommitsLate && !judge.assumes(.inference)
+    let showsEach = showsCommits || kinds.hasOnlyStates && judge.record[last].showsCommit && !isShownLate
     let isFinal =
       showsEach && !mayHaveCommitted && step.trustsAbsence(inHistory: last.history, through: office.term)
     let commit =
       isFinal || judge.assumes(.order)
       ? office.stay.places.first { judge.record[$0].commitIndex >= index } : nil
-    let isLate = commit.map { step.comesTooEarly(for: .commit(index), at: $0) } == true
+    let isLate = !isShownLate && commit.map { step.comesTooEarly(for: .commit(index), at: $0) } == true
     return TermLeader(
       term: office.term, log: judge.leader(of: office).log,
       commitIndex: isLate ? index.previous : office.commitIndex,

@@ -62,7 +62,15 @@ struct PromiseJudge {
       .lowersTerm(from: step.before.term, to: step.after.term, inRestart: restart != nil),
       restart.map(judge.record.startWitness) ?? shown,
       because: [earlier.map(judge.record.voteWitness), restart == step.place ? nil : shown]
-    ) { $0.bearsOnVerdict = judge.relies(onAbsenceOf: .losesUnsentTerm) && step.isInTime }
+    ) { $0.bearsOnVerdict = (judge.relies(onAbsenceOf: .losesUnsentTerm) || isRunning) && step.isInTime }
+  }
+
+  /// Whether a printed term falls without a sign of a restart; no server stores its commit index and not its term.
+  private var isRunning: Bool {
+    guard let earlier = step.beforeAssumedRestart, judge.assumes(.answers), judge.record.kinds.hasOnlyStates,
+      !judge.record.kinds.isGuess
+    else { return false }
+    return earlier.commitIndex > .zero && step.after.commitIndex >= earlier.commitIndex
   }
 
   private func lostVote(for given: ServerID, givenAt origin: Place, in restart: Place) -> RecordJudge.Outcome

@@ -206,7 +206,17 @@ struct RecordJudge: Sendable {
       if let last = log.last ?? claim, best.map({ last > $0.last }) ?? true { best = (last, place) }
       if record[place].leads, best != nil { break }
     }
-    return best
+    return best ?? logBeforeCampaign(of: server, in: term)
+  }
+
+  /// A candidate without a line of its own probably had the log of its last state before that term.
+  private func logBeforeCampaign(of server: ServerID, in term: Term) -> (last: LogPosition, place: Place)? {
+    guard assumes(.inference), record.kinds.hasOnlyStates,
+      let first = record.places(of: server, in: term).first,
+      record[first].leads, let place = first.previous, let last = log(at: place).last,
+      last.index.next == record[first].log.reach, record[first].log.lastKnown.term == term
+    else { return nil }
+    return (last, place)
   }
 }
 

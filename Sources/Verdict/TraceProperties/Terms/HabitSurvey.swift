@@ -88,7 +88,10 @@ struct HabitSurvey {
     else { return }
     if before.commitIndex > .zero, state.showsCommit {
       if state.commitIndex == .zero { found.ruleOut(.keepsCommitInRestart, by: state.position) }
-      if state.commitIndex >= before.commitIndex { found.show(.keepsCommitInRestart, by: state.position) }
+      let isMarked = state.deed == .starts || history.states[index - 1].deed == .starts
+      if isMarked, state.commitIndex >= before.commitIndex {
+        found.show(.keepsCommitInRestart, by: state.position)
+      }
     }
     if before.term > .zero, before.role != .candidate {
       count(.losesUnsentTerm, isLost: state.term < before.term, at: state)

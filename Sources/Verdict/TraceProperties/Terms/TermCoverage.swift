@@ -6,6 +6,7 @@ struct TermCoverage: Sendable {
   /// Whether a vote for another server is ever shown; if not, the votes are unknown.
   private(set) var showsVotes = false
   private(set) var showsLeadersCommits = false
+  private var showsLoneCommit = false
   private(set) var followersAppend = false
   private(set) var hidesTermOfElection = false
   private(set) var clearsVotesInTerm = false
@@ -25,6 +26,9 @@ struct TermCoverage: Sendable {
 
   /// Whether a leader is still one if no line says otherwise.
   var recordsStepDowns: Bool { showsStepDown && !hidesStepDown }
+
+  /// Whether a leader's commit shows only with its next entry, as in states that are printed when they are saved.
+  var showsCommitsLate: Bool { showsLeadersCommits && !showsLoneCommit }
 
   /// Whether a follower seems to have a line for each new term.
   var recordsTerms: Bool { showsNewTerm && !hidesNewTerm }
@@ -65,7 +69,11 @@ struct TermCoverage: Sendable {
   }
 
   private mutating func note(_ state: RecordedState, after before: RecordedState) {
-    if state.leads, state.commitIndex > before.commitIndex { showsLeadersCommits = true }
+    if state.leads, state.commitIndex > before.commitIndex {
+      showsLeadersCommits = true
+      let commitsNewEntry = state.commitIndex > before.log.reach
+      if state.log.reach == before.log.reach || commitsNewEntry { showsLoneCommit = true }
+    }
     if before.leads, state.role == .follower { showsStepDown = true }
     let losesVote = before.votedFor != nil && (state.hidesVote || state.vote == .known(nil))
     if state.term == before.term, losesVote, !state.isRestart { clearsVotesInTerm = true }
