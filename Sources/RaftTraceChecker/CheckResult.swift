@@ -120,6 +120,7 @@ extension StatisticsCollector {
           lines: lines, countInTermZero: series.countInTermZero)
       }
     }
+    passedTestCount = read.reduce(0) { $0 + $1.tally.tests.passedCount }
     var report = finish(
       files: files.map(\.0), linesWithoutServer: Dictionary(files, uniquingKeysWith: +),
       errors: Dictionary(errors) { first, _ in first })

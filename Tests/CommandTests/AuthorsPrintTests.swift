@@ -77,6 +77,14 @@ struct AuthorsPrintTests {
     #expect(try check("", isFaulty: true, line).hasPrefix("INCONCLUSIVE"))
   }
 
+  @Test func aLineAboutAnEventIsNoDamagedState() throws {
+    let report = try check("", isFaulty: false) { s in
+      "[Node \(s.server)] Tick 50: state=\(s.word), term=\(s.term), timeout=150\n"
+        + "[Node \(s.server)] state=\(s.word) term=\(s.term) vote=\(s.vote) commit=\(s.commit) log=\(s.log)"
+    }
+    #expect(report.hasPrefix("CONFORMS") && report.contains("16 lines without a state"), "\(report)")
+  }
+
   @Test func aTestersRemarkBeginsNoRun() throws {
     let report = try check("", isFaulty: false) { s in
       "node=\(s.server) role=\(s.word) term=\(s.term) vote=\(s.vote) commit=\(s.commit) log=\(s.log)"

@@ -68,6 +68,40 @@ struct HabitTests {
       """)
   }
 
+  @Test func aNameThatFollowsTheLeadersEntryIsNoVote() throws {
+    // Only a heartbeat stores the leader, and c has had none in term 3.
+    try expectConforms(
+      """
+      \(Self.contest); c 2 follower c 1 [1]; b 2 leader b 1 [1,2]; c 2 follower c 1 [1,2]; c 2 follower b 1 [1,2]
+      a 2 follower b 1 [1,2]; a 3 candidate a 1 [1,2]; b 3 follower a 1 [1,2]; a 3 leader a 1 [1,2,3]
+      c 3 follower - 1 [1,2,3]
+      """)
+  }
+
+  @Test func twoLinesOfOneServerMayBeSwapped() throws {
+    try expectConforms(
+      """
+      \(Self.beginning); a 1 leader a 1 [1,1,1]; b 1 follower a 1 [1,1,1]; a 1 leader a 3 [1,1,1]
+      b 1 follower a 3 [1,1,1]; b 1 follower a 2 [1,1]; b 1 follower a 3 [1,1,1]; c 1 follower a 0 [1] restart
+      """, [""])
+  }
+
+  @Test func aStartMayBePrintedBeforeTheStateIsLoaded() throws {
+    let starts = ["b", "c"].map {
+      "\($0) 0 follower - 0 [] restart; \($0) 1 follower a 0 [1]; \($0) 1 follower a 1 [1]"
+    }
+    try expectConforms("\(Self.beginning); \(starts[0]); a 1 leader a 1 [1,1]; \(starts[1])", [""])
+  }
+
+  @Test func aLeaderThatLosesACountedEntryHasNotSavedIt() throws {
+    let lost = """
+      \(Self.beginning); a 1 leader a 1 [1,1]; b 1 follower a 1 [1,1]; a 1 leader a 2 [1,1]; a 1 follower a 0 [1]
+      c 1 follower a 1 [1]; a 2 candidate a 0 [1]
+      """
+    try expect(lost, isProvenAt: 13)
+    #expect(try run("check --every-step", on: lost).contains("keeps them across restarts"))
+  }
+
   @Test func aVoteThatIsOnlyClearedGetsARemark() throws {
     let cleared = "\(Self.contest); c 2 follower - 1 [1]; c 2 follower - 0 [1] restart"
     try expectConforms(cleared)
@@ -102,11 +136,11 @@ struct HabitTests {
 
   @Test func aTermThatEveryRestartLosesIsNotSaved() throws {
     let lost = """
-      \(Self.beginning); b 0 follower - 0 [1]; b 1 follower - 1 [1]; c 0 follower - 0 [1]; c 1 follower - 1 [1]
-      a 1 leader a 1 [1,1]
+      a 1 candidate a 0 []; b 1 follower a 0 []; c 1 follower a 0 []; a 1 leader a 0 []; b 0 follower - 0 []
+      b 1 follower - 0 []; c 0 follower - 0 []; c 1 follower - 0 []; a 1 leader a 0 [1]
       """
     try expect(
-      lost, isSuspectedAt: 10, saying: ["b probably lost term 1", "The term is lost at 2 of 2 restarts"])
+      lost, isSuspectedAt: 5, saying: ["b probably lost term 1", "The term is lost at 2 of 2 restarts"])
   }
 
   @Test func aTermThatFallsBesideItsCommitIndexIsNoRestart() throws {
@@ -137,7 +171,7 @@ struct HabitTests {
   @Test func aFallWithoutAMarkIsNoRestartIfOthersHaveOne() throws {
     let fall = """
       \(Self.beginning); a 1 leader a 1 [1,1,1]; b 1 follower a 1 [1,1,1]; a 1 leader a 3 [1,1,1]
-      b 1 follower a 3 [1,1,1]; b 1 follower a 2 [1,1,1]; b 1 follower a 3 [1,1,1]
+      b 1 follower a 3 [1,1,1]; b 1 follower a 2 [1,1,1]; b 1 follower a 2 [1,1,1]
       """
     try expectConforms(fall)
     let marked = "\(fall); c 1 follower a 0 [1] restart"

@@ -171,6 +171,22 @@ struct StallTests {
     #expect(report.contains("too many RPCs") && !report.contains("probable cause"), "\(report)")
   }
 
+  @Test("A follower that takes no further step does not explain a wrong answer")
+  func wrongAnswer() throws {
+    let report = try check(Self.withoutC + "    a_test.go:9: Get(a) = 1, want 2\n--- FAIL: TestGet (1s)\n")
+      .text
+    #expect(report.contains("want 2") && !report.contains("probable cause"), "\(report)")
+  }
+
+  @Test("A test that passes has meant its follower to stay behind", arguments: [true, false])
+  func passed(hasPassed: Bool) throws {
+    let waiting = Self.rounds(30, Self.leader(log: 2, commit: 2), Self.follower("c", log: 1, commit: 1))
+    let report = try check(
+      "=== RUN   TestA\n" + Self.withoutC + waiting + (hasPassed ? "--- PASS: TestA (1s)\n" : "")
+    ).text
+    #expect(report.contains("stuck") != hasPassed, "\(report)")
+  }
+
   @Test("A lag in a test that passed does not explain the failure of the next")
   func otherTest() throws {
     let passed = "=== RUN   TestA\n" + Self.withoutC + "--- PASS: TestA (1s)\n"

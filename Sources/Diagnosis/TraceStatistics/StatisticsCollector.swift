@@ -31,6 +31,8 @@ public struct StatisticsCollector {
   package var failedTests: [(group: GroupID, test: FailedTest)] = []
   /// The records that only repeat their server's state, and so are no events.
   package var idleSteps: [GroupID: [ServerID: IdleSteps]] = [:]
+  /// The tests that the tester's output shows to have passed.
+  package var passedTestCount = 0
   /// The files with client events, which no answer uses.
   private var filesOfClients: Set<FileID> = []
 
@@ -212,7 +214,8 @@ public struct StatisticsCollector {
       for i in steps.lines.indices { steps.lines[i].line = numbers.turned(steps.lines[i].line) }
       return steps
     }
-    return watch.outcome(test, hasFailed: hasFailed, idleSteps: idle)
+    let hasPassed = failedTests.isEmpty && test.failure == nil && passedTestCount >= progress.count
+    return watch.outcome(test, hasFailed: hasFailed, hasPassed: hasPassed, idleSteps: idle)
   }
 
   private func timeRange(besides errors: [FileID: FileErrors]) -> ClosedRange<WallTime>? {

@@ -17,7 +17,7 @@ struct RecordingReportTests {
 
   private static let violations = [
     "complete-header-hides-lost-state": "b forgot its vote when it restarted",
-    "complete-header-hides-unconfirmed-read": "readNeedsQuorum",
+    "complete-header-hides-unconfirmed-read": "– n1 served a read without confirming its leadership",
     "early-acknowledgement-blamed-on-the-leader": "– n2 acknowledged an entry before it had stored it",
     "early-pipelined-commit": "– n2 acknowledged an entry before it had stored it",
     "ack-before-fsync": "– n2 acknowledged an entry before it had stored it",

@@ -58,15 +58,22 @@ package struct ProgressWatch {
     messages?.consider(event, configuration, dialect, symbols)
   }
 
-  /// - Parameter hasFailed: whether the failure in `test` is that of this group.
-  package func outcome(_ test: TestNotes, hasFailed: Bool, idleSteps: [ServerID: IdleSteps]) -> Outcome {
-    let end = steps.map { RunEnd($0, test, idleSteps: idleSteps) }
+  /// - Parameters:
+  ///   - test: what the tester has done and said.
+  ///   - hasFailed: whether the failure in `test` is that of this group.
+  ///   - hasPassed: whether its test has passed, so that the tester has meant any step to be missing.
+  ///   - idleSteps: the records that only repeat their server's state.
+  /// - Returns: the steps that are missing.
+  package func outcome(_ test: TestNotes, hasFailed: Bool, hasPassed: Bool, idleSteps: [ServerID: IdleSteps])
+    -> Outcome
+  {
+    let end = hasPassed ? nil : steps.map { RunEnd($0, test, idleSteps: idleSteps) }
     let unapplied = end?.lastingStalls(at: .apply) ?? []
     var outcome = Outcome(standstills: (messages?.standstills ?? []) + unapplied)
     var stalls = end?.lastingStalls ?? []
     outcome.latestEntry = messages?.latestEntry(test)
     if stalls.isEmpty, hasFailed, test.mayHaveTimedOut, outcome.latestEntry == nil {
-      stalls = end?.probableStalls ?? []
+      stalls = (end?.probableStalls ?? []).filter { $0.count > 0 || test.speaksOfWaiting }
     }
     guard let messages, messages.isRecording == true else {
       outcome.stalls = stalls
@@ -85,6 +92,15 @@ extension TestNotes {
     "expected no leader", "disagree on term", "term changed", "RPC", "Log size", "DATA RACE", "race detected",
     "panic: ",
   ]
+
+  /// Whether the tester gives no reason, or one that explains a step which had no time to happen.
+  fileprivate var speaksOfWaiting: Bool {
+    guard let reason = failure?.reason?.lowercased() else { return true }
+    return ["time", "agreement", "leader", "wait", "deadline", "eventually", "never", "commit", "appl"]
+      .contains {
+        reason.contains($0)
+      }
+  }
 
   /// Whether the test may have failed because it waited in vain.
   fileprivate var mayHaveTimedOut: Bool {

@@ -90,6 +90,10 @@ package struct PrintedStateReader: TraceReader {
     var records = states.finder.records(in: text).map {
       states.completed($0.named(lines.origin, orElse: nameOfFile))
     }
+    if states.hasFragments, records.count == 1, records[0].isFragment {
+      tally.printedStates?.noteOtherLine(place)
+      return
+    }
     if kind == .tester, !records.contains(where: \.isState) { return }
     if kind == .tester { tally.tests.withdrawMessage(at: line.number) }
     if let record = records.first, let missing = states.unread.suggestions.first(where: record.lacks) {

@@ -32,6 +32,8 @@ package final class PrintedStates {
   private(set) var notes = PrintedStateNotes()
   /// A field that differs between two copies of an entry, with the file and the line of the second.
   private(set) var dispute: (key: String, file: String, line: Int)?
+  /// Whether a record with only a term and a role is a line about an event, and no damaged state.
+  private(set) var hasFragments = false
   private var areTables = false
   /// Whether logs have no brackets, so that an empty cell is an empty log.
   private var bareLogKey: FieldKey?
@@ -127,6 +129,7 @@ package final class PrintedStates {
     self.finder.serverColumn = finder.serverColumn
     let samples = unsampled.map { StateSample($0, finder) }
     let places = zip(unsampled, samples).flatMap { file, sample in sample.lines.map { (file.name, $0) } }
+    hasFragments = samples.contains(where: \.hasFragments)
     areTables = unsampled.allSatisfy(\.unwrapping.isTable)
     unsampled = []
     let found = samples.flatMap(\.records)

@@ -108,6 +108,8 @@ final class StateFinder {
       readInitials(of: printed, into: &own)
     }
     if own.has(.log) || own.has(.lastTerm) || own.isOwnState { prefixes.complete(&own, from: printed) }
+    // The key `s` is no label of a server here.
+    if own.hasInitials, !own.has(.server) { own.hasVagueServer = true }
     if own.isState, own.server != nil, own.rivals.isEmpty { return [own] }
     var members = listed(in: printed)
     if members.isEmpty { members = named(in: printed) }

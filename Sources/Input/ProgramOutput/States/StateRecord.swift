@@ -64,6 +64,12 @@ struct StateRecord {
   /// Whether it has a term, a vote and a commit index, which no message has together.
   var isOwnState: Bool { has(.term) && printed(.vote) != nil && has(.commitIndex) }
 
+  /// Whether it has only a term and a role, as a line about an event may.
+  var isFragment: Bool {
+    let parts: [FieldMeaning] = [.server, .vote, .log, .logLength, .lastIndex, .lastTerm, .commitIndex]
+    return server == nil && !isTorn && !parts.contains { printed($0) != nil }
+  }
+
   /// Whether it has most fields of a state, so that the others may only have unknown names.
   var resemblesState: Bool {
     role != nil && !describesStep && [hasList, has(.term), has(.commitIndex), has(.vote)].count { $0 } > 1

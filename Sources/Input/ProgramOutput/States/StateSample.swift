@@ -3,6 +3,8 @@ struct StateSample {
   /// A few records with long logs fit.
   static let length = 16 * LineReader.probeLength
   private static let recordMaximum = 20_000
+  /// Fewer fragments may be records that were cut.
+  private static let fragmentMinimum = 3
 
   private(set) var records: [StateRecord] = []
   /// The line of each record.
@@ -10,14 +12,26 @@ struct StateSample {
   private(set) var testCount = 0
   /// Whether other lines are about elections.
   private(set) var hasOtherSteps = false
+  /// Whether lines about events have a term and a role too; the sample leaves them out.
+  private(set) var hasFragments = false
 
   /// - Parameter recordMaximum: if given, the sample also ends where format detection does.
   init(_ log: LineReader, _ finder: StateFinder, recordMaximum: Int? = nil) {
     for length in [
       recordMaximum == nil ? Self.length : LineReader.probeLength, LineReader.lineLengthMaximumDefault + 2,
     ] {
-      if read(log, length: length, finder, recordMaximum: recordMaximum ?? Self.recordMaximum) { return }
+      if read(log, length: length, finder, recordMaximum: recordMaximum ?? Self.recordMaximum) { break }
     }
+    dropFragments()
+  }
+
+  private mutating func dropFragments() {
+    let wholeCount = records.count { $0.server != nil && $0.isWholeState }
+    hasFragments = min(wholeCount, records.count(where: \.isFragment)) >= Self.fragmentMinimum
+    guard hasFragments else { return }
+    hasOtherSteps = true
+    lines = zip(lines, records).filter { !$1.isFragment }.map(\.0)
+    records.removeAll(where: \.isFragment)
   }
 
   /// False if not even one line fits the length.

@@ -32,7 +32,7 @@ extension ChapterWords {
         ? "Then all servers are stopped or cut off, probably because the test ends." : nil,
       recording.showsOrder
         ? nil
-        : "Terms and indices order the steps of different files, so some may have come earlier or later.",
+        : "Terms and indices order the steps of different servers, so some may have come earlier or later.",
       recording.isIncomplete ? "Parts of the run are missing from this account." : nil,
     ].compactMap(\.self)
   }

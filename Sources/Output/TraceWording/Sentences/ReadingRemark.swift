@@ -19,7 +19,7 @@ package struct ReadingRemark {
     -> [ReadingRemark]
   {
     ofOwners(report, sentences) + ofFiles(report, context, sentences) + ofOrder(report, sentences)
-      + ofIgnoredDecrease(context).asList
+      + (report.suspicion == nil ? ofIgnoredDecrease(context).asList : [])
   }
 
   private static func ofIgnoredDecrease(_ context: ReportContext) -> ReadingRemark? {

@@ -74,9 +74,9 @@ package struct FaultyStep: Hashable, Sendable {
     }
   }
 
-  /// A suspicion may cite the rule about restarts where no line marks one.
+  /// The rule about restarts also applies where no line marks one.
   private var rule: RuleTable {
-    guard seemsRestarted, !needs.isEmpty else { return fault.rule }
+    guard seemsRestarted else { return fault.rule }
     return fault.rule == .voteIsKept ? .restartKeepsVote : .restartKeepsLog
   }
 

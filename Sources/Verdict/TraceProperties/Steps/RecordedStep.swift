@@ -46,7 +46,7 @@ struct RecordedStep {
 
   /// Whether the line cannot be an earlier state that was printed late.
   var isInTime: Bool {
-    judge.assumes([.promptness, .order])
+    judge.assumes(.promptness)
       || !judge.record.histories[place.history].mayBeLatePrint(at: place.index)
   }
 

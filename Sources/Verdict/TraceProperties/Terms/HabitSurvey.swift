@@ -69,8 +69,18 @@ struct HabitSurvey {
     if entersTerm, vote == nil, case .known(_?) = before.printedVote {
       found.ruleOut(.keepsVoteInNewTerm, by: state.position)
     }
-    guard let election = elections[state.term], vote != election.leader else { return }
+    guard let election = elections[state.term] else { return }
     let hasHeardLeader = state.log.lastKnown.term == state.term
+    guard vote != election.leader else {
+      // A server with an entry of this term is ahead of every request for a vote in it.
+      let isNew =
+        before.term == state.term && before.printedVote.isKnown && before.printedVote != state.printedVote
+      guard isNew, before.log.lastKnown.term == state.term else { return }
+      for habit in [Habit.followerNamesLeader, .namesLeaderInNewTerm, .candidateNamesLeader] {
+        found.show(habit, by: state.position)
+      }
+      return
+    }
     let followsElection = election.line.file != state.position.file || election.line < state.position
     let yields = before.role == .candidate && before.term == state.term && followsElection
     guard hasHeardLeader || yields, !history.names(election.leader, inTermOf: index) else { return }
@@ -100,7 +110,9 @@ struct HabitSurvey {
       count(.losesUnsentVote, isLost: state.printedVote == .known(nil), at: state)
     }
     if before.statesLog, before.log.reach > .zero, state.statesLog, !state.mayHideSnapshot {
-      count(.losesUnsentEntries, isLost: state.log.reach < before.log.reach, at: state)
+      // A leader may print a new entry before it saves it.
+      let needed = before.leads && state.log.reach > .zero ? before.commitIndex : before.log.reach
+      count(.losesUnsentEntries, isLost: state.log.reach < needed, at: state)
     }
   }
 
