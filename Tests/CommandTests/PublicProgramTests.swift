@@ -27,13 +27,13 @@ struct PublicProgramTests {
   func theReportIsRight(run: Run) throws {
     let sandbox = try Sandbox()
     let first = try sandbox.run("gzip -dc \(Self.folder)/\(run.file) > run.log && raft-trace check run.log")
-    let command = "raft-trace check --every-step run.log"
-    let last = first.status == 2 && first.output.contains(command) ? try sandbox.run(command) : first
+    let command = first.status == 2 ? first.output.firstMatch(of: /raft-trace check --.* run\.log/) : nil
+    let last = try command.map { try sandbox.run(String($0.0)) } ?? first
     let text = (first.output + last.output).replacing(/\s+/, with: " ")
     if let never = run.never { #expect(try !text.contains(Regex(never)), "\(text)") }
     if let says = run.says { #expect(try text.contains(Regex(says).wordBoundaryKind(.simple)), "\(text)") }
     guard run.kind == "safety" else {
-      #expect(first.status == 0, "\(text)")
+      #expect(last.status == 0, "\(text)")
       return
     }
     let marked = last.output.matches(of: /\n> run\.log:(\d+)/).compactMap { Int($0.1) }

@@ -33,7 +33,12 @@ struct Electorate: Sendable {
     if symbols.run.guessesVoters { isInDoubt = true }
     switch symbols.run.voters {
     case _ where !configurations.isEmpty: break
-    case nil: if symbols.run.declaresEveryStep { declared = .count(shown.count, among: shown) }
+    case nil where symbols.run.declaresEveryStep:
+      // An excerpt may have no line of a voter that the whole input shows.
+      let promised = symbols.run.declaredConfigurations[record.group].map { symbols[$0].voters } ?? []
+      let voters = Set(shown + promised.map(symbols.canonical)).subtracting(record.coverage.learners).sorted()
+      declared = .count(voters.count, among: voters)
+    case nil: break
     case .count(let count)?: declared = .count(count, among: record.coverage.learners.union(shown).sorted())
     case .names(let names)?:
       declared = .count(names.count, among: names.compactMap(symbols.knownServer).uniqued)

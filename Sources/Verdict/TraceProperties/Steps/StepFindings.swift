@@ -68,7 +68,10 @@ struct StepFindings {
     var rules: Set<RuleTable> = []
     let declaring = judge.assuming(.declarable)
     for (step, aspect) in open where rules.insert(step.fault.rule).inserted {
-      let deciding = declaring.confirming(step, aspect).map {
+      // Many leaders print a commit only at their next step, and their authors would still give the promise.
+      let awaitsLeadersLine = aspect == .learnedCommit && step.restsOnAbsence && step.needs.contains(.order)
+      let decided = awaitsLeadersLine ? nil : declaring.confirming(step, aspect)
+      let deciding = decided.map {
         declaring.narrowing($0, aspect, dropping: [.order, .completeness, .voters]).needs
       }
       suspected.append(

@@ -33,8 +33,9 @@ extension RecordedHistory {
     let isPrintedOnce = state.lastRank == state.rank
     let wasOwnLog = state.term < before.term || before.log.holds(state.log.lastKnown) != false
     let isRecent = past.contains { !$0.isRestart && state.hasReached($0) }
-    return isPrintedOnce && wasOwnLog && isRecent && next?.hasReached(before) != false
-      && next.map { $0.term > before.term || $0.printedVote == before.printedVote } != false
+    let following = next ?? state
+    let keepsVote = following.term > before.term || following.printedVote == before.printedVote
+    return isPrintedOnce && wasOwnLog && isRecent && keepsVote && next?.hasReached(before) != false
   }
 }
 
