@@ -63,6 +63,21 @@ struct AuthorsPrintTests {
     }
   }
 
+  @Test func theLastEntryIsAQuotedStruct() throws {
+    try expectRead { s in
+      #"INFO handled id=\#(s.server) role=\#(s.word) currentTerm=\#(s.term) votedFor=\#(s.vote) commit=\#(s.commit) lastLog="{Term:\#(min(s.last, 1)) Index:\#(s.last)}""#
+    }
+  }
+
+  @Test func theHeadingOfSeveralLinesHasTheRole() throws {
+    func lines(_ s: State) -> String {
+      "[node-\(s.server)] <RaftNode node-\(s.server) [\(s.word)]\n    current_term: \(s.term)\n"
+        + "    voted_for: node-\(s.vote)\n    commit_index: \(s.commit)\n    log:\(s.log)\n>"
+    }
+    #expect(try check("", isFaulty: false, lines).hasPrefix("CONFORMS"))
+    #expect(try check("", isFaulty: true, lines).hasPrefix("VIOLATES"))
+  }
+
   @Test func theVotesTellNumberedRolesApart() throws {
     try expectRead("--trust-guess") { s in
       "node=\(s.server) status=\(s.role + 5) term=\(s.term) vote=\(s.vote) commit=\(s.commit) n_logs=\(s.last + 1)"

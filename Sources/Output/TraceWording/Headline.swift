@@ -109,7 +109,7 @@ package struct Headline {
     let parts = CheckedParts(report, context: context)
     let isUnqualified = brief == "no safety violation" + parts.words.checked
     return isUnqualified
-      ? "safe" + (parts.elections && parts.words.unchecked == nil ? "" : parts.words.checked) : brief
+      ? "safe" + parts.safeParts : brief
   }
 
   /// - Parameter isBrief: whether to name only what was checked.

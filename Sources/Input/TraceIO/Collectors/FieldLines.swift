@@ -27,14 +27,15 @@ final class FieldLines: EntryReader {
 
   init(_ input: LineReader) { lines = LineEntries(input) }
 
-  /// Whether several states have their term, their role and their commit index each in a line of its own.
+  /// Whether several states have their term, their commit index and their role or vote each in a line of its own.
   static func occur(in sample: [ArraySlice<UInt8>]) -> Bool {
     let fields = sample.filter { $0.count < 100 }.compactMap { Field($0) }
     let numbers = fields.filter { $0.value.number != nil }.map(\.meaning)
     guard numbers.count(where: { $0 == .term }) > 1, numbers.count(where: { $0 == .commitIndex }) > 1 else {
       return false
     }
-    return fields.count { $0.meaning == .role } > 1
+    // The heading may have the role.
+    return fields.count { $0.meaning == .role || $0.meaning == .vote } > 1
   }
 
   func next() throws(ReadingError) -> CollectedEntry? {

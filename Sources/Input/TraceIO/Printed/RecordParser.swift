@@ -4,6 +4,7 @@ package final class RecordParser {
   private static let depthMaximum = 6
   private static let fieldCountMaximum = 100_000
   private static let keyCountMaximum = 20_000
+  private static let indexName = Array("index".utf8)
 
   package let lexicon: Lexicon
   private let root: FieldKey
@@ -149,7 +150,11 @@ package final class RecordParser {
       readsSentence || value.bytes.count(where: { $0.is("=") || $0.is(":") }) > 1
     else { return }
     var inner = PrintedRecord(line: value.unquoted)
-    add(line: inner.line, to: &inner, Place(key: place.key, object: 0, depth: place.depth + 1))
+    // Go's slog quotes a struct, such as the position of the last entry, whose fields are not the server's.
+    let isLastEntry = key.meaning == nil && self.key(Self.indexName[...], in: key).meaning == .lastIndex
+    add(
+      line: inner.line, to: &inner,
+      Place(key: isLastEntry ? key : place.key, object: 0, depth: place.depth + 1))
     guard inner.fields.count(where: { $0.meaning != nil }) > 1, inner.fields.contains(where: Self.showsRaft)
     else { return }
     let shift = record.objects.count
