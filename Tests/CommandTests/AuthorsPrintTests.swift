@@ -78,6 +78,20 @@ struct AuthorsPrintTests {
     #expect(try check("", isFaulty: true, lines).hasPrefix("VIOLATES"))
   }
 
+  @Test func aVoteWithAnOlderTermHidesNoState() throws {
+    let sandbox = try Sandbox()
+    let lines = [
+      ("a", "leader", 1, 0), ("b", "follower", 1, 0), ("a", "leader", 1, 1), ("b", "leader", 2, 0),
+      ("a", "leader", 2, 1),
+    ]
+    .map {
+      "node \($0) is \($1) (current term \($2), voted for term=1, committed index \($3), last log index 1)\n"
+    }
+    try sandbox.write(lines.joined(), to: "run.log")
+    let report = try sandbox.run("raft-trace check --trust-guess run.log").output
+    #expect(report.hasPrefix("VIOLATES ElectionSafety"), "\(report)")
+  }
+
   @Test func theVotesTellNumberedRolesApart() throws {
     try expectRead("--trust-guess") { s in
       "node=\(s.server) status=\(s.role + 5) term=\(s.term) vote=\(s.vote) commit=\(s.commit) n_logs=\(s.last + 1)"

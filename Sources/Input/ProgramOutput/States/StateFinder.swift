@@ -93,7 +93,11 @@ final class StateFinder {
       record.role = printed.roles.uniqued.sole
       record.labelCount = 0
     }
-    guard record.isWholeState, record.rivals.isEmpty else { return nil }
+    // A vote may have a term of its own; to skip such a record would hide a step of its server.
+    let hasOnlyLesserTerms = record.rivals.allSatisfy {
+      $0.meaning == .term && $0.key !== record.field(.term)?.key
+    }
+    guard record.isWholeState, hasOnlyLesserTerms else { return nil }
     if keepsUnknown { record.unknown += unusual }
     record.isSentence = true
     record.isTorn = printed.isOpen
