@@ -57,6 +57,7 @@ struct DeviationReportTests {
     #expect(outcome.output.contains("t.ndjson:10"))
     #expect(try sandbox.run("raft-trace check --details t.ndjson").output.contains("nextAboveMatch"))
     #expect(try sandbox.run("raft-trace minimize -o small.ndjson t.ndjson").status == 0)
-    #expect(try sandbox.run("raft-trace check small.ndjson").output.contains("TermMonotonic"))
+    #expect(
+      try sandbox.run("raft-trace check --details small.ndjson").output.contains("VIOLATES TermMonotonic"))
   }
 }

@@ -28,7 +28,7 @@ struct SampleTests {
     try #require(outcome.status == 1)
     Self.expectOneScreen(outcome.output)
     let details = try Sandbox().run("raft-trace check --details \(files)").output
-    #expect(details.contains("\nRead ") && details.contains("\nRule: "), "\(details)")
+    #expect(details.contains("\nRead ") && details.contains(/Raft\s+(§|Figure)/), "\(details)")
   }
 
   @Test(

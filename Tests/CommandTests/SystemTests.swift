@@ -8,6 +8,8 @@ struct SystemTests {
   private struct Expectation: Decodable {
     var said: [String]
     var unsaid: [String]
+    /// What `--details` must add.
+    var detailed: [String]?
   }
 
   private static func situations() throws -> [String] {
@@ -27,5 +29,9 @@ struct SystemTests {
     let screen = outcome.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     for text in expected.said { #expect(screen.contains(text), "\(outcome)") }
     for text in expected.unsaid { #expect(!screen.contains(text), "\(outcome)") }
+    for text in expected.detailed ?? [] {
+      let details = try sandbox.run("cd \(name) && raft-trace check --details $(ls | grep -vx expected.json)")
+      #expect(details.output.contains(text), "\(details)")
+    }
   }
 }

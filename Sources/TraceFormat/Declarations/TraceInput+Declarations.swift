@@ -39,7 +39,7 @@ extension TraceInput {
 
   /// Tells the reports where the promise cannot help.
   func noteLimitsOfPromise() {
-    symbols.run.promiseLimits.isContradicted = options.deniesCompleteness
+    symbols.run.promiseLimits.isContradicted = options.contradictsPromise
     symbols.run.promiseLimits.hasSeveralSources = hasSeveralSources
     symbols.run.promiseLimits.hasUnreadSteps = hasUnreadSteps
   }

@@ -40,13 +40,14 @@ public struct ReadingOptions: Sendable {
     return true
   }
 
-  /// Whether an override says that steps or lines are missing.
-  var deniesCompleteness: Bool {
+  /// Whether an override says that steps or lines are missing, or out of order.
+  var contradictsPromise: Bool {
     var whole = SourceDialect()
     whole.isComplete = true
     whole.coverage = .whole
+    whole.isOrdered = true
     let overridden = overriding(whole)
-    return !overridden.isComplete || overridden.coverage != .whole
+    return !overridden.isOrdered || !overridden.isComplete || overridden.coverage != .whole
   }
 
   /// A file's dialect with the overrides applied.

@@ -270,9 +270,9 @@ struct LayerChecker {
 
   mutating func keepEveryState() { terms.keepsEveryState = true }
 
+  /// The habits stay open, because an excerpt that rests on an answer would need the line that gave it.
   mutating func supports(in group: GroupID) -> StepSupports {
     releaseHeldLines()
-    terms.decideHabits(symbols)
     return StepSupports(record(of: group), symbols)
   }
 

@@ -79,7 +79,8 @@ struct SlicePropertyTests {
     #expect(Set(small.report.damage).isSubset(of: original.report.damage), hint)
     let accused = Set(small.report.accusedLines.map(\.line))
     #expect(accused.subtracting(original.report.questionableLines.map(\.line)) == [], hint)
-    #expect(try small.minimized() == text, hint)
+    let again = try small.minimized()
+    #expect(again == text, "\(run)\n\(text)\n\(again)")
 
     let whole = ChangeRecording(steps, of: model, messages: Set(MessageType.allCases), showsState: true)
     for summary in small.trace.lines.map(\.event) where summary.summarizes != nil {

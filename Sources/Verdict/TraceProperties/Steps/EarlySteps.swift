@@ -6,10 +6,11 @@ import TraceCore
 /// Late output explains each of them. It does not explain why one kind of step is early again and again, in a file
 /// that has all other effects after their causes.
 struct EarlySteps {
-  /// A step with the first line of support that follows it.
+  /// A step with the states of other servers that show its support after it.
   private struct Episode {
     let step: FaultyStep
-    let support: SourcePosition
+    /// In the order of their lines.
+    let supports: [TermRecord.Place]
   }
 
   private let record: TermRecord
@@ -25,24 +26,47 @@ struct EarlySteps {
   var exception: FaultyStep? {
     let isOneKind = Set(steps.map(\.fault.rule)).count == 1
     guard isOneKind, record.habits.isRuledOut(.printsLate) else { return nil }
-    let episodes = steps.compactMap { step in
-      firstSupport(after: step).map { Episode(step: step, support: $0) }
+    let episodes = steps.map { Episode(step: $0, supports: supports(after: $0)) }.filter {
+      !$0.supports.isEmpty
     }
-    guard let first = episodes.first, !episodes.contains(where: Self.hasEarlierTime) else { return nil }
-    // Output that is held back once delays the support of all steps until the same place.
-    let recurs = episodes.contains { first.support < $0.step.step.position }
-    return recurs ? episodes.first { !$0.step.needs.contains(.promptness) }?.step : nil
+    guard let first = episodes.first, !episodes.contains(where: hasEarlierTime) else { return nil }
+    let recurs = episodes.contains { record[first.supports[0]].position < $0.step.step.position }
+    return recurs ? episodes.first(where: isUnexplained)?.step : nil
+  }
+
+  private func isUnexplained(_ episode: Episode) -> Bool {
+    let line = episode.step.step.position
+    return !episode.step.needs.contains(.promptness)
+      && !episode.supports.contains { mayLag($0, behind: line) || mayBeBuffered($0, since: line) }
+  }
+
+  /// Whether the support comes no later than its server's quickest copy does, so that all of its output may lag that much.
+  private func mayLag(_ support: TermRecord.Place, behind line: SourcePosition) -> Bool {
+    guard let quickest = record.quickestCopy(inHistory: support.history) else { return true }
+    return record[support].position.line - line.line <= quickest
+  }
+
+  /// Whether the support is in the first run of its server's lines after a step, as output is that was held back.
+  private func mayBeBuffered(_ support: TermRecord.Place, since line: SourcePosition) -> Bool {
+    let own = record.histories[support.history].states[...support.index]
+    guard let next = own.first(where: { $0.lastRank > line.rank }) else { return true }
+    let begin = next.rank > line.rank ? next.rank : next.lastRank
+    let run = begin..<max(begin, record[support].rank)
+    return !record.histories.enumerated().contains { number, history in
+      number != support.history
+        && history.states.contains { $0.position.file == line.file && (run ~= $0.rank || run ~= $0.lastRank) }
+    }
   }
 
   /// A timestamp proves nothing, but it suggests that the support was only printed late.
-  private static func hasEarlierTime(_ episode: Episode) -> Bool {
-    guard let supported = episode.support.time, let taken = episode.step.step.position.time else {
-      return false
-    }
+  private func hasEarlierTime(_ episode: Episode) -> Bool {
+    guard let supported = record[episode.supports[0]].position.time,
+      let taken = episode.step.step.position.time
+    else { return false }
     return supported < taken
   }
 
-  private func firstSupport(after step: FaultyStep) -> SourcePosition? {
+  private func supports(after step: FaultyStep) -> [TermRecord.Place] {
     let places = record.servers.compactMap { server -> TermRecord.Place? in
       switch step.fault {
       case .fewCopies(let index, _): record.copy(of: LogPosition(term: step.term, index: index), at: server)
@@ -51,7 +75,8 @@ struct EarlySteps {
       }
     }
     let line = step.step.position
-    return places.map { record[$0].position }.filter { $0.file == line.file && line < $0 }.min()
+    return places.filter { record[$0].position.file == line.file && line < record[$0].position }
+      .sorted { record[$0].rank < record[$1].rank }
   }
 }
 

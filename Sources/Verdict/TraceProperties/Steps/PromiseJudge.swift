@@ -25,6 +25,8 @@ struct PromiseJudge {
     }
     let origin = inTerm.drop { $0 != latest }.prefix { ballot(at: $0) == .known(given) }.last ?? latest
     if let restart = since.first(where: { judge.record[$0].deed == .starts }) {
+      // A server that restarts without showing its vote may also have ignored it.
+      guard vote == nil || restart == step.place || judge.assumes(.inference) else { return .unknown }
       return lostVote(for: given, givenAt: origin, in: restart)
     }
     guard let vote else { return clearedVote(for: given, givenAt: origin) }
@@ -75,10 +77,6 @@ struct PromiseJudge {
 
   private func lostVote(for given: ServerID, givenAt origin: Place, in restart: Place) -> RecordJudge.Outcome
   {
-    // A server that restarts without showing its vote may also have ignored it.
-    guard step.after.votedFor == nil || restart == step.place || judge.assumes(.inference) else {
-      return .unknown
-    }
     let next = nextVote(after: given)
     let isCounted =
       VoteJudge(step).isNeeded(by: given, without: { $0 == step.server }) && !votesAgain(for: given)

@@ -133,7 +133,9 @@ struct HistoryReader {
     if let vote = event.observation.votedFor.value {
       let isOwn = vote == event.server && state.seeksOffice
       if vote != leftoverVote || vote == nil || isOwn || state.isSummary { return cast(vote, &state) }
-      if case .observed = event.kind, !state.seeksOffice { return state.withhold(vote, mayBeLeftover: true) }
+      if case .observed = event.kind, !state.seeksOffice, state.statesTerm {
+        return state.withhold(vote, mayBeLeftover: true)
+      }
     } else if let withheld = event.withheld, case .known(let vote) = withheld.votedFor {
       return state.withhold(vote, mayBeLeftover: withheld.repeatsOldVote)
     }

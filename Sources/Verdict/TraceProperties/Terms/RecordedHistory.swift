@@ -111,9 +111,11 @@ struct RecordedHistory: Sendable {
   }
 
   /// Takes the withheld votes for what they seem to be, except those that may be left over from an earlier term.
-  mutating func settleVotes(by habits: Habits) {
+  ///
+  /// Among events, a line need not show the term that a vote belongs to, so no repeated vote counts there.
+  mutating func settleVotes(by habits: Habits, hasOnlyStates: Bool) {
     guard hasWithheldVotes else { return }
-    let mayKeepVotes = !habits.isRuledOut(.keepsVoteInNewTerm)
+    let mayKeepVotes = !hasOnlyStates || !habits.isRuledOut(.keepsVoteInNewTerm)
     var termWithLeftover: Term?
     for place in states.indices {
       if states[place].mayBeLeftover, mayKeepVotes {

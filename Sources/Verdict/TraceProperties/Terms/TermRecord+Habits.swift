@@ -15,6 +15,17 @@ extension TermRecord {
     return all
   }
 
+  /// The fewest lines between the creation of an entry and a server's copy of it; nil if no copy follows its entry.
+  func quickestCopy(inHistory number: Int) -> UInt32? {
+    let states = histories[number].states
+    return zip(states, states.dropFirst()).compactMap { before, state in
+      guard let origin = creation(ofEntryIn: state, after: before), origin.rank < state.rank else {
+        return nil
+      }
+      return state.position.line - origin.position.line
+    }.min()
+  }
+
   private func surveyOrder(ofHistory number: Int, _ all: inout Habits) {
     let history = histories[number]
     for (before, state) in zip(history.states, history.states.dropFirst()) where !state.isSummary {

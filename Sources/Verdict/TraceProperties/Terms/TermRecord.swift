@@ -58,7 +58,9 @@ struct TermRecord: Sendable {
   ) {
     self.group = group
     var histories = histories
-    for place in histories.indices { histories[place].settleVotes(by: known) }
+    for place in histories.indices {
+      histories[place].settleVotes(by: known, hasOnlyStates: kinds.hasOnlyStates)
+    }
     self.histories = histories
     self.kinds = kinds
     for (number, history) in histories.enumerated() {
