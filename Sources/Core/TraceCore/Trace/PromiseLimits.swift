@@ -4,6 +4,6 @@ package struct PromiseLimits: Sendable {
   package var hasSeveralSources = false
   /// Whether a program's log has lines about its steps that were not understood.
   package var hasUnreadSteps = false
-  /// Whether another option says that steps are missing.
+  /// Whether another option says that steps are missing, or out of order.
   package var isContradicted = false
 }

@@ -32,13 +32,13 @@ struct CheckedParts {
 
   var isEmpty: Bool { !elections && !replication && !clients }
 
-  /// `extent` in two parts.
   /// What follows "safe"; empty if that needs no limit.
   var safeParts: String {
     guard elections, replication else { return words.checked }
     return words.unchecked == nil ? "" : " in elections and logs"
   }
 
+  /// `extent` in two parts.
   var words: (checked: String, unchecked: String?) {
     switch (elections, replication, clients) {
     case (true, true, false) where !commits: (" in elections or logs", "commits were not checked")
