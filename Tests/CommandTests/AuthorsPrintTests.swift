@@ -92,6 +92,17 @@ struct AuthorsPrintTests {
     #expect(report.hasPrefix("VIOLATES ElectionSafety"), "\(report)")
   }
 
+  @Test func aLeaderWithoutALogMayPrintItsCommitLate() throws {
+    let sandbox = try Sandbox()
+    let records = [
+      "node=a role=leader commit=0", "node=b role=follower commit=0", "node=c role=follower commit=0",
+      "node=b role=follower commit=1", "node=a role=leader commit=1",
+    ]
+    try sandbox.write(records.map { "\($0) term=1 vote=a\n" }.joined(), to: "run.log")
+    let report = try sandbox.run("raft-trace check --every-step run.log").output
+    #expect(report.hasPrefix("CONFORMS"), "\(report)")
+  }
+
   @Test func theVotesTellNumberedRolesApart() throws {
     try expectRead("--trust-guess") { s in
       "node=\(s.server) status=\(s.role + 5) term=\(s.term) vote=\(s.vote) commit=\(s.commit) n_logs=\(s.last + 1)"

@@ -72,7 +72,8 @@ struct TermCoverage: Sendable {
     if state.leads, state.commitIndex > before.commitIndex {
       showsLeadersCommits = true
       let commitsNewEntry = state.commitIndex > before.log.reach
-      if state.log.reach == before.log.reach || commitsNewEntry { showsLoneCommit = true }
+      // A record without a log may have been printed for a new entry.
+      if state.statesLog, state.log.reach == before.log.reach || commitsNewEntry { showsLoneCommit = true }
     }
     if before.leads, state.role == .follower { showsStepDown = true }
     let losesVote = before.votedFor != nil && (state.hidesVote || state.vote == .known(nil))
