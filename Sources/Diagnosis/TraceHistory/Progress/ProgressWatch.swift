@@ -102,7 +102,7 @@ extension TestNotes {
       }
   }
 
-  /// Whether the test may have failed because it waited in vain.
+  /// Whether the test may have failed because it timed out.
   fileprivate var mayHaveTimedOut: Bool {
     guard let reason = failure?.reason, !reason.contains("timed out") else { return true }
     return !Self.otherFailures.contains { reason.contains($0) }

@@ -60,7 +60,7 @@ struct Wait {
     return isLower
   }
 
-  /// The wait as it begins anew at a line.
+  /// The same wait, restarted at a line.
   func renewed(at stamp: Stamp, ownLine: SourcePosition?) -> Wait {
     var wait = Wait(kind, at: index, since: stamp, ownLine: ownLine)
     wait.probes = probes

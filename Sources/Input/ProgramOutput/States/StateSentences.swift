@@ -1,6 +1,6 @@
 /// Whether a program spells its states out, as in `voted for 2, commit index is 4`, and under which names.
 ///
-/// Words before a number may also tell of a message or a wish. So a name counts only if most states have it.
+/// Words before a number may also describe a message or a planned step. So a name counts only if most states have it.
 struct StateSentences {
   private static let sampledRecordMaximum = 200
   /// The meanings that a program may print in only some of its states.
