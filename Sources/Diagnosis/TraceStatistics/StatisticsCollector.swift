@@ -169,7 +169,8 @@ public struct StatisticsCollector {
       var answers = analyze(record, place)
       answers.add(symbols.run.lifetimes, in: period)
       if let outcome, record.progress != nil {
-        (answers.isFromTest, answers.firstPartialLine) = (true, outcome.firstPartialLine)
+        answers.isFromTest = true
+        answers.firstPartialLine = outcome.firstPartialLine
         answers.latestEntry = outcome.latestEntry
         answers.latestEntry?.relocate(LineNumbers(symbols: symbols).turned)
       }

@@ -31,7 +31,8 @@ package struct RepeatedRecords: Hashable, Sendable {
         let distance = numbers[i] - numbers[kept[kept.count - 1]]
         if age < Self.recentCount || distance >= age / 4 { kept.append(i) }
       }
-      (lines, numbers) = (kept.map { lines[$0] }, kept.map { numbers[$0] })
+      lines = kept.map { lines[$0] }
+      numbers = kept.map { numbers[$0] }
     }
   }
 

@@ -49,7 +49,9 @@ struct TestFrameworks: Hashable, Sendable {
   /// Takes in a line without its indentation, and returns the failure that it reports or completes.
   mutating func consider(_ text: Substring, line: Int) -> Report? {
     if let test = Self.testAwaitingReason(in: text) {
-      (current, expectation, hasFailed) = (Report(test: String(test.name), line: line), test.next, true)
+      current = Report(test: String(test.name), line: line)
+      expectation = test.next
+      hasFailed = true
       return current
     }
     if let test = Self.testAfterReason(in: text) {
@@ -60,7 +62,8 @@ struct TestFrameworks: Hashable, Sendable {
       let name = test.name.isEmpty ? noted?.test ?? "" : String(test.name)
       current = Report(
         test: name, reason: noted?.reason ?? test.reason.map(String.init), line: noted?.line ?? line)
-      (expectation, hasFailed) = (nil, true)
+      expectation = nil
+      hasFailed = true
       if current?.reason == nil, unexplained.count < Self.verdictMaximum { unexplained.append(name) }
       return current
     }
@@ -119,7 +122,8 @@ struct TestFrameworks: Hashable, Sendable {
     // Further lines only explain the first.
     guard current == nil || hasFailed else { return true }
     let reason = isAssertion ? String(text.dropFirst().drop { $0 == " " }) : nil
-    (current, hasFailed) = (Report(reason: reason, line: line), false)
+    current = Report(reason: reason, line: line)
+    hasFailed = false
     expectation = isAssertion ? nil : .reason
     return true
   }

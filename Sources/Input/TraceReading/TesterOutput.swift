@@ -175,7 +175,9 @@ package struct TesterOutput: Hashable, Sendable {
 
   private mutating func begin(_ name: Substring, _ stage: Stage) {
     (currentName, currentGroup, self.stage) = (String(name), String(name), stage)
-    (isActive, note, earlierNote) = (true, nil, nil)
+    isActive = true
+    note = nil
+    earlierNote = nil
   }
 
   private mutating func considerOutcome(_ text: Substring, isIndented: Bool, line: Int) -> Bool {
@@ -221,7 +223,8 @@ package struct TesterOutput: Hashable, Sendable {
       changeLatest { ($0.line, $0.message) = (line, found.message) }
       stage = .concluded(lacksMessage: false)
     } else if note?.message != "WARNING: DATA RACE" {
-      (earlierNote, note) = (note, found)
+      earlierNote = note
+      note = found
     }
   }
 

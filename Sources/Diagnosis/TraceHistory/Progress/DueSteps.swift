@@ -87,7 +87,9 @@ struct DueSteps {
   private mutating func use(_ shown: ConfigurationID, _ symbols: TraceSymbols) {
     let voters = symbols[shown].voters.map(symbols.canonical)
     let members = symbols[shown].members.map(symbols.canonical)
-    (configuration, isJoint, voterCount) = (shown, symbols[shown].isJoint, voters.count)
+    configuration = shown
+    isJoint = symbols[shown].isJoint
+    voterCount = voters.count
     for place in servers.indices {
       let server = symbols.canonical(servers[place].server)
       servers[place].isVoter = voters.contains(server)
@@ -118,7 +120,8 @@ struct DueSteps {
   }
 
   private mutating func noteOffice(of place: Int, _ stamp: Stamp) {
-    let (term, role) = (servers[place].term, servers[place].role)
+    let term = servers[place].term
+    let role = servers[place].role
     if role == .leader, term >= elections.ledTerm {
       if term > elections.ledTerm || leader != place { beginLeadership() }
       leader = place
@@ -174,8 +177,10 @@ struct DueSteps {
   }
 
   private mutating func reviseFollower(at place: Int, _ stamp: Stamp) {
-    var (lacksEntry, lacksCommit) = (false, false)
-    let (lastIndex, commit) = (servers[place].lastIndex, servers[place].commit)
+    var lacksEntry = false
+    var lacksCommit = false
+    let lastIndex = servers[place].lastIndex
+    let commit = servers[place].commit
     if let leader, follows(place) {
       lacksEntry = servers[place].lacksEntry(of: servers[leader])
       lacksCommit = servers[place].lacksCommit(of: servers[leader])

@@ -8,7 +8,8 @@ package struct IdleSteps {
   let countInTermZero: Int
 
   package init(lines: [(line: SourcePosition, number: Int)], countInTermZero: Int) {
-    (self.lines, self.countInTermZero) = (lines, countInTermZero)
+    self.lines = lines
+    self.countInTermZero = countInTermZero
   }
 
   /// The first and the last line that pass a test, and how many lie between them, inclusive.

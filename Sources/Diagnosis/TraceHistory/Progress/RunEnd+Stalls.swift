@@ -22,16 +22,20 @@ extension RunEnd {
     var due: LogIndex?
     switch wait.kind {
     case .copy, .copyFromAnyLeader:
-      (stall.kind, stall.peer, due) = (.entryNotCopied, leader.server, leader.lastIndex)
+      stall.kind = .entryNotCopied
+      stall.peer = leader.server
+      due = leader.lastIndex
       stall.logs = [own.logEnd, leader.logEnd].compactMap { $0 }
       stall.nextIndex = own.progress?.nextIndex.value
     case .commit:
       let holders = servers.indices.filter { steps.isHolder($0) }.map { servers[$0] }
-      (stall.kind, due) = (.entryNotCommitted, holders.compactMap(\.lastIndex).min())
+      stall.kind = .entryNotCommitted
+      due = holders.compactMap(\.lastIndex).min()
       stall.voters = holders.map(\.server).sorted()
       stall.isQuorumMatched = isQuorumMatched
     case .learn:
-      (stall.kind, stall.peer) = (.commitNotLearned, leader.server)
+      stall.kind = .commitNotLearned
+      stall.peer = leader.server
       due = leader.commit.map { min($0, own.lastIndex ?? $0) }
       stall.peerLastIndex = own.lastIndex
     case .apply: due = own.commit

@@ -33,7 +33,9 @@ struct RunEnd {
   var servers: [Standing] { steps.servers }
 
   init(_ steps: DueSteps, _ test: TestNotes, idleSteps: [ServerID: IdleSteps]) {
-    (self.steps, self.test, self.idleSteps) = (steps, test, idleSteps)
+    self.steps = steps
+    self.test = test
+    self.idleSteps = idleSteps
     // A server that is cut off from the start stays in term 0, so the first to leave it is the measure.
     let ticks = steps.servers.filter { $0.latest != nil && $0.term > .zero }.map {
       $0.stepsInTermZero + (idleSteps[$0.server]?.countInTermZero ?? 0)
@@ -78,7 +80,9 @@ struct RunEnd {
   /// Whether the tester lets a server talk to the leader; it may cut all links as it cleans up.
   private func reachesLeader(_ place: Int) -> Bool {
     guard let leader = steps.leader, isRunning(leader) else { return false }
-    let (own, other, all) = (servers[place].server, servers[leader].server, servers.map(\.server))
+    let own = servers[place].server
+    let other = servers[leader].server
+    let all = servers.map(\.server)
     guard all.contains(where: { test.reachesMajority($0, of: all) }) else { return true }
     if place == leader { return test.reachesMajority(own, of: all) }
     return test.cutLinks.isDisjoint(with: [

@@ -91,7 +91,8 @@ struct Standing {
       applied: applied
     )
     let state = event.observation
-    (latest, shown) = (stamp, [])
+    latest = stamp
+    shown = []
     if state.currentTerm == .known(.zero) { stepsInTermZero += 1 }
     if isPrinted, case .observed = event.kind, state.currentTerm.isKnown { role = nil }
     if state.moment == .before { observe(state, carriesLog: carriesLog) }
@@ -112,7 +113,10 @@ struct Standing {
 
   private mutating func enter(_ new: Term, carriesLog: Bool) {
     guard new != term else { return }
-    (term, role, vote, acknowledged) = (new, nil, nil, .zero)
+    term = new
+    role = nil
+    vote = nil
+    acknowledged = .zero
     if !carriesLog { (lastIndex, lastTerm) = (nil, nil) }
   }
 
@@ -136,14 +140,21 @@ struct Standing {
 
   /// Some programs give the entry that stands for a snapshot term 0.
   private mutating func endLog(at index: LogIndex?, in term: Term?) {
-    (lastIndex, lastTerm) = (index, term == .zero && index != .zero ? nil : term)
+    lastIndex = index
+    lastTerm = term == .zero && index != .zero ? nil : term
   }
 
   private mutating func follow(_ kind: EventKind, carriesLog: Bool) {
     switch kind {
     case .start:
-      (isDown, role, acknowledged, waits) = (false, .follower, .zero, [])
-      (lastIndex, lastTerm, commit, applied) = (nil, nil, nil, nil)
+      isDown = false
+      role = .follower
+      acknowledged = .zero
+      waits = []
+      lastIndex = nil
+      lastTerm = nil
+      commit = nil
+      applied = nil
     case .stop, .crash: isDown = true
     case .roleChanged(let new): role = new
     case .campaignStarted: role = .candidate
@@ -159,7 +170,8 @@ struct Standing {
     case .snapshotInstalled(let snapshot):
       let index = snapshot.lastIncludedIndex
       if index >= lastIndex ?? .zero { endLog(at: index, in: snapshot.lastIncludedTerm.value) }
-      (commit, applied) = (commit.map { max($0, index) }, applied.map { max($0, index) })
+      commit = commit.map { max($0, index) }
+      applied = applied.map { max($0, index) }
     default: break
     }
   }

@@ -43,7 +43,10 @@ struct Wait {
   private var probes: [LogIndex] = []
 
   init(_ kind: Kind, at index: LogIndex, since: Stamp, ownLine: SourcePosition?) {
-    (self.kind, self.index, self.since, self.ownLine) = (kind, index, since, ownLine)
+    self.kind = kind
+    self.index = index
+    self.since = since
+    self.ownLine = ownLine
   }
 
   mutating func addStep(_ stamp: Stamp, showing values: Standing.Values) {

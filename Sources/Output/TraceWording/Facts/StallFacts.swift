@@ -39,7 +39,8 @@ extension ProgressFailure {
   }
 
   func sentenceAboutCopy(_ words: StatisticsSentences) -> String {
-    let (who, leader) = (words.name(server), words.name(peer ?? server))
+    let who = words.name(server)
+    let leader = words.name(peer ?? server)
     // The terms matter only if the logs conflict, or may.
     let showsTerms = logs.count == 2 && shown != .zero && logs[0].term != logs[1].term
     let terms = showsTerms ? logs.map { " (term \($0.term))" } : ["", ""]
@@ -64,7 +65,8 @@ extension ProgressFailure {
   }
 
   func sentenceAboutLearning(_ words: StatisticsSentences) -> String {
-    let (who, leader) = (words.name(server), words.name(peer ?? server))
+    let who = words.name(server)
+    let leader = words.name(peer ?? server)
     let copy = peerLastIndex == nil ? "" : ", which \(who) has"
     return
       "From this line on, the commit index of \(who) is behind its leader's. It stays at \(shown)\(persistence(words)), "
