@@ -65,12 +65,12 @@ package struct BehaviorRecorder {
     symbols.run.behaviors[group]?.unreadMembership = .init(variable: unread.variable, state: state.number)
   }
 
-  /// Withdraws the assumption that all servers were voters in the kept states.
-  func forgetConfigurations(in group: GroupID) {
+  /// Says that all servers were voters in the kept states, or withdraws that assumption.
+  func revise(configuration: Observed<ConfigurationID>, in group: GroupID) {
     var states = symbols.run.behaviors[group]?.states ?? []
     for i in states.indices {
-      for k in states[i].servers.indices { states[i].servers[k].observation.configuration = .unknown }
-      for k in states[i].events.indices { states[i].events[k].observation.configuration = .unknown }
+      for k in states[i].servers.indices { states[i].servers[k].observation.configuration = configuration }
+      for k in states[i].events.indices { states[i].events[k].observation.configuration = configuration }
     }
     symbols.run.behaviors[group]?.states = states
   }

@@ -43,7 +43,7 @@ struct SpecInventory {
     if let term = layout.globalTerm { used[.currentTerm] = term }
     if let commits, used[.commitIndex] == nil { used[.commitIndex] = SpecPlace(path: [commits]) }
     let unused = Set(state.variables.keys.map { SpecPlace(path: [$0]) } + layout.columns).filter { place in
-      !used.values.contains { place.contains($0) }
+      !(used.values + (reading.membership.joint?.place).asList).contains { place.contains($0) }
     }
     let missing = missingParts(layout, state)
     behavior.usedVariables = Dictionary(uniqueKeysWithValues: used.map { ($0.key.rawValue, $0.value.name) })

@@ -11,6 +11,9 @@ struct SpecMembership {
   }
 
   private(set) var source = Source.allServers
+  /// The second variable of a joint configuration.
+  private(set) var joint: JointVariable?
+  private var flags = MemberFlags()
   /// The first value that could be a configuration, and whether it also leaves the earlier voters open.
   private var unreadValue: (variable: String, coversPast: Bool)?
   /// The count of changes that rose before that.
@@ -34,6 +37,7 @@ struct SpecMembership {
 
   /// What may hide a change of membership; a count no longer does once entries show the configurations.
   var unread: (variable: String, coversPast: Bool)? {
+    if let flag = flags.first { return (flag.name, true) }
     guard let risenCounter, source == .allServers else { return unreadValue }
     return (risenCounter.name, false)
   }
@@ -49,13 +53,16 @@ struct SpecMembership {
     let own = layout.unusedColumns.first(called: Self.names) {
       $0.values(in: state).contains(where: values.listsServers)
     }
-    if let place = layout.places[.configuration] ?? own {
+    let halfOfPair = JointVariable.firstOfPair(among: layout.unusedColumns, in: state, reading)
+    if let place = layout.places[.configuration] ?? own ?? halfOfPair {
       reading.layout.places[.configuration] = place
       source = .variable
+      joint = JointVariable(beside: place, among: reading.layout.unusedColumns, in: state, reading)
     } else if let place = shared.first(
       called: Self.names, where: { $0.value(in: state).flatMap(values.configuration(in:)) != nil })
     {
       source = .shared(place)
+      joint = JointVariable(beside: place, among: shared, in: state, reading)
     }
     let fields = shared.flatMap { place in
       (place.value(in: state)?.pairs ?? []).compactMap(\.key.name).map { SpecPlace(path: place.path + [$0]) }
@@ -64,17 +71,12 @@ struct SpecMembership {
       let initial = Self.values(at: place, state)
       if initial.allSatisfy(Self.isNumeric) { counters.append((place, initial)) }
     }
-    for place in reading.layout.unusedColumns + shared where source != .shared(place) {
+    for place in reading.layout.unusedColumns + shared where source != .shared(place) && place != joint?.place
+    {
       let initial = Self.values(at: place, state)
       if place.mentions(["crash", "alive", "down", "partition", "fail", "isolat", "connect", "online"]) {
         continue
       }
-      let statuses = place.path == ["pc"] ? [] : layout.servers.compactMap { place.value(of: $0, in: state) }
-      let tellsServersApart =
-        Set(statuses).count == 2
-        && statuses.allSatisfy {
-          $0.boolean != nil || $0.caseName != nil && !$0.isNumber && values.reading.serverID($0) == nil
-        }
       let isFlag = place.mentions(["quorum"]) && !initial.contains(where: Self.hasSet)
       let hasName = place.mentions(SpecConfiguration.words) && !initial.allSatisfy(Self.isNumeric) && !isFlag
       if place.mentions(["clustersize", "quorumsize", "configsize"]) {
@@ -84,20 +86,21 @@ struct SpecMembership {
       let mayBePending = source != .allServers && !place.mentions(["learner", "witness", "observer"])
       if hasName, mayBePending, !initial.contains(where: values.listsServers) {
         pending.append(place)
-      } else if hasName || tellsServersApart && source == .allServers
-        || initial.contains(where: values.listsServers)
-      {
+      } else if hasName || initial.contains(where: values.listsServers) {
         constants.append((place, initial))
         let isUniform = Set(initial).count == 1 && Self.treatsAllAlike(initial[0], reading)
         if !isUniform { unreadValue = unreadValue ?? (place.name, true) }
       } else if shared.contains(place), initial.first?.elements == [] {
         emptySets.append(place)
+      } else if source == .allServers {
+        flags.consider(place, in: state, reading)
       }
     }
   }
 
   /// Takes in a state before its servers are read.
-  mutating func note(_ state: SpecState, _ reading: SpecReading) {
+  mutating func note(_ state: SpecState, after previous: SpecState?, _ reading: SpecReading) {
+    if let previous { flags.dismissTimers(from: previous, to: state, reading) }
     let values = SpecConfiguration(reading: reading)
     let log = reading.layout.places[.log] ?? reading.layout.unread[.log]
     let entries = (log?.values(in: state) ?? []).flatMap {
@@ -137,8 +140,9 @@ struct SpecMembership {
     case .variable: value = reading.layout.value(.configuration, of: name, in: state)
     case .shared(let place): value = place.value(in: state)
     }
-    return Observed(
-      value.flatMap { Self.configuration(in: $0, reading) }.map { reading.symbols.configuration($0) })
+    var found = value.flatMap { Self.configuration(in: $0, reading) }
+    if let joint { found = joint.joined(with: found, of: name, in: state, reading) }
+    return Observed(found.map { reading.symbols.configuration($0) })
   }
 
   /// In a configuration's own variable, even a sequence of numbers lists servers.
@@ -157,6 +161,7 @@ struct SpecMembership {
       place = common
       all = Self.values(at: common, state)
     }
+    if let joint, !joint.isUnderstood(in: state, values.reading) { return joint.place }
     let others = all.filter { Self.configuration(in: $0, values.reading) == nil }
     return others.count == all.count || others.contains(where: values.listsServers) ? place : nil
   }

@@ -9,6 +9,7 @@ extension SpecReading {
     if case .shared(let place) = membership.source, holds(place), membership.unread == nil {
       return .configuration
     }
+    if holds(membership.joint?.place), membership.unread == nil { return .configuration }
     let server = difference.owner.flatMap { servers[$0] }
     return SpecConcept.allCases.first { concept in
       guard holds(layout.places[concept]) else { return false }

@@ -9,7 +9,7 @@ extension SpecReading {
     where layout.places[.log] != nil && entries(of: .set(elements)) == nil {
       layout.abandon(.log)
     }
-    membership.note(state, self)
+    membership.note(state, after: previous?.state, self)
     var servers = try plainServers(in: state)
     if let previous, logsAreTrimmed, keepsSnapshottedEntries(previous.servers, servers) {
       logsAreTrimmed = false

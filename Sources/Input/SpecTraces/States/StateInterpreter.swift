@@ -185,6 +185,12 @@ public struct StateInterpreter {
     }
   }
 
+  /// Corrects what was assumed of the voters in all states so far.
+  private func revise(_ last: inout Behavior, configuration: Observed<ConfigurationID>) {
+    for i in last.servers.indices { last.servers[i].server.configuration = configuration }
+    recorder.revise(configuration: configuration, in: group)
+  }
+
   /// Appends the events of a step, and gives its kept state the events and messages that reports show.
   private mutating func advance(
     _ last: inout Behavior, to state: SpecState, _ events: inout [TraceEvent], kept: inout BehaviorState
@@ -193,11 +199,13 @@ public struct StateInterpreter {
     recognizeNetwork(&last, state)
     let action = state.action ?? SpecLayout.action(in: state, vocabulary)
     let source = last.reading.membership.source
+    let wasUnread = last.reading.membership.unread != nil
     var next = try read(state, &last.reading, after: (last.state, last.servers))
     if source != last.reading.membership.source {
       // The first configuration is a constant of the specification, and need not be all servers.
-      for i in last.servers.indices { last.servers[i].server.configuration = .unknown }
-      recorder.forgetConfigurations(in: group)
+      revise(&last, configuration: .unknown)
+    } else if wasUnread, last.reading.membership.unread == nil, source == .allServers {
+      revise(&last, configuration: next.servers.first?.server.configuration ?? .unknown)
     }
     // The replay of a complete trace would require the paper's own way to change the membership.
     if next.servers.contains(where: { $0.server.log?.configurations.isEmpty == false }) {
