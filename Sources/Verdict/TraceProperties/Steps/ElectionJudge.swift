@@ -58,7 +58,7 @@ struct ElectionJudge {
 
   /// Whether a server has voted for the new leader, with the state that shows it.
   private func ballot(of voter: ServerID) -> (isGiven: Bool?, place: Place?) {
-    let stay = judge.record.places(of: voter, in: term)
+    let stay = Array(judge.record.places(of: voter, in: term))
     if let vote = stay.first(where: { judge.record[$0].votedFor == step.server }) {
       // An earlier state of the term may have had the same vote, where it looked left over from the term before.
       let earliest = stay.prefix { $0 != vote }.first { judge.record[$0].hidesVote } ?? vote

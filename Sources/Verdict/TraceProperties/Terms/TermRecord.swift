@@ -41,6 +41,8 @@ struct TermRecord: Sendable {
   let group: GroupID
   let histories: [RecordedHistory]
   let kinds: RecordedKinds
+  /// By history.
+  private let peaks: [HistoryPeaks]
   /// By term, and then by server.
   private var stays: [Stay] = []
   /// By term.
@@ -63,6 +65,7 @@ struct TermRecord: Sendable {
     }
     self.histories = histories
     self.kinds = kinds
+    peaks = histories.map { HistoryPeaks($0.states) }
     for (number, history) in histories.enumerated() {
       historiesByServer[history.server, default: []].append(number)
       var first = 0
@@ -101,8 +104,25 @@ struct TermRecord: Sendable {
   func histories(of server: ServerID) -> [Int] { historiesByServer[server] ?? [] }
 
   /// A server's states in a term.
-  func places(of server: ServerID, in term: Term) -> [Place] {
-    stays(of: server, in: term).flatMap(\.places)
+  func places(of server: ServerID, in term: Term) -> some BidirectionalCollection<Place> {
+    stays(of: server, in: term).lazy.flatMap(\.places)
+  }
+
+  /// The first state from a place on that passes a test; the search ends with the first state after a term.
+  ///
+  /// - Parameter isHighEnough: true for each state that passes, and for all higher peaks.
+  func firstPlace(
+    from first: Place, through term: Term, peaking isHighEnough: (HistoryPeaks.Peak) -> Bool,
+    where passes: (RecordedState) -> Bool
+  ) -> Place? {
+    let states = histories[first.history].states
+    var index = first.index
+    while index < states.count {
+      if passes(states[index]) { return Place(history: first.history, index: index) }
+      if states[index].term > term { break }
+      index = peaks[first.history].index(after: index, where: isHighEnough)
+    }
+    return nil
   }
 
   private func stays(of server: ServerID, in term: Term) -> ArraySlice<Stay> {
@@ -143,12 +163,9 @@ struct TermRecord: Sendable {
   }
 
   private func copy(of entry: LogPosition, from first: Place) -> Place? {
-    let states = histories[first.history].states
-    for index in states.indices[first.index...] {
-      if states[index].mayHaveStored(entry) { return Place(history: first.history, index: index) }
-      if states[index].term > entry.term { break }
-    }
-    return nil
+    firstPlace(
+      from: first, through: entry.term, peaking: { $0.stored >= entry.index },
+      where: { $0.mayHaveStored(entry) })
   }
 
   /// Whether a message shows a server's vote, or its acknowledgement of an index.
