@@ -6,36 +6,6 @@ import TraceFormat
 
 @Suite("An excerpt of a mutant's run is a run that still fails")
 struct SlicePropertyTests {
-  enum Form: CaseIterable {
-    case messages, messagesWithStates, changes, printedStates
-  }
-
-  /// A trace as a user's file gives it.
-  private struct Input {
-    let symbols = TraceSymbols()
-    let trace: RecordedTrace
-    let report: CheckReport
-
-    init(_ text: String, name: String) throws {
-      var input = try TraceInput(
-        sources: [ByteSource(bytes: Array(text.utf8), name: name)], options: ReadingOptions(),
-        symbols: symbols)
-      trace = RecordedTrace.read(&input).whole
-      report = trace.check(symbols: symbols)
-    }
-
-    var wrongLines: [UInt32]? {
-      trace.story(in: report, symbols)?.told.steps.filter { $0.part == .wrongStep }.map(\.position.line)
-    }
-
-    func minimized() throws -> String {
-      let target = try #require(ViolationTarget.all(of: report).first)
-      var minimizer = Minimizer(trace, symbols: symbols, target: target, report: report)
-      minimizer.keepsDamage = true
-      return SlicePropertyTests.text(of: try #require(minimizer.run()).result, symbols)
-    }
-  }
-
   private static let walkLength = 120
 
   @Test(
@@ -54,8 +24,8 @@ struct SlicePropertyTests {
       for length in [known.count, Int.random(in: 0...known.count, using: &random)] {
         var walk = WeightedWalk(model, seed: seed, from: known.prefix(length).last?.after)
         let steps = known.prefix(length) + (0..<Self.walkLength).compactMap { _ in walk.next() }
-        for form in Form.allCases {
-          let original = try Input(Self.text(of: Array(steps), model, as: form), name: "run.ndjson")
+        for form in WrittenRun.Form.allCases {
+          let original = try WrittenRun(Array(steps), of: model, as: form)
           guard original.report.verdict == .violates else { continue }
           damagedCount += 1
           try expectSameFailure(original, Array(steps), model, "\(form), seed \(seed), from step \(length)")
@@ -66,10 +36,11 @@ struct SlicePropertyTests {
     #expect(damagedCount > 0 || ModelOracleTests.known[name] == nil)
   }
 
-  private func expectSameFailure(_ original: Input, _ steps: [Step], _ model: RaftModel, _ run: String) throws
+  private func expectSameFailure(_ original: WrittenRun, _ steps: [Step], _ model: RaftModel, _ run: String)
+    throws
   {
     let text = try original.minimized()
-    let small = try Input(text, name: "small.ndjson")
+    let small = try WrittenRun(text, name: "small.ndjson")
     let hint: Comment = "\(run)"
     #expect(small.report.verdict == .violates, hint)
     #expect(small.wrongLines == original.wrongLines, hint)
@@ -104,42 +75,5 @@ struct SlicePropertyTests {
       }
       #expect(isTrue, "\(run), line \(line.event.position.line)")
     }
-  }
-
-  private static func text(of steps: [Step], _ model: RaftModel, as form: Form) -> String {
-    switch form {
-    case .changes: return ChangeRecording(steps, of: model).text
-    case .messages, .messagesWithStates:
-      let recording = MessageRecording(steps, of: model, showsState: form != .messages, followsGuide: true)
-      var trace = RecordedTrace(dialects: [recording.dialect])
-      trace.lines = recording.events.map { RecordedTrace.Line($0) }
-      return text(of: trace, recording.symbols)
-    case .printedStates:
-      let first = model.initialState.allServers.map { record(of: $0, model.initialState[$0], event: "step") }
-      let later = steps.compactMap { step in
-        step.action.server.map {
-          record(of: $0, step.after[$0], event: step.action == .restart($0) ? "restart" : "step")
-        }
-      }
-      return (first + later).joined()
-    }
-  }
-
-  private static func record(of server: ServerID, _ state: ServerState, event: String) -> String {
-    let indices = sequence(first: state.log.firstIndex, next: \.next).prefix(state.log.count)
-    let log = indices.compactMap { index in
-      state.log[index].map { #"{"index":\#(index),"term":\#($0.term)}"# }
-    }
-    let vote = state.votedFor.map { #""\#($0.modelName)""# } ?? "null"
-    return
-      #"{"event":"\#(event)","node":"\#(server.modelName)","term":\#(state.currentTerm),"role":"\#(state.role)","#
-      + #""votedFor":\#(vote),"commitIndex":\#(state.commitIndex),"log":[\#(log.joined(separator: ","))],"#
-      + #""snapshotIndex":\#(state.log.snapshot.position.index)}\#n"#
-  }
-
-  private static func text(of trace: RecordedTrace, _ symbols: TraceSymbols) -> String {
-    var writer = NativeTraceWriter(symbols: symbols, dialect: trace.dialects[0])
-    trace.write(to: &writer)
-    return String(decoding: writer.takeBytes(), as: UTF8.self)
   }
 }

@@ -31,7 +31,8 @@ struct KeptStory {
     inputs = found.map { found in found.places.map { found.events[$0].line } } ?? []
     cause = Cause(
       wrongLines: Set(story.told.steps.filter { $0.part == .wrongStep }.map(\.position)),
-      blame: story.told.blame, fault: story.traced?.fault, miss: story.subject.refutation?.nearMisses.first,
+      blame: story.told.blame, fault: story.traced?.fault.withoutFirstLoss,
+      miss: story.subject.refutation?.nearMisses.first,
       property: story.subject.violation?.kind, inputs: inputs.map(\.position))
   }
 
@@ -58,6 +59,17 @@ struct KeptStory {
 
   func isTold(by excerpt: RecordedTrace, _ report: CheckReport, _ symbols: TraceSymbols) -> Bool {
     KeptStory(of: target, excerpt, report, symbols)?.cause == cause
+  }
+}
+
+extension RuleFault {
+  /// The fault without the first entry that a log has lost, because a summary lists only the end of a long log.
+  fileprivate var withoutFirstLoss: RuleFault {
+    switch self {
+    case .forgetsEntry: .forgetsEntry(.zero)
+    case .removesEntry(_, let leader): .removesEntry(.zero, leader: leader)
+    default: self
+    }
   }
 }
 

@@ -91,7 +91,9 @@ final class LineSupports {
     let quorum = replies.isEmpty ? basis.quorum.flatMap(places) : replies
     let messages =
       sendings[place].asList + handler(of: place, basis) + acknowledgement(beforeTransferAt: place).asList
-    let premises = basis.premises.flatMap(places)
+    // The election that a request ends has no bearing on the answer, and would lead through every earlier term.
+    let actsInRole = !event.isPartOfAnswer || basis.commit != nil
+    let premises = (basis.premises + (actsInRole ? basis.originOfRole.asList : [])).flatMap(places)
     let dialect = trace.dialects[trace.lines[place].input]
     let needsEachSending = dialect.isComplete && dialect.isOrdered && dialect.showsMessages
     guard basis.commit != nil, event.kind.name != .committed, !needsEachSending else {
@@ -161,6 +163,16 @@ extension TraceEvent {
   }
 
   fileprivate var isReceipt: Bool { kind.name == .messageReceived }
+
+  /// Whether a request arrives or a response leaves, as they do in any role.
+  fileprivate var isPartOfAnswer: Bool {
+    switch kind {
+    case .messageReceived(let message): !message.body.isResponse
+    case .messageSent(let message): message.body.isResponse
+    default: false
+    }
+  }
+
   fileprivate var beginsAnew: Bool { isStart || summarizes != nil }
   fileprivate var clientRequest: ClientRequest? { kind.operation.map { ClientRequest($0, in: self) } }
 }

@@ -23,6 +23,8 @@ package struct StepSupports: Sendable {
   package struct Basis {
     /// The campaigns, elections and new entries that it follows.
     package var premises: [Line] = []
+    /// The election or the campaign that gave its server the role that it has.
+    package var originOfRole: Line?
     /// The votes or copies that it counts, as few as make a quorum.
     package var quorum: [Line] = []
     /// The leader's commit that it learns of.
@@ -64,7 +66,7 @@ package struct StepSupports: Sendable {
   package func basis(of line: Line) -> Basis {
     var basis = Basis()
     for place in places(of: line) { add(place, to: &basis) }
-    if let place = place(at: line) { basis.premises += originOfRole(at: place).asList.map(self.line) }
+    basis.originOfRole = place(at: line).flatMap(originOfRole).map(self.line)
     return basis
   }
 
@@ -211,20 +213,36 @@ package struct StepSupports: Sendable {
 
   private func creation(of entry: LogPosition) -> Place? {
     record.offices(in: entry.term...entry.term).lazy.compactMap { office in
-      office.stay.places.first { record[$0].log.holds(entry) == true }
+      firstPlace(
+        in: office.stay, peaking: { $0.stored >= entry.index }, where: { $0.log.holds(entry) == true })
     }.first
   }
 
   /// Nil if the leader knew of the commit when it was elected.
   private func commit(of index: LogIndex, by office: TermRecord.Office) -> Place? {
-    office.stay.places.first { record[$0].commitIndex >= index }.flatMap { record[$0].leads ? $0 : nil }
+    firstPlace(in: office.stay, peaking: { $0.committed >= index }, where: { $0.commitIndex >= index })
+      .flatMap { record[$0].leads ? $0 : nil }
+  }
+
+  private func firstPlace(
+    in stay: TermRecord.Stay, peaking isHighEnough: (HistoryPeaks.Peak) -> Bool,
+    where passes: (RecordedState) -> Bool
+  ) -> Place? {
+    let first = Place(history: stay.history, index: stay.indices.lowerBound)
+    let found = record.firstPlace(from: first, through: stay.term, peaking: isHighEnough, where: passes)
+    return found.flatMap { stay.indices.contains($0.index) ? $0 : nil }
   }
 
   /// An entry of an earlier term may have arrived under any leader since.
   private func copy(ofOlder entry: LogPosition, at server: ServerID, by term: Term) -> Place? {
     record.histories(of: server).lazy.compactMap { history in
-      let states = record.histories[history].states.prefix { $0.term <= term }
-      return states.firstIndex { $0.log.holds(entry) == true }.map { Place(history: history, index: $0) }
+      // A server that has lost its term may have been in the entry's term more than once.
+      let isInOrder = !record.coverage.historiesWithFalls.contains(history)
+      let earlier = isInOrder ? record.lastPlace(inHistory: history, before: entry.term) : nil
+      return record.firstPlace(
+        from: earlier ?? Place(history: history, index: 0), through: term,
+        peaking: { $0.stored >= entry.index },
+        where: { $0.term <= term && $0.log.holds(entry) == true })
     }.first
   }
 }
