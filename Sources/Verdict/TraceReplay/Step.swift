@@ -152,6 +152,7 @@ final class Step {
     compareLogsAtVote()
     checkCandidate()
     followChanges()
+    followMatches()
     noteStored()
     if isComplete, !isOutdated { end() }
   }

@@ -276,6 +276,11 @@ extension Comparisons {
     case .commitBeyondLog(let server, let index, let last):
       let own = by(server)
       let end = own.now("its log", last == .zero ? "is empty" : "ends at entry \(last)", .noEntry(last.next))
+      if lines.showsOnlyCommitIndex {
+        return own.compare(
+          .logs, own.plain("\(own.n) has committed", "entry \(index)"), end,
+          "\(own.n) must keep each entry that it has committed.")
+      }
       return own.compare(
         .logs, own.plain("\(own.n) is to commit", "entry \(index)"), end,
         "\(own.n) cannot commit an entry that it lacks.")

@@ -69,6 +69,8 @@ extension Sentences {
     case .predecessorsDiffer(let position, _, _):
       "two logs agree on entry \(position.index) but differ before it"
     case .commitsOldTerm(let leader, _, _, _): headline(.commitNeedsCurrentTerm, by: leader)
+    case .commitBeyondLog(let server, _, _) where violation.witnesses.showsOnlyCommitIndex:
+      "\(name(server))'s log ends before its commit index"
     case .commitBeyondLog(let server, _, _): "\(name(server)) tried to commit beyond the end of its log"
     case .committedEntryLost(let server, _, _): "\(name(server)) tried to delete a committed entry"
     case .leaderLacksCommitted(let leader, _, _, _, _, _):

@@ -17,6 +17,12 @@ extension Sentences {
       default: break
       }
     }
+    if case .commitBeyondLog(let server, let commit, let last) = violation.clash,
+      violation.witnesses.showsOnlyCommitIndex
+    {
+      let end = last == .zero ? "is empty" : "ends at entry \(last)"
+      return "\(name(server))'s log \(end), although its commit index is \(commit)"
+    }
     guard case .twoLeaders(let a, let b, let term) = violation.clash,
       violation.witnesses.count(where: { $0.statement == .becameLeader(term) }) < 2
     else { return sentence(violation.clash) }

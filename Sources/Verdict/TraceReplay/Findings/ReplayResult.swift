@@ -46,6 +46,7 @@ package struct ReplayResult {
       conformance.unusedEvidence.note(.unrecordedChange, server: sign.stranger, at: sign.position)
     }
     for finding in found.sample.findings { judge(finding, replay) }
+    proven += Self.falseMatches(in: replay)
     contradictions += replay.groups.flatMap {
       $0.unwritten.contradictions(replay) + $0.secondVotes.findings(in: $0, replay.symbols)
     }
@@ -65,6 +66,15 @@ package struct ReplayResult {
       conformance.partial?.unexplainedCount = open.totalCount
     }
     conformance.settleStatus()
+  }
+
+  private static func falseMatches(in replay: Replay) -> [Finding] {
+    let all = replay.groups.indices.flatMap { group in
+      replay.groups[group].matches.sorted { $0.key < $1.key }.flatMap {
+        $0.value.findings(in: GroupID(UInt32(group)), replay)
+      }
+    }
+    return all.filter { $0.refutation.hasDistinctServers(replay.symbols) }
   }
 
   /// Adds the steps that the six rules have proven wrong.

@@ -31,11 +31,7 @@ extension Step {
     guard let commit = event.shownCommit else { return }
     server.highestCommit = max(server.highestCommit, commit)
     if let shown = state.commitIndex.value ?? event.commitInShownTerm, let last = state.lastHeldIndex {
-      credit(.commitWithinLog)
-      if shown > last {
-        let clash = Clash.commitBeyondLog(event.server, commitIndex: shown, lastLogIndex: last)
-        violate(clash, event.witness(ofCommit: shown), event.logEndWitness)
-      }
+      checkCommit(shown, isWithinLogEndingAt: last)
     }
     guard !event.isStart, let earlier = carried.after.commitIndex else { return }
     credit(.commitDoesNotFall)
@@ -51,6 +47,19 @@ extension Step {
         finding(.commitIs(commit), miss, because: [earlier.witness(.commitIs(earlier.value))]).triggered(
           by: request))
     }
+  }
+
+  /// Blames the line that raises the commit index or shortens the log, and no later one that only shows both.
+  private func checkCommit(_ commit: LogIndex, isWithinLogEndingAt last: LogIndex) {
+    credit(.commitWithinLog)
+    let wasReported = process.commitBeyondLog == commit
+    process.commitBeyondLog = commit > last ? commit : nil
+    guard commit > last, !wasReported else { return }
+    let earlier = event.isStart ? nil : carried.after.commitIndex
+    let rises = !event.isStart && commit > earlier?.value ?? .zero
+    let origin = earlier.flatMap { $0.value == commit ? $0.witness(.commitIs(commit)) : nil }
+    let line = rises ? event.witness(ofCommit: commit) : origin ?? event.witness(.commitIs(commit))
+    violate(.commitBeyondLog(event.server, commitIndex: commit, lastLogIndex: last), line, event.logEndWitness)
   }
 
   func missOfFall(from earlier: LogIndex, to commit: LogIndex) -> NearMiss {
@@ -107,9 +116,9 @@ extension Step {
       server.following.term > .zero,
       var requests = acceptable(in: term)
     {
-      // The commit may rest on any request of the term, or on a snapshot, even in an earlier process.
+      // The commit may rest on any request of the term that fitted the log, or on a snapshot, even in an earlier process.
       requests.reach = max(
-        server.following.term == term ? server.following.reach : .zero, process.restoredIndex)
+        server.following.term == term ? server.following.unrefusedReach : .zero, process.restoredIndex)
       requests.leaderCommit =
         has(.commitsByOwnLog) ? max(server.following.leaderCommit, requests.reach) : LogIndex(.max)
       checkFollowerCommit(commit, in: term, requests)

@@ -30,6 +30,8 @@ struct Following {
   var reach = LogIndex.zero
   var farthest: Cited<LogIndex>?
   var leaderCommit = LogIndex.zero
+  /// The highest index in the requests that no process of the server had to reject.
+  var unrefusedReach = LogIndex.zero
   /// The latest request with that commit index.
   var commitRequest: Cited<Message>?
   var acceptable = Acceptable()
@@ -84,6 +86,8 @@ extension Step {
     if commit >= server.following.leaderCommit { server.following.commitRequest = Cited(message, by: event) }
     server.following.leaderCommit = max(server.following.leaderCommit, commit)
     if process.isExact { noteAcceptable(request, reach: reach, commit: commit) }
+    let unrefused = process.isExact ? server.following.acceptable.reach : reach
+    server.following.unrefusedReach = max(server.following.unrefusedReach, unrefused)
   }
 
   func beginFollowing(_ term: Term) {

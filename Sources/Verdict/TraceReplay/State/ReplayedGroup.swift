@@ -52,6 +52,8 @@ struct ReplayedGroup {
   var secondVotes = SecondVotes()
   var applied = AppliedCommands()
   var unwritten = UnwrittenCommits()
+  /// By term; only for servers whose lines may omit messages.
+  var matches: [Term: ClaimedMatches] = [:]
   /// Whether some state shows that a server may have voted.
   var showsVotes = false
   var showsVoteResponses = false

@@ -50,6 +50,8 @@ struct ReplayedProcess {
   /// The commit index that a step showed last, and the term in which one did.
   var commitFloor = LogIndex.zero
   var commitTerm: Term?
+  /// The commit index that was reported for exceeding the log, while it still does.
+  var commitBeyondLog: LogIndex?
   /// Whether a commit has had a line in its present term and role.
   var writesCommits = false
   /// The highest commit index in a heartbeat for which its sender was blamed.
@@ -78,6 +80,11 @@ struct ReplayedProcess {
   var receivedSnapshots: [Snapshot] = []
   /// The highest index of a snapshot that was installed after further messages had arrived.
   var lateSnapshotIndex = LogIndex.zero
+
+  /// The terms in which a claim that it has sent, or an excess that it has received, waits for a line with its log.
+  var termOfOpenClaim: Term?
+  var termOfOpenExcess: Term?
+  var sentRequests = RecentRequests()
 
   var requests = PendingRequests<RequestArrival>()
   @Indirect var inputs = RecentInputs()
