@@ -9,7 +9,9 @@
 //   5. `LearnedCommit`    It commits only what a leader of its own or an earlier term has committed,
 //   6. `LeaderCommit`     or, as leader, an entry of its term that a quorum has stored in that term.
 //
-// A rule is a function of values, any of which may be unknown. `RecordJudge` takes them from a trace.
+// A rule is a function of values, any of which may be unknown. `RecordJudge` takes them from the states of a
+// trace, and the replay from each line and its messages. Neither decides a rule. Where a rule has several entry points,
+// they all end in its `decide`.
 
 /// A rule's answer about one step.
 package enum Support: Comparable, Sendable {

@@ -1,19 +1,12 @@
 package import TraceCore
 
 /// The servers among whom a quorum is counted.
-package enum Voters: Sendable {
+package enum Voters: QuorumSystem, Sendable {
   /// Those of any configuration that the deciding server may have been using (Raft §6).
   case configurations([Configuration])
   /// So many servers, of which these may be some.
   case count(Int, among: [ServerID])
 
-  /// Whether a quorum supports a decision, may support it, or cannot.
-  package func support(by stance: (ServerID) -> Support) -> Support {
-    if isQuorum({ stance($0) == .supported }) { return .supported }
-    return shortfall { stance($0) != .contradicted } == nil ? .unsupported : .contradicted
-  }
-
-  /// The voters among whom no majority can agree, and their number; nil if a quorum may agree.
   package func shortfall(_ mayAgree: (ServerID) -> Bool) -> (voters: [ServerID], count: Int)? {
     switch self {
     case .configurations(let possible):
@@ -24,7 +17,7 @@ package enum Voters: Sendable {
     }
   }
 
-  private func isQuorum(_ agrees: (ServerID) -> Bool) -> Bool {
+  package func isQuorum(_ agrees: (ServerID) -> Bool) -> Bool {
     switch self {
     case .configurations(let possible): QuorumCount(in: possible, by: agrees) == .reached
     case .count(let count, let servers): servers.count(where: agrees) >= Quorum.majority(of: count)

@@ -6,6 +6,14 @@ package import TraceCore
 package enum ElectionQuorum {
   /// - Parameter hasVoted: whether a server has voted for the candidate in its term; nil if that is unknown.
   package static func judge(among voters: Voters, hasVoted: (ServerID) -> Bool?) -> Support {
+    decide(among: voters, hasVoted)
+  }
+
+  package static func judge(among voters: InternedVoters, hasVoted: (ServerID) -> Bool?) -> Support {
+    decide(among: voters, hasVoted)
+  }
+
+  private static func decide(among voters: some QuorumSystem, _ hasVoted: (ServerID) -> Bool?) -> Support {
     voters.support { Support(hasVoted($0)) }
   }
 }

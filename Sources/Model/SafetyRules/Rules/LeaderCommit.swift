@@ -18,6 +18,17 @@ package enum LeaderCommit {
   }
 
   package static func judge(among voters: Voters, in term: Term, copy: (ServerID) -> Copy) -> Support {
+    decide(among: voters, in: term, copy)
+  }
+
+  package static func judge(among voters: InternedVoters, in term: Term, copy: (ServerID) -> Copy) -> Support
+  {
+    decide(among: voters, in: term, copy)
+  }
+
+  private static func decide(among voters: some QuorumSystem, in term: Term, _ copy: (ServerID) -> Copy)
+    -> Support
+  {
     voters.support { voter in
       switch copy(voter) {
       case .stored(let ownTerm): Support(ownTerm <= term)

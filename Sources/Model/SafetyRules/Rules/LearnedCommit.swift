@@ -6,11 +6,28 @@ package import TraceCore
 package enum LearnedCommit {
   /// - Parameter entry: the entry that the server itself has at its new commit index.
   package static func judge(_ entry: LogEntry, in term: Term, leaders: [TermLeader?]) -> Support {
-    leaders.best { leader in
+    let isCommitted = leaders.best { leader in
       let hasOtherEntry = entry.position.value.flatMap(leader.holds) == false
       guard leader.term <= term, !hasOtherEntry else { return .contradicted }
       if entry.index <= leader.commitIndex { return .supported }
       return leader.isFinal ? .contradicted : .unsupported
     }
+    return decide(isCommittedByLeader: isCommitted)
+  }
+
+  /// - Parameter bound: the highest index of the server's log that leaders have shown it to be committed.
+  package static func judge(_ index: LogIndex, within bound: LogIndex) -> Support {
+    decide(isCommittedByLeader: Support(index <= bound))
+  }
+
+  /// The bound that a leader's requests give.
+  ///
+  /// - Parameter verified: the index up to which the server's log is known to match the leader's.
+  package static func bound(leaderCommit: LogIndex, verified: LogIndex) -> LogIndex {
+    RaftCondition.followerCommitBound(leaderCommit: leaderCommit, verified: verified)
+  }
+
+  private static func decide(isCommittedByLeader: Support) -> Support {
+    isCommittedByLeader
   }
 }

@@ -1,8 +1,10 @@
+import SafetyRules
 import TraceCore
 
 /// The commit index: it only rises, within the log, and a follower's only as far as its leader's requests allow.
 ///
-/// Raft §5.3 and Figure 2 (AppendEntries RPC, receiver implementation 5).
+/// Raft §5.3 and Figure 2 (AppendEntries RPC, receiver implementation 5). `LearnedCommit` judges a commit by the bound that the
+/// requests give.
 extension Step {
   /// The line that first showed the commit index from before the event.
   var commitLine: Witness? {
@@ -59,7 +61,8 @@ extension Step {
     let rises = !event.isStart && commit > earlier?.value ?? .zero
     let origin = earlier.flatMap { $0.value == commit ? $0.witness(.commitIs(commit)) : nil }
     let line = rises ? event.witness(ofCommit: commit) : origin ?? event.witness(.commitIs(commit))
-    violate(.commitBeyondLog(event.server, commitIndex: commit, lastLogIndex: last), line, event.logEndWitness)
+    violate(
+      .commitBeyondLog(event.server, commitIndex: commit, lastLogIndex: last), line, event.logEndWitness)
   }
 
   func missOfFall(from earlier: LogIndex, to commit: LogIndex) -> NearMiss {
@@ -138,10 +141,11 @@ extension Step {
 
   private func checkFollowerCommit(_ commit: LogIndex, in term: Term, _ requests: Following.Acceptable) {
     tested(.followerCommitBound)
-    let bound = RaftCondition.followerCommitBound(
+    let bound = LearnedCommit.bound(
       leaderCommit: requests.leaderCommit, verified: requests.reach)
     let isByOwnLog = has(.commitsByOwnLog) && commit <= requests.leaderCommit
-    guard commit > max(bound, requests.heartbeatCommit), !isByOwnLog else { return }
+    let support = LearnedCommit.judge(commit, within: max(bound, requests.heartbeatCommit))
+    guard support == .contradicted, !isByOwnLog else { return }
     server.settledCommit = max(server.settledCommit, commit)
     server.checkedCommit = max(server.checkedCommit, commit)
     if commit <= process.log.last ?? commit {
@@ -169,7 +173,7 @@ extension Step {
     for request in process.requests.open {
       matched = max(matched, request.append.map { $0.reach ?? LogIndex(.max) } ?? .zero)
     }
-    let bound = RaftCondition.followerCommitBound(
+    let bound = LearnedCommit.bound(
       leaderCommit: server.following.leaderCommit, verified: matched)
     return max(server.settledCommit, bound)
   }
@@ -183,7 +187,7 @@ extension Step {
     } else if commit > server.checkedCommit, !mayHaveLearned(commit) {
       tested()
       let found = finding(.commitIs(commit), missOfBound(server.learnedCommit, commit, isAnnounced: false))
-      if commit > ownCommit {
+      if LearnedCommit.judge(commit, within: max(server.learnedCommit, ownCommit)) == .contradicted {
         recordUnlessAlone(found.provided(.neverCommitted(commit, through: term)), in: term)
       }
     }
@@ -205,7 +209,7 @@ extension Step {
     else { return }
     tested(.followerCommitBound)
     let bound = answeredCommitBound
-    guard commit > bound else { return }
+    guard LearnedCommit.judge(commit, within: bound) == .contradicted else { return }
     server.settledCommit = commit
     if let unfounded = server.following.unfounded, unfounded.previous.index >= commit {
       return recordUnlessAlone(

@@ -1,8 +1,9 @@
+import SafetyRules
 import TraceCore
 
 /// Elections: a candidate reports its own log, and needs the votes of a quorum.
 ///
-/// Raft §5.2, §5.4.1 and Figure 2 (Candidates) · §6 for joint configurations.
+/// Raft §5.2, §5.4.1 and Figure 2 (Candidates) · §6 for joint configurations. `ElectionQuorum` judges the votes that have arrived.
 extension Step {
   func requestVotes(_ request: RequestVoteRequest, _ message: Message, hasOwnTerm: Bool) {
     if hasOwnTerm || !isComplete { checkSenderIsCandidate(message) }
@@ -90,7 +91,10 @@ extension Step {
   func countVotes(_ k: Int) {
     guard server.campaigns[k].winningConfigurations == nil else { return }
     let votes = backing(.leadership, in: server.campaigns[k].term, by: server.campaigns[k].votes)
-    if count(votes) == .reached { server.campaigns[k].winningConfigurations = votes.configurations }
+    let support = ElectionQuorum.judge(among: InternedVoters(votes.configurations, symbols)) {
+      votes.includes($0)
+    }
+    if support == .supported { server.campaigns[k].winningConfigurations = votes.configurations }
   }
 
   /// Takes in the first line that shows a server to have won an election.
@@ -174,9 +178,9 @@ extension Step {
   private func lackOfVotes(
     _ votes: Backing, _ shown: Statement, because causes: [Witness?], hasVoted: (ServerID) -> Bool
   ) -> Finding? {
-    guard case .missed(let voters) = QuorumCount(in: votes.configurations, symbols, by: hasVoted) else {
-      return nil
-    }
+    let electorate = InternedVoters(votes.configurations, symbols)
+    let support = ElectionQuorum.judge(among: electorate) { hasVoted($0) }
+    guard support == .contradicted, let voters = electorate.shortfall(hasVoted)?.voters else { return nil }
     let counted = votes.supporters.map { $0.vote(for: event.server, in: votes.term) }
     let miss = NearMiss(of: .leaderHasVotes, voters: voters, agrees: hasVoted)
     return finding(shown, miss, because: causes + counted).violating(

@@ -1,3 +1,4 @@
+import SafetyRules
 import TraceCore
 
 /// The votes of a group that two lines show for different candidates.
@@ -70,7 +71,9 @@ extension Step {
       term: shown.term, candidate: shown.candidate, witness: line, incarnation: incarnation,
       isStored: storesAtOnce || event.isStart, isImplied: shown.isImplied)
     process.votedTerm = max(process.votedTerm ?? shown.term, shown.term)
-    guard let earlier, earlier.candidate != shown.candidate else { return }
+    guard let earlier, OneVote.judge(vote: shown.candidate, after: earlier.candidate) == .contradicted else {
+      return
+    }
 
     if earlier.isStored, !isOfThisProcess { reportForgotten(earlier, now: shown.candidate) }
     let ballot = SecondVotes.Ballot(server: event.server, term: shown.term)
@@ -97,7 +100,9 @@ extension Step {
       earlier.incarnation == incarnation ? !earlier.isImplied : earlier.isStored
     else { return }
     credit(.restartKeepsVote)
-    if vote == nil { reportForgotten(earlier, now: nil) }
+    // `enter` reports a vote for another candidate.
+    guard vote == nil, OneVote.judge(vote: vote, after: earlier.candidate) == .contradicted else { return }
+    reportForgotten(earlier, now: nil)
   }
 
   private func reportForgotten(_ vote: Promises.Vote, now: ServerID?) {
@@ -130,7 +135,8 @@ extension Step {
     guard let line = event.message.map({ event.witness(.received($0)) }) else { return }
     credit(.voteIsKept)
     guard let first = group[voter, term].deliveredVote else { return group[voter, term].deliveredVote = line }
-    guard first.server != event.server, !dialect.reusesIdentities else { return }
+    guard OneVote.judge(vote: event.server, after: first.server) == .contradicted, !dialect.reusesIdentities
+    else { return }
     let lines = [first, line].map { $0.countingVote(of: voter, in: term) }.sorted {
       $0.position < $1.position
     }

@@ -3,7 +3,7 @@ import TraceCore
 
 /// A leader commits an entry of its own term once a quorum has acknowledged it.
 ///
-/// Raft §5.3, §5.4.2 and Figure 2 (Leaders).
+/// Raft §5.3, §5.4.2 and Figure 2 (Leaders). `LeaderCommit` judges the acknowledgements that have arrived.
 extension Step {
   /// Tests a commit at the step that makes it.
   func checkLeaderCommit(_ commit: LogIndex, in term: Term) {
@@ -89,9 +89,8 @@ extension Step {
     _ backing: Backing, _ commit: LogIndex, _ shown: Statement, _ causes: @autoclosure () -> [Witness?],
     holds: (ServerID) -> Bool
   ) -> Finding? {
-    guard case .missed(let voters) = QuorumCount(in: backing.configurations, symbols, by: holds) else {
-      return nil
-    }
+    let electorate = InternedVoters(backing.configurations, symbols)
+    guard let voters = electorate.votersLacking(entryOf: backing.term, holds: holds) else { return nil }
     let clash = Clash.committedWithoutQuorum(
       event.server, commit, backing.term, acknowledgements: voters.count(where: holds), voters: voters.count)
     return finding(shown, NearMiss(of: .commitNeedsQuorum, voters: voters, agrees: holds), because: causes())
@@ -139,8 +138,10 @@ extension Step {
     for supporter in server.campaigns[k].acknowledgements + server.campaigns[k].reportedEnds {
       let index = supporter.index
       guard index > server.campaigns[k].committable, !isFromEarlierTerm(index, k) else { continue }
-      let mayBeQuorum =
-        QuorumCount(in: configurations, symbols) { holds($0, index, k) }.votersWithoutMajority == nil
+      let lacking = InternedVoters(configurations, symbols).votersLacking(entryOf: server.campaigns[k].term) {
+        holds($0, index, k)
+      }
+      let mayBeQuorum = lacking == nil
       if mayBeQuorum {
         server.campaigns[k].committable = index
         server.campaigns[k].committingConfigurations = configurations
@@ -161,5 +162,12 @@ extension Step {
     group[term].commitLimit = max(group[term].commitLimit, index)
     server.ownCommit = max(server.ownCommit, index)
   }
+}
 
+extension InternedVoters {
+  /// The voters of whom too few hold an entry for its leader to commit it; nil if it may.
+  func votersLacking(entryOf term: Term, holds: (ServerID) -> Bool) -> [ServerID]? {
+    let support = LeaderCommit.judge(among: self, in: term) { holds($0) ? .stored(in: term) : .absent }
+    return support == .contradicted ? shortfall(holds)?.voters : nil
+  }
 }

@@ -1,8 +1,9 @@
+import SafetyRules
 import TraceCore
 
 /// A leader's log: only a leader creates entries, it only appends, and it sends what it holds.
 ///
-/// Raft §5.3, Figure 2 (Leaders) and Figure 3.
+/// Raft §5.3, Figure 2 (Leaders) and Figure 3. `LeadersEntries` judges each change of a leader's log.
 extension Step {
   /// The failed requirement if a server that does not lead creates an entry.
   var missOfNonLeader: NearMiss {
@@ -14,7 +15,8 @@ extension Step {
   }
 
   func missOfNewEntry(_ entryTerm: Term?, in term: Term?) -> NearMiss? {
-    guard let entryTerm, let term, entryTerm != term else { return nil }
+    guard let entryTerm, let term, LeadersEntries.judge(creatingEntryOf: entryTerm, in: term) == .contradicted
+    else { return nil }
     return NearMiss(of: .entryOfCurrentTerm, expected: .term(term), found: .term(entryTerm))
   }
 
@@ -23,7 +25,9 @@ extension Step {
     guard let previous = process.shown?.value, previous.currentTerm == .known(term),
       previous.role.value?.isActive == true, let before = previous.lastLog.value
     else { return nil }
-    if state.lastHeldIndex ?? before.index < before.index {
+    if LeadersEntries.judge(leadersEnd: state.lastHeldIndex ?? before.index, after: before.index)
+      == .contradicted
+    {
       return missOfRemoval(expected: .position(before), found: .position(last))
     }
     let hasGrown = last.index > before.index && previous.lastHeldIndex == before.index
@@ -111,10 +115,11 @@ extension Step {
       miss = missOfSent(.position(older), holding: nil)
     } else if let own, let last = server.campaigns[k].lastOlder ?? elected, own.index <= last.index {
       // A wrong prevLogTerm does not show that the log has changed.
-      miss =
-        own == previous
-        ? missOfSent(.position(own), holding: .position(last))
-        : missOfRemoval(expected: .position(last), found: .position(own))
+      if own == previous {
+        miss = missOfSent(.position(own), holding: .position(last))
+      } else if LeadersEntries.judge(leadersEnd: own.index.previous, after: last.index) == .contradicted {
+        miss = missOfRemoval(expected: .position(last), found: .position(own))
+      }
     }
     if let miss, !server.campaigns[k].hasWrongEntry {
       recordUnlessAlone(finding(sentStatement, miss, because: [server.campaigns[k].request]), in: term)

@@ -1,3 +1,4 @@
+import SafetyRules
 import TraceCore
 
 /// Changes of a log: a follower stores what its leader sends, and removes entries only if they conflict.
@@ -36,7 +37,9 @@ extension Step {
     }
     let miss: NearMiss?
     if role == .leader {
-      if first <= last { return [missOfRemoval(expected: .index(last.next), found: .index(first))] }
+      if first <= last, LeadersEntries.removalByLeader == .contradicted {
+        return [missOfRemoval(expected: .index(last.next), found: .index(first))]
+      }
       miss = batch.entries.lazy.compactMap { [self] in missOfNewEntry($0.term.value, in: implied.term) }.first
     } else if process.hasUnknownEffect || !dialect.showsMessages {
       miss = nil
@@ -90,13 +93,14 @@ extension Step {
     process.truncation = Cited(index, by: event)
     let isRollback = rollsBack && index > process.commitFloor
     if process.isExact || roleBeforeEffects != nil { tested() }
-    if !isRollback, roleBeforeEffects == .leader {
+    let isLeaders = roleBeforeEffects == .leader
+    if !isRollback, isLeaders, LeadersEntries.removalByLeader == .contradicted {
       let miss = missOfRemoval(
         expected: process.log.last.map { .index($0) }, found: process.isExact ? .index(index.previous) : nil)
       reject(
         .truncated(from: index), miss, lacking: MissingStep(.becomeFollower),
         because: [process.lines.role, causeWitness])
-    } else if !isRollback, process.isExact, let miss = missOfTruncation(from: index) {
+    } else if !isRollback, !isLeaders, process.isExact, let miss = missOfTruncation(from: index) {
       refuteChange(.truncated(from: index), [miss], because: commitLine)
     }
     guard process.isExact else { return }

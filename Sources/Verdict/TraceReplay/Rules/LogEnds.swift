@@ -1,3 +1,4 @@
+import SafetyRules
 import TraceCore
 
 /// Works out the change of a log from the end that a state shows, and passes it to the rules for logs.
@@ -24,7 +25,10 @@ extension Step {
     if shown == last { return settleSameEnd(shown, term) }
     guard implied.role == .leader else { return settleFollower(shown, last, term) }
     if mayRollBack(from: last, to: shown) { return process.log.setEnd(shown) }
-    if shown < last { return refuteEnd([missOfRemoval(expected: .index(last), found: .index(shown))]) }
+    if LeadersEntries.judge(leadersEnd: shown, after: last) == .contradicted {
+      return refuteEnd([missOfRemoval(expected: .index(last), found: .index(shown))])
+    }
+    guard shown > last else { return process.log.setEnd(shown, term: term) }
     if let miss = missOfNewEntry(term, in: implied.term) { return refuteEnd([miss]) }
     process.log.append(shown.rawValue - last.rawValue, of: implied.term, after: last)
   }

@@ -1,3 +1,4 @@
+import SafetyRules
 import TraceCore
 import TraceEvidence
 
@@ -15,9 +16,11 @@ extension Step {
 
   /// Whether an entry is from an earlier term and not on every voter, so that counting replicas does not commit it.
   func isFromEarlierTerm(_ index: LogIndex, _ k: Int) -> Bool {
-    guard index <= server.campaigns[k].lastOlder?.index ?? .zero else { return false }
+    // Terms never decrease along a log, so that of the last older entry stands for all before it.
+    guard let older = server.campaigns[k].lastOlder, index <= older.index,
+      LeaderCommit.judge(entryTerm: older.term, in: server.campaigns[k].term) == .contradicted
+    else { return false }
     let known = possibleConfigurations
     return !known.isEmpty && !known.contains { symbols[$0].voters.allSatisfy { holds($0, index, k) } }
   }
-
 }

@@ -1,3 +1,4 @@
+import SafetyRules
 import TraceCore
 
 /// A server keeps what it has promised or stored, also across a restart.
@@ -14,7 +15,9 @@ extension Step {
     let isRecovered = isFirst && (!isTermProvisional || server.hasEveryMessage)
     if isRecovered, !followsGap { checkRecovered(term) }
     guard server.restart != nil, !dialect.reusesIdentities else { return }
-    if isRecovered, let consent = server.promises.consent.take(), term < consent.term {
+    if isRecovered, let consent = server.promises.consent.take(),
+      OneVote.judge(term: term, after: consent.term) == .contradicted
+    {
       let found = finding(
         event.witness(ofTerm: term).statement, missOfRecovered(term, consent.term),
         because: [consent.witness, server.restart])
@@ -56,7 +59,7 @@ extension Step {
     guard let stored else { return }
     credit(.termDoesNotFall)
     if event.isStart { credit(.restartKeepsTerm) }
-    guard term < stored.value else { return }
+    guard OneVote.judge(term: term, after: stored.value) == .contradicted else { return }
     let line = event.witness(ofTerm: term)
     violate(.termFell(event.server, from: stored.value, to: term), stored.witness, line)
     // Only term 0 shows a wiped disk.
@@ -78,7 +81,7 @@ extension Step {
   private func checkRecoveredVote(in term: Term) {
     guard case .known(let vote) = state.votedFor,
       case (let given, let line, let restart?)? = bindingVote(in: term),
-      vote != given.candidate
+      OneVote.judge(vote: vote, after: given.candidate) == .contradicted
     else { return }
     let shown = event.isStart && isComplete ? event.startWitness.statement : .votedForIs(vote, .known(term))
     var found = finding(

@@ -1,3 +1,4 @@
+import SafetyRules
 import TraceCore
 
 /// A higher term that a message brought, until a line shows whether the server has adopted it.
@@ -25,7 +26,7 @@ struct EnteredTerm {
 
 /// Terms: they only rise, by a message or by a campaign.
 ///
-/// Raft §5.1 and Figure 2 (All Servers).
+/// Raft §5.1 and Figure 2 (All Servers). `OneVote` decides whether a term may follow another.
 extension Step {
   func settleTerm() {
     guard let shown = state.currentTerm.value else {
@@ -36,7 +37,7 @@ extension Step {
     if isAfter { process.highestReceivedTerm = shown }
     if let earlier = carried.after.term, !carried.after.isTermProvisional {
       credit(.termDoesNotFall)
-      if shown < earlier {
+      if OneVote.judge(term: shown, after: earlier) == .contradicted {
         violate(
           .termFell(event.server, from: earlier, to: shown), carried.after.termWitness,
           event.witness(.inTerm(shown)))
@@ -59,7 +60,7 @@ extension Step {
     }
     if shown == last.value { return confirm(last) }
     if shown > last.value, implied.term != nil { return rise(from: last.value, to: shown) }
-    if shown < last.value {
+    if OneVote.judge(term: shown, after: last.value) == .contradicted {
       let miss = NearMiss(of: .termDoesNotFall, expected: .term(last.value), found: .term(shown))
       reject(.inTerm(shown), miss, lacking: MissingStep(.restart), because: [process.lines.term])
     }
@@ -236,7 +237,10 @@ extension Step {
   /// A handler that fills in its response early writes the term that the server had when the request arrived, and no lower one.
   func checkTerm(ofResponse response: Message, otherwise deviation: NearMiss) {
     guard let term = response.term.value else { return }
-    let entered = answered.allSatisfy { term < $0.entered?.term ?? .zero } ? answered.first?.entered : nil
+    let lowersTerm = answered.allSatisfy {
+      OneVote.judge(term: term, after: $0.entered?.term ?? .zero) == .contradicted
+    }
+    let entered = lowersTerm ? answered.first?.entered : nil
     let request = answered.last?.line.receipt
     // The term may be unset, or a restart may have lost it.
     guard let entered, term > .zero, server.hasEveryMessage, !entered.isFromEarlierProcess else {

@@ -1,3 +1,4 @@
+import SafetyRules
 import TraceCore
 
 /// The commits whose quorum may include a server that did not have the entry on disk.
@@ -28,9 +29,9 @@ struct UnwrittenCommits {
     var replicas: [Replica]
 
     func votersWithoutQuorum(_ symbols: TraceSymbols, lacking: (Replica) -> Bool) -> [ServerID]? {
-      QuorumCount(in: backing.configurations, symbols) { server in
+      InternedVoters(backing.configurations, symbols).votersLacking(entryOf: backing.term) { server in
         backing.includes(server) && !replicas.contains { $0.server == server && lacking($0) }
-      }.votersWithoutMajority
+      }
     }
   }
 

@@ -1,8 +1,9 @@
+import SafetyRules
 import TraceCore
 
 /// Votes: one per term, for a candidate that asked.
 ///
-/// Raft §5.2 and Figure 2 (RequestVote RPC).
+/// Raft §5.2 and Figure 2 (RequestVote RPC). `OneVote` decides whether a vote may follow another.
 extension Step {
   func noteVoteRequest(_ message: Message) {
     server.askedTerm = max(server.askedTerm, message.term.value ?? .zero)
@@ -101,8 +102,10 @@ extension Step {
     guard vote != nil else {
       return cast(Ballot(term: term, candidate: candidate), .voted(candidate: candidate, term))
     }
-    let miss = NearMiss(of: .grantNeedsVote, expected: .server(vote), found: .server(candidate))
-    refute(sentStatement, miss, because: process.lines.vote, causeWitness)
+    if OneVote.judge(vote: candidate, after: vote) == .contradicted {
+      let miss = NearMiss(of: .grantNeedsVote, expected: .server(vote), found: .server(candidate))
+      refute(sentStatement, miss, because: process.lines.vote, causeWitness)
+    }
     implied.cast(Ballot(term: term, candidate: candidate))
   }
 
@@ -124,19 +127,17 @@ extension Step {
   ) {
     guard let known = implied.lastVote?.value else { return }
     tested()
-    guard known.term == ballot.term, let given = known.candidate else { return }
-    let isAvailable = ballot.candidate.map {
-      RaftCondition.mayVote(for: symbols.canonical($0), votedFor: symbols.canonical(given))
-    }
-    guard isAvailable != true else { return }
-    reject(
-      statement, missOfChange(from: given, to: ballot.candidate), lacking: step,
-      because: [process.lines.vote, request])
+    guard known.term == ballot.term, let given = known.candidate,
+      let miss = missOfChange(from: given, to: ballot.candidate)
+    else { return }
+    reject(statement, miss, lacking: step, because: [process.lines.vote, request])
     if implied.isExact { server.promises[ballot.term]?.isBroken = true }
   }
 
-  private func missOfChange(from given: ServerID, to other: ServerID?) -> NearMiss {
-    NearMiss(of: .voteIsKept, expected: .server(given), found: .server(other))
+  private func missOfChange(from given: ServerID, to other: ServerID?) -> NearMiss? {
+    let support = OneVote.judge(vote: other.map { symbols.canonical($0) }, after: symbols.canonical(given))
+    guard support == .contradicted else { return nil }
+    return NearMiss(of: .voteIsKept, expected: .server(given), found: .server(other))
   }
 
   /// Tests a server's first vote in its term, at the step that casts it.
@@ -180,9 +181,8 @@ extension Step {
     // A vote that a step has cast was tested there.
     let wasTested = implied.vote == .known(candidate) && implied.isExact
     if server.hasEveryMessage, let k = server.campaign(term), case let own = server.campaigns[k],
-      own.needsOwnVote, !wasTested
+      own.needsOwnVote, !wasTested, let miss = missOfChange(from: event.server, to: candidate)
     {
-      let miss = missOfChange(from: event.server, to: candidate)
       if own.leads != nil {
         record(finding(sentStatement, miss, because: [own.request, own.leads, request]))
       } else if let asked = own.request, server.restart.map({ $0.position < asked.position }) ?? true {
@@ -203,9 +203,8 @@ extension Step {
   func checkOwnVote(_ k: Int, _ shown: Statement) {
     guard server.campaigns[k].needsOwnVote,
       let (vote, line, restart) = bindingVote(in: server.campaigns[k].term),
-      vote.candidate != event.server
+      let miss = missOfChange(from: vote.candidate, to: event.server)
     else { return }
-    let miss = missOfChange(from: vote.candidate, to: event.server)
     record(finding(shown, miss, because: [line, restart]).provided(storage(of: vote)))
   }
 
@@ -221,14 +220,11 @@ extension Step {
     if state.role == .known(.candidate),
       let request = server.knownCampaign(term).flatMap({ server.campaigns[$0].request })
     {
-      let miss = missOfChange(from: given.candidate, to: event.server)
+      guard let miss = missOfChange(from: given.candidate, to: event.server) else { return }
       record(finding(.roleIs(.candidate, .known(term)), miss, because: [request, line]))
     } else {
-      guard isCleared else { return }
-      record(
-        finding(
-          .votedForIs(nil, .known(term)), missOfChange(from: given.candidate, to: nil),
-          because: [line]))
+      guard isCleared, let miss = missOfChange(from: given.candidate, to: nil) else { return }
+      record(finding(.votedForIs(nil, .known(term)), miss, because: [line]))
     }
     server.promises[term]?.isBroken = true
   }
@@ -241,10 +237,9 @@ extension Step {
     let statement = Statement.votedForIs(vote, .known(term))
     let isUnasked = term == .zero || max(server.askedTerm, server.following.term) < term && !server.followsGap
     if let earlier, vote == nil, process.shown?.value.currentTerm == .known(term) {
+      guard let miss = missOfChange(from: earlier, to: nil) else { return }
       let cause = process.shown?.witness(.votedForIs(earlier, .known(term)))
-      record(
-        finding(statement, missOfChange(from: earlier, to: nil), because: [cause]).triggered(
-          by: process.inputs.last?.receipt))
+      record(finding(statement, miss, because: [cause]).triggered(by: process.inputs.last?.receipt))
     } else if earlier == nil, vote != event.server, isUnasked {
       record(
         finding(statement, NearMiss(of: .voteIsAsked, found: .server(vote))).triggered(

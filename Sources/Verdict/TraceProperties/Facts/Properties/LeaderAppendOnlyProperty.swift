@@ -1,3 +1,4 @@
+import SafetyRules
 import TraceCore
 
 extension PropertyKind {
@@ -12,7 +13,7 @@ extension PropertyKind {
 
 /// A leader never overwrites or deletes entries in its log; it only appends.
 ///
-/// Raft §5.3 and Figure 3.
+/// Raft §5.3 and Figure 3. This finds the removals, and `LeadersEntries` judges them.
 ///
 /// Checked by term, not by role: a term has no other leader, so the winner's log only grows in that term, even after it steps
 /// down. A truncation without a term may follow a step down that has no line, so it waits for evidence that the term goes on. With
@@ -37,6 +38,7 @@ struct LeaderAppendOnlyProperty: FactProperty {
     guard let term = context.state.after.office?.term else { return }
     switch event.kind {
     case .logTruncated(let index):
+      guard LeadersEntries.removalByLeader == .contradicted else { return findings.tested() }
       let violation = violation(from: index, [event.witness(.truncated(from: index))], term, event, context)
       guard event.termAfter != term else { return report(violation, &findings) }
       let isInOffice = wasLeader(before: event, context) && context.state.log.change.removesEntries
@@ -102,6 +104,7 @@ struct LeaderAppendOnlyProperty: FactProperty {
       }
       return
     }
+    guard LeadersEntries.removalByLeader == .contradicted else { return findings.tested() }
     let violation = violation(
       from: new.index, [old.witness, event.witness(.appended(new))], term, event, context)
     guard new.term != .known(term), event.termAfter != term else { return report(violation, &findings) }
@@ -119,7 +122,9 @@ struct LeaderAppendOnlyProperty: FactProperty {
     let (index, end) = longest.value
     let listed = event.observedLog == nil ? nil : event.statedEntry(at: index)
     let isReplaced = listed.map { !$0.entry.term.agrees(with: end.term) } ?? false
-    guard last < index || isReplaced else { return }
+    let support =
+      isReplaced ? LeadersEntries.removalByLeader : LeadersEntries.judge(leadersEnd: last, after: index)
+    guard support == .contradicted else { return }
     let proof = [longest.witness(.logEnd(end)), listed?.witness ?? event.logEndWitness]
     findings.violate(violation(from: min(last.next, index), proof, term, event, context))
   }
