@@ -73,6 +73,14 @@ package struct KnownLog: Equatable, Sendable {
     return rulesOut(lastRun) || earlierRuns.contains(where: rulesOut) ? false : nil
   }
 
+  /// The terms that the entry at an index can have, because terms never decrease along a log.
+  package func possibleTerms(at index: LogIndex) -> ClosedRange<Term> {
+    let runs = runs(from: .zero)
+    let lowest = runs.last { $0.first <= index }?.term ?? .zero
+    let highest = runs.first { $0.last >= index }?.term ?? Term(.max)
+    return min(lowest, highest)...max(lowest, highest)
+  }
+
   /// The first known entry from an index on that another log lacks.
   package func firstEntry(from index: LogIndex = .zero, where isLacking: (LogPosition) -> Bool)
     -> LogPosition?

@@ -40,7 +40,8 @@ package struct Headline {
     switch report.verdict {
     case .violates:
       let violation = behavior?.violation ?? ReportedViolation.leading(in: report, diagnosis)
-      (name, tone) = (violation?.name ?? "Raft", .violated)
+      name = report.keptName ?? violation?.name ?? "Raft"
+      tone = .violated
       clause = behavior?.headline ?? story?.headline ?? ""
       if account?.endangering != nil { violatedCluster = account }
       alarmed = violatedCluster?.alarm.map { [clause] in "\(clause); \($0)" }

@@ -103,6 +103,11 @@ struct StoryBuilder {
     }
   }
 
+  /// Adds the decisions through which the wrong step has done its damage.
+  mutating func add(chain: [Witness]) {
+    for line in chain { add(line, .clashingDecision, before: nil) }
+  }
+
   /// Adds the other leader of a term, which may have been elected before the wrong step.
   mutating func addRivalLeaders(in consequences: [Violation]) {
     for violation in consequences where violation.kind == .electionSafety {

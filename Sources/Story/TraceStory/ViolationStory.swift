@@ -59,6 +59,10 @@ public struct ViolationStory: Sendable {
   public let others: [Violation]
   /// The later lines at which the consequences show, in order.
   package let damage: [Consequence]
+  /// Nil unless one step is to blame.
+  package let fault: Fault?
+  /// A commit without a quorum, for which the run does not say whether to blame the leader or a follower.
+  package let sharedBlame: FaultyStep?
   /// Why the wrong step is to blame, if the six rules found it.
   package let traced: FaultyStep?
   /// These steps, with the origins of their facts and the damage, as every output shows them.
@@ -71,6 +75,12 @@ public struct ViolationStory: Sendable {
     let step: Step
     package let clash: Clash
     package let violation: Violation
+  }
+
+  /// The subject, if the story is about an earlier step that has led to it.
+  package var harm: Violation? {
+    guard let violation = subject.violation else { return nil }
+    return sharedBlame != nil || fault?.damage == violation ? violation : nil
   }
 
   /// Whether the subject is only a consequence of the step that the six rules have found.
@@ -108,6 +118,8 @@ public struct ViolationStory: Sendable {
       let wrong = refutation.witness
       cause = .wrongStep(wrong)
       traced = report.faultyStep(at: wrong.position, in: refutation.group)
+      fault = Fault(refutation, in: report)
+      sharedBlame = nil
       steps = search.steps(cause, withContext: false)
       let later = Set(report.consequences(of: refutation).map(\.violation))
       isConsequence = {
@@ -116,9 +128,13 @@ public struct ViolationStory: Sendable {
       }
     case .violation(let violation):
       let found = report.tracedCause(of: violation)
-      cause = search.cause(of: violation, traced: found)
-      traced = if case .wrongStep = cause { found } else { nil }
-      steps = search.steps(cause, evidence: traced?.evidence ?? [], withContext: true)
+      sharedBlame = found?.mayBeMisled == true ? found : nil
+      cause = sharedBlame == nil ? search.cause(of: violation, traced: found) : .unknown
+      let blamesStep = if case .wrongStep = cause { true } else { false }
+      traced = blamesStep ? found : nil
+      fault = blamesStep ? Fault(behind: violation, traced: found, in: report) : nil
+      let evidence = traced?.evidence ?? sharedBlame.map { [$0.step] + $0.evidence } ?? []
+      steps = search.steps(cause, evidence: evidence, withContext: true)
       let lines = Set(steps.map(\.position))
       let ofGroup = report.violations.filter { $0.group == violation.group }
       let later = traced == nil ? [] : search.damage(of: ofGroup).map(\.violation)
@@ -126,7 +142,10 @@ public struct ViolationStory: Sendable {
       if case .unknown = cause { isConsequence = { _ in false } }
     }
     self.subject = subject
-    consequences = report.violations.filter { isConsequence($0) && seen.insert($0.kind).inserted }
+    // Of several violations of one property, the fault's own damage is the one to tell.
+    let candidates = (fault?.damage).asList + report.violations.filter(isConsequence)
+    let told = candidates.filter { seen.insert($0.kind).inserted }
+    consequences = report.violations.filter(told.contains).uniqued
     damage = search.damage(of: consequences)
     others = report.violations.filter { seen.insert($0.kind).inserted }
     var builder = StoryBuilder(
@@ -134,9 +153,10 @@ public struct ViolationStory: Sendable {
       search.order)
     explanation = builder.linesUpToEnd
     builder.add(damage: damage)
+    builder.add(chain: fault?.chain ?? [])
     builder.addRivalLeaders(in: consequences)
     let blame = Self.blame(cause, traced, subject)
-    told = builder.story(blame: report.isConditional && blame == .wrong ? .probablyWrong : blame)
+    self.told = builder.story(blame: report.isConditional && blame == .wrong ? .probablyWrong : blame)
   }
 
   private static func blame(_ cause: Cause, _ traced: FaultyStep?, _ subject: Subject) -> Story.Blame {

@@ -103,3 +103,21 @@ extension Statement {
     }
   }
 }
+
+extension Statement {
+  /// The term that the line shows its server to be in; nil where it shows none.
+  package var ownTerm: Term? {
+    switch self {
+    case .inTerm(let term), .becameCandidate(let term), .becameLeader(let term), .leads(let term),
+      .voted(_, let term), .votedForNobody(let term):
+      term
+    case .roleIs(_, let term), .votedForIs(_, let term): term.value
+    case .started(let recovered): recovered.term.value
+    case .followsLeader, .countedVote, .candidateLog, .logEnd, .appended, .entryFollows, .askedToAppend,
+      .acknowledged, .verified, .truncated, .committed, .applied, .appliedThrough, .persisted, .stateHash,
+      .hearsAcknowledgement, .received, .sent, .commitIs, .tookSnapshot, .installedSnapshot, .configurationIs,
+      .stopped, .clientCalled, .clientAnswered:
+      nil
+    }
+  }
+}

@@ -4,10 +4,18 @@ package import TraceCore
 ///
 /// Raft §5.3. It may learn of the commit from any message, or from its disk.
 package enum LearnedCommit {
-  /// - Parameter entry: the entry that the server itself has at its new commit index.
-  package static func judge(_ entry: LogEntry, in term: Term, leaders: [TermLeader?]) -> Support {
+  /// - Parameters:
+  ///   - entry: the entry that the server itself has at its new commit index.
+  ///   - log: the server's log, whose other entries bound the term of that one.
+  package static func judge(
+    _ entry: LogEntry, of log: KnownLog = .unknown, in term: Term, leaders: [TermLeader?]
+  ) -> Support {
     let isCommitted = leaders.best { leader in
-      let hasOtherEntry = entry.position.value.flatMap(leader.holds) == false
+      let mayHaveSameTerm = {
+        log.possibleTerms(at: entry.index).overlaps(leader.log.possibleTerms(at: entry.index))
+      }
+      let mayHaveEntry = entry.position.value.map { leader.holds($0) != false } ?? mayHaveSameTerm()
+      let hasOtherEntry = !mayHaveEntry
       guard leader.term <= term, !hasOtherEntry else { return .contradicted }
       if entry.index <= leader.commitIndex { return .supported }
       return leader.isFinal ? .contradicted : .unsupported

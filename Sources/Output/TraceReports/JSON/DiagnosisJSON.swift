@@ -96,7 +96,22 @@ struct DiagnosisJSON {
     }
   }
 
+  private func write(_ fault: Fault, to writer: inout JSONWriter) {
+    func write(_ line: Witness, to writer: inout JSONWriter) {
+      writer.place(of: line.position, symbols)
+      writer.member("server", names[line.server])
+      writer.member("says", words.sentences.sentence(line))
+    }
+    writer.member("rule", fault.rule.rawValue)
+    writer.member("says", words.sentences.explanation(of: fault).headline)
+    writer.member("isCertain", fault.isCertain)
+    writer.object("step") { write(fault.step, to: &$0) }
+    writer.objects("chain", fault.chain) { write($1, to: &$0) }
+    writer.member("damage", fault.damage?.kind.name)
+  }
+
   private func write(_ story: ViolationStory, to writer: inout JSONWriter) {
+    if let fault = story.fault { writer.object("fault") { write(fault, to: &$0) } }
     if let cause = words.cause(of: story) {
       writer.member("cause", cause.text)
       writer.member("causeIsCertain", cause.isCertain)

@@ -60,12 +60,12 @@ public struct ReportSARIF {
     return SARIFRun(rules: usedRules, results: results, wasRead: context.unfinishedCount == 0)
   }
 
-  /// In a behavior, the wrong step comes first, and replaces the result that has its rule and its line.
+  /// The wrong step comes first, and replaces the result that has its rule and its line.
   private var violations: [SARIFResult] {
     let all = ReportedViolation.all(in: report).map { result(of: $0) }
     guard let account = BehaviorAccount(report, context: context), let step = account.wrongStep,
       let state = account.words[step.state], let violation = account.violation
-    else { return all }
+    else { return leading(faultResult, among: all) }
     let wrong = SARIFResult(
       rule: violation.rule, level: .error,
       message: "\(account.headline). \(account.opening) \(account.words.cause(step))",
@@ -73,7 +73,27 @@ public struct ReportSARIF {
       proof: account.steps.compactMap { account.words[$0] }.map {
         (location($0.position), account.sentence($0))
       })
+    return leading(wrong, among: all)
+  }
+
+  private func leading(_ wrong: SARIFResult?, among all: [SARIFResult]) -> [SARIFResult] {
+    guard let wrong else { return all }
     return [wrong] + all.filter { $0.rule != wrong.rule || $0.locations != wrong.locations }
+  }
+
+  /// The fault at its step, with the story as its code flow; nil unless damage depends on it.
+  private var faultResult: SARIFResult? {
+    let diagnosis = context.diagnosis(of: report)
+    guard report.verdict == .violates, let story = diagnosis.story, let fault = story.fault,
+      let damage = fault.damage, let violation = ReportedViolation.leading(in: report, diagnosis)
+    else { return nil }
+    let words = sentences.explanation(of: fault)
+    let parts = [words.headline + ".", words.cause, sentences.sentence(ofDamage: damage)]
+    let steps = story.told.steps.flatMap(\.facts)
+    return SARIFResult(
+      rule: violation.rule, level: .error, message: parts.compactMap(\.self).joined(separator: " "),
+      locations: [location(fault.step.position)],
+      proof: steps.map { (location($0.position), StatisticsSentences(context).sentence($0)) })
   }
 
   private var usedRules: [SARIFRun.Rule] {

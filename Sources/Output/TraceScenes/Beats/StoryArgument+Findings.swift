@@ -84,11 +84,7 @@ extension StoryArgument {
 
   /// Points to the step to which the violation was traced back.
   mutating func take(_ traced: FaultyStep, _ sentences: Sentences) {
-    switch traced.fault {
-    // This step is certainly wrong, and its explanation is a guess.
-    case .commitsOutOfOrder, .appendsAfterSteppingDown: break
-    default: reason = sentences.words(for: traced).fault
-    }
+    if !traced.fault.isGuessedInterruption { reason = sentences.words(for: traced).fault }
     code = traced.step.position.caller.map { VisibleText.escaped(sentences.symbols[$0]) }
   }
 }

@@ -4,7 +4,12 @@ import TraceFormat
 extension BrokenRule {
   /// The sentence with the values that break the rule, which begins with the server's name; nil without values.
   var cause: String? {
-    ofTerms ?? ofVotes ?? ofLeaderLog ?? ofFollowerLog ?? ofCommits ?? ofStorage ?? ofLeadership
+    ofSixRules ?? ofTerms ?? ofVotes ?? ofLeaderLog ?? ofFollowerLog ?? ofCommits ?? ofStorage ?? ofLeadership
+  }
+
+  private var ofSixRules: String? {
+    guard let fault = refutation.fault, let term = refutation.termOfFault else { return nil }
+    return sentences.words(for: fault, by: refutation.server, in: term).cause
   }
 
   var form: (RuleTable, ReplayValue?, ReplayValue?, Statement) {
@@ -94,11 +99,6 @@ extension BrokenRule {
       "\(n) voted for \(name(given)), but its votedFor was empty later in the same term."
     case (.voteIsKept, .server(let given?)?, _, .sent(let message)) where message.body.comesFromLeader:
       "\(n) voted for \(name(given))\(inTerm), and then acted as the leader of that term."
-    case (.voteIsKept, .server(let given?)?, .server(let other?)?, _) where other == refutation.server:
-      "\(n) voted for \(name(given))\(inTerm), and also for itself."
-    case (.voteIsKept, .server(let given?)?, .server(let other?)?, _),
-      (.grantNeedsVote, .server(let given?)?, .server(let other?)?, _):
-      "\(n) voted for \(name(other)), although it had already voted for \(name(given))\(inTerm)."
     case (.voteLogUpToDate, .position(let own)?, .position(let theirs)?, _):
       "\(n) had stored \(entry(own)), but voted for \(peer ?? "a candidate"), whose log \(end(theirs))."
     case (.leaderHasVotes, .count(let needed)?, .servers(let voters)?, _): tally(voters, needed)
@@ -133,8 +133,6 @@ extension BrokenRule {
       "\(n) changed its log as a \(role.word), although its term had no leader."
     case (.entryOfCurrentTerm, .term(let own)?, .term(let term)?, _):
       "\(n) was leader in term \(own), but appended an entry of term \(term)."
-    case (.leaderKeepsLog, _, _, .truncated(let index)):
-      "\(n) truncated its log from index \(index) without stepping down."
     case (.leaderKeepsLog, .index(let next)?, .index(let index)?, .appended):
       "\(n) overwrote entry \(index) instead of appending at index \(next)."
     case (.leaderKeepsLog, .position(let had)?, .position(let sent)?, .sent):
@@ -243,10 +241,8 @@ extension BrokenRule {
       "\(n) raised its commit index to \(index), but its log \(end(last))."
     case (.commitNeedsQuorum, .count(let needed)?, .servers(let holders)?, _):
       "\(n) needed \(Numerals.count(needed, "server")) to commit \(committedEntry), and could count \(only(holders))."
-    case (.commitNeedsCurrentTerm, .term(let own)?, .term(let term)?, _):
-      "\(n) was leader in term \(own), and committed \(committedEntry) of term \(term) by counting replicas."
-    case (.commitNeedsCurrentTerm, .term(let own)?, _, _):
-      "\(n) was leader in term \(own), and committed \(committedEntry) of an earlier term by counting replicas."
+    case (.commitNeedsCurrentTerm, .term(let own)?, .term(let term)?, _) where term > own:
+      "\(n) was leader in term \(own), and committed \(committedEntry) of the later term \(term)."
     case (.commitNeedsCause, _, .index(let index)?, _):
       "\(n) raised its commit index to \(index), but no request of its leader allowed that."
     case (.followerCommitBound, .index(let bound)?, .index(let index)?, _):

@@ -17,7 +17,11 @@ struct BrokenRule {
   /// The name of the server.
   var n: String { sentences.name(refutation.server) }
 
-  var headline: String { specialHeadline ?? sentences.headline(miss.rule.entry, by: refutation.server) }
+  var headline: String {
+    let deed = refutation.fault.flatMap { sentences.deed(of: $0, in: refutation.termOfFault) }
+    return deed.map { "\(n) \($0)" } ?? specialHeadline
+      ?? sentences.headline(miss.rule.entry, by: refutation.server)
+  }
 
   private var specialHeadline: String? {
     switch form {

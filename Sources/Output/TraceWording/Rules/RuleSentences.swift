@@ -73,8 +73,9 @@ extension Sentences {
       "\(name(server))'s log ends before its commit index"
     case .commitBeyondLog(let server, _, _): "\(name(server)) tried to commit beyond the end of its log"
     case .committedEntryLost(let server, _, _): "\(name(server)) tried to delete a committed entry"
-    case .leaderLacksCommitted(let leader, _, _, _, _, _):
-      "\(name(leader)) was elected without a committed entry"
+    // The leader may have broken no rule.
+    case .leaderLacksCommitted(_, let term, _, let index, _, _):
+      "committed entry \(index) is missing from the leader of term \(term)"
     case .differentEntriesCommitted(let index, let a, let b):
       details(a) == nil || details(b) == nil ? nil : "two different entries are committed at index \(index)"
     case .appliedBeyondCommit(let server, _, _): headline(.appliedWithinCommit, by: server)

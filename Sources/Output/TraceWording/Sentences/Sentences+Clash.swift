@@ -35,7 +35,7 @@ extension Sentences {
     case .twoLeaders(let a, let b, let term):
       "\(name(a)) and \(name(b)) were both elected leader in term \(term)"
     case .twoVotes(let voter, let a, let b, let term):
-      "\(name(voter)) voted for both \(name(a, from: voter)) and \(name(b, from: voter)) in term \(term)"
+      words(for: .votesTwice(first: a, second: b), by: voter, in: term).fault
     case .voteForgotten(let voter, let given, nil, let term):
       "\(name(voter)) forgot its vote for \(name(given, from: voter)) in term \(term)"
     case .voteForgotten(let voter, let given, let now?, let term):
@@ -58,7 +58,7 @@ extension Sentences {
     case .entryGap(let server, let expected, let found):
       "\(name(server)) appended entry \(found), but its next index was \(expected)"
     case .leaderShortensLog(let server, let term, let index):
-      "\(name(server)) truncated its log from index \(index) while it was leader in term \(term)"
+      words(for: .removesAsLeader(index), by: server, in: term).fault
     case .entriesDiffer(let index, let term): "two different entries have index \(index) and term \(term)"
     case .predecessorsDiffer(let position, let a, let b):
       "entry \(position.index) (term \(position.term)) follows an entry of term \(a) in one log "
@@ -66,8 +66,10 @@ extension Sentences {
     case .commitFell(let server, let from, let to):
       "\(name(server))'s commit index fell from \(from) to \(to)"
     case .commitsOldTerm(let leader, let term, let index, let entryTerm):
-      "\(name(leader)), leader in term \(term), committed up to "
-        + "\(phrase(LogEntry(index: index, term: entryTerm))), which is not from its own term"
+      words(
+        for: .commitsOldTerm(LogEntry(index: index, term: entryTerm), isOnEveryVoter: false), by: leader,
+        in: term
+      ).fault
     case .commitBeyondLog(let server, let commitIndex, let last):
       "\(name(server)) tried to commit up to index \(commitIndex), but its log "
         + (last == .zero ? "is empty" : "ends at entry \(last)")

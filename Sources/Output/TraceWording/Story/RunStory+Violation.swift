@@ -8,10 +8,7 @@ extension RunStory {
   ) {
     let (sentences, explanation) = (words.sentences, words.explanation(of: story))
     func group(_ group: GroupID) -> String { " (group \(sentences.name(group)))" }
-    let opening = story.falseCommit.map { step in
-      step.isCertain ? sentences.words(for: step).fault : sentences.words(for: step).probableFault
-    }
-    headline = (opening ?? explanation.headline) + (report.groups > 1 ? group(story.group) : "")
+    headline = explanation.headline + (report.groups > 1 ? group(story.group) : "")
     rule = explanation.rule
     told = story.told
     steps = story.told.steps.map { Step($0, in: story, words) }
@@ -29,6 +26,9 @@ extension RunStory {
       (grave.map { $0.sentence(words) } + DeviationSentences.all(in: report, sentences).map(\.brief)).uniqued
     let habit = report.possibleHabit(in: story.group)
     switch story.cause {
+    case .unknown where story.sharedBlame != nil:
+      cause = story.sharedBlame.map { .init(text: sentences.alternatives(ofShared: $0), isCertain: false) }
+      advice = "Check that AppendEntries deletes conflicts, and acknowledges only the end of the request."
     case .unknown where habit != nil: break
     case .lostState: cause = words.cause(of: story)
     case .unknown where !report.allowed.isEmpty:
@@ -59,7 +59,8 @@ extension RunStory {
           ? "\(words.name(server)) may just have followed a leader that lacks these entries."
           : sentences.earlierCause(ofLossAt: server))
     }
-    if let count = report.properties.first(where: { $0.kind == violation.kind })?.violationCount,
+    if story.harm == nil,
+      let count = report.properties.first(where: { $0.kind == violation.kind })?.violationCount,
       count > 1
     {
       rule =
@@ -177,12 +178,6 @@ extension StatisticsSentences {
 extension ViolationStory {
   fileprivate var refutation: Refutation? { subject.refutation }
   fileprivate var clash: Clash? { subject.violation?.wordedClash }
-
-  /// A follower's wrong commit, for lack of which the violation would accuse a leader that has broken no rule.
-  fileprivate var falseCommit: FaultyStep? {
-    guard case .leaderLacksCommitted? = clash, case .commitsAhead? = traced?.fault else { return nil }
-    return traced
-  }
 
   fileprivate func breaks(_ rule: ReplayRequirement) -> Bool {
     refutation?.nearMisses.first?.requirement == rule

@@ -31,6 +31,8 @@ package struct RunStory {
   package internal(set) var rule: String?
   /// Whether the run shows damage, and if not, how to accept the departure; nil for a cluster.
   package var damage: String?
+  /// The violation that the fault has led to; nil if the headline states it.
+  package private(set) var harm: String?
   /// Where an implementer should look.
   package internal(set) var advice: String?
   /// Sentences that qualify the steps.
@@ -78,6 +80,7 @@ package struct RunStory {
       } else if !context.isFromLogs, context.symbols.run.kind != .cluster || report.writtenReading.applies {
         damage = Self.damage(in: report, story)
       }
+      harm = story.harm.map(words.sentences.sentence(ofDamage:))
     } else if let suspicion = report.suspicion {
       describe(suspicion, in: report, words.sentences)
     } else {

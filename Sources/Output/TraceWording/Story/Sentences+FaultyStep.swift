@@ -11,30 +11,41 @@ package struct TracedWords {
 
   package var fault: String { "\(server) \(deed)" }
   var probableFault: String { "\(server) probably \(deed)" }
-  package var cause: String { "\(fault). \(explanation)" }
+  package var cause: String { explanation.isEmpty ? "\(fault)." : "\(fault). \(explanation)" }
 }
 
 extension Sentences {
   package func words(for faulty: FaultyStep) -> TracedWords {
-    let (deed, explanation) = FaultWords(faulty: faulty, sentences: self).parts
+    let (deed, explanation) = FaultWords(faulty, self).parts
     let answers = faulty.answers.compactMap(sentence)
     return TracedWords(
       server: name(faulty.step.server), deed: deed,
       explanation: ([explanation] + answers).joined(separator: " "))
   }
+
+  /// The same words for a fault that the replay or a property has found.
+  func words(for fault: RuleFault, by server: ServerID, in term: Term) -> TracedWords {
+    let (deed, explanation) = FaultWords(fault: fault, server: server, term: term, sentences: self).parts
+    return TracedWords(server: name(server), deed: deed, explanation: explanation)
+  }
 }
 
 private struct FaultWords {
-  let faulty: FaultyStep
+  let fault: RuleFault
+  let server: ServerID
+  let term: Term
   let sentences: Sentences
+  /// The circumstances, if the record of terms has found the step.
+  var faulty: FaultyStep?
 
-  private var term: Term { faulty.term }
+  private var seemsRestarted: Bool { faulty?.seemsRestarted == true }
+  private var losesOwnCommit: Bool { faulty?.losesOwnCommit == true }
 
   var parts: (deed: String, explanation: String) {
-    switch faulty.fault {
+    switch fault {
     case .lowersTerm(let had, let now, inRestart: true):
       ("forgot term \(had) when it restarted", "It went on in term \(now).")
-    case .lowersTerm(let had, let now, inRestart: false) where !faulty.answers.isEmpty:
+    case .lowersTerm(let had, let now, inRestart: false) where faulty?.answers.isEmpty == false:
       ("lost term \(had)", "It went on in term \(now), as if it had restarted.")
     case .lowersTerm(let had, let now, inRestart: false):
       (
@@ -46,7 +57,7 @@ private struct FaultWords {
         "forgot its vote for \(name(candidate)) when it restarted",
         "It could then vote again in term \(term)."
       )
-    case .forgetsVote(let candidate, inRestart: false) where faulty.seemsRestarted:
+    case .forgetsVote(let candidate, inRestart: false) where seemsRestarted:
       (
         "lost its vote for \(name(candidate))",
         "Its commit index was reset too, as in a restart. \(secondVote)"
@@ -55,8 +66,7 @@ private struct FaultWords {
       ("cleared its vote for \(name(candidate))", secondVote)
     case .votesTwice(let first, let second):
       (
-        "voted for \(name(second)) in term \(term), after it had voted for \(name(first))",
-        "Both candidates could therefore count it."
+        "voted for both \(name(first)) and \(name(second)) in term \(term)", ""
       )
     case .votesForStaleLog(let candidate, let theirs, let own):
       (
@@ -83,7 +93,7 @@ private struct FaultWords {
         "It was elected only in term \(led), and had to step down."
       )
     case .removesAsLeader(let index):
-      ("removed entry \(index) while it led term \(term)", "A leader only appends to its log.")
+      ("truncated its log from index \(index) while it was leader in term \(term)", "")
     case .createsInOtherTerm(let own):
       ("appended \(entry(own)) while it led term \(term)", "A leader gives new entries its own term.")
     case .keepsConflict(let own, let theirs):
@@ -108,11 +118,11 @@ private struct FaultWords {
       (
         "accepted a request of term \(requestTerm) after it had voted in term \(term)",
         (isInterrupted ? "The vote came between the request's arrival and its reply. " : "")
-          + "So \(sentences.name(faulty.step.server)) helped to commit entry \(index) and to elect a leader that lacks it."
+          + "So \(sentences.name(server)) helped to commit entry \(index) and to elect a leader that lacks it."
       )
-    case .removesEntry(let own, _) where faulty.seemsRestarted:
+    case .removesEntry(let own, _) where seemsRestarted:
       ("lost \(lostEntry(own))", "Its commit index was reset too, as in a restart.")
-    case .removesEntry(let own, _) where faulty.losesOwnCommit:
+    case .removesEntry(let own, _) where losesOwnCommit:
       ("dropped \(lostEntry(own))", "No leader that lacks this entry was shown.")
     case .removesEntry(let own, let leader):
       (
@@ -120,9 +130,9 @@ private struct FaultWords {
         leader.map { "Its leader \(name($0)) had the same entry." }
           ?? "No leader that lacks this entry was shown."
       )
-    case .forgetsEntry(let own) where faulty.losesOwnCommit:
+    case .forgetsEntry(let own) where losesOwnCommit:
       (
-        "lost entry \(faulty.indices?.lowerBound ?? own.index) when it restarted",
+        "lost entry \(faulty?.indices?.lowerBound ?? own.index) when it restarted",
         "It had committed that entry."
       )
     case .forgetsEntry(let own):
@@ -149,7 +159,7 @@ private struct FaultWords {
     case .fewCopies(let index, let tally):
       (
         "committed entry \(index) without a quorum",
-        "\(shown("copy", "copies", tally)) It needed \(needed(tally))."
+        "\(shown("copy", "copies", tally)) It needed \(needed(tally)).\(falseAcknowledgement(of: index))"
       )
     case .countsLaterTerm(let index, let helper, let later):
       (
@@ -181,18 +191,23 @@ private struct FaultWords {
     }
   }
 
+  private func falseAcknowledgement(of index: LogIndex) -> String {
+    guard let holders = faulty?.staleHolders, !holders.isEmpty else { return "" }
+    return " \(sentences.names(holders)) had another entry \(index), and may have acknowledged that."
+  }
+
   private var secondVote: String {
-    faulty.laterVote.map { "It then voted for \(name($0)), still in term \(term)." }
+    faulty?.laterVote.map { "It then voted for \(name($0)), still in term \(term)." }
       ?? "It could then vote again in term \(term)."
   }
 
   /// Of a log that is known only by its end, an earlier entry may be the committed one.
   private func lostEntry(_ own: LogPosition) -> String {
-    guard faulty.losesOwnCommit else { return entry(own) }
-    return "entry \(faulty.indices?.lowerBound ?? own.index), which it had committed"
+    guard losesOwnCommit else { return entry(own) }
+    return "entry \(faulty?.indices?.lowerBound ?? own.index), which it had committed"
   }
 
-  private func name(_ peer: ServerID) -> String { sentences.name(peer, from: faulty.step.server) }
+  private func name(_ peer: ServerID) -> String { sentences.name(peer, from: server) }
 
   private func entry(_ entry: LogPosition) -> String { "entry \(entry.index) of term \(entry.term)" }
 
@@ -205,11 +220,19 @@ private struct FaultWords {
   private func needed(_ tally: RuleFault.Tally) -> String { "\(tally.needed) of \(tally.voterCount) voters" }
 
   private func shown(_ noun: String, _ plural: String, _ tally: RuleFault.Tally) -> String {
-    let others = tally.shown.filter { $0 != faulty.step.server }
+    let others = tally.shown.filter { $0 != server }
     guard !others.isEmpty else { return "No other voter's \(noun) is shown by then." }
-    let countsItself = tally.supporters.contains(faulty.step.server)
+    let countsItself = tally.supporters.contains(server)
     return
       "The trace shows at most the \(others.count == 1 ? noun : plural) of \(sentences.names(others)) by then"
       + (countsItself ? ", apart from its own." : "; its own does not count.")
+  }
+}
+
+extension FaultWords {
+  init(_ faulty: FaultyStep, _ sentences: Sentences) {
+    self.init(
+      fault: faulty.fault, server: faulty.step.server, term: faulty.term, sentences: sentences, faulty: faulty
+    )
   }
 }

@@ -30,12 +30,33 @@ extension StatisticsSentences {
     }
   }
 
-  /// The headline, cause and rule of the finding that a story is about.
-  func explanation(of story: ViolationStory) -> RuleSentences {
+  /// The headline, cause and rule of a story's fault, or else of its finding.
+  package func explanation(of story: ViolationStory) -> RuleSentences {
+    if let fault = story.fault { return sentences.explanation(of: fault) }
     switch story.subject {
-    case .refutation(let refutation): sentences.explanation(of: refutation)
-    case .violation(let violation): sentences.explanation(of: violation)
+    case .refutation(let refutation): return sentences.explanation(of: refutation)
+    case .violation(let violation):
+      var words = sentences.explanation(of: violation)
+      let opening = story.sharedBlame == nil ? loss(before: violation, in: story) : sentences.headlineOfSharedBlame
+      words.headline = opening ?? words.headline
+      return words
     }
+  }
+
+  /// The headline of damage that follows a proven loss of persistent state.
+  private func loss(before violation: Violation, in story: ViolationStory) -> String? {
+    guard case .lostState(let losses, isCertain: true) = story.cause else { return nil }
+    let facts = losses.map { $0.fact }
+    let servers = facts.compactMap { $0.subject }.uniqued
+    guard !servers.isEmpty, facts.all(ReportedProblem.self).isEmpty else { return nil }
+    let damage: String
+    switch violation.wordedClash {
+    case .twoLeaders(_, _, let term)?: damage = "term \(term) had two leaders"
+    case .leaderLacksCommitted?: damage = "a leader lacked a committed entry"
+    case .committedEntryLost?, .differentEntriesCommitted?: damage = "committed entries conflicted"
+    default: return nil
+    }
+    return "\(names(servers)) lost state, and \(damage)"
   }
 
   /// What is wrong with the wrong step; nil if the headline says all.

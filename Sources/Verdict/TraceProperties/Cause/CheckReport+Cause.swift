@@ -13,7 +13,7 @@ extension CheckReport {
   /// The first wrong step on which a violation depends; nil if the record of terms shows none.
   package func tracedCause(of violation: Violation) -> FaultyStep? {
     guard let tracer = tracers[violation.group] else { return nil }
-    if let cause = tracer.cause(of: violation) { return cause }
+    if let cause = tracer.cause(of: violation, among: violations) { return cause }
     return faultyStep(at: violation.firstUnexplained, in: violation.group).flatMap {
       $0.clash == violation.clash ? $0 : nil
     }
@@ -64,37 +64,6 @@ extension CheckReport {
     ]
     return needs.allSatisfy { $0 == nil } ? [.everyStep] : needs.compactMap(\.self)
   }
-
-  /// Puts the finding in front whose story has the cause of the damage.
-  ///
-  /// An earlier finding of the replay stays in front, because its rules about messages, disks and membership refine the blame.
-  mutating func leadWithCause(among steps: [Refutation]) {
-    guard let group = leadingRefutation?.group ?? violations.first?.group, !isFromIncidentalLines(group)
-    else { return }
-    let symptoms = violations.filter { $0.isSymptom && $0.group == group }
-    guard
-      let (damage, cause) = symptoms.lazy.compactMap({ [self] found in
-        tracedCause(of: found).map { (found, $0) }
-      }).first
-    else { return }
-    let line = cause.step.position
-    func refines(_ other: SourcePosition?) -> Bool {
-      guard let other, faultyStep(at: other, in: damage.group) == nil else { return false }
-      let hasMessages = records[damage.group]?.kinds.hasReplies == true
-      let isLater = other.file == line.file && lineOrder.rank(line) < lineOrder.rank(other)
-      return hasMessages || !isLater || !cause.isCertain
-    }
-    if let first = leadingRefutation, !first.isSymptom, refines(first.position) { return }
-    if let same = steps.first(where: { $0.position == line && $0.group == damage.group }) {
-      conformance?.lead(with: same.alone)
-      return
-    }
-    leadsWithViolation = true
-    guard let first = violations.first, first.isSymptom || !refines(first.firstUnexplained) else { return }
-    // Figure 8 is known by the name of its wrong step.
-    let leading = violations.first { $0.kind == .commitCurrentTerm && $0.firstUnexplained == line } ?? damage
-    violations = [leading] + violations.filter { $0 != leading }
-  }
 }
 
 extension Violation {
@@ -103,8 +72,4 @@ extension Violation {
     [.electionSafety, .logMatching, .leaderCompleteness, .stateMachineSafety, .committedNeverOverwritten]
       .contains(kind)
   }
-}
-
-extension Refutation {
-  fileprivate var isSymptom: Bool { nearMisses.allSatisfy { $0.rule.entry == .committedNotTruncated } }
 }

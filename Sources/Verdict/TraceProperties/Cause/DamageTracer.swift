@@ -24,7 +24,19 @@ struct DamageTracer: Sendable {
   var wrongLines: [SourcePosition] { steps.map(\.step.step.position) }
 
   /// Nil if the violation is no consequence of another step, or if the record shows no such step.
-  func cause(of violation: Violation) -> FaultyStep? {
+  ///
+  /// - Parameter others: the violations of the group; a correct server may break a rule once one of them has happened.
+  func cause(of violation: Violation, among others: [Violation] = []) -> FaultyStep? {
+    guard var cause = nearestCause(of: violation) else { return nil }
+    while let harm = others.first(where: cause.mayFollow), let earlier = nearestCause(of: harm),
+      earlier.isShown, earlier.precedes(cause)
+    {
+      cause = earlier
+    }
+    return cause
+  }
+
+  private func nearestCause(of violation: Violation) -> FaultyStep? {
     guard let damage = Dependence(violation, judge) else {
       return InterruptedLeader(judge.record).explanation(of: violation)
     }
@@ -44,13 +56,34 @@ struct DamageTracer: Sendable {
       cause.needs.insert(.inference)
     }
     let cited = Set(([cause.step] + cause.evidence).map(\.position))
-    cause.evidence += damage.decisions.filter { !cited.contains($0.position) }
+    cause.decisions = damage.decisions
+    cause.evidence += cause.decisions.filter { !cited.contains($0.position) }
+    cause.mayBeMisled = !cause.isCertain && !cause.staleHolders.isEmpty && !hasMiscount
     return cause
+  }
+
+  /// Whether some commit lacks a quorum even if each follower acknowledges its whole log.
+  private var hasMiscount: Bool {
+    steps.contains { step, _ in
+      if case .fewCopies = step.fault { step.staleHolders.isEmpty } else { false }
+    }
   }
 }
 
 extension FaultyStep {
-  fileprivate var isShown: Bool { !restsOnAbsence && !needs.contains(.inference) }
+  /// Whether lines contradict the step as they stand.
+  var isShown: Bool { !restsOnAbsence && !needs.contains(.inference) }
+
+  /// Whether a follower may take this step only because its leader should not have been elected.
+  fileprivate func mayFollow(_ harm: Violation) -> Bool {
+    guard harm.group == group, let indices, fault.isFollowersStep else { return false }
+    switch harm.wordedClash {
+    case .twoLeaders(_, _, let contested)?: return contested == term
+    case .leaderLacksCommitted(_, let led, _, let index, _, _)?:
+      return led <= term && index >= indices.lowerBound
+    default: return false
+    }
+  }
 
   /// Whether this step is the reason why another one is wrong, although it comes later in Raft's proof.
   fileprivate func refines(_ other: FaultyStep) -> Bool {
@@ -62,6 +95,15 @@ extension FaultyStep {
     case (.forgetsVote, .fewVotes): step.server == other.step.server && term == other.term
     case (.removesAsLeader, .votesForStaleLog(let candidate, _, _)):
       step.server == candidate && !other.isShown
+    default: false
+    }
+  }
+}
+
+extension RuleFault {
+  fileprivate var isFollowersStep: Bool {
+    switch self {
+    case .keepsConflict, .storesForeignEntry, .removesEntry, .commitsAhead: true
     default: false
     }
   }

@@ -32,6 +32,7 @@ struct Dependence {
     var terms: [Term?] = []
     switch violation.wordedClash {
     case .twoLeaders(_, _, let term)?: terms = [term]
+    case .twoVotes?: return
     case .leaderLacksCommitted(_, let term, _, let index, let entryTerm, _)?:
       self.index = index
       horizon = term
@@ -70,6 +71,9 @@ struct Dependence {
 
   func includes(_ step: FaultyStep) -> Bool {
     let server = step.step.server
+    if case .twoVotes(let voter, _, _, let term) = violation.clash {
+      return server == voter && losesVote(step, of: term)
+    }
     let contenders = rivals.filter { $0.term == step.term }.map(\.server)
     let usurper = loss?.usurper?.term == step.term ? loss?.usurper?.server : nil
     switch step.fault {
@@ -84,6 +88,17 @@ struct Dependence {
     case .winsWithStaleLog: return server == usurper
     case .fewVotes, .followerLeads, .keepsOffice: return server == usurper || contenders.contains(server)
     default: return includesChange(by: step)
+    }
+  }
+
+  /// Whether a step between the two votes of the violation has lost the first.
+  private func losesVote(_ step: FaultyStep, of term: Term) -> Bool {
+    let lines = violation.witnesses.map(\.position).filter { $0.file == step.step.position.file }
+    let isBetween = lines.contains { $0 < step.step.position } && lines.contains { step.step.position < $0 }
+    switch step.fault {
+    case .forgetsVote: return isBetween && step.term == term
+    case .lowersTerm(let had, let lower, _): return isBetween && (lower...had).contains(term)
+    default: return false
     }
   }
 
@@ -152,11 +167,7 @@ struct Dependence {
   }
 
   private var latestTermOfProof: Term {
-    let terms = violation.witnesses.map { line -> Term in
-      let states = judge.record.histories(of: line.server).flatMap { judge.record.histories[$0].states }
-      return states.last { $0.position.file == line.position.file && $0.position <= line.position }?.term
-        ?? Term(.max)
-    }
+    let terms = violation.witnesses.map { judge.record.term(of: $0.server, at: $0.position) ?? Term(.max) }
     return terms.max() ?? Term(.max)
   }
 

@@ -5,10 +5,10 @@ extension CheckReport {
   ///
   /// Messages show only some steps, so a property may find an earlier wrong step than the replay does.
   package var leadingRefutation: Refutation? {
-    guard let first = conformance?.refutations.first, !leadsWithViolation || violations.isEmpty else {
+    guard let first = conformance?.refutations.first, leadingLayer != .facts || violations.isEmpty else {
       return nil
     }
-    guard conformance?.checkedMessages ?? 0 > 0, let line = violations.first?.firstUnexplained,
+    guard leadingLayer == nil, conformance?.checkedMessages ?? 0 > 0, let line = violations.first?.firstUnexplained,
       line.file == first.position.file
     else { return first }
     return line < first.position ? nil : first

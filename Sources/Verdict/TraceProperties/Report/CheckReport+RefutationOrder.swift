@@ -1,4 +1,4 @@
-package import TraceCore
+import TraceCore
 import TraceReplay
 
 extension CheckReport {
@@ -26,16 +26,6 @@ extension CheckReport {
     conformance?.refutations.insert(refutations[lead], at: 0)
   }
 
-  /// Of several commits of an earlier term, moves the one whose entry is then lost to the front.
-  mutating func leadWithHarmfulCommit() {
-    guard violations.first?.kind == .commitCurrentTerm else { return }
-    let cited = Set(violations.filter { Damage($0) != nil }.flatMap(\.witnesses).map(\.position))
-    let harmful = violations.firstIndex {
-      $0.kind == .commitCurrentTerm && $0.firstUnexplained.map(cited.contains) == true
-    }
-    if let harmful { violations.insert(violations.remove(at: harmful), at: 0) }
-  }
-
   /// Moves a loss of committed entries before its effects: a commit index that decreases or exceeds the log.
   mutating func leadWithLoss() {
     guard let first = violations.first, [.commitMonotonic, .commitLeLast].contains(first.kind),
@@ -55,23 +45,5 @@ extension Refutation {
   fileprivate var term: Term? {
     let own = causes.filter { $0.server == server }.map(\.statement) + [shown]
     return own.compactMap(\.ownTerm).max()
-  }
-}
-
-extension Statement {
-  /// The term that the line shows its server to be in; nil where it shows none.
-  package var ownTerm: Term? {
-    switch self {
-    case .inTerm(let term), .becameCandidate(let term), .becameLeader(let term), .leads(let term),
-      .voted(_, let term), .votedForNobody(let term):
-      term
-    case .roleIs(_, let term), .votedForIs(_, let term): term.value
-    case .started(let recovered): recovered.term.value
-    case .followsLeader, .countedVote, .candidateLog, .logEnd, .appended, .entryFollows, .askedToAppend,
-      .acknowledged, .verified, .truncated, .committed, .applied, .appliedThrough, .persisted, .stateHash,
-      .hearsAcknowledgement, .received, .sent, .commitIs, .tookSnapshot, .installedSnapshot, .configurationIs,
-      .stopped, .clientCalled, .clientAnswered:
-      nil
-    }
   }
 }

@@ -68,8 +68,10 @@ public struct CheckReport: Sendable {
   var tracers: [GroupID: DamageTracer] = [:]
   /// The steps that only the six rules have proven wrong.
   package internal(set) var faultySteps: [FaultyStep] = []
-  /// Whether the first violation has a cause of which the refutations are only consequences.
-  var leadsWithViolation = false
+  /// The layer whose first finding has the cause of the damage; nil if the earlier line comes first.
+  var leadingLayer: CheckLayer?
+  /// The word after VIOLATES, if its finding has left the first place to a cause; scripts read that word.
+  package internal(set) var keptName: String?
   /// Whether a commit was compared with the lines of another server.
   package internal(set) var comparesCommits = false
   /// The first printed vote that counts as sent, although its server restarted before any line showed that.
@@ -112,6 +114,7 @@ public struct CheckReport: Sendable {
     report.properties.removeAll { !kinds.contains($0.kind) }
     report.violations.removeAll { !kinds.contains($0.kind) }
     report.isRestricted = true
+    report.keptName = nil
     report.doubts.removeAll { $0.property.map(kinds.contains) == false }
     report.decide()
     if !kinds.contains(.electionSafety) { report.rivals = [] }

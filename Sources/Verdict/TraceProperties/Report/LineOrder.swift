@@ -19,3 +19,10 @@ package struct LineOrder: Sendable {
     return position
   }
 }
+
+extension LineOrder {
+  /// False for lines of different files.
+  func isLater(_ line: SourcePosition, than other: SourcePosition) -> Bool {
+    line.file == other.file && rank(other) < rank(line)
+  }
+}

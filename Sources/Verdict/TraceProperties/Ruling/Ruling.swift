@@ -79,10 +79,7 @@ struct Ruling {
     report.violations = listed(proven)
     report.conformance = frame.conformance.map { result(of: $0, steps) }
     if !isInOrder { report.leadWithLowestTerm() }
-    if steps.isEmpty {
-      report.leadWithLoss()
-      report.leadWithHarmfulCommit()
-    }
+    if steps.isEmpty { report.leadWithLoss() }
     if !report.isAboutStates { report.leadWithCause(among: steps) }
     for step in leadingSteps.compactMap(allowance.remainder) { report.conformance?.lead(with: step) }
     for i in report.violations.indices {

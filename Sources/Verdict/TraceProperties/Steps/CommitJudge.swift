@@ -20,22 +20,24 @@ struct CommitJudge {
 
   /// Rule 5, for a server that does not lead.
   var learned: RecordJudge.Outcome? {
-    let entry = LogEntry(
-      index: index, term: Observed(quotedTerm ?? judge.log(at: step.place).term(at: index)))
+    let log = judge.log(at: step.place)
+    let entry = LogEntry(index: index, term: Observed(quotedTerm ?? log.term(at: index)))
     guard !mayBeOwnCommit(entry), !step.mayBeInitial(entry), office == nil else { return nil }
     let own = judge.record.offices(in: term...term).last
     let leader = own.map { self.leader(of: $0) }
-    if LearnedCommit.judge(entry, in: term, leaders: [leader]) == .supported { return .supported }
+    if LearnedCommit.judge(entry, of: log, in: term, leaders: [leader]) == .supported { return .supported }
     // A leader has every committed entry, unless it was wrongly elected after a commit that has no line.
     let current = step.offices(in: step.terms).filter { $0?.server != step.server }.map {
       $0.map { judge.leader(of: $0) }
     }
     let isDisowned =
-      !current.isEmpty && LearnedCommit.judge(entry, in: step.latestTerm, leaders: current) == .contradicted
+      !current.isEmpty
+      && LearnedCommit.judge(entry, of: log, in: step.latestTerm, leaders: current) == .contradicted
     let support = supportByLeaders(of: entry, needsEntry: isDisowned)
     guard support != .supported, judge.assumes(.writing) else { return .init(support) }
     guard support == .contradicted || isDisowned else { return .unknown }
-    let other = leader?.log.term(at: index).flatMap { entry.term.agrees(with: .known($0)) ? nil : $0 }
+    let ownTerms = entry.term.value.map { $0...$0 } ?? log.possibleTerms(at: index)
+    let other = leader?.log.term(at: index).flatMap { ownTerms.contains($0) ? nil : $0 }
     let latest = own?.stay.places.first {
       judge.record[$0].commitIndex >= min(index, own?.commitIndex ?? index)
     }
@@ -87,7 +89,11 @@ struct CommitJudge {
     guard let helper = late.first, step.voters?.shortfall((holders + helpers).contains) == nil else {
       let known = holders.filter { copy(of: entry, at: $0).copy != .unknown }
       let tally = RuleFault.Tally(supporters: holders, shown: known, voterCount: short.count)
-      return step.wrong(.fewCopies(index, tally), shown, because: lines, indices: indices)
+      let stale = short.voters.filter { keepsOtherEntry(than: entry, $0) && !holders.contains($0) }
+      let isQuorumWithStale = step.voters?.shortfall((holders + stale).contains) == nil
+      return step.wrong(.fewCopies(index, tally), shown, because: lines, indices: indices) {
+        $0.staleHolders = isQuorumWithStale ? stale : []
+      }
     }
     // A line of an append may be written after the term has changed.
     guard judge.excludes(.recordsAfterTermChange) else { return .unknown }
@@ -110,7 +116,9 @@ struct CommitJudge {
   /// Whether the record may show a leader's last commit together with its next role.
   private func mayBeOwnCommit(_ entry: LogEntry) -> Bool {
     guard step.before.leads, entry.term.agrees(with: .known(step.before.term)) else { return false }
-    return support(for: LogPosition(term: step.before.term, index: index)) != .contradicted
+    let support = support(for: LogPosition(term: step.before.term, index: index))
+    // Damage is more likely the work of this commit than of copies that no line shows.
+    return judge.assumes(.inference) ? support == .supported : support != .contradicted
   }
 
   /// Whether the server commits as leader, and does not only show what it had learned before.
@@ -182,10 +190,14 @@ struct CommitJudge {
     let latest = step.latestTerm
     let earliest = min(entry.term.value ?? judge.record.offices.first?.term ?? .zero, latest)
     let others = step.offices(in: earliest...latest).filter { $0?.server != step.server || $0?.term != term }
-    let leaders = others.map { $0.map { leader(of: $0) } }.filter { leader in
-      !needsEntry || leader.flatMap { entry.position.value.flatMap($0.holds) } == true
+    let log = judge.log(at: step.place)
+    func hasEntry(_ leader: TermLeader?) -> Bool {
+      if let position = entry.position.value { return leader?.holds(position) == true }
+      guard let leader else { return false }
+      return leader.log.possibleTerms(at: index).upperBound <= log.possibleTerms(at: index).upperBound
     }
-    let support = LearnedCommit.judge(entry, in: latest, leaders: leaders)
+    let leaders = others.map { $0.map { leader(of: $0) } }.filter { !needsEntry || hasEntry($0) }
+    let support = LearnedCommit.judge(entry, of: log, in: latest, leaders: leaders)
     let hadCommitted = step.past.contains { judge.record[$0].commitIndex >= index }
     return hadCommitted ? .supported : support
   }
@@ -221,15 +233,22 @@ struct CommitJudge {
       let earlier = place.previous.map { min(judge.record[$0].term, judge.record[place].term) } ?? entry.term
       return (isLate ? .absent : .stored(in: earlier), place)
     }
-    if server == step.server
-      || judge.record.hasReply(of: server, to: step.server, in: entry.term, reaching: entry.index)
-    {
-      return (.stored(in: entry.term), nil)
-    }
+    let isAcknowledged = judge.record.hasReply(
+      of: server, to: step.server, in: entry.term, reaching: entry.index)
+    // A server's own log outranks what it has told its leader.
+    let isDisproved = isAcknowledged && keepsOtherEntry(than: entry, server)
+    if server == step.server || isAcknowledged && !isDisproved { return (.stored(in: entry.term), nil) }
     guard judge.assumes(.writing), let history = judge.record.histories(of: server).sole,
       let last = judge.record.lastPlace(inHistory: history, before: entry.term.next)
     else { return (.unknown, nil) }
     return absence(of: entry, after: last)
+  }
+
+  /// Whether a server is in an entry's term, and has another entry at its index to the end of that term.
+  private func keepsOtherEntry(than entry: LogPosition, _ server: ServerID) -> Bool {
+    guard let last = judge.record.places(of: server, in: entry.term).last else { return false }
+    let log = judge.log(at: last)
+    return log.reach >= entry.index && log.holds(entry) == false
   }
 
   /// Whether a server that shows no copy had none, by its last state in or before the entry's term.

@@ -28,6 +28,12 @@ package struct FaultyStep: Hashable, Sendable {
   package var losesOwnCommit = false
   /// The candidate for which the server votes after it has lost its vote.
   package var laterVote: ServerID?
+  /// The followers with another entry at a committed index, whose false acknowledgements would have made a quorum.
+  package internal(set) var staleHolders: [ServerID] = []
+  /// Whether nothing in the run says if the leader has miscounted, or one of those followers has misled it.
+  package internal(set) var mayBeMisled = false
+  /// The commit and the elections through which the step has done damage.
+  var decisions: [Witness] = []
   /// Whether it can decide a verdict; otherwise the replay judges the step, and it only explains damage.
   var bearsOnVerdict = false
 
@@ -51,9 +57,12 @@ package struct FaultyStep: Hashable, Sendable {
 
   /// The step in the form of the replay's findings.
   package var refutation: Refutation {
-    Refutation(
+    var refutation = Refutation(
       group: group, server: step.server, position: step.position, shown: step.statement, nearMisses: [miss],
       causes: evidence.filter { $0.position != step.position })
+    refutation.recordedFault = fault
+    refutation.recordedTerm = term
+    return refutation
   }
 
   /// The same fault in the terms of the property that repeats its rule.
@@ -75,7 +84,7 @@ package struct FaultyStep: Hashable, Sendable {
   }
 
   /// The rule about restarts also applies where no line marks one.
-  private var rule: RuleTable {
+  package var rule: RuleTable {
     guard seemsRestarted else { return fault.rule }
     return fault.rule == .voteIsKept ? .restartKeepsVote : .restartKeepsLog
   }

@@ -102,7 +102,8 @@ struct RecordedStep {
   ///
   /// - Parameter other: the first state that shows the support.
   func comesTooEarly(for support: SupportingStep, at other: Place) -> Bool {
-    guard precedes(other), let earlier = other.previous, trustsAbsence, !judge.record.kinds.hasReplies else {
+    guard precedes(other), let earlier = other.previous, trustsAbsence else { return false }
+    guard !support.isShownByMessage(from: judge.record.server(at: other), to: server, in: judge.record) else {
       return false
     }
     let kinds = judge.record.kinds
@@ -130,6 +131,8 @@ struct RecordedStep {
     guard let first = judge.record.offices.first else { return true }
     if let term = entry.term.value, term != first.term { return term < first.term }
     guard let elected = first.firstLog.map({ judge.record[$0] }) else { return before.term < first.term }
+    let campaigned = first.election.previous.flatMap { judge.log(at: $0).end }
+    if judge.assumes(.inference), let campaigned, campaigned < entry.index { return false }
     return entry.index <= elected.log.reach && before.term <= first.term && !precedesStep(first.election)
   }
 

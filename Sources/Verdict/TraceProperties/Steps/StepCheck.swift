@@ -76,17 +76,20 @@ struct StepCheck {
     return assumptions
   }
 
-  /// Messages refine the blame, so the replay's finding about the same step is the one that is kept.
+  /// Messages refine the blame, so a finding of the replay stands for the steps from its line on.
   private mutating func add(_ steps: [FaultyStep], of record: TermRecord, to replayed: inout ReplayResult) {
     guard !steps.isEmpty else { return }
     let refuted = replayed.conformance.departures.filter { $0.group == record.group }
     let refutedLines = Set(refuted.map(\.position))
-    let isRefined =
-      record.kinds.hasReplies && replayed.conformance.refutations.contains { $0.group == record.group }
+    let refining = replayed.conformance.refutations.filter {
+      record.kinds.hasReplies && $0.group == record.group
+    }
+    let order = LineOrder(symbols)
     let known = replayed.contradictions.filter { $0.group == record.group && !$0.restsOnWriting }
     let blamedLines = Set(known.map { Blame(line: $0.blamed, property: $0.clash.repeatedProperty) })
     var refutations: [Refutation] = []
     for step in steps {
+      let isRefined = refining.contains { !order.isLater($0.position, than: step.step.position) }
       let isNew = !refutedLines.contains(step.step.position) && !isRefined
       let isBlamed = blamedLines.contains(
         Blame(line: step.step.position, property: step.clash?.repeatedProperty))

@@ -20,6 +20,17 @@ enum SupportingStep {
     }
   }
 
+  /// Whether a message shows the step, so that the replay judges its time.
+  func isShownByMessage(from supporter: ServerID, to receiver: ServerID, in record: TermRecord) -> Bool {
+    if record.kinds.declaresMessages { return true }
+    switch self {
+    case .vote(let term): return record.hasReply(of: supporter, to: receiver, in: term)
+    case .copy(let entry):
+      return record.hasReply(of: supporter, to: receiver, in: entry.term, reaching: entry.index)
+    case .election, .commit: return record.kinds.hasReplies
+    }
+  }
+
   /// Whether the line of a state records the step itself.
   func isTaken(at place: TermRecord.Place, by judge: RecordJudge) -> Bool {
     guard let earlier = place.previous else { return false }

@@ -130,6 +130,13 @@ struct TermRecord: Sendable {
     return stays[first...].prefix { $0.term == term && $0.server == server }
   }
 
+  /// The term that a server has reached by a line.
+  func term(of server: ServerID, at line: SourcePosition) -> Term? {
+    histories(of: server).lazy.compactMap { history in
+      histories[history].states.last { $0.position.file == line.file && $0.position <= line }?.term
+    }.last
+  }
+
   /// The last state of a history before it enters a term or a later one.
   func lastPlace(inHistory history: Int, before term: Term) -> Place? {
     Place(history: history, index: histories[history].states.partitioningIndex { $0.term >= term }).previous

@@ -15,6 +15,9 @@ public struct Refutation: Hashable, Sendable {
   public var missingStep: MissingStep?
   /// The one of the causes that is the message on which the server probably acted.
   package private(set) var trigger: Witness?
+  /// What is wrong, if the record of terms has found the step.
+  package var recordedFault: RuleFault?
+  package var recordedTerm: Term?
   package var unlistedCount = 0
 
   public init(

@@ -35,7 +35,7 @@ struct StoryScreen {
     return (addsLines ? [steps(of: story, .unlimited)] : []) + [
       frame.section { page in
         writeCause(of: story, to: &page)
-        if let damage = story.damage { page.labelled("Damage:", damage) }
+        if let damage = story.damage ?? story.harm { page.labelled("Damage:", damage) }
       }
     ]
   }
@@ -104,7 +104,7 @@ struct StoryScreen {
   private func writeRule(of story: RunStory, _ limits: ScreenLimits, to page: inout TextPage) {
     let isExplained = story.cause != nil || story.isSuspicion
     if let rule = story.rule, limits.showsRule || !isExplained { page.labelled("Rule:", rule) }
-    if let damage = story.damage, !isShort { page.labelled("Damage:", damage) }
+    if let damage = story.harm ?? (isShort ? nil : story.damage) { page.labelled("Damage:", damage) }
     if let advice = story.advice { page.labelled("Hint:", advice) }
     if isShort, isViolation { return writeHarmToClients(in: story, to: &page) }
     if !story.alsoViolated.isEmpty {

@@ -9,6 +9,12 @@ package enum RuleFault: Hashable, Sendable {
     package let shown: [ServerID]
     package let voterCount: Int
 
+    package init(supporters: [ServerID], shown: [ServerID], voterCount: Int) {
+      self.supporters = supporters
+      self.shown = shown
+      self.voterCount = voterCount
+    }
+
     package var needed: Int { Quorum.majority(of: voterCount) }
   }
 
@@ -63,7 +69,7 @@ package enum RuleFault: Hashable, Sendable {
   case appendsAfterSteppingDown(led: Term)
 
   /// The place of its rule in Raft's proof.
-  var ruleNumber: Int {
+  package var ruleNumber: Int {
     switch self {
     case .lowersTerm, .forgetsVote, .votesTwice: 1
     case .votesForStaleLog, .winsWithStaleLog: 2
@@ -108,7 +114,7 @@ package enum RuleFault: Hashable, Sendable {
   /// Whether it can always decide a verdict.
   ///
   /// One server's lines prove the others, so the replay and the properties judge them, unless a value is withheld.
-  var bearsOnVerdict: Bool {
+  package var bearsOnVerdict: Bool {
     switch self {
     case .votesForStaleLog, .winsWithStaleLog, .fewVotes, .keepsOffice, .keepsConflict, .storesForeignEntry,
       .removesEntry, .forgetsEntry, .forgetsVote(_, inRestart: true), .commitsAhead, .commitsOldTerm,

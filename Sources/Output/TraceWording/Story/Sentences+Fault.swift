@@ -1,0 +1,45 @@
+package import RaftTraceChecker
+import TraceFormat
+
+/// The one wording of a fault, for reports, JSON, SARIF, pictures and `minimize`.
+extension Sentences {
+  package func explanation(of fault: Fault) -> RuleSentences {
+    switch fault.proof {
+    case .replayed(let refutation): explanation(of: refutation)
+    case .property(let violation): explanation(of: violation)
+    case .recorded(let faulty): explanation(of: faulty, isCertain: fault.isCertain)
+    }
+  }
+
+  /// What a fault has led to.
+  package func sentence(ofDamage violation: Violation) -> String {
+    beginning(explanation(of: violation).headline) + "."
+  }
+
+  /// The headline of a commit without a quorum for which either the leader or a follower is to blame.
+  var headlineOfSharedBlame: String {
+    "an entry was probably committed without a quorum"
+  }
+
+  /// The two explanations of that commit.
+  func alternatives(ofShared commit: FaultyStep) -> String {
+    let index = commit.step.statement.commitIndex.map { "entry \($0)" } ?? "the entry"
+    return
+      "Either \(names(commit.staleHolders)) acknowledged \(index) without replacing a conflicting entry there, "
+      + "or \(name(commit.step.server)) counted the copies wrongly."
+  }
+
+  private func explanation(of faulty: FaultyStep, isCertain: Bool) -> RuleSentences {
+    let ownDeed = faulty.seemsRestarted ? nil : deed(of: faulty.fault, in: faulty.term)
+    let subject = name(faulty.step.server) + (isCertain ? "" : " probably")
+    let rule = ReplayRule(of: faulty.rule)
+    return RuleSentences(
+      headline: "\(subject) \(ownDeed ?? deed(breaking: faulty.rule))", cause: words(for: faulty).cause,
+      rule: RuleSentences.rule(rule.sentence, rule.reference))
+  }
+
+  /// A server's name keeps its spelling.
+  private func beginning(_ clause: String) -> String {
+    symbols.servers.contains { clause.hasPrefix(name($0) + " ") } ? clause : clause.withCapital
+  }
+}

@@ -1,0 +1,49 @@
+import RaftTraceTestSupport
+import Testing
+
+@Suite("The headline is the cause, and every output shows the same fault")
+struct FaultTests {
+  private func run(_ command: String, in folder: String) throws -> String {
+    try Sandbox().run("cd Tests/Fixtures/Verdict/WrongSteps/\(folder) && raft-trace \(command) 2>&1").words
+  }
+
+  @Test(arguments: [
+    ("headline-accuses-innocent-leader", "LeaderCompleteness – a probably committed an entry", "run.log:13"),
+    ("stale-commit-with-last-index", "LeaderCompleteness – a committed an entry", "states.jsonl:20"),
+    ("follower-keeps-its-committed-entry", "LogMatching – b voted for a candidate", "states.jsonl:11"),
+    ("harmless-repeat-comes-first", "Raft – elm lost an entry", "run.ndjson.gz:1367"),
+  ])
+  func theHeadlineIsAboutTheStepThatDidTheDamage(folder: String, headline: String, line: String) throws {
+    let report = try run("check *", in: folder)
+    #expect(report.hasPrefix("VIOLATES \(headline)"), "\(report)")
+    #expect(report.contains(" > \(line) "), "\(report)")
+  }
+
+  @Test func aLeaderThatMayBeMisledIsNotSingledOut() throws {
+    let report = try run("check *", in: "leader-may-be-misled")
+    #expect(report.hasPrefix("VIOLATES LeaderCompleteness – an entry was probably committed"), "\(report)")
+    #expect(report.contains("Either a acknowledged entry 1") && report.contains("or b counted"), "\(report)")
+    #expect(!report.contains(" > "), "\(report)")
+  }
+
+  @Test(arguments: [
+    "check --output json *", "check --output sarif *", "check --output junit *", "check --output markdown *",
+    "render --output-format svg -o - *", "minimize -o /dev/null *",
+  ])
+  func everyOutputHasTheWordsOfTheHeadline(command: String) throws {
+    let output = try run(command, in: "follower-keeps-its-committed-entry")
+    #expect(output.contains("b voted for a candidate with a less up-to-date log"), "\(output)")
+  }
+
+  @Test func theChainLeadsFromTheStepToTheDamage() throws {
+    let report = try JSONValue(run("check --output json *", in: "follower-keeps-its-committed-entry"))
+    let fault = try #require(report["story"]?["fault"])
+    #expect(fault["rule"] == .string("voteLogUpToDate"))
+    #expect(fault["step"]?["line"] == .integer(11))
+    #expect(fault["damage"] == .string("LogMatching"))
+    guard case .array(let chain)? = fault["chain"] else { throw MissingChain() }
+    #expect(chain.map { $0["line"] } == [.integer(9), .integer(12), .integer(16)])
+  }
+
+  private struct MissingChain: Error {}
+}
