@@ -244,11 +244,12 @@ struct CommitJudge {
     return absence(of: entry, after: last)
   }
 
-  /// Whether a server is in an entry's term, and has another entry at its index to the end of that term.
+  /// Whether a server has had another entry at that index in an entry's term.
   private func keepsOtherEntry(than entry: LogPosition, _ server: ServerID) -> Bool {
-    guard let last = judge.record.places(of: server, in: entry.term).last else { return false }
-    let log = judge.log(at: last)
-    return log.reach >= entry.index && log.holds(entry) == false
+    judge.record.places(of: server, in: entry.term).suffix(RecordJudge.lookaround).contains { place in
+      let log = judge.log(at: place)
+      return log.reach >= entry.index && log.holds(entry) == false
+    }
   }
 
   /// Whether a server that shows no copy had none, by its last state in or before the entry's term.

@@ -22,7 +22,6 @@ enum SupportingStep {
 
   /// Whether a message shows the step, so that the replay judges its time.
   func isShownByMessage(from supporter: ServerID, to receiver: ServerID, in record: TermRecord) -> Bool {
-    if record.kinds.declaresMessages { return true }
     switch self {
     case .vote(let term): return record.hasReply(of: supporter, to: receiver, in: term)
     case .copy(let entry):
