@@ -122,7 +122,7 @@ def test_the_story_is_numbered_in_place(draw, measure, view):
     assert_legible(diagram)
     assert {"1", "2", "3"} <= set(diagram["texts"])
     text = " ".join(diagram["texts"])
-    for words in ["n2 and n3 were both elected leader in term 2", "n3.log:73", "n2.log:93", "07:00:44.228"]:
+    for words in ["n2 and n3 lost state, and term 2 had two leaders", "n3.log:73", "n2.log:93", "07:00:44.228"]:
         assert words in text
 
 

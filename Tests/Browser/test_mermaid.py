@@ -83,7 +83,7 @@ def test_two_leaders_are_drawn_with_their_votes_and_restarts(draw, parse):
         ["n2", "n3", "RequestVote(term 2)"],
         ["n3", "n2", "vote granted"],
     ]
-    assert diagram["title"] == "n2 and n3 were both elected leader in term 2"
+    assert diagram["title"] == "n2 and n3 lost state, and term 2 had two leaders"
     restart = r"restarts in term 0 with an empty log Cause: n2 and n3 restarted .* \d\d:\d\d:\d\d\.\d{3}"
     assert any(re.fullmatch(restart, note) for note in diagram["notes"])
 

@@ -54,7 +54,7 @@ def press(page, *keys):
 def test_opens_on_the_finding_without_a_request(page, viewer):
     url = viewer(*TWO_LEADERS)
     page.goto(url)
-    expect(page.locator("h1")).to_have_text("VIOLATES ElectionSafety n2 and n3 were both elected leader in term 2")
+    expect(page.locator("h1")).to_have_text("VIOLATES ElectionSafety n2 and n3 lost state, and term 2 had two leaders")
     expect(page.locator(".report")).to_contain_text("Cause: n2 and n3 restarted with empty state")
     assert page.locator(".number text").all_text_contents() == ["1", "2", "2", "3"]
     assert page.locator(".row .tag").all_inner_texts() == ["origin", "the cause", "the cause", "the damage"]

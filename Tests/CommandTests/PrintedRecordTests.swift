@@ -5,7 +5,9 @@ import Testing
 @Suite("A program's own records are read as it prints them, or named as unread", .serialized)
 struct PrintedRecordTests {
   private static let lostEntry =
-    "VIOLATES LeaderCompleteness – server 3 was elected without a committed entry"
+    "VIOLATES LeaderCompleteness – committed entry 2 is missing from the leader of term 2"
+  private static let staleVote =
+    "VIOLATES LeaderCompleteness – server 2 voted for a candidate with a less up-to-date log"
 
   private func run(_ command: String, on name: String) throws -> Sandbox.Outcome {
     try Sandbox().run("cp Tests/Fixtures/Input/PrintedRecords/\(name).log run.log; \(command)")
@@ -18,9 +20,9 @@ struct PrintedRecordTests {
   }
 
   @Test(arguments: [
-    ("go-struct", lostEntry), ("java-object", lostEntry), ("node-object", lostEntry),
-    ("python-dataclass", lostEntry),
-    ("rust-debug", lostEntry), ("rust-pretty", lostEntry), ("candidate-in-term-zero", "CONFORMS"),
+    ("go-struct", staleVote), ("java-object", staleVote), ("node-object", staleVote),
+    ("python-dataclass", staleVote),
+    ("rust-debug", staleVote), ("rust-pretty", staleVote), ("candidate-in-term-zero", "CONFORMS"),
     ("first-entry-is-no-sentinel", "CONFORMS"), ("pre-vote-is-printed-as-candidate", "CONFORMS"),
     ("prefix-hides-the-server", "CONFORMS"),
     ("any-text-is-taken-for-entries", "INCONCLUSIVE – the field “log” could not be read"),

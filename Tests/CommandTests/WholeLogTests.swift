@@ -21,7 +21,7 @@ struct WholeLogTests {
       #expect(outcome.output.contains("n2.log:19"), "\(command)")
       let details = try sandbox.run(command + " --details").output
       #expect(details.contains("VIOLATES OneVotePerTerm"), "\(command)")
-      #expect(outcome.output.contains("n2 voted for n3, although it had already voted for n1"), "\(command)")
+      #expect(outcome.output.contains("n2 voted for both n1 and n3"), "\(command)")
       #expect(!outcome.output.contains("may have voted twice"), "\(command)")
       #expect(outcome.output.count { $0 == "\n" } <= 24, "\(command)")
     }

@@ -13,8 +13,8 @@ struct WrittenChangeTests {
   @Test(
     arguments: TestScale.sample(
       [
-        ("minority-commit", "a committed an entry that no quorum had acknowledged"),
-        ("joint-new-only", "a committed an entry that no quorum had acknowledged"),
+        ("minority-commit", "a committed an entry that no quorum had stored"),
+        ("joint-new-only", "a committed an entry that no quorum had stored"),
 
         ("apply-uncommitted", "a applied an entry beyond its commit index"),
         ("snapshot-uncommitted", "a had a snapshot beyond its commit index"),

@@ -105,7 +105,12 @@ struct StoryBuilder {
 
   /// Adds the decisions through which the wrong step has done its damage.
   mutating func add(chain: [Witness]) {
-    for line in chain { add(line, .clashingDecision, before: nil) }
+    for line in chain {
+      add(line, .clashingDecision, before: nil)
+      guard let place = steps.firstIndex(where: { $0.position == line.position }) else { continue }
+      steps[place].isContext = false
+      steps[place].rank = min(steps[place].rank, Rank.clashingDecision.rawValue)
+    }
   }
 
   /// Adds the other leader of a term, which may have been elected before the wrong step.

@@ -53,7 +53,7 @@ struct StatsAgreementTests {
     #expect(outcome.status == 0)
     #expect(outcome.words.hasPrefix("FAULT"))
     #expect(
-      outcome.words.contains("ElectionSafety is violated: n2 and n3 were both elected leader in term 2."))
+      outcome.words.contains("ElectionSafety is violated: n2 and n3 lost state, and term 2 had two leaders."))
   }
 
   @Test func `A leader that votes and steps down in one handler does not lead the new term`() throws {

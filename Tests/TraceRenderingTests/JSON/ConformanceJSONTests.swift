@@ -76,7 +76,7 @@ struct ConformanceJSONTests {
       violations[1]["because"]
         == .string(
           "n2 voted twice in term 1. "
-            + "n2 voted for n3, although it had already voted for n1 in term 1"))
+            + "n2 voted for both n1 and n3 in term 1"))
     #expect(
       violations[1]["firstUnexplained"] == .object(["file": .string("all.ndjson"), "line": .integer(26)]))
     let lines = try Self.elements(violations[1]["witnesses"]).map { $0["line"] }

@@ -46,13 +46,13 @@ struct TracedCauseTests {
       ("stale-vote", 20, "Probable cause: b voted for c, which lacked entry 1"),
       ("own-term", 23, "Probable cause: c voted for a"),
       ("ack-unstored", 16, "Probable cause: b did not store entry 1"),
-      ("innocent-voter", 27, "Probable cause: c removed entry 1 while it led term 2"),
+      ("innocent-voter", 27, "Probable cause: c truncated its log from index 1 while it was leader in term 2"),
       ("bare-restart", 21, "Probable cause: b voted for c"),
       ("bare-restart-incomplete", 18, "Probable cause: b lost entry 1 when it restarted"),
       ("restart-kept-log", 22, "Probable cause: b voted for c"),
       ("restart-repaired", 26, "Probable cause: b voted for c"),
-      ("restart-kept-vote", 15, "Cause: b voted for c in term 1, after it had voted for a"),
-      ("gap", 15, "Probable cause: b voted for c in term 1"),
+      ("restart-kept-vote", 15, "Cause: b voted for both a and c in term 1"),
+      ("gap", 15, "Probable cause: b voted for both a and c in term 1"),
       ("disjoint", 10, "Probable cause: c moved to a configuration whose quorums need not overlap"),
     ] as [(String, UInt32, String)])
   func rows(name: String, line: UInt32, words: String) throws {

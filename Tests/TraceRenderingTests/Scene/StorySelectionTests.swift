@@ -11,7 +11,7 @@ struct StorySelectionTests {
   @Test("The marks have the report's sentences, and number its proof and cause")
   func marks() throws {
     let marks = StoryMarks(try CheckedRun.sample("etcd-two-leaders").result)
-    #expect(marks.heading.name == "Violates ElectionSafety: n2 and n3 were both elected leader in term 2")
+    #expect(marks.heading.name == "Violates ElectionSafety: n2 and n3 lost state, and term 2 had two leaders")
     #expect(marks.heading.sentence == "n2 and n3 restarted with empty state and forgot their votes and logs.")
     #expect(
       marks.numbered.map { "\($0.number ?? 0) \($0.word) \($0.location)" } == [

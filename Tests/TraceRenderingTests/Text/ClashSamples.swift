@@ -69,10 +69,10 @@ struct ClashSample: Sendable {
       .commitFell(Cast.n2, from: LogIndex(7), to: LogIndex(5)), "n2's commit index fell from 7 to 5"),
     Self(
       .commitsOldTerm(leader: Cast.n1, Term(4), LogIndex(7), entryTerm: .known(Term(3))),
-      "n1, leader in term 4, committed up to entry 7 (term 3), which is not from its own term"),
+      "n1 committed entry 7, of term 3, as leader of term 4"),
     Self(
       .commitsOldTerm(leader: Cast.n1, Term(4), LogIndex(7), entryTerm: .unknown),
-      "n1, leader in term 4, committed up to entry 7, which is not from its own term"),
+      "n1 committed entry 7, of an earlier term, as leader of term 4"),
     Self(
       .commitBeyondLog(Cast.n2, commitIndex: LogIndex(9), lastLogIndex: LogIndex(7)),
       "n2 tried to commit up to index 9, but its log ends at entry 7"),

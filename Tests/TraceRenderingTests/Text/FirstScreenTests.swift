@@ -28,7 +28,7 @@ struct FirstScreenTests {
         > all.ndjson:26  n2's vote in term 1 is for n3.
           all.ndjson:34  n3 becomes leader in term 1, in which n1 was leader too.
 
-        Cause: n2 voted for n3, although it had already voted for n1 in term 1.
+        Cause: n2 voted for both n1 and n3 in term 1.
         Rule: A server casts at most one vote per term (Raft §5.2, Figure 2).
         Damage: A term has two leaders.
         Also violated: ElectionSafety, OneVotePerTerm

@@ -23,7 +23,7 @@ struct RecordingReportTests {
     "ack-before-fsync": "– n2 acknowledged an entry before it had stored it",
     "later-wrong-read-hides-a-stale-read": "VIOLATES Linearizability",
     "one-gap-silently-ends-the-replay": "– n2 committed an entry that no quorum had acknowledged",
-    "gap-quorum": "– n1 committed an entry that no quorum had acknowledged",
+    "gap-quorum": "– n1 committed an entry that no quorum had stored",
     "restart-blamed-for-a-later-deletion": "– n2 lost an entry that it had acknowledged",
     "restart-brings-back-overwritten-entry": "n1 had to keep entry 2 of term 2",
     "stored-entry-lost": "lost entries when it restarted",

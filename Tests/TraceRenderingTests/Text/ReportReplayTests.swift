@@ -39,7 +39,7 @@ struct ReportReplayTests {
         > all.ndjson:26  n2's vote in term 1 is for n3.
           all.ndjson:34  n3 becomes leader in term 1, in which n1 was leader too.
 
-        Cause: n2 voted for n3, although it had already voted for n1 in term 1.
+        Cause: n2 voted for both n1 and n3 in term 1.
         Damage: A term has two leaders.
 
         Read 40 lines from 1 file
@@ -90,7 +90,7 @@ struct ReportReplayTests {
         > all.ndjson:26  n2's vote in term 1 is for n3.
           all.ndjson:34  n3 becomes leader in term 1, in which n1 was leader too.
 
-        Cause: n2 voted for n3, although it had already voted for n1 in term 1.
+        Cause: n2 voted for both n1 and n3 in term 1.
         """))
     #expect(!fixture.wholeText.contains("VIOLATES Raft"))
   }

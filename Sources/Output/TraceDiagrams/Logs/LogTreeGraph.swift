@@ -23,7 +23,9 @@ package struct LogTreeGraph {
     if let violation = survey.violation, result.verdict == .violates {
       own = PictureHeading(title: sentences.explanation(of: violation).headline)
       own.capitalize(sentences)
-      if own.title.lowercased() != report.title.lowercased() {
+      if result.diagnosis.story?.fault?.damage?.kind == violation.kind {
+        own = PictureHeading(title: report.title, sentence: sentences.sentence(ofDamage: violation))
+      } else if own.title.lowercased() != report.title.lowercased() {
         own.sentence = "First finding: \(report.title)."
       }
     }

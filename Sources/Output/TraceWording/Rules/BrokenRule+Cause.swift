@@ -99,6 +99,9 @@ extension BrokenRule {
       "\(n) voted for \(name(given)), but its votedFor was empty later in the same term."
     case (.voteIsKept, .server(let given?)?, _, .sent(let message)) where message.body.comesFromLeader:
       "\(n) voted for \(name(given))\(inTerm), and then acted as the leader of that term."
+    case (.voteIsKept, .server(let given?)?, .server(let other?)?, _),
+      (.grantNeedsVote, .server(let given?)?, .server(let other?)?, _):
+      "\(n)'s vote changed from \(name(given)) to \(name(other)), and no cited line shows its term."
     case (.voteLogUpToDate, .position(let own)?, .position(let theirs)?, _):
       "\(n) had stored \(entry(own)), but voted for \(peer ?? "a candidate"), whose log \(end(theirs))."
     case (.leaderHasVotes, .count(let needed)?, .servers(let voters)?, _): tally(voters, needed)
@@ -241,8 +244,8 @@ extension BrokenRule {
       "\(n) raised its commit index to \(index), but its log \(end(last))."
     case (.commitNeedsQuorum, .count(let needed)?, .servers(let holders)?, _):
       "\(n) needed \(Numerals.count(needed, "server")) to commit \(committedEntry), and could count \(only(holders))."
-    case (.commitNeedsCurrentTerm, .term(let own)?, .term(let term)?, _) where term > own:
-      "\(n) was leader in term \(own), and committed \(committedEntry) of the later term \(term)."
+    case (.commitNeedsCurrentTerm, .term(let own)?, .term(let term)?, _):
+      "\(n) was leader in term \(own), and committed \(committedEntry) of term \(term)."
     case (.commitNeedsCause, _, .index(let index)?, _):
       "\(n) raised its commit index to \(index), but no request of its leader allowed that."
     case (.followerCommitBound, .index(let bound)?, .index(let index)?, _):

@@ -29,7 +29,11 @@ extension Refutation {
     }
     let own = [shown] + causes.reversed().filter { $0.server == server }.map(\.statement)
     return own.lazy.compactMap { statement in
-      if case .sent(let message) = statement { message.term.value } else { statement.ownTerm }
+      switch statement {
+      case .sent(let message): message.term.value
+      case .countedVote(_, let term), .followsLeader(_, let term): term
+      default: statement.ownTerm
+      }
     }.first
   }
 

@@ -366,7 +366,7 @@ package enum RuleTable: String, CaseIterable, Hashable, Sendable {
       Row(
         step: Step(.advanceCommitIndex),
         sentence: "a leader advances its commit index only to an entry of its own term",
-        formula: "term of log(i) at commitIndex(i)′ = currentTerm(i)", reference: "Raft §5.4.2, Figure 2",
+        formula: "term of log(i) at commitIndex(i)′ = currentTerm(i)", reference: "Raft §5.4.2, Figure 8",
         harm: "A later leader can replace the committed entry, as in Figure 8.", file: "OlderEntries",
         sharedCondition: "isOfCurrentTerm")
     case .commitNeedsCause:

@@ -104,7 +104,9 @@ struct StoryScreen {
   private func writeRule(of story: RunStory, _ limits: ScreenLimits, to page: inout TextPage) {
     let isExplained = story.cause != nil || story.isSuspicion
     if let rule = story.rule, limits.showsRule || !isExplained { page.labelled("Rule:", rule) }
-    if let damage = story.harm ?? (isShort ? nil : story.damage) { page.labelled("Damage:", damage) }
+    // The last line of the story shows the harm too.
+    let harm = limits.showsContext ? story.harm : nil
+    if let damage = harm ?? (isShort ? nil : story.damage) { page.labelled("Damage:", damage) }
     if let advice = story.advice { page.labelled("Hint:", advice) }
     if isShort, isViolation { return writeHarmToClients(in: story, to: &page) }
     if !story.alsoViolated.isEmpty {
