@@ -13,7 +13,7 @@ all.ndjson:34: n3 becomes leader in term 1</failure>
     <testcase classname="raft-trace" name="Conformance" assertions="120">
       <failure message="n2 voted twice in term 1">every step is allowed by Raft (Raft §5, Figure 2)
 
-n2 voted twice in term 1. n2 voted for n3, although it had already voted for n1 in term 1
+n2 voted twice in term 1. n2 voted for both n1 and n3 in term 1
 all.ndjson:17: n2 votes for n1 in term 1
 all.ndjson:25: n2 receives n3&#39;s RequestVote for term 1: n3&#39;s log is empty
 all.ndjson:26: n2&#39;s vote in term 1 is for n3</failure>
