@@ -27,6 +27,16 @@ struct KeptDamageTests {
     #expect(try sandbox.run("raft-trace minimize small.ndjson").output == sandbox.text(of: "small.ndjson"))
   }
 
+  @Test("The cause and the failing step are on the first screen, however many steps are left")
+  func firstScreen() throws {
+    let report = try Sandbox().run("raft-trace minimize -o small.ndjson samples/figure-8").output
+    let lines = report.split(separator: "\n", omittingEmptySubsequences: false)
+    let screen = lines.prefix(24)
+    try #require(lines.count { $0.contains(/^[ ~>] trace.ndjson:/) } > screen.count)
+    #expect(screen.contains { $0.hasPrefix("Cause: S1 committed entry 2") })
+    #expect(screen.contains { $0.hasPrefix("  Actual") && $0.contains("trace.ndjson:34") })
+  }
+
   @Test("Idle terms go without any search, and the result follows the schema", .long)
   func idleTerms() throws {
     let sandbox = try Sandbox()

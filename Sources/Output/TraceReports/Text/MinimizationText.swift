@@ -18,11 +18,10 @@ public struct MinimizationText {
   /// The whole text; every line ends with a newline and fits into the options' width, unless a `file:line` does not.
   public var text: String {
     let account = summary.account
-    let sections =
-      [section(writeResult)] + (account.map(story) ?? violation + [section(writeSteps)])
-      + [
-        section { FailingCaseReport(summary)?.write(to: &$0) }, section { writeStatistics(account, to: &$0) },
-      ]
+    let result = section(writeResult)
+    let failingCase = section { FailingCaseReport(summary)?.write(to: &$0) }
+    let body = account.map { story($0) + [failingCase] } ?? violation(after: result, with: failingCase)
+    let sections = [result] + body + [section { writeStatistics(account, to: &$0) }]
     return TextPage(width: options.width, joining: sections).text(options.colour)
   }
 
@@ -172,8 +171,11 @@ public struct MinimizationText {
     page.list(steps.map { [TextSpan($0.words)] + ($0.isDeviation ? [remark] : []) })
   }
 
-  /// The story of the target's violation, as the first screen of `check` has it.
-  private var violation: [TextPage] {
+  /// The story of the target's violation, as the first screen of `check` has it, with the steps and the failing case.
+  ///
+  /// An excerpt's steps come last if they would push the cause off the first screen.
+  private func violation(after result: TextPage, with failingCase: TextPage) -> [TextPage] {
+    let ending = [section(writeSteps), failingCase]
     let report = summary.toldReport
     var context = summary.context
     context.diagnosis = Diagnosis(report, statistics: context.diagnosis?.statistics)
@@ -182,19 +184,24 @@ public struct MinimizationText {
     let others = ViolationTarget.all(of: summary.report).filter { $0.name(in: summary.report) != target }
       .map { $0.displayName(in: summary.report) }.filter { $0 != target }.uniqued
     guard frame.diagnosis.story != nil, var story = frame.headline.story else {
-      return others.isEmpty
-        ? [] : [section { $0.labelled(report.alsoViolatedLabel, others.joined(separator: ", ")) }]
+      guard !others.isEmpty else { return ending }
+      return [section { $0.labelled(report.alsoViolatedLabel, others.joined(separator: ", ")) }] + ending
     }
     if !summary.tellsStoryOfCheck { story.alsoViolated = others }
     // With --only, the result may end before the damage.
     if report.damage.isEmpty { story.damage = nil }
     let screen = StoryScreen(frame, mayBeShort: false)
-    let steps = ExcerptSteps(summary, story: story).map { steps in
-      section { steps.write(with: StoryList(rows: frame.rows, symbols: context.symbols), to: &$0) }
+    let conclusion = screen.conclusion(of: story, .standard)
+    guard let excerpt = ExcerptSteps(summary, story: story) else {
+      return [frame.heading, screen.steps(of: story, .standard), conclusion] + ending
     }
-    return [
-      frame.heading, steps ?? screen.steps(of: story, .standard), screen.conclusion(of: story, .standard),
-    ]
+    let list = section { excerpt.write(with: StoryList(rows: frame.rows, symbols: context.symbols), to: &$0) }
+    let inOrder = [frame.heading, list, conclusion]
+    let fitsScreen = TextPage(width: options.width, joining: [result] + inOrder).height <= options.heightMaximum
+    guard !fitsScreen else { return inOrder + ending }
+    var steps = section { $0.paragraph("The steps that are left:", .heading) }
+    steps.append(list)
+    return [frame.heading, conclusion, failingCase, steps]
   }
 
   static func next(for file: String?, options: [String] = []) -> [[String]] {
