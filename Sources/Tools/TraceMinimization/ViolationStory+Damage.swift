@@ -1,12 +1,13 @@
 import TraceFormat
 
 extension ViolationStory {
-  /// The first damage that the story leads to, or else the first of its group; nil if its subject is that damage.
+  /// The damage of the story's fault, or else the first that follows it or is in its group; nil if that is its subject.
   ///
-  /// Logs that only differ count if nothing worse follows.
+  /// Logs that only differ count if nothing worse follows. A fault has damage only if the six rules can trace it.
   func firstDamage(in report: CheckReport) -> Subject? {
     let ofGroup = report.violations.filter { $0.group == group }
-    let violations = subject.violation.asList + damage.map(\.violation) + consequences + ofGroup
+    let own = subject.violation.asList + (fault?.damage).asList
+    let violations = own + damage.map(\.violation) + consequences + ofGroup
     let step = report.conformance?.refutations.first { step in
       step.group == group && step.nearMisses.first.flatMap { Damage($0.rule) } != nil
     }

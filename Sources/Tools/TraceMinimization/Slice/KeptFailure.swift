@@ -1,15 +1,17 @@
 import TraceFormat
 
-/// What a result must still show: a violation with its wrong step, and the damage.
+/// What a result must still show: a violation with its fault, the chain from that fault, and the damage.
 struct KeptFailure {
   let target: ViolationTarget
   /// Nil if no damage is kept besides the target.
   let damage: ViolationTarget?
   let group: GroupID
-  /// The stories whose cause must stay.
-  private var stories: [KeptStory]
-  /// The story of that damage, which may follow from a repetition of the wrong step.
-  private let damageStory: KeptStory?
+  /// The stories whose cause must stay: that of the target, and that of `check` if it leads to the target.
+  private let stories: [KeptStory]
+  /// The fault of the last of them, if it must still lead to its damage.
+  private let chainedFault: Fault?
+  /// The proofs of the damage.
+  private let damageStories: [KeptStory]
   private let keptRules: KeptRules
   private let questionableLines: Set<SourcePosition>
 
@@ -24,23 +26,26 @@ struct KeptFailure {
     else { return nil }
     self.target = target
     group = own.story.group
-    stories = [own]
-    if !isLeading, trace.leadingStory(thatExplains: own.story, in: report, symbols) != nil {
-      stories += KeptStory(of: nil, trace, report, symbols).asList
-    }
-    let subject = keepsDamage ? own.story.firstDamage(in: report) : nil
-    damage = subject.flatMap(ViolationTarget.init(about:))
-    damageStory = subject.flatMap { ViolationStory(report, nil, about: $0) }.map {
-      KeptStory($0, of: nil, trace)
-    }
+    let leading = isLeading ? nil : trace.leadingStory(thatExplains: own.story, in: report, symbols)
+    stories = [own] + leading.map { KeptStory($0, of: nil, trace) }.asList
+
+    let fault = (leading ?? own.story).fault
+    let keepsChain = fault?.damage.map { keepsDamage || ViolationTarget($0) == target } ?? false
+    chainedFault = keepsChain ? fault : nil
+    let gravest = keepsDamage ? own.story.firstDamage(in: report) : nil
+    damage = gravest.flatMap(ViolationTarget.init(about:))
+    let told = [own.story.subject.violation, gravest?.violation]
+    let endOfChain = chainedFault?.damage.flatMap { told.contains($0) ? nil : ViolationStory.Subject.violation($0) }
+    damageStories = (gravest.asList + endOfChain.asList).compactMap { ViolationStory(report, nil, about: $0) }
+      .map { KeptStory($0, of: nil, trace) }
     keptRules = KeptRules(report)
     questionableLines = report.questionableLines
   }
 
   /// The lines that reports and pictures show.
-  var storyLines: [StepSupports.Line] { allStories.flatMap(\.lines) }
+  var storyLines: [StepSupports.Line] { allStories.flatMap(\.lines) + chain }
 
-  var decisiveLines: [StepSupports.Line] { allStories.flatMap(\.decisiveLines) }
+  var decisiveLines: [StepSupports.Line] { allStories.flatMap(\.decisiveLines) + chain }
 
   var countsServers: Bool { stories.contains(where: \.countsServers) }
 
@@ -69,8 +74,15 @@ struct KeptFailure {
     guard keptRules.areKept(in: report), questionableLines.isSuperset(of: report.accusedLines) else {
       return false
     }
-    return stories.allSatisfy { $0.isTold(by: excerpt, report, symbols) }
+    let retold = stories.compactMap { $0.retold(by: excerpt, report, symbols) }
+    guard retold.count == stories.count else { return false }
+    guard let endOfChain = chainedFault?.damage else { return true }
+    return retold.last?.fault?.damage?.kind == endOfChain.kind
   }
 
-  private var allStories: [KeptStory] { stories + damageStory.asList }
+  private var allStories: [KeptStory] { stories + damageStories }
+
+  private var chain: [StepSupports.Line] {
+    chainedFault?.chain.map { StepSupports.Line($0.server, at: $0.position) } ?? []
+  }
 }

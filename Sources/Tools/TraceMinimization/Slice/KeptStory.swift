@@ -1,12 +1,15 @@
 import TraceFormat
 
-/// A story that an excerpt must still tell, with the same wrong step and the same messages as its inputs.
+/// A story that an excerpt must still tell, with the same fault and the same messages as its inputs.
 struct KeptStory {
   /// What makes two stories the same.
   private struct Cause: Equatable {
-    let wrongLines: Set<SourcePosition>
+    /// A loss of state in a server's log is marked too, although it is no `Fault`.
+    let markedLines: Set<SourcePosition>
     let blame: Story.Blame
-    let fault: RuleFault?
+    let rule: RuleTable?
+    /// An excerpt with other values could state a count that is false of the original.
+    let values: RuleFault?
     let miss: NearMiss?
     let property: PropertyKind?
     let inputs: [SourcePosition]
@@ -30,10 +33,11 @@ struct KeptStory {
     self.target = target
     inputs = found.map { found in found.places.map { found.events[$0].line } } ?? []
     cause = Cause(
-      wrongLines: Set(story.told.steps.filter { $0.part == .wrongStep }.map(\.position)),
-      blame: story.told.blame, fault: story.traced?.fault.withoutFirstLoss,
-      miss: story.subject.refutation?.nearMisses.first,
-      property: story.subject.violation?.kind, inputs: inputs.map(\.position))
+      markedLines: Set(story.told.steps.filter { $0.part == .wrongStep }.map(\.position)),
+      blame: story.told.blame, rule: story.fault?.rule,
+      values: (story.fault?.values ?? story.sharedBlame?.fault)?.withoutFirstLoss,
+      miss: story.subject.refutation?.nearMisses.first, property: story.subject.violation?.kind,
+      inputs: inputs.map(\.position))
   }
 
   /// The lines of the story up to the end of its proof.
@@ -55,10 +59,13 @@ struct KeptStory {
   }
 
   /// Whether the wrong step is one that the other servers' states show to lack a quorum.
-  var countsServers: Bool { [.leaderHasVotes, .commitNeedsQuorum].contains(story.traced?.fault.rule) }
+  var countsServers: Bool {
+    [.leaderHasVotes, .commitNeedsQuorum].contains((story.traced ?? story.sharedBlame)?.fault.rule)
+  }
 
-  func isTold(by excerpt: RecordedTrace, _ report: CheckReport, _ symbols: TraceSymbols) -> Bool {
-    KeptStory(of: target, excerpt, report, symbols)?.cause == cause
+  /// The story of an excerpt; nil unless it has the same cause.
+  func retold(by excerpt: RecordedTrace, _ report: CheckReport, _ symbols: TraceSymbols) -> ViolationStory? {
+    KeptStory(of: target, excerpt, report, symbols).flatMap { $0.cause == cause ? $0.story : nil }
   }
 }
 
