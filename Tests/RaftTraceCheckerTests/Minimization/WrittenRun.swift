@@ -25,6 +25,17 @@ struct WrittenRun {
     try self.init(Self.text(of: steps, model, as: form))
   }
 
+  /// The run as `simulate` writes it.
+  init(completeTraceOf steps: [Step], of model: RaftModel) throws {
+    let symbols = TraceSymbols()
+    var writer = BehaviorTrace(of: model, symbols: symbols)
+    writer.begin(model.initialState)
+    for step in steps { writer.record(step) }
+    var trace = RecordedTrace(dialects: [BehaviorTrace.dialect])
+    trace.lines = writer.events.map { RecordedTrace.Line($0) }
+    try self.init(Self.text(of: trace, symbols))
+  }
+
   var story: ViolationStory? { trace.story(in: report, symbols) }
 
   var wrongLines: [UInt32]? { story?.told.steps.filter { $0.part == .wrongStep }.map(\.position.line) }
