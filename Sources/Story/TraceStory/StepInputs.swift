@@ -43,13 +43,13 @@ package struct StepInputs {
   }
 
   /// The place of a message of a later term that arrived between a request and the step that replies to it.
-  var interruption: Int? {
+  package var interruption: Int? {
     guard let request = answeredRequest, let term = events[request].message?.term.value else { return nil }
     return (request..<last).first { events[$0].receivedMessage?.term.value ?? term > term }
   }
 
   /// The place of the client's call that the step answers.
-  var answeredCall: Int? {
+  package var answeredCall: Int? {
     guard case .clientReturned(let answer) = events[last].kind else { return nil }
     return events.lastIndex {
       guard case .clientCalled(let call) = $0.kind else { return false }
@@ -70,7 +70,7 @@ package struct StepInputs {
   }
 
   /// For the place of each reply that the server sent, that of its likeliest request.
-  var requestPlaces: [Int: Int] {
+  package var requestPlaces: [Int: Int] {
     var pending = PendingRequests<Int>()
     var places: [Int: Int] = [:]
     for (place, event) in events.enumerated() {
@@ -117,7 +117,9 @@ package struct StepInputs {
 }
 
 extension TraceEvent {
-  var receivedMessage: Message? { if case .messageReceived(let message) = kind { message } else { nil } }
+  package var receivedMessage: Message? {
+    if case .messageReceived(let message) = kind { message } else { nil }
+  }
 
   fileprivate var isCampaignStep: Bool {
     switch kind {

@@ -26,8 +26,8 @@ extension RecordedTrace {
     }
   }
 
-  /// Nil unless one step of a server is to blame.
-  func failingCase(of target: ViolationTarget, in report: CheckReport, _ symbols: TraceSymbols)
+  /// Nil unless one step of a server is to blame, and the model's correct handler does something else.
+  package func failingCase(of target: ViolationTarget, in report: CheckReport, _ symbols: TraceSymbols)
     -> FailingCase?
   {
     guard var story = story(of: target.isLeading(in: report) ? nil : target, in: report, symbols) else {
@@ -37,12 +37,18 @@ extension RecordedTrace {
     guard story.subject.violation?.kind.isAboutClients != true, let step = story.wrongStep else { return nil }
     // In a cluster, lost state is an operator's doing or a disk's.
     if case .lostState = story.cause, dialects.contains(where: \.isFromDeployedSystem) { return nil }
-    if let model = Counterexample(self, report: report, symbols: symbols), model.wrongLine != step.position {
-      return nil
+    let model = Counterexample(self, report: report, symbols: symbols)
+    if let model, model.wrongLine != step.position { return nil }
+    let events = lines.map(\.event)
+    let modelEvents = model.map { model in
+      model.behavior.states.filter { $0.number <= model.wrongStep.state }.flatMap(\.events)
     }
-    return FailingCase(
-      of: story, events: lines.map(\.event), states: states(report, symbols),
-      situation: supports(in: story.group, symbols).situation(of: step))
+    let record = StepRecord(
+      of: story, events: events, states: states(report, symbols),
+      situation: supports(in: story.group, symbols).situation(of: step), exchanges: modelEvents ?? events,
+      dialect: SourceDialect(common: dialects),
+      symbols)
+    return record.flatMap { FailingCase(of: story, $0) }
   }
 
   /// The story that `check` tells, if it is that of a wrong step which leads to the damage in another story.

@@ -6,7 +6,6 @@ struct FailingCaseReport {
   private let words: FailingCaseWords
   private var failing: FailingCase { words.failing }
   private var symbols: TraceSymbols { words.sentences.symbols }
-  private var isCertain: Bool { failing.story.told.blame == .wrong }
 
   init?(_ summary: MinimizationSummary) {
     guard let failing = summary.minimization.failingCase else { return nil }
@@ -15,13 +14,14 @@ struct FailingCaseReport {
 
   func write(to page: inout TextPage) {
     page.paragraph(
-      "\(isCertain ? "Failing" : "Probable failing") case of \(words.server), as the original trace has it:",
+      "\(failing.isCertain ? "Failing" : "Probable failing") case of \(words.server), as the original trace has it:",
       .heading)
     var rows = words.given.asList.map { ("Given", $0) }
-    for (number, input) in words.inputs.enumerated() {
-      rows.append((number == 0 ? "When" : "and later", input.says + (input.line.map(place) ?? "")))
+    for (number, input) in failing.setting.inputs.enumerated() {
+      rows.append(
+        (number == 0 ? "When" : "and later", words.words(for: input) + (input.line.map(place) ?? "")))
     }
-    rows.append(("Expected", "\(words.expected.says) (\(words.expected.reference))"))
+    rows.append(("Expected", "\(words.expected) (\(words.reference))"))
     rows.append(("Actual", words.actual + place(failing.step.position)))
     for (label, text) in rows { page.entry(TextSpan(label, .heading), column: 13, [TextSpan(text)]) }
   }
@@ -34,20 +34,21 @@ struct FailingCaseReport {
 
   func write(to writer: inout JSONWriter) {
     writer.member("server", UniqueNames(symbols)[failing.step.server])
-    writer.member("isCertain", isCertain)
-    if let given = failing.given, let says = words.given {
+    writer.member("isCertain", failing.isCertain)
+    let given = failing.setting.given
+    if given.line != nil, let says = words.given {
       writer.object("given") { writer in
         write(says, at: given.line, to: &writer)
         write(given.known, to: &writer)
       }
     }
-    writer.objects("when", Array(zip(words.inputs, failing.inputs))) { writer, input in
-      write(input.0.says, at: input.0.line, to: &writer)
-      if input.1.isInferred { writer.member("isInferred", true) }
+    writer.objects("when", failing.setting.inputs) { writer, input in
+      write(words.words(for: input), at: input.line, to: &writer)
+      if input.isInferred { writer.member("isInferred", true) }
     }
     writer.object("expected") { writer in
-      writer.member("says", words.expected.says)
-      writer.member("reference", words.expected.reference)
+      writer.member("says", words.expected)
+      writer.member("reference", words.reference)
     }
     writer.object("actual") { writer in
       write(words.actual, at: failing.step.position, to: &writer)

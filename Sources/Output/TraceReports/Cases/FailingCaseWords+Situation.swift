@@ -3,7 +3,7 @@ import TraceFormat
 
 /// Words what a step depends on if no line shows its message.
 extension FailingCaseWords {
-  private static let inferred = " (inferred from the states)"
+  static let inferred = " (inferred from the states)"
 
   func words(for peers: StepSituation.Peers) -> String? {
     switch peers {
@@ -17,7 +17,6 @@ extension FailingCaseWords {
       let facts = [log.isEmpty ? nil : entries(of: batch), commitIndex.map { "commit index \($0)" }]
       return "\(name(leader)) leads term \(term)"
         + (String(joining: facts, with: ", and ").map { " with \($0)" } ?? "")
-    case .unknownVoters: return nil
     case .voters(let voters, let others, let term):
       return "Of the \(count(voters + others)), \(subject(voters)) shown to have voted for it in term \(term)"
     case .holders(let holders, let others, let entry):
@@ -27,24 +26,12 @@ extension FailingCaseWords {
   }
 
   func implied(requests: [Message]) -> String {
-    if case .unknownVoters? = failing.peers {
-      return "the other servers answer its \(requests.map(call).joined())\(Self.inferred)"
-    }
     let sender = requests.first.map { " from \(name($0.source))" } ?? ""
     let choice = requests.count > 1 ? "; either would explain the step, so test both" : ""
     return "it receives \(requests.map(call).joined(separator: " or "))\(sender)\(choice)\(Self.inferred)"
   }
 
   func implied(replies: [Message]) -> String {
-    guard !replies.isEmpty else {
-      let decision =
-        if case .holders(_, _, let entry)? = failing.peers {
-          "it updates its commit index, with no acknowledgement of entry \(entry.index)"
-        } else {
-          "it counts its votes, with no reply of that term"
-        }
-      return decision + Self.inferred
-    }
     let receipts = replies.map(call).uniqued.map { reply in
       "\(reply) from \(sentences.names(replies.filter { call($0) == reply }.map(\.source)))"
     }

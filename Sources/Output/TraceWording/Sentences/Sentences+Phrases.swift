@@ -69,8 +69,9 @@ extension Sentences {
   }
 
   /// The members of a configuration: `n1, n2 and n3, with learner n4`.
-  package func phrase(_ id: ConfigurationID) -> String {
-    let configuration = symbols[id]
+  package func phrase(_ id: ConfigurationID) -> String { phrase(symbols[id]) }
+
+  package func phrase(_ configuration: Configuration) -> String {
     let old = configuration.isJoint ? "\(names(configuration.outgoingVoters)) joint with " : ""
     let word = configuration.learners.count == 1 ? "learner" : "learners"
     let learners = configuration.learners.isEmpty ? "" : ", with \(word) \(names(configuration.learners))"

@@ -10,8 +10,6 @@ package struct StepSituation: Sendable {
     case leader(ServerID, Term, log: [LogPosition], commitIndex: LogIndex?)
     /// The other servers that have voted for it, and those that have not.
     case voters([ServerID], others: [ServerID], Term)
-    /// No votes are recorded, so the only message that is known is its own request.
-    case unknownVoters
     /// The other servers that have stored the entry, and those that have not.
     case holders([ServerID], others: [ServerID], LogPosition)
   }
@@ -66,10 +64,7 @@ extension StepSupports {
 
   private func election(at place: Place) -> StepSituation? {
     let term = record[place].term
-    guard record.coverage.showsVotes else {
-      let winner = record.server(at: place)
-      return StepSituation(peers: .unknownVoters, messages: [voteRequest(of: winner, in: term, at: place)])
-    }
+    guard record.coverage.showsVotes else { return nil }
     let voters = votes(forElectionAt: place).map(record.server)
     let others = peers(of: place).filter { !voters.contains($0) }
     let refusers = others.filter { record.places(of: $0, in: term).contains { mayPrecede($0, place) } }
