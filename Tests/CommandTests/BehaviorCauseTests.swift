@@ -54,10 +54,10 @@ struct BehaviorCauseTests {
       ),
       (
         "wrong-match-index-blames-the-commit",
-        "Cause: HandleAck (module Ledger, line 97) set r1's match index for r2 to 3"
+        "Cause: In HandleAck (module Ledger, line 97), r1 counted an entry that r2 did not have. It set its match index for r2 to 3"
       ),
       ("votes-kept-from-an-earlier-term", "> 7 Timeout(r1) r1 campaigns in term 2 and keeps the vote of r2."),
-      ("counted-refusal", "Cause: CountVote"),
+      ("counted-refusal", "Cause: In CountVote"),
       ("leader-that-stays-is-said-to-campaign", "> 7 Vote(r1) r1 votes for r2 in term 2 and stays leader."),
       ("error-of-tlc-is-not-quoted", "Assertion: “Failure of assertion at line 137, column 9.”"),
       ("output-without-last-lines", "AllHaveCommitted fails in state 9 or later"),
@@ -86,7 +86,7 @@ struct BehaviorCauseTests {
   func unreadTally() throws {
     let report = try check(text("wrong-match-index-blames-the-commit").replacing("matchIndex", with: "heard"))
       .words
-    #expect(report.contains("Cause unknown: The step to state 11 committed"), "\(report)")
+    #expect(report.contains("Cause unknown: In the step to state 11, r1 committed"), "\(report)")
     #expect(report.contains("wrong value to heard"))
   }
 

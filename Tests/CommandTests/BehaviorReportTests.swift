@@ -55,10 +55,10 @@ struct BehaviorReportTests {
       on: Self.output("Invariant One is violated.", steps.map { "MCNext \($0)" })
         .replacing(#/line \d+/#, with: "line 4"),
       says: "– b voted twice in term 1", "TLC stopped in state 7, where One fails.", "state effect",
-      "> 6 b votes for c in term 1.", "Cause: The step to state 6 let b vote for c")
+      "> 6 b votes for c in term 1.", "Cause: In the step to state 6, b voted for")
     try expect(
       "check MC.out", on: Self.output("Invariant One is violated.", steps.map { "Next \($0)" }),
-      says: "> 6 Next, line 50 b votes", "Cause: Next (module M, line 50) let b vote for c")
+      says: "> 6 Next, line 50 b votes", "Cause: In Next (module M, line 50), b voted for")
   }
 
   @Test func withoutAViolationTheLastStepIsDescribed() throws {

@@ -144,12 +144,12 @@ struct BehaviorValueTests {
     ("own-vote-of-earlier-term", 6, "CountVote"), ("prefixed-role-words", 17, "AnswerVoteRequest"),
     ("two-records-and-a-set-of-entries", 11, "Vote"),
     ("unchanging-configuration-hides-lone-commit", 9, "Commit"),
-    ("apalache-wrapped-values", 21, "The step"),
+    ("apalache-wrapped-values", 21, "the step"),
   ])
   func textAndJSONBlameTheFaultyStep(name: String, state: Int, action: String) throws {
     let file = "Tests/Fixtures/Verdict/SpecBehaviors/\(name).out.gz"
     let text = try run("raft-trace check \(file)").text
-    #expect(text.contains("> \(state) ") && text.contains("Cause: \(action)"), "\(text)")
+    #expect(text.contains("> \(state) ") && text.contains("Cause: In \(action)"), "\(text)")
     let report = try JSONValue(try Sandbox().run("raft-trace check --json \(file)").output)
     let wrong = report["behavior"]?["wrongStep"]
     #expect(wrong?["state"] == (try JSONValue("\(state)")))

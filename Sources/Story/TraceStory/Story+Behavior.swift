@@ -29,7 +29,7 @@ extension Story {
 
   private static func blame(for step: BehaviorStory.WrongStep) -> Blame {
     if step.onlyShowsFault { return .nobody }
-    guard step.traced == nil, case .violated(let violation) = step.fault else {
+    guard let violation = step.ground.violation else {
       return step.isCertain ? .wrong : .probablyWrong
     }
     return Damage(violation.kind) == nil ? .wrong : .nobody

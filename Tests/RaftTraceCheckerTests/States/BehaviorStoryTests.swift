@@ -22,7 +22,7 @@ struct BehaviorStoryTests {
     let states = try #require(result.symbols.run.behaviors[story.group]).states
     #expect(result.verdict == .violates)
     #expect(states.first { $0.number == wrong.state }?.action?.name == "Bug")
-    #expect(wrong.fault.kind == kind)
+    #expect(wrong.kind == kind)
     #expect(story.explainsFailure)
     #expect(story.steps.contains(wrong.state) && story.steps.last == states.last?.number)
     #expect(Set(story.steps).isSubset(of: story.dependencies))

@@ -98,7 +98,7 @@ public struct ReportMarkdown {
   private func blocks(of account: BehaviorAccount) -> [String] {
     let rows = account.steps.compactMap { account.words[$0] }.map { state in
       let number =
-        state.number == account.wrongStep?.state ? "**\(state.number) (wrong)**" : "\(state.number)"
+        state.number == account.markedState ? "**\(state.number) (wrong)**" : "\(state.number)"
       return [number] + paragraphs([account.words.label(of: state) ?? "", account.words.effect(of: state)])
     }
     var blocks = [MarkdownText.escaped(account.opening), table(["state", "action", "effect"], rows)]

@@ -109,7 +109,7 @@ package struct ClusterRow: Sendable {
     switch ReportedViolation.leading(in: result.report, diagnosis) {
     case .property(let violation): return violation.kind.name
     case .step(let refutation):
-      let rule = headline.behavior.map { $0.wrongStep?.fault.kind } ?? refutation.nearMisses.first?.rule.name
+      let rule = headline.behavior.map { $0.wrongStep?.kind } ?? refutation.nearMisses.first?.rule.name
       return rule ?? ConformanceDescription.name
     case nil: break
     }

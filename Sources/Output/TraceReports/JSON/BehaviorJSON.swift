@@ -59,7 +59,7 @@ struct BehaviorJSON {
   private func write(_ step: BehaviorStory.WrongStep, to writer: inout JSONWriter) {
     write(state: step.state, to: &writer)
     writer.member("server", UniqueNames(symbols)[step.server])
-    writer.member("rule", step.fault.kind)
+    writer.member("rule", step.kind)
     writer.member("says", account.words.headline(step))
     writer.member("cause", account.words.cause(step))
   }

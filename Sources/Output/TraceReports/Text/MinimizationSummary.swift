@@ -52,7 +52,7 @@ public struct MinimizationSummary {
     let steps = account.behavior.states.dropFirst().map(\.number).filter {
       !minimization.contextStates.contains($0)
     }
-    return StepTable(words: words, states: steps, marked: account.wrongStep?.state)
+    return StepTable(words: words, states: steps, marked: account.markedState)
   }
 
   /// Which of the input's behaviors was minimized; nil if there is one.

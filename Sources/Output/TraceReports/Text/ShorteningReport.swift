@@ -48,7 +48,7 @@ package struct ShorteningReport {
           account.title.map { [TextSpan($0 + ".", .heading)] } ?? Headline(report, context: context).spans,
           hanging: 4)
       },
-      section(StepTable(words: account.words, states: states, marked: account.wrongStep?.state).write),
+      section(StepTable(words: account.words, states: states, marked: account.markedState).write),
       section { for (label, text) in account.findings { $0.labelled(label, text) } },
       section { page in
         if let choice { page.labelled("Input:", choice) }

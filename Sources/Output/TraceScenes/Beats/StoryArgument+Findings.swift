@@ -37,41 +37,12 @@ extension StoryArgument {
   }
 
   init(_ step: BehaviorStory.WrongStep, _ words: BehaviorSentences, _ sentences: Sentences) {
-    let own = Comparisons(server: step.server, sentences: sentences)
-    switch step.fault {
-    case .secondVote(let first, let second, let term): self = own.votes(first, then: second, in: term)
-    case .probableSecondVote: self.init()
-    case .voteForgotten(let candidate, let term, _): self = own.votes(candidate, then: nil, in: term)
-    case .voteForStaleLog(let candidate, let theirs, let log):
-      self = own.staleVote(of: step.server, log, for: candidate, theirs)
-    case .electedWithStaleLog(let voter, let log, let theirs):
-      self = own.staleVote(of: voter, theirs, for: step.server, log)
-    case .voteMiscounted(let voter, let voteTerm, let term):
-      let name = sentences.name(voter)
-      let given = Side(
-        label: "\(name)'s vote for \(own.n)", text: voteTerm.map { "term \($0)" } ?? "not given",
-        server: voter,
-        value: voteTerm.map { .vote(step.server, in: $0) })
-      self = own.compare(
-        .votes, given, own.now("\(own.n)'s election", "term \(term)", .term(term)),
-        "\(own.n) must not count that vote.")
-    case .electedWithoutQuorum(let term, let supporters, let voters):
-      self = own.election(of: term, by: supporters, needing: Quorum.majority(of: voters))
-    case .committedWithoutQuorum(let entry, let holders, let voters):
-      self = own.commit(of: entry.index, "had", by: holders, needing: Quorum.majority(of: voters))
-    case .committedWithLaterTerm(let entry, let term, let helper, let helperTerm):
-      let name = sentences.name(helper)
-      self = own.compare(
-        .logs, own.now("\(own.n)'s term", "\(term)", .commit(entry.index)),
-        own.plain("\(name)'s term when it got the entry", "\(helperTerm)"),
-        "\(helperTerm) > \(term), so \(own.n) must not count \(name).")
-    case .committedOldTerm(let entry, let term): self = own.commitOfOldTerm(entry.index, entry.term, in: term)
-    case .matchOverstated, .acknowledgedUnheld, .acceptedFromOldLeader:
-      self.init()
-      subject = .logs
-    case .changedMembers:
-      self.init()
-      subject = .members
+    switch step.ground {
+    case .contradicted where step.isGuess: self.init()
+    case .contradicted(let faulty):
+      self =
+        Comparisons(server: step.server, sentences: sentences).of(faulty)
+        ?? StoryArgument(faulty.refutation, sentences)
     case .refuted(let refutation): self.init(refutation, sentences)
     case .violated(let violation): self.init(violation, sentences)
     }
@@ -79,7 +50,6 @@ extension StoryArgument {
     rule = words.rule(step)
     reason = words.headline(step)
     trigger = nil
-    if let traced = step.traced { take(traced, sentences) }
   }
 
   /// Points to the step to which the violation was traced back.

@@ -39,9 +39,15 @@ package struct BehaviorAccount {
 
   package var wrongStep: BehaviorStory.WrongStep? { report.verdict == .violates ? story.wrongStep : nil }
 
+  /// The state whose step breaks a rule; a step that only shows damage may be legal, and gets no mark.
+  package var markedState: Int? { wrongStep.flatMap { $0.isSymptom ? nil : $0.state } }
+
   /// The clause after the verdict; without a violation of Raft, the model checker's own result is part of it.
   package var headline: String {
     if let wrongStep, !namesOtherGuarantee(wrongStep) { return words.headline(wrongStep) }
+    if wrongStep != nil, case .property(let leading)? = violation, let damage = words.damage(leading) {
+      return damage
+    }
     if let violation { return violation.headline(by: words.sentences) }
     if let reason = InconclusiveReason(report, context: context) {
       return words.failureClause.map { "\($0); \(reason.clause)" } ?? reason.clause
@@ -58,7 +64,7 @@ package struct BehaviorAccount {
 
   /// Whether the step's sentence would describe another property of Figure 3 than the one that follows VIOLATES.
   private func namesOtherGuarantee(_ step: BehaviorStory.WrongStep) -> Bool {
-    guard case .violated(let own) = step.fault, case .property(let leading)? = violation else { return false }
+    guard let own = step.ground.violation, case .property(let leading)? = violation else { return false }
     return own.kind != leading.kind && PropertyKind.guarantees.contains(own.kind)
   }
 
@@ -79,7 +85,7 @@ package struct BehaviorAccount {
 
   /// Nil unless the violation is a missing quorum of members that the states do not show, and no damage follows.
   private var assumedMembers: String? {
-    let lacksQuorum = [.leaderHasVotes, .commitNeedsQuorum].contains(wrongStep?.fault.rule?.entry)
+    let lacksQuorum = [.leaderHasVotes, .commitNeedsQuorum].contains(wrongStep?.rule?.entry)
     let showsMembers =
       behavior.usedVariables["configuration"] != nil || !behavior.configurationEntries.isEmpty
     let hasDamage = report.violations.contains { $0.group == group && Damage($0.kind) != nil }
@@ -165,14 +171,14 @@ package struct BehaviorAccount {
     var findings = [(label: label(ofCause: wrongStep), text: cause), ("Rule:", words.rule(wrongStep))]
     if let outcome = story.outcome,
       outcome.state > wrongStep.state
-        || PropertyKind.guarantees.contains(outcome.violation.kind) && wrongStep.fault.rule != nil
+        || PropertyKind.guarantees.contains(outcome.violation.kind) && wrongStep.rule != nil
     {
       let clash = isBrief ? "" : ": " + words.sentences.explanation(of: outcome.violation).headline
       findings.append(
         ("Result:", "State \(outcome.state) violates \(outcome.violation.kind.name)\(clash)."))
     }
     let told = [
-      violation?.name, wrongStep.fault.kind,
+      violation?.name, wrongStep.kind,
       findings.count > 2 ? story.outcome?.violation.kind.name : nil,
     ]
     let others = report.violations.filter { $0.group == group }.map(\.kind.name).uniqued
@@ -186,7 +192,7 @@ package struct BehaviorAccount {
   private func label(ofCause step: BehaviorStory.WrongStep) -> String {
     if step.onlyShowsFault { return "Cause unknown:" }
     if hedge != nil { return "Wrong step:" }
-    return step.traced?.isCertain == false ? "Probable cause:" : "Cause:"
+    return "Cause:"
   }
 
   /// What the last step did and what it leaves, unless a wrong step explains the failure; and a loop or stuttering.
@@ -201,7 +207,7 @@ package struct BehaviorAccount {
       let sentence = "In \(place(ofState: $0.state)), \(words.headline($0))."
       return report.verdict == .violates ? ("Also wrong:", sentence) : ("Odd step:", sentence)
     }
-    let told = story.unrelated.map(\.fault.kind)
+    let told = story.unrelated.map(\.kind)
     let untold = report.deviations.filter { !told.contains($0.rule.name) }
     let harmless = untold.compactMap(\.lines.first).map {
       ("Deviation:", "In \(place(of: $0.position)), \(words.sentences.fault($0)). That alone is safe.")

@@ -38,6 +38,9 @@ extension FaultyStep {
     case .lowersCommit: "Check that neither an old snapshot nor a lower leaderCommit replaces commitIndex."
     case .appliesAgain:
       "Check that one thread applies the entries, and that it raises lastApplied under the lock."
+    case .countsForeignVote, .countsFewVotes, .overstatesMatch, .acknowledgesUnheld, .acceptsFromOldLeader,
+      .changesMembers:
+      nil
     case .disjointQuorums, .commitsOutOfOrder, .appendsAfterSteppingDown: nil
     }
   }

@@ -178,6 +178,37 @@ private struct FaultWords {
         "moved to a configuration whose quorums need not overlap those of one still in use",
         "\(sentences.set(firstQuorum)) decided for \(sentences.set(first)), and \(sentences.set(secondQuorum)) for \(sentences.set(second))."
       )
+    case .countsForeignVote(let voter, let voteTerm?, let isKept):
+      (
+        "counted a vote of \(voteTerm < term ? "an earlier" : "another") term",
+        "It \(isKept ? "kept" : "took") \(sentences.name(voter))'s vote of term \(voteTerm) for the election of term \(term)."
+      )
+    case .countsForeignVote(let voter, nil, _):
+      (
+        "counted a vote that it was not given",
+        "\(sentences.name(voter)) had not voted for it in term \(term)."
+      )
+    case .countsFewVotes(let tally):
+      (
+        "became leader of term \(term) without the votes of a quorum",
+        "It had counted \(Numerals.count(tally.supporters.count, "vote")), and needed \(needed(tally))."
+      )
+    case .overstatesMatch(let follower, let index, let isKept):
+      (
+        "counted an entry that \(name(follower)) did not have",
+        "It \(isKept ? "kept" : "set") its match index for \(name(follower)) \(isKept ? "at" : "to") \(index), and a commit relied on that."
+      )
+    case .acknowledgesUnheld(let index, let leader):
+      (
+        "acknowledged an entry that it did not have",
+        "It reported the match index \(index) to \(name(leader)), and a commit relied on that."
+      )
+    case .acceptsFromOldLeader(let own, let leader, let ownTerm):
+      (
+        "accepted an entry from a deposed leader",
+        "It stored \(entry(own)) while it was in term \(ownTerm), and \(name(leader)) counted that for a commit."
+      )
+    case .changesMembers(let new, let change): sentences.words(for: change, to: new)
     case .commitsOutOfOrder(let lower, let higher):
       (
         "replicated entries \(lower) and \(higher) at the same time, and finished them in the wrong order",

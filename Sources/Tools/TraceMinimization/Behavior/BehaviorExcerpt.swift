@@ -66,9 +66,10 @@ extension BehaviorStory.WrongStep {
   fileprivate func isSame(as other: Self) -> Bool {
     guard state == other.state, server == other.server else { return false }
     // Without the replay, the step may be blamed under another name; a count of servers must not change.
-    switch fault {
-    case .refuted, .violated: return true
-    default: return fault == other.fault
+    switch ground.faulty?.fault {
+    case nil: return true
+    case let fault where fault == other.ground.faulty?.fault: return true
+    default: return other.ground.faulty == nil && rule == other.rule
     }
   }
 }

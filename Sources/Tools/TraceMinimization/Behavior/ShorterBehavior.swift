@@ -65,7 +65,7 @@ final class ShorterBehavior: ReductionProblem {
     else { return nil }
     let (end, named) = (result.behavior.states.count, result.wrongStep)
     if named.state >= 2, wrongStep.repeats(run.steps[named.state - 2]),
-      named.fault.kind == original.wrongStep.fault.kind
+      named.kind == original.wrongStep.kind
     {
       if end < best?.behavior.states.count ?? .max { best = result }
     } else if end < best?.behavior.states.count ?? 0 {

@@ -91,7 +91,7 @@ package struct TLCShortening {
       !step.onlyShowsFault, story.explainsFailure
     else { return nil }
     let action = symbols.run.behaviors[story.group]?.states.first { $0.number == step.state }?.action
-    return [step.fault.kind, action?.name ?? ""]
+    return [step.kind, action?.name ?? ""]
   }
 }
 

@@ -1,3 +1,4 @@
+import SafetyRules
 import TraceCore
 
 /// The configurations of a behavior's servers, and the quorums that they allow.
@@ -50,9 +51,19 @@ extension BehaviorIndex {
     }
   }
 
-  /// The voters among whom these servers are no majority; nil if they are a quorum before or after the step, or may be.
-  func votersWithoutMajority(_ servers: [ServerID], for act: Act) -> [ServerID]? {
-    QuorumCount(in: configurations(of: act.server, in: act.step), by: servers.contains).votersWithoutMajority
+  /// The voters before or after a step.
+  func voters(for act: Act) -> Voters { .configurations(configurations(of: act.server, in: act.step)) }
+
+  /// What rule 3 says of an election if exactly these servers have voted.
+  func support(forElection act: Act, by servers: [ServerID]) -> Support {
+    ElectionQuorum.judge(among: voters(for: act)) { servers.contains($0) }
+  }
+
+  /// What rule 6 says of a commit if exactly these servers have stored the entry.
+  func support(forCommit act: Act, storedBy servers: [ServerID]) -> Support {
+    LeaderCommit.judge(among: voters(for: act), in: act.term) {
+      servers.contains($0) ? .stored(in: act.term) : .absent
+    }
   }
 
   /// The configurations that a server may be using before or after a step; none if they are unknown.
@@ -105,31 +116,5 @@ extension BehaviorIndex {
     let servers = states[0].servers.map(\.id)
     let neighbors = servers.map { Array(Set(first.voters).symmetricDifference([$0])) }.filter { !$0.isEmpty }
     return (neighbors + [first.voters, servers]).map { Configuration(voters: $0) }
-  }
-
-  /// Whether the specification may have defined a quorum in a way that the states do not show, so that only damage refutes it.
-  func mayHaveOwnQuorum(_ finding: BehaviorFinding) -> Bool {
-    guard writer(behind: finding) == nil else { return false }
-    let hasPairs = adoptions.keys.contains { configurations[$0]?.isJoint == true }
-    if !configurationEntries.isEmpty || hasPairs { return true }
-    // The voters may be a constant that leaves out the idle servers.
-    let active = Set(changes.dropFirst().joined().map(\.id)).count
-    switch finding.fault {
-    case .electedWithoutQuorum(_, let supporters, _):
-      return supporters.count > 1 && supporters.count >= Quorum.majority(of: active)
-    case .committedWithoutQuorum(let entry, let holders, let voters):
-      // Flexible quorums need only overlap those of elections.
-      let act = election(of: finding.server, in: entry.term, through: finding.step)
-      let electors = act.map { holders.count > 1 ? supporters(of: $0).count : awaitedVotes(in: $0) } ?? 0
-      let overlaps = holders.count + electors > voters
-      return overlaps || holders.count > 1 && holders.count >= Quorum.majority(of: active)
-    default: return false
-    }
-  }
-
-  /// The votes that a new leader is shown to have had: those it counted, or those of an atomic election.
-  private func awaitedVotes(in election: Act) -> Int {
-    let counted = self[election]?.countedVotes ?? []
-    return Set(changes[election.step].map(\.id)).union(counted).count
   }
 }

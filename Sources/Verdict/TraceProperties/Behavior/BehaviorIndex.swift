@@ -41,6 +41,8 @@ struct BehaviorIndex {
   /// The first step from which the voters are in doubt.
   let unreadMembership: Int?
   let hasFixedMembers: Bool
+  /// Whether servers call each other's functions, which may take several steps, as in FizzBee.
+  let hasCalls: Bool
   private let isExcerpt: Bool
 
   init(_ behavior: CheckedBehavior, configurations: [ConfigurationID: Configuration]) {
@@ -52,6 +54,7 @@ struct BehaviorIndex {
     unreadMembership = behavior.unreadMembership.flatMap { unread in
       behavior.states.firstIndex { $0.number >= unread.state }
     }
+    hasCalls = behavior.checker == "FizzBee"
     isExcerpt = behavior.origin == .excerpt
     var sent: [Message: Int] = [:]
     for (step, state) in states.enumerated() {

@@ -12,17 +12,10 @@ struct BehaviorSteps {
   private let index: BehaviorIndex
   private(set) var findings: [BehaviorFinding] = []
 
-  init(_ index: BehaviorIndex) {
+  init(_ record: BehaviorRecord) {
+    let index = record.index
     self.index = index
-    let electorate = Electorate { server, position in
-      index.step(at: position).map { index.configurations(of: server, in: $0) } ?? []
-    }
-    var faulty: [FaultyStep] = []
-    RecordJudge(TermRecord(index), electorate, assuming: [.declarable, .noHabits]).forEachOutcome {
-      _, outcome, _ in
-      faulty += outcome.faulty.asList
-    }
-    findings = faulty.compactMap { found in
+    findings = record.contradicted.compactMap { found in
       guard let step = index.step(at: found.step.position), index.isExact(step),
         let change = index.changes[step].first(where: { $0.id == found.step.server }),
         let act = index.act(of: change)
@@ -35,14 +28,13 @@ struct BehaviorSteps {
   private func ofVote(_ found: FaultyStep, _ change: ServerChange, _ act: Act) -> BehaviorFinding? {
     let earlier = index.votes[found.term]?.last { $0.act.server == act.server && $0.act.step < act.step }?.act
     switch found.fault {
-    case .lowersTerm: return index.finding(.termDoesNotFall, act, .inTerm(act.term), [earlier])
-    case .votesTwice(let first, let second) where earlier != nil:
-      return index.finding(
-        .secondVote(first: first, second: second, act.term), act, found.step.statement, [earlier])
-    case .forgetsVote(let first, let inRestart) where earlier != nil:
-      let fault = BehaviorFault.voteForgotten(candidate: first, act.term, inRestart: inRestart)
-      return index.finding(fault, act, .votedForNobody(act.term), [earlier])
-    case .votesForStaleLog(let candidate, let offered, let own):
+    case .lowersTerm:
+      return index.finding(found, breaking: .termDoesNotFall, act, .inTerm(act.term), [earlier])
+    case .votesTwice where earlier != nil: return index.finding(found, act, found.step.statement, [earlier])
+    case .forgetsVote where earlier != nil:
+      let next = index.votes[act.term]?.first { $0.act.server == act.server && $0.act.step > act.step }?.act
+      return index.finding(found, act, .votedForNobody(act.term), [earlier, next])
+    case .votesForStaleLog(let candidate, _, let own):
       // Some specifications record the leader that a server follows as its vote.
       guard index.election(of: candidate, in: act.term, through: act.step - 1) == nil else { return nil }
       let campaigns = index.campaigns(of: candidate, in: act.term, through: act.step)
@@ -51,7 +43,7 @@ struct BehaviorSteps {
         if case .requestVoteRequest(let request) = $0.body { !request.lastLog.isKnown } else { false }
       }
       return index.finding(
-        .voteForStaleLog(candidate: candidate, candidateLog: offered, voterLog: own), act,
+        found, act,
         found.step.statement,
         [campaigns.last, copy(of: own, at: act.server, act)],
         isProven: !comparesOtherwise && !campaigns.isEmpty && campaigns.allSatisfy { index.isExact($0.step) })
@@ -62,17 +54,16 @@ struct BehaviorSteps {
   private func ofElection(_ found: FaultyStep, _ change: ServerChange, _ act: Act) -> BehaviorFinding? {
     guard index.showsCampaign(before: act), !index.keepsOffice(change, act) else { return nil }
     switch found.fault {
-    case .fewVotes(let tally):
+    case .fewVotes:
       let leavesTrace = change.after.observation.votedFor.isKnown || index.showsVoters
       guard leavesTrace, change.after.countedVotes?.isEmpty ?? true else { return nil }
       return index.finding(
-        .electedWithoutQuorum(act.term, supporters: tally.supporters, voters: tally.voterCount), act,
+        found, act,
         .becameLeader(act.term),
         [index.campaigns(of: act.server, in: act.term, through: act.step).last])
-    case .winsWithStaleLog(let own, let voter, let log) where !change.keepsTerm:
-      return index.finding(
-        .electedWithStaleLog(voter: voter, candidateLog: own, voterLog: log), act, .becameLeader(act.term),
-        [copy(of: log, at: voter, act)])
+    case .winsWithStaleLog(_, let voter, let log):
+      let arrival = index.arrivals[act.term]?.first { $0.server == voter }
+      return index.finding(found, act, .becameLeader(act.term), [copy(of: log, at: voter, act), arrival])
     default: return nil
     }
   }
@@ -83,21 +74,21 @@ struct BehaviorSteps {
     let createsAlone = origin?.step == act.step && index.changes[act.step].count == 1
     switch (found.fault, added) {
     case (.createsInOtherTerm, let entry?) where createsAlone:
-      return index.finding(.entryOfCurrentTerm, act, .appended(entry), [])
+      return index.finding(found, act, .appended(entry), [])
     case (.storesForeignEntry, let entry?) where createsAlone && change.received.isEmpty:
-      return index.finding(.entriesWereSent, act, .appended(entry), [])
+      return index.finding(found, breaking: .entriesWereSent, act, .appended(entry), [])
     case (.keepsConflict(let own, _), let entry?):
       let lacksOwn = origin.flatMap { index[$0] }?.lacks(own) == true
       return index.finding(
-        .acceptNeedsPrevious, act, .appended(entry), [origin, copy(of: own, at: act.server, act)],
+        found, act, .appended(entry), [origin, copy(of: own, at: act.server, act)],
         isProven: lacksOwn)
-    case (.removesEntry, _), (.forgetsEntry, _), (.removesAsLeader, _): return ofLoss(change, act)
+    case (.removesEntry, _), (.forgetsEntry, _), (.removesAsLeader, _): return ofLoss(found, change, act)
     default: return nil
     }
   }
 
   /// The loss of an entry, unless a follower may have pulled the log of a leader that lacks it.
-  private func ofLoss(_ change: ServerChange, _ act: Act) -> BehaviorFinding? {
+  private func ofLoss(_ found: FaultyStep, _ change: ServerChange, _ act: Act) -> BehaviorFinding? {
     guard let entry = change.removedEntries.first?.position.value else { return nil }
     let isOverruled = index.elections.values.joined().contains {
       $0.step <= act.step && $0.term > entry.term && index[$0]?.lacks(entry) == true
@@ -106,10 +97,12 @@ struct BehaviorSteps {
     let stored = copy(of: entry, at: act.server, act)
     let isTruncation = !change.restarts && change.addedEntries.isEmpty
     if isTruncation {
-      return index.finding(.truncateOnlyOnConflict, act, .truncated(from: entry.index), [stored])
+      return index.finding(
+        found, breaking: .truncateOnlyOnConflict, act, .truncated(from: entry.index), [stored])
     }
     guard let commit = index.firstCommits[entry], let stored, stored.step < commit.step else { return nil }
-    return index.finding(.acknowledgedEntryIsKept, act, .truncated(from: entry.index), [stored])
+    return index.finding(
+      found, breaking: .acknowledgedEntryIsKept, act, .truncated(from: entry.index), [stored])
   }
 
   private func ofCommit(_ found: FaultyStep, _ change: ServerChange, _ act: Act) -> BehaviorFinding? {
@@ -122,16 +115,12 @@ struct BehaviorSteps {
     ]
     switch found.fault {
     case .commitsAhead where change.after.observation.role.isKnown && index.changes[act.step].count == 1:
-      return index.finding(.commitNeedsCause, act, shown, [copy(of: entry, at: act.server, act)])
-    case .commitsOldTerm: return index.finding(.committedOldTerm(entry, term: act.term), act, shown, evidence)
-    case .fewCopies(_, let tally):
-      let fault = BehaviorFault.committedWithoutQuorum(
-        entry, holders: tally.supporters, voters: tally.voterCount)
-      return index.finding(fault, act, shown, evidence)
+      return index.finding(found, act, shown, [copy(of: entry, at: act.server, act)])
+    case .commitsOldTerm, .fewCopies: return index.finding(found, act, shown, evidence)
     case .countsLaterTerm(_, let helper, let term):
       let late = [copy(of: entry, at: helper, act), index.arrivals[term]?.first { $0.server == helper }]
       return index.finding(
-        .committedWithLaterTerm(entry, term: act.term, helper: helper, helperTerm: term), act, shown,
+        found, act, shown,
         evidence + late)
     default: return nil
     }
@@ -139,12 +128,5 @@ struct BehaviorSteps {
 
   private func copy(of entry: LogPosition, at server: ServerID, _ now: Act) -> Act? {
     index.copies[entry]?.last { $0.server == server && $0.step <= now.step }
-  }
-}
-
-extension BehaviorIndex {
-  /// The findings that need no message, by step.
-  var stateFindings: [BehaviorFinding] {
-    (SpecificationRules(self).findings + BehaviorSteps(self).findings).sorted { $0.step < $1.step }
   }
 }

@@ -4,21 +4,41 @@ package import TraceCore
 ///
 /// A step has the number of the state that it leads to. All lists are in ascending order.
 package struct BehaviorStory: Sendable {
-  /// A step that Raft does not allow.
+  /// What shows a step to be wrong.
+  package enum Ground: Hashable, Sendable {
+    case contradicted(FaultyStep)
+    /// A finding of the replay that has no `RuleFault`; it has a near miss.
+    case refuted(Refutation)
+    /// The step violates a property, and no rule is known to be broken.
+    case violated(Violation)
+
+    package var faulty: FaultyStep? { if case .contradicted(let step) = self { step } else { nil } }
+    package var violation: Violation? { if case .violated(let violation) = self { violation } else { nil } }
+  }
+
+  /// A step that Raft does not allow, or else the one in which a violation shows.
   package struct WrongStep: Hashable, Sendable {
     package var state: Int
     package var server: ServerID
-    package var fault: BehaviorFault
+    package var ground: Ground
+    /// The rule that is broken; nil for a violated property.
+    package var rule: ReplayRule?
     /// The earlier steps that show it to be wrong.
     package var evidence: [Int] = []
-    /// Why the step is wrong, if `fault` is only the violation that it leads to.
-    package var traced: FaultyStep?
     /// The variables that were not read, and from which the step may have taken a wrong value.
     package var unreadTallies: [String] = []
-    /// Whether a correct action may take this step, after a wrong one that was not found.
-    package var onlyShowsFault = false
+    /// Whether the step may break no rule, and only show the damage of a wrong one that was not found.
+    package var isSymptom = false
+    /// Whether the states only suggest what the server did.
+    package var isGuess = false
 
-    package var isCertain: Bool { !onlyShowsFault && traced?.isCertain ?? fault.isCertain }
+    /// Whether a correct action may take this step.
+    package var onlyShowsFault: Bool { isSymptom || !unreadTallies.isEmpty }
+
+    package var isCertain: Bool { !onlyShowsFault && !isGuess && rule != nil }
+
+    /// The name of the rule or the property, which is equal for two faults of one kind.
+    package var kind: String { ground.violation?.kind.name ?? rule?.name ?? "" }
   }
 
   /// The behavior's key in `TraceSymbols.run.behaviors`.
@@ -41,13 +61,9 @@ package struct BehaviorStory: Sendable {
 
   /// Whether the wrong step breaks a rule and explains the failure, so that the steps need no values beside them.
   package var namesCause: Bool {
-    switch wrongStep?.fault {
-    case _ where wrongStep?.onlyShowsFault == true: false
-    case _ where wrongStep?.traced != nil: explainsFailure
-    case nil, .probableSecondVote?: false
-    case .violated(let violation)?: explainsFailure && !PropertyKind.guarantees.contains(violation.kind)
-    default: explainsFailure
-    }
+    guard let wrongStep, !wrongStep.onlyShowsFault, !wrongStep.isGuess else { return false }
+    let isGuarantee = wrongStep.ground.violation.map { PropertyKind.guarantees.contains($0.kind) } ?? false
+    return explainsFailure && !isGuarantee
   }
 
   /// The most steps that a story tells.
@@ -55,24 +71,24 @@ package struct BehaviorStory: Sendable {
 
   /// - Parameter report: the result of checking the behavior's events.
   package init(_ behavior: CheckedBehavior, report: CheckReport) {
-    guard let search = BehaviorCause(behavior, report) else { return }
-    let (index, last) = (search.index, behavior.states.count - 1)
+    guard let tracer = BehaviorTracer(behavior, report) else { return }
+    let index = tracer.index
+    let last = behavior.states.count - 1
     group = index.group
-    followsRules = search.findings.isEmpty && !index.changes.joined().contains(where: \.lowersCommitIndex)
+    followsRules = tracer.findings.all.isEmpty && !index.changes.joined().contains(where: \.lowersCommitIndex)
     var told = [last]
-    let cause = search.cause
-    if report.verdict == .violates, let found = cause ?? search.firstFault {
-      let wrong = search.tracedBack(found, in: report)
+    let explanation = tracer.explanation
+    if report.verdict == .violates, let wrong = explanation?.cause ?? tracer.findings.firstFault {
       wrongStep = index.wrongStep(wrong)
-      explainsFailure = cause != nil && search.failureDepends(on: found)
-      unrelated = search.unrelated(to: wrong).map(index.wrongStep)
+      explainsFailure = explanation.map(tracer.isFailureExplained) ?? false
+      unrelated = tracer.findings.unrelated(to: wrong).map(index.wrongStep)
       told.append(wrong.step)
-      if let end = search.outcome, let violation = end.violation {
+      if let end = tracer.outcome, let violation = end.violation {
         outcome = (behavior.states[end.step].number, violation)
         told.append(end.step)
       }
-      told +=
-        wrong.evidence + (cause == nil || outcome == nil && wrong.step == last ? [] : search.slice.landmarks)
+      told += wrong.evidence
+      if outcome != nil || wrong.step != last { told += explanation?.landmarks ?? [] }
     } else {
       unrelated = report.oddSteps[group] ?? []
       told += index.stepsThatSetLastState(behavior.ending)
@@ -81,9 +97,9 @@ package struct BehaviorStory: Sendable {
     let required = told.prefix(wrongStep == nil ? 1 : 2)
     told = Array((required + told.filter { $0 > 0 }).uniqued.prefix(Self.stepMaximum))
     steps = index.numbers(told)
-    let past = index.causalPast(of: search.slice.deciding.union(told)).subtracting([0]).union(told)
+    let past = index.causalPast(of: told + (explanation?.landmarks ?? [])).subtracting([0]).union(told)
     dependencies = index.numbers(
-      search.isAboutLastState ? past : past.union(behavior.states.indices.dropFirst()))
+      tracer.isAboutLastState ? past : past.union(behavior.states.indices.dropFirst()))
   }
 
   /// The behavior that every command takes: the first with a wrong step, with a missing part, with a failure, or at all.
@@ -114,12 +130,12 @@ extension BehaviorIndex {
   }
 
   func wrongStep(_ finding: BehaviorFinding) -> BehaviorStory.WrongStep {
-    let tallies = unreadTallies(behind: finding)
-    return BehaviorStory.WrongStep(
-      state: states[finding.step].number, server: finding.server, fault: finding.fault,
-      evidence: numbers(finding.evidence.filter { $0 > 0 && $0 < finding.step }), traced: finding.traced,
-      unreadTallies: tallies,
-      onlyShowsFault: finding.traced == nil && (finding.isSymptom || !tallies.isEmpty))
+    BehaviorStory.WrongStep(
+      state: states[finding.step].number, server: finding.server, ground: finding.ground,
+      rule: finding.violation == nil ? finding.rule.map { ReplayRule(of: $0) } : nil,
+      evidence: numbers(finding.evidence.filter { $0 > 0 && $0 < finding.step }),
+      unreadTallies: unreadTallies(behind: finding), isSymptom: finding.isSymptom, isGuess: !finding.isCertain
+    )
   }
 
   /// The steps of the loop, or else those that made the last state's leaders and candidates, and the latest commit.

@@ -23,6 +23,10 @@ struct ServerChange {
     events.compactMap { if case .messageReceived(let message) = $0.kind { message } else { nil } }
   }
 
+  var sent: [Message] {
+    events.compactMap { if case .messageSent(let message) = $0.kind { message } else { nil } }
+  }
+
   var addedEntries: [LogEntry] { (after.log ?? []).filter { before.entry(at: $0.index) != $0 } }
 
   /// The entries that are deleted or replaced, but not those that are compacted.

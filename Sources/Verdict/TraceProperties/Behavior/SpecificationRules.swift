@@ -1,8 +1,9 @@
+import SafetyRules
 import TraceCore
 
 /// Tests the variables of a specification that the six rules do not need, and that refine their blame.
 ///
-/// Each item gives what the states show, and when the step is then wrong:
+/// `SafetyRules` judges the votes and quorums among them. Each item gives what the states show, and when the step is then wrong:
 ///
 /// - a leader that enters another server's term and still leads: if it lacks its own vote there, or if it leads to a violation.
 /// - responses to two candidates, if the votes are not read: probably, if both become leader.
@@ -11,11 +12,13 @@ import TraceCore
 struct SpecificationRules {
   private typealias Act = BehaviorIndex.Act
 
-  private let index: BehaviorIndex
+  private let record: BehaviorRecord
   private(set) var findings: [BehaviorFinding] = []
 
-  init(_ index: BehaviorIndex) {
-    self.index = index
+  private var index: BehaviorIndex { record.index }
+
+  init(_ record: BehaviorRecord) {
+    self.record = record
 
     // Across a gap, the difference between two states may come from other steps.
     for change in index.changes.joined()
@@ -33,14 +36,14 @@ struct SpecificationRules {
   }
 
   private mutating func addFailureToStepDown(_ change: ServerChange, _ act: Act) {
-    var step = index.refutation(.higherTermIsAdopted, act, .leads(act.term))
-    step.nearMisses = [NearMiss(of: .higherTermIsAdopted, expected: .role(.follower), found: .role(.leader))]
-    let election = change.before.shownTerm.flatMap {
-      index.election(of: act.server, in: $0, through: act.step)
-    }
-    add(
-      .refuted(step), act, step.shown, [election, index.arrivals[act.term]?.first],
+    guard let led = change.before.shownTerm else { return }
+    let faulty = record.faultyStep(.keepsOffice(of: led), act, .leads(act.term))
+    let election = index.election(of: act.server, in: led, through: act.step)
+    var finding = index.finding(
+      faulty, act, faulty.step.statement, [election, index.arrivals[act.term]?.first],
       isProven: change.after.observation.votedFor.isKnown && change.after.shownVote != act.server)
+    finding.refutation = faulty.refutation
+    findings.append(finding)
   }
 
   private mutating func checkAnswer(_ change: ServerChange, _ act: Act) {
@@ -52,19 +55,19 @@ struct SpecificationRules {
     }
     guard leaders.contains(candidate),
       let first = (campaigns.map { (act: $0, candidate: act.server) } + answers).first(where: {
-        $0.candidate != candidate && leaders.contains($0.candidate)
+        OneVote.judge(vote: candidate, after: $0.candidate) == .contradicted && leaders.contains($0.candidate)
       })
     else { return }
     add(
-      .probableSecondVote(first: first.candidate, second: candidate, act.term), act,
-      .voted(candidate: candidate, act.term), [first.act])
+      .votesTwice(first: first.candidate, second: candidate), act,
+      .voted(candidate: candidate, act.term), [first.act], isCertain: false)
   }
 
   private mutating func checkCountedVotes(_ change: ServerChange, _ act: Act) {
     var voters = change.newlyCounted
     // A candidate may count a response and take office in one step.
     if index.elections[act.term]?.contains(act) == true, change.after.countedVotes?.isEmpty ?? true,
-      index.votersWithoutMajority(index.supporters(of: act), for: act) != nil
+      index.support(forElection: act, by: index.supporters(of: act)) == .contradicted
     {
       voters = change.received.filter { $0.body.type == .requestVoteResponse }.map(\.source)
     }
@@ -91,8 +94,9 @@ struct SpecificationRules {
       let campaigns = [voteTerm ?? act.term, act.term].map {
         index.campaigns(of: act.server, in: $0, through: act.step).last
       }
+      let isKept = change.before.countedVotes?.contains(voter) == true
       add(
-        .voteMiscounted(voter: voter, voteTerm: voteTerm, term: act.term), act,
+        .countsForeignVote(voter: voter, voteTerm: voteTerm, isKept: isKept), act,
         .countedVote(voter: voter, act.term), campaigns + [voteTerm.flatMap(vote)])
     }
   }
@@ -101,24 +105,28 @@ struct SpecificationRules {
   private mutating func checkTally(_ change: ServerChange, _ act: Act) {
     guard index.elections[act.term]?.contains(act) == true, index.showsCampaign(before: act),
       change.after.countedVotes?.isEmpty == false, case let counted = index.supporters(of: act),
-      let voters = index.votersWithoutMajority(counted, for: act)
+      index.support(forElection: act, by: counted) == .contradicted,
+      let short = index.voters(for: act).shortfall(counted.contains)
     else { return }
+    let supporters = counted.filter(short.voters.contains)
     add(
-      .electedWithoutQuorum(act.term, supporters: counted.filter(voters.contains), voters: voters.count), act,
+      .countsFewVotes(RuleFault.Tally(supporters: supporters, shown: supporters, voterCount: short.count)),
+      act,
       .becameLeader(act.term), [index.campaigns(of: act.server, in: act.term, through: act.step).last])
   }
 
   private mutating func add(
-    _ fault: BehaviorFault, _ act: Act, _ shown: Statement, _ evidence: [Act?], isProven: Bool = false
+    _ fault: RuleFault, _ act: Act, _ shown: Statement, _ evidence: [Act?], isCertain: Bool = true
   ) {
-    findings.append(index.finding(fault, act, shown, evidence, isProven: isProven))
+    var finding = index.finding(record.faultyStep(fault, act, shown), act, shown, evidence)
+    finding.isCertain = isCertain
+    findings.append(finding)
   }
 
   private mutating func checkMembership(_ act: Act) {
     guard let change = index.reconfigurations.first(where: { $0.act == act }),
       let (fault, evidence) = index.fault(of: change)
     else { return }
-    add(.changedMembers(to: change.new, fault), act, .configurationIs(change.new), [evidence])
+    add(.changesMembers(to: change.new, fault), act, .configurationIs(change.new), [evidence])
   }
-
 }

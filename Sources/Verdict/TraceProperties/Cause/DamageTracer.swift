@@ -6,7 +6,7 @@ import TraceCore
 /// Raft §5.2 and §5.4.3. It finds no fault of its own: it chooses among the steps that the six rules contradict.
 struct DamageTracer: Sendable {
   private let judge: RecordJudge
-  private var steps: [(step: FaultyStep, aspect: RecordJudge.Aspect)] = []
+  private var steps: [(step: FaultyStep, aspect: RecordJudge.Aspect?)] = []
 
   init(_ record: TermRecord, _ symbols: TraceSymbols) {
     // Support that only comes too late is still support for the proof, so damage does not depend on the order.
@@ -19,6 +19,21 @@ struct DamageTracer: Sendable {
     }
     let order = LineOrder(symbols)
     self.steps = steps.sorted { $0.step.precedes($1.step, order) }
+  }
+
+  /// Chooses among steps that rest on no assumption, as those of a model's states do.
+  init(_ judge: RecordJudge, suspecting suspects: [FaultyStep]) {
+    self.judge = judge
+    steps = suspects.sorted { $0.precedes($1) }.map { ($0, nil) }
+  }
+
+  /// The choice among steps on all of which a failure is known to depend.
+  static func firstWrongStep(among suspects: [FaultyStep]) -> FaultyStep? {
+    roots(among: suspects.sorted { $0.precedes($1) }).first
+  }
+
+  private static func roots(among steps: [FaultyStep]) -> [FaultyStep] {
+    steps.filter { step in !steps.contains { $0.refines(step) } }
   }
 
   var wrongLines: [SourcePosition] { steps.map(\.step.step.position) }
@@ -41,10 +56,10 @@ struct DamageTracer: Sendable {
       return InterruptedLeader(judge.record).explanation(of: violation)
     }
     let suspects = steps.lazy.filter { damage.includes($0.step) }.prefix(RecordJudge.lookaround).map {
-      judge.narrowing($0.step, $0.aspect, dropping: [.inference, .ending, .absence, .voters])
+      step, aspect in
+      aspect.map { judge.narrowing(step, $0, dropping: [.inference, .ending, .absence, .voters]) } ?? step
     }
-    let all = Array(suspects)
-    let roots = all.filter { step in !all.contains { $0.refines(step) } }
+    let roots = Self.roots(among: Array(suspects))
     guard
       var cause = roots.first(where: \.isShown) ?? roots.first ?? damage.disjointQuorums
         ?? damage.otherCommand

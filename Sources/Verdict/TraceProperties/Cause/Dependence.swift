@@ -80,13 +80,15 @@ struct Dependence {
     case .lowersTerm(let had, let term, _):
       let lost = (rivals + (loss?.usurper).asList).filter { (term...had).contains($0.term) }
       return lost.contains { mayHaveVoted(server, for: $0) } && actsAgain(after: step, through: had)
+    case .forgetsVote(let candidate, _) where nextVote(from: step) == candidate: return false
     case .forgetsVote, .votesTwice:
       let supported = rivals.count { $0.term == step.term && mayHaveVoted(server, for: $0) }
       return !contenders.isEmpty && supported >= min(2, contenders.count)
     case .votesForStaleLog(let candidate, _, _):
       return candidate == usurper && hadEntry(at: step.place) != false
     case .winsWithStaleLog: return server == usurper
-    case .fewVotes, .followerLeads, .keepsOffice: return server == usurper || contenders.contains(server)
+    case .fewVotes, .followerLeads, .keepsOffice, .countsForeignVote, .countsFewVotes:
+      return server == usurper || contenders.contains(server)
     default: return includesChange(by: step)
     }
   }
@@ -120,7 +122,8 @@ struct Dependence {
       }
       return mayHaveVoted(server, for: usurper) && !regainsEntry(after: step, before: usurper.term)
     case .commitsAhead: return isAboutCommits && (isWitness || loss == nil)
-    case .commitsOldTerm, .fewCopies, .countsLaterTerm:
+    case .commitsOldTerm, .fewCopies, .countsLaterTerm, .overstatesMatch, .acknowledgesUnheld,
+      .acceptsFromOldLeader:
       return isAboutCommits && step.term < loss?.usurper?.term ?? Term(.max)
     default: return true
     }
@@ -220,6 +223,11 @@ struct Dependence {
       $0.term < term
     }
     return loss?.entry.position.value.map { entry in later.contains { $0.log.holds(entry) == true } } ?? false
+  }
+
+  private func nextVote(from step: FaultyStep) -> ServerID? {
+    let later = judge.record.histories[step.place.history].states[step.place.index...]
+    return later.prefix { $0.term == step.term }.compactMap(\.votedFor).first
   }
 
   /// Whether a server that has lost its term votes, leads or appends in a term that it had reached.

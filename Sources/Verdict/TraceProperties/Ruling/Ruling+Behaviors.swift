@@ -36,7 +36,7 @@ extension Ruling {
     guard !showsVotes || !showsMessages else { return }
     let index = BehaviorIndex(behavior, configurations: frame.configurations)
     let confirmed = Set(
-      index.stateFindings.filter { $0.lacksMajority || $0.breaks(.countedVotesArrived) }
+      BehaviorRecord(index).stateFindings.filter { $0.lacksMajority || $0.breaks(.countedVotesArrived) }
         .map { index.states[$0.step].position })
     func isUnproven(_ rules: [RuleTable], at position: SourcePosition?) -> Bool {
       let needsVotes = rules.contains { [.leaderHasVotes, .countedVotesArrived].contains($0) }
@@ -65,8 +65,9 @@ extension Ruling {
   /// The events give each server one configuration, but the states may allow several, or hide it (law 1).
   private mutating func objectToAssumedVoters(in behavior: CheckedBehavior, of group: GroupID) {
     let index = BehaviorIndex(behavior, configurations: frame.configurations)
-    let small = index.stateFindings.filter(\.lacksMajority)
-    let excused = Set(small.filter(index.mayHaveOwnQuorum).map(\.step))
+    let record = BehaviorRecord(index)
+    let small = record.stateFindings.filter(\.lacksMajority)
+    let excused = Set(small.filter(record.mayHaveOwnQuorum).map(\.step))
     let confirmed = Set(small.map(\.step)).subtracting(excused).filter { $0 != index.unreadMembership }
     let doubts =
       [index.unreadMembership, index.reconfigurations.first?.act.step].compactMap(\.self) + excused
@@ -97,10 +98,11 @@ extension Ruling {
   ]
 
   /// Makes the violations that a wrong step leads to cite it as their first unexplained line.
-  private mutating func blame(_ cause: BehaviorFinding, _ search: BehaviorCause) {
-    let later = search.findings.filter { $0.step >= cause.step && ($0.isSymptom || $0.lacksMajority) }
-      .compactMap(\.violation)
-    for violation in later { blamedLines[violation] = search.index.states[cause.step].position }
+  private mutating func blame(_ cause: BehaviorFinding, among findings: BehaviorFindings) {
+    let line = cause.refutation?.position ?? findings.index.states[cause.step].position
+    let first = findings.index.step(at: line) ?? cause.step
+    let later = findings.all.filter { $0.step >= first && ($0.isSymptom || $0.lacksMajority) }
+    for violation in later.compactMap(\.violation) { blamedLines[violation] = line }
   }
 
   private mutating func addFindings(of behavior: CheckedBehavior, isStrict: Bool) {
@@ -113,28 +115,25 @@ extension Ruling {
     }
     let found = report
     let conformance = found.conformance
-    guard let search = BehaviorCause(behavior, found) else { return }
-    let proven = search.findings.filter(\.isProven)
-    guard let cause = search.cause ?? search.firstFault else { return }
+    guard let tracer = BehaviorTracer(behavior, found) else { return }
+    let proven = tracer.findings.all.filter(\.isProven)
+    let traced = tracer.explanation?.cause
+    guard let cause = traced ?? tracer.findings.firstFault else { return }
     // A trace that was only converted to states has no failure against which to weigh its steps.
     let isFromChecker = behavior.failure != nil || behavior.states.contains { $0.action?.module != nil }
     if !isStrict, isFromChecker, behavior.isChecked, behavior.droppedStates == 0,
-      search.cause == nil,
+      traced == nil,
       proven.allSatisfy(\.isOftenHarmless), conformance?.refutationCount == conformance?.refutations.count
     {
-      return tolerate(proven, search)
+      return tolerate(proven, among: tracer.findings)
     }
-    if search.cause != nil { blame(cause, search) }
+    if let traced { blame(traced, among: tracer.findings) }
     // A violated property stays the subject of the report unless the replay has refuted a step.
     let isWhole = behavior.missingParts.isEmpty && behavior.origin != .excerpt
     guard let conformance, conformance.status == .violates || isWhole && found.violations.isEmpty else {
       return
     }
-    if case .refuted(let refutation) = cause.fault {
-      lead(with: refutation)
-    } else if let refutation = cause.refutation {
-      lead(with: refutation)
-    }
+    if let refutation = cause.refutation { lead(with: refutation) }
   }
 
   /// Puts a step in front, and adds it if the replay has no refutation for its line and rule.
@@ -147,9 +146,9 @@ extension Ruling {
   }
 
   /// Lists odd steps apart from the violations; their properties neither hold nor count as violated.
-  private mutating func tolerate(_ findings: [BehaviorFinding], _ search: BehaviorCause) {
-    let faults = Set(findings.map(\.fault))
-    frame.oddSteps[search.index.group] = search.unrelated(to: nil).map(search.index.wrongStep)
+  private mutating func tolerate(_ odd: [BehaviorFinding], among findings: BehaviorFindings) {
+    let faults = Set(odd.map(\.ground))
+    frame.oddSteps[findings.index.group] = findings.unrelated(to: nil).map(findings.index.wrongStep)
     raise(
       Objection(need: "harm from the steps that depart from it", coversSort: true),
       toViolations: { faults.contains(.violated($0.alone)) }, toSteps: { faults.contains(.refuted($0.alone)) }

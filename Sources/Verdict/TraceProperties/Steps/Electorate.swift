@@ -15,7 +15,10 @@ struct Electorate: Sendable {
   /// The servers that are shown or named, and no learners.
   private(set) var shown: [ServerID] = []
 
-  init(_ lookup: @escaping Lookup) { self.lookup = lookup }
+  init(among servers: [ServerID], _ lookup: @escaping Lookup) {
+    shown = servers
+    self.lookup = lookup
+  }
 
   init(_ record: TermRecord, _ symbols: TraceSymbols) {
     shown = record.coverage.named.union(record.servers).subtracting(record.coverage.learners).sorted()

@@ -68,6 +68,17 @@ package enum RuleFault: Hashable, Sendable {
   case commitsOutOfOrder(LogIndex, after: LogIndex)
   case appendsAfterSteppingDown(led: Term)
 
+  // Only the counted votes, the match indices and the configurations of a model's states show these.
+  /// `voteTerm` is nil if the voter has never voted for the candidate; `isKept` says that it was counted before the campaign.
+  case countsForeignVote(voter: ServerID, voteTerm: Term?, isKept: Bool)
+  /// More servers may have voted than the new leader has counted.
+  case countsFewVotes(Tally)
+  /// The leader has a match index for an entry that the follower lacks, which it may have kept from an earlier term.
+  case overstatesMatch(follower: ServerID, LogIndex, isKept: Bool)
+  case acknowledgesUnheld(LogIndex, leader: ServerID)
+  case acceptsFromOldLeader(LogPosition, leader: ServerID, ownTerm: Term)
+  case changesMembers(to: ConfigurationID, MembershipFault)
+
   /// The place of its rule in Raft's proof.
   package var ruleNumber: Int {
     switch self {
@@ -79,6 +90,8 @@ package enum RuleFault: Hashable, Sendable {
       4
     case .commitsAhead, .lowersCommit, .appliesAgain: 5
     case .commitsOldTerm, .fewCopies, .countsLaterTerm, .commitsOutOfOrder: 6
+    case .countsForeignVote, .countsFewVotes, .changesMembers: 3
+    case .overstatesMatch, .acknowledgesUnheld, .acceptsFromOldLeader: 6
     }
   }
 
@@ -108,6 +121,12 @@ package enum RuleFault: Hashable, Sendable {
     case .commitsOutOfOrder, .lowersCommit: .commitDoesNotFall
     case .appliesAgain: .appliedInOrder
     case .appendsAfterSteppingDown: .onlyLeaderAppends
+    case .countsForeignVote: .countedVotesArrived
+    case .countsFewVotes: .leaderHasVotes
+    case .overstatesMatch: .matchWasAcknowledged
+    case .acknowledgesUnheld: .acknowledgesOnlyVerified
+    case .acceptsFromOldLeader: .staleRequestIsRejected
+    case .changesMembers(_, let fault): fault.rule
     }
   }
 

@@ -85,7 +85,7 @@ struct ViewerReport {
   private mutating func add(_ account: BehaviorAccount) {
     let steps = account.steps.compactMap { account.words[$0] }.map { state in
       var step = item(
-        state.number == account.wrongStep?.state ? .wrongStep : .step, "\(state.number)",
+        state.number == account.markedState ? .wrongStep : .step, "\(state.number)",
         account.words.sentence(of: state), account.words.label(of: state) ?? "", line: state.position)
       step.group = account.group
       return step

@@ -123,7 +123,7 @@ struct BehaviorScreen {
     var words = account.words
     words.detail = detail ?? words.detail
     return section(
-      StepTable(words: words, states: states, marked: account.wrongStep?.state, location: location).write)
+      StepTable(words: words, states: states, marked: account.markedState, location: location).write)
   }
 
   /// Each violation with the states that prove it.
