@@ -14,13 +14,13 @@ extension FaultyStep {
     case .votesTwice: "Check how the RequestVote handler tests votedFor, and what clears it."
     case .votesForStaleLog: "Check that the RequestVote handler compares last terms, then lengths."
     case .winsWithStaleLog: "Check the handlers of RequestVote and its reply, and record every vote."
-    case .fewVotes: "Check which votes the handler of RequestVote replies counts."
+    case .fewVotes: "Check which votes a candidate counts, and that a new election resets them."
     case .followerLeads: "Check that the code which sends AppendEntries tests the role again."
     case .keepsOffice: "Check that each handler steps down when it adopts a higher term."
     case .removesAsLeader, .createsInOtherTerm: "Check which handlers change the log of a leader."
     case .keepsConflict: "Check that AppendEntries compares prevLogTerm, and deletes conflicts."
     case .storesForeignEntry: "Check that AppendEntries rejects an old term, and where it puts entries."
-    case .acceptsAfterVote, .countsLaterTerm: "Check that the AppendEntries handler rejects an earlier term."
+    case .acceptsAfterVote, .countsLaterTerm, .followsEarlierLeader: "Check that the AppendEntries handler rejects an earlier term."
     case .storesOtherCommand: "Check where AppendEntries puts the entries of a repeated request."
     case .removesEntry where seemsRestarted:
       "Check that the log is saved before each reply, and loaded at a start."
@@ -31,6 +31,8 @@ extension FaultyStep {
     case .removesEntry:
       "Check that the AppendEntries handler truncates only at a conflict. If the server restarted here, check that it saves its log."
     case .forgetsEntry, .lacksEntry: "Check that the log is saved before each reply, and loaded at a start."
+    case .commitsAhead(_, leadersTerm: _?):
+      "Check that AppendEntries compares prevLogTerm, deletes conflicts, and commits no further than the end of an accepted request."
     case .commitsAhead: "Check how AppendEntries bounds commitIndex, and that it deletes conflicts."
     case .commitsOldTerm: "Check that the leader tests the entry's term before it sets commitIndex."
     case .fewCopies:

@@ -130,6 +130,11 @@ private struct FaultWords {
         leader.map { "Its leader \(name($0)) had the same entry." }
           ?? "No leader that lacks this entry was shown."
       )
+    case .followsEarlierLeader(let own, let leader, let led):
+      (
+        "replaced \(entry(own)) with entries of \(name(leader)), the leader of term \(led)",
+        "It was already in term \(term), in which no leader with those entries is shown."
+      )
     case .forgetsEntry(let own) where losesOwnCommit:
       (
         "lost entry \(faulty?.indices?.lowerBound ?? own.index) when it restarted",

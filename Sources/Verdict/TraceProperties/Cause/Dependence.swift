@@ -96,9 +96,11 @@ struct Dependence {
   /// Whether a step between the two votes of the violation has lost the first.
   private func losesVote(_ step: FaultyStep, of term: Term) -> Bool {
     let lines = violation.witnesses.map(\.position).filter { $0.file == step.step.position.file }
-    let isBetween = lines.contains { $0 < step.step.position } && lines.contains { step.step.position < $0 }
+    let line = step.step.position
+    let isBetween = lines.contains { $0 < line } && lines.contains { line <= $0 }
     switch step.fault {
-    case .forgetsVote: return isBetween && step.term == term
+    case .forgetsVote(_, let inRestart):
+      return isBetween && step.term == term && (inRestart || !lines.contains(line))
     case .lowersTerm(let had, let lower, _): return isBetween && (lower...had).contains(term)
     default: return false
     }
@@ -114,7 +116,7 @@ struct Dependence {
       return isDisputed || mayBeCounted(step)
     case .acceptsAfterVote: return mayBeCounted(step)
     case _ where step.term > horizon: return false
-    case .removesEntry, .forgetsEntry, .lacksEntry, .removesAsLeader:
+    case .removesEntry, .followsEarlierLeader, .forgetsEntry, .lacksEntry, .removesAsLeader:
       guard isAboutCommits else { return step.fault.rule == .leaderKeepsLog }
       guard hadEntry(at: step.place.previous) != false else { return false }
       guard let usurper = loss?.usurper, step.term <= usurper.term else {

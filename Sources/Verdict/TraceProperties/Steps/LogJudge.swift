@@ -60,6 +60,14 @@ struct LogJudge {
     if case .acknowledged? = origin?.statement, step.after.deed != .truncates {
       return step.wrong(.lacksEntry(first), shown, because: [origin], indices: indices)
     }
+    if let former = earlierLeader(replacing: removed) {
+      let fault = RuleFault.followsEarlierLeader(removed, leader: former.server, led: former.term)
+      let arrival = judge.record.places(of: step.server, in: step.before.term).first.map {
+        judge.record.witness(.inTerm(step.before.term), at: $0)
+      }
+      return step.wrong(
+        fault, shown, because: [origin, arrival] + lines(of: former, at: new.reach), indices: indices)
+    }
     let office = offices.last { $0?.server != step.server } ?? nil
     return step.wrong(
       .removesEntry(removed, leader: office?.server), shown,
@@ -105,6 +113,15 @@ struct LogJudge {
     return step.wrong(
       .storesForeignEntry(foreign, leader: office?.server), judge.record.logWitness(at: step.place),
       because: lines(of: office, at: foreign.index) + [arrival], indices: first...last)
+  }
+
+  /// The leader of a term before the server's own, whose entries take the place of a removed one.
+  private func earlierLeader(replacing removed: LogPosition) -> TermRecord.Office? {
+    guard restart == nil, !step.seemsRestarted, let last = new.last, last.index >= removed.index,
+      last.term < step.terms.lowerBound, old.holds(last) == false,
+      let office = judge.record.offices(in: last.term...last.term).sole, office.server != step.server
+    else { return nil }
+    return judge.leader(of: office).holds(last) == true ? office : nil
   }
 
   private var staysInOffice: Bool {

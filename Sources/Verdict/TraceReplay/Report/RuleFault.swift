@@ -46,6 +46,8 @@ package enum RuleFault: Hashable, Sendable {
   /// `isInterrupted` says that the request had arrived before the vote.
   case acceptsAfterVote(LogIndex, requestTerm: Term, isInterrupted: Bool)
   case removesEntry(LogPosition, leader: ServerID?)
+  /// The entries that replace this one are those of `leader`, who led a term that the server had left.
+  case followsEarlierLeader(LogPosition, leader: ServerID, led: Term)
   case forgetsEntry(LogPosition)
   /// No line shows how an acknowledged entry was lost, or that it was ever stored.
   case lacksEntry(LogIndex)
@@ -86,7 +88,7 @@ package enum RuleFault: Hashable, Sendable {
     case .votesForStaleLog, .winsWithStaleLog: 2
     case .fewVotes, .followerLeads, .keepsOffice, .disjointQuorums: 3
     case .removesAsLeader, .createsInOtherTerm, .keepsConflict, .storesForeignEntry, .storesOtherCommand,
-      .acceptsAfterVote, .removesEntry, .forgetsEntry, .lacksEntry, .appendsAfterSteppingDown:
+      .acceptsAfterVote, .removesEntry, .followsEarlierLeader, .forgetsEntry, .lacksEntry, .appendsAfterSteppingDown:
       4
     case .commitsAhead, .lowersCommit, .appliesAgain: 5
     case .commitsOldTerm, .fewCopies, .countsLaterTerm, .commitsOutOfOrder: 6
@@ -110,7 +112,7 @@ package enum RuleFault: Hashable, Sendable {
     case .keepsConflict: .acceptNeedsPrevious
     case .storesForeignEntry(_, let leader): leader == nil ? .onlyLeaderAppends : .entriesWereSent
     case .storesOtherCommand: .logAfterAccept
-    case .acceptsAfterVote: .staleRequestIsRejected
+    case .acceptsAfterVote, .followsEarlierLeader: .staleRequestIsRejected
     case .removesEntry: .truncateOnlyOnConflict
     case .forgetsEntry: .restartKeepsLog
     case .lacksEntry: .acknowledgedEntryIsKept
@@ -136,7 +138,7 @@ package enum RuleFault: Hashable, Sendable {
   package var bearsOnVerdict: Bool {
     switch self {
     case .votesForStaleLog, .winsWithStaleLog, .fewVotes, .keepsOffice, .keepsConflict, .storesForeignEntry,
-      .removesEntry, .forgetsEntry, .forgetsVote(_, inRestart: true), .commitsAhead, .commitsOldTerm,
+      .removesEntry, .followsEarlierLeader, .forgetsEntry, .forgetsVote(_, inRestart: true), .commitsAhead, .commitsOldTerm,
       .fewCopies,
       .countsLaterTerm, .followerLeads, .lowersCommit:
       true
