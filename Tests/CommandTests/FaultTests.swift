@@ -19,6 +19,20 @@ struct FaultTests {
     #expect(report.contains(" > \(line) "), "\(report)")
   }
 
+  @Test func aStateBeforeTheRequestDoesNotDisproveAnAcknowledgement() throws {
+    let report = try run("check --every-step *", in: "conflict-precedes-the-request")
+    #expect(!report.hasPrefix("VIOLATES") && !report.contains("committed an entry"), "\(report)")
+  }
+
+  @Test(arguments: [
+    ("deposed-leader-is-obeyed", "c replaced entries with those of an earlier term's leader"),
+    ("restart-lowers-the-term", "b forgot its term when it restarted"),
+  ])
+  func theHeadlinePointsToTheFaultyHandler(folder: String, headline: String) throws {
+    let report = try run("check --every-step *", in: folder)
+    #expect(report.hasPrefix("VIOLATES") && report.contains("– \(headline)"), "\(report)")
+  }
+
   @Test func aLeaderThatMayBeMisledIsNotSingledOut() throws {
     let report = try run("check *", in: "leader-may-be-misled")
     #expect(report.hasPrefix("VIOLATES LeaderCompleteness – an entry was probably committed"), "\(report)")

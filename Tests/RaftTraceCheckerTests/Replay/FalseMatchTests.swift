@@ -102,6 +102,13 @@ struct FalseMatchTests {
       try refutations(Self.beginning + Self.heartbeat(rpc: 1) + Self.creation + copy + Self.commit).isEmpty)
   }
 
+  @Test(arguments: ["a", "c"], [1, 2])
+  func `A copy excuses it although the leader's receipt has no line`(holder: String, missing: Int) throws {
+    let copy = Self.exchange(with: holder, sendsEntry: true, rpc: 2).dropLast(missing)
+    #expect(
+      try refutations(Self.beginning + Self.creation + Self.heartbeat(rpc: 1) + copy + Self.commit).isEmpty)
+  }
+
   @Test func `A follower that is declared to report its last index is not blamed`() throws {
     let lines = Self.beginning + Self.creation + Self.heartbeat(rpc: 1) + Self.commit
     let rules = try refutations(lines, declaring: "acknowledgesLastIndex").map(\.firstRule)

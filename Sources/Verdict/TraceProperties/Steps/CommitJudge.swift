@@ -236,12 +236,26 @@ struct CommitJudge {
     let isAcknowledged = judge.record.hasReply(
       of: server, to: step.server, in: entry.term, reaching: entry.index)
     // A server's own log outranks what it has told its leader.
-    let isDisproved = isAcknowledged && keepsOtherEntry(than: entry, server)
+    let isDisproved = isAcknowledged && outlastsCommit(withOtherEntryThan: entry, server)
     if server == step.server || isAcknowledged && !isDisproved { return (.stored(in: entry.term), nil) }
     guard judge.assumes(.writing), let history = judge.record.histories(of: server).sole,
       let last = judge.record.lastPlace(inHistory: history, before: entry.term.next)
     else { return (.unknown, nil) }
     return absence(of: entry, after: last)
+  }
+
+  /// Whether a line states another entry at that index after this step, or when the server leaves the entry's term.
+  ///
+  /// An earlier line may precede the request that replaced it.
+  private func outlastsCommit(withOtherEntryThan entry: LogPosition, _ server: ServerID) -> Bool {
+    let stay = judge.record.places(of: server, in: entry.term).suffix(RecordJudge.lookaround)
+    let later =
+      stay.filter { step.isOutlasted(by: $0) } + stay.last.flatMap(judge.record.place(after:)).asList
+    return later.contains { place in
+      let log = judge.log(at: place)
+      let isStated = judge.record[place].statesLog && !judge.record[place].isRestart
+      return isStated && log.term(at: entry.index) ?? entry.term < entry.term
+    }
   }
 
   /// Whether a server has had another entry at that index in an entry's term.

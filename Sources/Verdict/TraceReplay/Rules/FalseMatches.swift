@@ -14,6 +14,7 @@ extension Step {
     guard !isDecidedByRequests, keepsPromises, !has(.acknowledgesLastIndex) else { return }
     if let message = event.message, let term = message.term.value { followMatches(in: message, of: term) }
     guard !group.matches.isEmpty else { return }
+    noteCopy()
     if let term = process.termOfOpenClaim { confirmClaims(of: term) }
     if let term = process.termOfOpenExcess { confirmExcesses(of: term) }
     noteCommitOnMatches()
@@ -28,6 +29,15 @@ extension Step {
     guard event.kind.name == .messageSent, message.source == event.server else { return }
     if isAcknowledgement { noteSentMatch(message, in: term) }
     if message.body.isReplication { noteRequest(message, in: term) }
+  }
+
+  private func noteCopy() {
+    var last = LogEntry(index: state.lastLogIndex.value ?? .zero, term: state.lastLogTerm)
+    if case .entriesAppended(let batch) = event.kind, let entry = batch.entries.last { last = entry }
+    guard let term = last.term.value, let stored = group.matches[term]?[event.server].stored,
+      last.index > stored
+    else { return }
+    group.matches[term]?[event.server].stored = last.index
   }
 
   private func noteSentMatch(_ response: Message, in term: Term) {

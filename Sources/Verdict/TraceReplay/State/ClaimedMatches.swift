@@ -27,7 +27,11 @@ struct ClaimedMatches {
     let follower: ServerID
     /// The highest index that the follower's lines show it to match.
     var verified = LogIndex.zero
+    /// The highest index of this term that its appends and states show.
+    var stored = LogIndex.zero
     var claims: [Claim] = []
+    var hasOwnLines: Bool { copied > .zero || !claims.isEmpty }
+    var copied: LogIndex { max(verified, stored) }
 
     /// By the leader's lines: the highest index that it has sent, and the highest acknowledgement that has arrived.
     var sent: LogIndex?
@@ -73,7 +77,8 @@ struct ClaimedMatches {
       let counted = (commit.links ?? links).filter { $0.received >= commit.index }
       let unfounded = counted.compactMap { finding(against: $0, counting: commit, in: group) }
       let supporters = counted.map(\.follower) + [commit.line.server]
-      let holders = supporters.filter { server in !unfounded.contains { $0.refutation.server == server } }
+      let honest = supporters.filter { server in !unfounded.contains { $0.refutation.server == server } }
+      let holders = honest + links.filter { hasCopy($0, at: commit) }.map(\.follower)
       let voters = configurations(at: commit, in: group, replay)
       let seemsQuorum = QuorumCount(in: voters, by: supporters.contains) == .reached
       let isQuorum = QuorumCount(in: voters, by: holders.contains) == .reached
@@ -82,6 +87,14 @@ struct ClaimedMatches {
       found += unfounded.filter { !blamed.contains($0.refutation.server) }
     }
     return found
+  }
+
+  /// Whether a follower's own lines show the entry in time; the leader's receipt of that may lack a line, or have a late one.
+  ///
+  /// A copy is late only if the commit's line comes between two lines of the follower.
+  private func hasCopy(_ link: Link, at commit: Commit) -> Bool {
+    let earlier = commit.links?.first { $0.follower == link.follower && $0.hasOwnLines }
+    return (earlier ?? link).copied >= commit.index
   }
 
   /// - Parameter counted: the follower's link at the commit.
