@@ -230,7 +230,7 @@ let package = Package(
     // The examples of the DocC guide may use only what another package can.
     tests("LibraryGuideTests", rendering + ["TraceRendering", "RaftTraceTestSupport"], packageAccess: false),
     tests("GraphvizLayoutTests", [.target(name: "GraphvizLayout", condition: graphviz)]),
-    tests("ExplorerServerTests", ["ExplorerServer", "RaftTraceTestSupport"]),
+    tests("ExplorerServerTests", checker + ["ExplorerServer", "RaftTraceTestSupport"]),
     // The command tests only run the program, which `swift test` and the Makefile build with them.
     tests("CommandTests", ["RaftTraceTestSupport"]),
   ] + quickRunner,

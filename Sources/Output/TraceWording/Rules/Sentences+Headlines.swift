@@ -25,6 +25,7 @@ extension Sentences {
     case .winsWithStaleLog: "was elected with a log that no quorum may vote for"
     case .keepsOffice: "did not step down when it saw a higher term"
     case .storesForeignEntry(_, leader: _?): "stored an entry that its leader did not have"
+    case .storesForeignEntry(_, leader: nil): "changed its log in a term without a leader"
     case .followsEarlierLeader: "replaced entries with those of an earlier term's leader"
     case .forgetsEntry: "lost entries when it restarted"
     case .lacksEntry: "lacked an entry that it had acknowledged"

@@ -12,7 +12,7 @@ extension FaultyStep {
       "Check that the vote is saved before each reply, and loaded at a start."
     case .forgetsVote: "Check that votedFor is cleared only for a higher term, and is saved."
     case .votesTwice: "Check how the RequestVote handler tests votedFor, and what clears it."
-    case .votesForStaleLog: "Check that the RequestVote handler compares last terms, then lengths."
+    case .votesForStaleLog: "Check that the RequestVote handler compares last terms, then indices."
     case .winsWithStaleLog: "Check the handlers of RequestVote and its reply, and record every vote."
     case .fewVotes: "Check which votes a candidate counts, and that a new election resets them."
     case .followerLeads: "Check that the code which sends AppendEntries tests the role again."
@@ -20,7 +20,8 @@ extension FaultyStep {
     case .removesAsLeader, .createsInOtherTerm: "Check which handlers change the log of a leader."
     case .keepsConflict: "Check that AppendEntries compares prevLogTerm, and deletes conflicts."
     case .storesForeignEntry: "Check that AppendEntries rejects an old term, and where it puts entries."
-    case .acceptsAfterVote, .countsLaterTerm, .followsEarlierLeader: "Check that the AppendEntries handler rejects an earlier term."
+    case .acceptsAfterVote, .countsLaterTerm, .followsEarlierLeader:
+      "Check that the AppendEntries handler rejects an earlier term."
     case .storesOtherCommand: "Check where AppendEntries puts the entries of a repeated request."
     case .removesEntry where seemsRestarted:
       "Check that the log is saved before each reply, and loaded at a start."

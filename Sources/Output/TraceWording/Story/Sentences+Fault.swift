@@ -30,7 +30,7 @@ extension Sentences {
   }
 
   private func explanation(of faulty: FaultyStep, isCertain: Bool) -> RuleSentences {
-    let ownDeed = faulty.seemsRestarted ? nil : deed(of: faulty.fault, in: faulty.term)
+    let ownDeed = deed(of: faulty.fault, in: faulty.term)
     let subject = name(faulty.step.server) + (isCertain ? "" : " probably")
     let rule = ReplayRule(of: faulty.rule)
     return RuleSentences(
