@@ -29,7 +29,8 @@ package struct PictureHeading: Sendable {
       let reason = story.cause.map { ($0.isCertain ? "" : "Probable cause: ") + $0.text.firstSentence }
       let isSuspected = verdict == .inconclusive && story.told != nil && story.blamed == nil
       self.init(
-        title: isSuspected ? outcome : story.headline, sentence: reason ?? story.failures.first?.sentence)
+        title: isSuspected ? outcome : story.headline,
+        sentence: story.harm ?? reason ?? story.failures.first?.sentence)
       if let deviation = story.blamed, story.failures.isEmpty {
         let says = words.sentences.explanation(of: deviation)
         self.init(title: says.headline, sentence: says.cause?.firstSentence)

@@ -120,6 +120,9 @@ struct ViewerFinding {
   ) {
     self.init(violation, sentences)
     headline = report.sentence
+    if let harm = report.story?.harm, let rule = report.story?.rule {
+      details = details.filter { $0.label != "Rule:" } + [("Rule:", rule), ("Damage:", harm)]
+    }
     if let cause = report.story?.cause {
       details = [(cause.label, cause.text)] + details.filter { $0.label != "Cause:" }
     }
