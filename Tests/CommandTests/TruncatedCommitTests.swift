@@ -16,7 +16,9 @@ struct TruncatedCommitTests {
       last: 2)
   }
 
-  /// a has two entries of term 1. It must reject line 2, so only entry 1 is verified when it commits both at line 4.
+  /// a has two entries of term 1.
+  ///
+  /// It must reject line 2, so only entry 1 is verified when it commits both at line 4.
   private static let lines = [
     line("start", "", commit: 0, last: 2, term: 1), request(after: 2, of: 2), request(after: 1, of: 1),
     line("committed", #","index":2"#, commit: 2, last: 2),

@@ -8,7 +8,9 @@ import TraceFormat
 
 @Suite("Neither an excerpt nor its search grows with the correct part of a run")
 struct LongRunTests {
-  /// Correct terms on three servers. Then a server loses a committed entry in a restart, and elects one that lacks it.
+  /// Correct terms on three servers.
+  ///
+  /// Then a server loses a committed entry in a restart, and elects one that lacks it.
   private struct Run {
     private(set) var lines: [String] = []
     private let showsMessages: Bool

@@ -46,7 +46,9 @@ struct TracedCauseTests {
       ("stale-vote", 20, "Probable cause: b voted for c, which lacked entry 1"),
       ("own-term", 23, "Probable cause: c voted for a"),
       ("ack-unstored", 16, "Probable cause: b did not store entry 1"),
-      ("innocent-voter", 27, "Probable cause: c truncated its log from index 1 while it was leader in term 2"),
+      (
+        "innocent-voter", 27, "Probable cause: c truncated its log from index 1 while it was leader in term 2"
+      ),
       ("bare-restart", 21, "Probable cause: b voted for c"),
       ("bare-restart-incomplete", 18, "Probable cause: b lost entry 1 when it restarted"),
       ("restart-kept-log", 22, "Probable cause: b voted for c"),

@@ -197,7 +197,8 @@ public struct MinimizationText {
     }
     let list = section { excerpt.write(with: StoryList(rows: frame.rows, symbols: context.symbols), to: &$0) }
     let inOrder = [frame.heading, list, conclusion]
-    let fitsScreen = TextPage(width: options.width, joining: [result] + inOrder).height <= options.heightMaximum
+    let fitsScreen =
+      TextPage(width: options.width, joining: [result] + inOrder).height <= options.heightMaximum
     guard !fitsScreen else { return inOrder + ending }
     var steps = section { $0.paragraph("The steps that are left:", .heading) }
     steps.append(list)

@@ -37,7 +37,8 @@ extension StatisticsSentences {
     case .refutation(let refutation): return sentences.explanation(of: refutation)
     case .violation(let violation):
       var words = sentences.explanation(of: violation)
-      let opening = story.sharedBlame == nil ? loss(before: violation, in: story) : sentences.headlineOfSharedBlame
+      let opening =
+        story.sharedBlame == nil ? loss(before: violation, in: story) : sentences.headlineOfSharedBlame
       words.headline = opening ?? words.headline
       return words
     }

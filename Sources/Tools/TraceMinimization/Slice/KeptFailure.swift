@@ -35,7 +35,9 @@ struct KeptFailure {
     let gravest = keepsDamage ? own.story.firstDamage(in: report) : nil
     damage = gravest.flatMap(ViolationTarget.init(about:))
     let told = [own.story.subject.violation, gravest?.violation]
-    let endOfChain = chainedFault?.damage.flatMap { told.contains($0) ? nil : ViolationStory.Subject.violation($0) }
+    let endOfChain = chainedFault?.damage.flatMap {
+      told.contains($0) ? nil : ViolationStory.Subject.violation($0)
+    }
     damageStories = (gravest.asList + endOfChain.asList).compactMap { ViolationStory(report, nil, about: $0) }
       .map { KeptStory($0, of: nil, trace) }
     keptRules = KeptRules(report)

@@ -8,7 +8,8 @@ extension CheckReport {
     guard let first = conformance?.refutations.first, leadingLayer != .facts || violations.isEmpty else {
       return nil
     }
-    guard leadingLayer == nil, conformance?.checkedMessages ?? 0 > 0, let line = violations.first?.firstUnexplained,
+    guard leadingLayer == nil, conformance?.checkedMessages ?? 0 > 0,
+      let line = violations.first?.firstUnexplained,
       line.file == first.position.file
     else { return first }
     return line < first.position ? nil : first

@@ -88,7 +88,8 @@ package enum RuleFault: Hashable, Sendable {
     case .votesForStaleLog, .winsWithStaleLog: 2
     case .fewVotes, .followerLeads, .keepsOffice, .disjointQuorums: 3
     case .removesAsLeader, .createsInOtherTerm, .keepsConflict, .storesForeignEntry, .storesOtherCommand,
-      .acceptsAfterVote, .removesEntry, .followsEarlierLeader, .forgetsEntry, .lacksEntry, .appendsAfterSteppingDown:
+      .acceptsAfterVote, .removesEntry, .followsEarlierLeader, .forgetsEntry, .lacksEntry,
+      .appendsAfterSteppingDown:
       4
     case .commitsAhead, .lowersCommit, .appliesAgain: 5
     case .commitsOldTerm, .fewCopies, .countsLaterTerm, .commitsOutOfOrder: 6
@@ -138,7 +139,8 @@ package enum RuleFault: Hashable, Sendable {
   package var bearsOnVerdict: Bool {
     switch self {
     case .votesForStaleLog, .winsWithStaleLog, .fewVotes, .keepsOffice, .keepsConflict, .storesForeignEntry,
-      .removesEntry, .followsEarlierLeader, .forgetsEntry, .forgetsVote(_, inRestart: true), .commitsAhead, .commitsOldTerm,
+      .removesEntry, .followsEarlierLeader, .forgetsEntry, .forgetsVote(_, inRestart: true), .commitsAhead,
+      .commitsOldTerm,
       .fewCopies,
       .countsLaterTerm, .followerLeads, .lowersCommit:
       true
