@@ -31,7 +31,7 @@ struct PictureOptionsTests {
     let sandbox = try Sandbox()
     let command = "raft-trace render --view \(view) --output-format svg -o - \(Self.logs)"
     let plain = try sandbox.run(command).output
-    #expect(plain.contains("were both elected") && !plain.contains(/\s--[a-z]/))
+    #expect(plain.contains("term 2 had two leaders") && !plain.contains(/\s--[a-z]/))
     let titled = try sandbox.run("\(command) --title 'Incident <7>'").output
     #expect(titled.contains(">Incident &lt;7&gt;<") && !titled.contains("Violates ElectionSafety:"))
     let bare = try sandbox.run("\(command) --title ''")

@@ -69,6 +69,7 @@ struct BrokenRule {
     case (.senderIsLeader, _, _, .sent(let message)) where message.body.type == .installSnapshotRequest:
       "\(n) sent a snapshot although it was not the leader"
     case (.entriesWereSent, _, _, _) where followsSnapshot: "\(n) kept conflicting entries behind a snapshot"
+    case (.restartKeepsVote, _, .server(_?)?, .votedForIs): "\(n) had a different vote after a restart"
     case (.restartKeepsVote, _, .server(_?)?, _): "\(n) restarted with a different vote"
     case (.restartKeepsLog, .index(let had)?, .index(let last)?, _):
       last < had

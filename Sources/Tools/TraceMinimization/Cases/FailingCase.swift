@@ -38,6 +38,11 @@ package struct FailingCase {
     let restsOnLog = namesEntry || !setting.given.runs.isEmpty
     let assumesLog = setting.given.assumesLogEnd || restsOnLog && !record.showsLog
     let assumesInput = setting.inputs.contains(where: \.isInferred)
-    isCertain = story.told.blame == .wrong && !assumesTally && !assumesLog && !assumesInput
+    // Other steps may lie between a restart and a line that is not the first to show its result.
+    let skipsSteps = setting.inputs.last?.isRestart == true && record.restartPlace == nil
+    // No line shows the indices that a candidate has kept from an earlier office.
+    let takesOffice = setting.given.known.state.ledTerm == nil && record.miss?.follower != nil
+    let assumesValue = assumesTally || assumesLog || assumesInput || takesOffice
+    isCertain = story.told.blame == .wrong && !assumesValue && !skipsSteps
   }
 }

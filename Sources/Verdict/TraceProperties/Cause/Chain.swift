@@ -34,7 +34,7 @@ struct Chain {
   }
 
   func includes(_ step: Refutation) -> Bool {
-    step.group == damage.group && step.position == line || refinesCause(step)
+    step.group == damage.group && (step.position == line || showsCause(step)) || refinesCause(step)
   }
 
   /// Whether the chain has a better claim to be the cause than a finding at another line.
@@ -48,16 +48,30 @@ struct Chain {
       let followsDamage = damage.witnesses.allSatisfy { order.isLater(other, than: $0.position) }
       return isProven || cause.isShown || followsDamage
     }
+    // A configuration outlasts its term, so the record cannot tell that a wrong one was harmless.
+    guard ![.changeIsOneStep, .changeWaitsForCommit, .changeNeedsOwnCommit].contains(rule) else {
+      return false
+    }
     let isRepeated = rule == link?.firstRule ?? cause.rule
     let isHarmless = judgedLines.contains(other)
     return isHarmless && (isProven || isRepeated) || isRepeated && link != nil
+  }
+
+  /// Whether a finding is about the state that ends the step of the cause, as after a reply or a bare start.
+  private func showsCause(_ step: Refutation) -> Bool {
+    guard step.server == cause.step.server, order.isLater(step.position, than: line) else { return false }
+    let next = record.place(after: cause.place).map { record[$0].position }
+    let followsDirectly = next.map { !order.isLater(step.position, than: $0) } ?? true
+    return followsDirectly && (step.firstRule == cause.rule || cause.fault.isInRestart)
   }
 
   /// Whether a rule about messages or disks is broken in the term of the cause, and before it.
   ///
   /// A commit without a quorum may thus turn out to be a follower's false acknowledgement.
   private func refinesCause(_ step: Refutation) -> Bool {
-    guard step.group == damage.group, !step.isSymptom, !judgedLines.contains(step.position) else {
+    // Each leader of a contested term is on the chain.
+    let isRival = cause.rule == .leaderHasVotes && step.firstRule == .leaderHasVotes
+    guard step.group == damage.group, !step.isSymptom, isRival || !judgedLines.contains(step.position) else {
       return false
     }
     return !order.isLater(step.position, than: line)

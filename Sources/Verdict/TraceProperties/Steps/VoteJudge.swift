@@ -38,9 +38,12 @@ struct VoteJudge {
     guard !step.after.isRestart, judge.isOfItsTerm(voteIn: step.after) else { return false }
     let first = judge.record.vote(of: step.server, for: candidate, in: step.after.term)
     // A state may show the vote just before the line of the decision.
-    return first == step.place
-      || first == step.previous && step.after.deed == .votes && step.before.deed == .shows
+    let isShownEarly = step.after.deed == .votes && step.before.deed == .shows
+    return first == step.place || first == step.previous && (isShownEarly || followsReply)
   }
+
+  /// Whether this is the first state after the reply that gave the vote; the reply itself shows no log.
+  private var followsReply: Bool { step.after.followsVoteReply(step.before) }
 
   /// The voter's last entry; a printed state may show the vote together with later changes of the log.
   private var ownLog: LogPosition? {
@@ -50,15 +53,17 @@ struct VoteJudge {
     }
     let later = last(at: step.place)
     if step.after.deed == .votes { return later }
-    guard let earlier = last(at: step.previous) else { return nil }
-    if earlier == later { return judge.assumes(.writing) ? earlier : nil }
+    let before = followsReply ? step.previous.previous : step.previous
+    guard let earlier = before.flatMap(last) else { return nil }
+    let hasEachState = judge.assumes(.writing) || followsReply && judge.record.kinds.declaresEveryLine
+    if earlier == later { return hasEachState ? earlier : nil }
     return step.trustsAbsence && judge.excludes(.joinsSteps) ? later.map { min($0, earlier) } : nil
   }
 
   /// Whether the line shows a vote at the time of its decision, and not the server's leader or a late reply.
   private func isDecision(for candidate: ServerID, _ offered: LogPosition) -> Bool {
     if step.after.deed == .sendsVote { return judge.assumes(.inference) }
-    if step.after.deed == .votes || step.excludesNamingLeader { return true }
+    if step.after.deed == .votes || followsReply || step.excludesNamingLeader { return true }
     let term = step.after.term
     guard let office = judge.record.office(of: candidate, in: term) else { return true }
     return step.precedes(office.election)

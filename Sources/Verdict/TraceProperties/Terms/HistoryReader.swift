@@ -63,6 +63,7 @@ struct HistoryReader {
     guard let latest = history.states.indices.last, state.hasValues(of: history.states[latest]) else {
       return false
     }
+    if state.followsVoteReply(history.states[latest]) { return false }
     switch state.deed {
     case .starts, .skips, .sendsAcknowledgement: return false
     case .votes: return history.states[latest].deed == .votes

@@ -29,7 +29,7 @@ struct RecordedKinds: Sendable {
   /// The rank of the last line before the first gap.
   private(set) var firstGap: UInt64?
   private var declaresEveryEvent = true
-  private var declaresEveryLine = true
+  private(set) var declaresEveryLine = true
   private(set) var isFromPrints = false
   private var hasOwnVoteLines = false
   private var latestRank: UInt64 = 0

@@ -95,6 +95,10 @@ struct RecordedState: Sendable {
   var isVoteWithheld: Bool { withheldVote.isKnown }
   var printedVote: Observed<ServerID?> { withheldVote.or(vote) }
 
+  func followsVoteReply(_ before: RecordedState) -> Bool {
+    before.deed == .sendsVote && deed == .shows && statesLog && term == before.term
+  }
+
   func hasValues(of other: RecordedState) -> Bool {
     hasStanding(of: other) && commitIndex == other.commitIndex && showsCommit == other.showsCommit
       && log == other.log
