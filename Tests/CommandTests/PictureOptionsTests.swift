@@ -36,7 +36,7 @@ struct PictureOptionsTests {
     #expect(titled.contains(">Incident &lt;7&gt;<") && !titled.contains("Violates ElectionSafety:"))
     let bare = try sandbox.run("\(command) --title ''")
     #expect(bare.status == 0 && bare.output.contains(">n3<"))
-    for words in ["were both elected", "Raft §", "Not all"] {
+    for words in ["term 2 had two leaders", "Raft §", "Not all"] {
       #expect(!bare.output.contains(words), "\(words)")
     }
   }

@@ -26,6 +26,9 @@ extension CheckReport {
     }
     if let link {
       conformance?.lead(with: link.alone)
+      // Scripts take the first of the list for the first wrong line.
+      if keptName != nil, let firstStep { conformance?.lead(with: firstStep) }
+      harmfulStep = link.alone
       leadingLayer = .conformance
       return
     }

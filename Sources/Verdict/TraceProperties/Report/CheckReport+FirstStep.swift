@@ -5,6 +5,7 @@ extension CheckReport {
   ///
   /// Messages show only some steps, so a property may find an earlier wrong step than the replay does.
   package var leadingRefutation: Refutation? {
+    if let harmfulStep, conformance?.refutations.contains(harmfulStep) == true { return harmfulStep }
     guard let first = conformance?.refutations.first, leadingLayer != .facts || violations.isEmpty else {
       return nil
     }

@@ -70,6 +70,8 @@ public struct CheckReport: Sendable {
   package internal(set) var faultySteps: [FaultyStep] = []
   /// The layer whose first finding has the cause of the damage; nil if the earlier line comes first.
   var leadingLayer: CheckLayer?
+  /// The finding of the replay with which the chain to the damage begins.
+  @Indirect var harmfulStep: Refutation?
   /// The word after VIOLATES, if its finding has left the first place to a cause; scripts read that word.
   package internal(set) var keptName: String?
   /// Whether a commit was compared with the lines of another server.
