@@ -51,7 +51,7 @@ struct LogJudge {
       $0.map { leader(of: $0) }
     }
     let support = LeadersEntries.judge(removingFrom: removed, leaders: leaders)
-    let takesOffice = step.before.leads && !hasLed
+    let takesOffice = step.after.leads && !hasLed && step.after.statesLog
     let hasEachState = judge.assumes(.writing) || takesOffice && judge.record.kinds.declaresEveryLine
     guard support == .contradicted, hasEachState else { return .init(support) }
     let commit = dependentCommit(from: first)
