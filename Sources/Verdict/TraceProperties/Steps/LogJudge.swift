@@ -11,21 +11,13 @@ struct LogJudge {
   /// The first state since which the log was not shown, if that is a restart.
   private let restart: Place?
   private let removed: LogPosition?
-  /// Whether the server led before the step; a request that is sent on taking office belongs to that step.
-  private let hasLed: Bool
   private var judge: RecordJudge { step.judge }
 
   init(_ step: RecordedStep) {
     self.step = step
     let followsBareStart = step.before.isRestart && !step.before.statesLog && step.after.deed == .shows
     restart = step.after.isRestart ? step.place : followsBareStart ? step.previous : nil
-    let earlier = step.previous.previous.map { step.judge.record[$0] }
-    let followsRequest =
-      step.before.deed == .sendsAsLeader && step.after.deed == .shows && step.after.statesLog
-    let takesOffice = followsRequest && earlier?.role == .candidate && earlier?.statesLog == true
-    let skipsLine = followsBareStart || takesOffice
-    hasLed = step.before.leads && !takesOffice
-    old = step.judge.log(at: skipsLine ? step.previous.previous ?? step.previous : step.previous)
+    old = step.judge.log(at: followsBareStart ? step.previous.previous ?? step.previous : step.previous)
     new = step.judge.log(at: step.place)
     removed = old.firstEntry(missingFrom: new)
   }
@@ -47,13 +39,11 @@ struct LogJudge {
     // What a start recovers is no leader's doing.
     var offices = step.after.isRestart ? [] : step.offices(in: step.terms)
     if step.seemsRestarted { offices.removeAll { $0 == nil } }
-    let leaders = offices.filter { $0?.server != step.server || hasLed }.map {
+    let leaders = offices.filter { $0?.server != step.server || step.before.leads }.map {
       $0.map { leader(of: $0) }
     }
     let support = LeadersEntries.judge(removingFrom: removed, leaders: leaders)
-    let takesOffice = step.after.leads && !hasLed && step.after.statesLog
-    let hasEachState = judge.assumes(.writing) || takesOffice && judge.record.kinds.declaresEveryLine
-    guard support == .contradicted, hasEachState else { return .init(support) }
+    guard support == .contradicted, judge.assumes(.writing) else { return .init(support) }
     let commit = dependentCommit(from: first)
     let losesOwnCommit = losesOwnCommit(from: first)
     guard commit != nil || step.after.deed == .truncates || !mayBeUnwritten(losesOwnCommit: losesOwnCommit)
@@ -135,7 +125,7 @@ struct LogJudge {
   }
 
   private var staysInOffice: Bool {
-    guard hasLed, step.after.leads, step.before.term == step.after.term else { return false }
+    guard step.before.leads, step.after.leads, step.before.term == step.after.term else { return false }
     return step.latestTerm == step.after.term
       || judge.record.offices(in: step.terms).count == 1 && judge.assumes(.inference)
   }
