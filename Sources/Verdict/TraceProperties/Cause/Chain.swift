@@ -57,9 +57,13 @@ struct Chain {
     return isHarmless && (isProven || isRepeated) || isRepeated && link != nil
   }
 
-  /// Whether a finding is about the state that ends the step of the cause, as after a reply or a bare start.
+  /// Whether a finding is about another line of the same step: a reply, or the state after it or a start.
   private func showsCause(_ step: Refutation) -> Bool {
-    guard step.server == cause.step.server, order.isLater(step.position, than: line) else { return false }
+    guard step.server == cause.step.server else { return false }
+    let previous = cause.place.previous.map { record[$0] }
+    let isOwnReply = previous?.deed == .sendsVote && previous?.position == step.position
+    if isOwnReply { return step.firstRule == cause.rule }
+    guard order.isLater(step.position, than: line) else { return false }
     let next = record.place(after: cause.place).map { record[$0].position }
     let followsDirectly = next.map { !order.isLater(step.position, than: $0) } ?? true
     return followsDirectly && (step.firstRule == cause.rule || cause.fault.isInRestart)
