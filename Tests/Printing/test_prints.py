@@ -76,7 +76,7 @@ def until(state):
 FAULTY = {
     "forgot its vote": [*until(RESTART), RESTART._replace(vote=None)],
     "quorum": [*until(COPY), COMMIT],
-    "different entries": [*until(COPY), COPY._replace(log=((1, "set x 2"),))],
+    "did not store the entries": [*until(COPY), COPY._replace(log=((1, "set x 2"),))],
 }
 
 
@@ -163,6 +163,13 @@ def test_the_wrong_step_is_marked(page, record, fault):
     assert result.returncode == 1, result.stdout + result.stderr
     assert fault in " ".join(result.stdout.split("\n\n")[0].split())
     assert re.findall(r"^> run\.log:(\d+)", result.stdout, re.MULTILINE) == [str(len(FAULTY[fault]))], result.stdout
+
+
+def test_the_damage_follows_the_cause(page, record):
+    result = check(page, record(FAULTY["did not store the entries"]))
+    text = " ".join(result.stdout.split())
+    assert text.startswith("VIOLATES LogMatching – server 1 probably did not store the entries as its leader sent them "), text
+    assert " Damage: Two different entries have index 1 and term 1. " in text
 
 
 def test_other_prints_may_stay(page, record):
