@@ -119,7 +119,7 @@ struct StateGraphTests {
       beat.values[id] = ServerValues(server([(2, 0), (2, 0), (3, payload)]), columns: [.log])
     }
     let table = StoryGraphTable(
-      Beats(all: [beat], servers: servers, isWhole: true), Sentences(symbols: symbols))
+      Scene(all: [beat], servers: servers, isWhole: true), Sentences(symbols: symbols))
     let markup = table.markup(after: 0)
     #expect(markup.contains(">103<") && !markup.contains(">100<"))
     #expect(Set(markup.matches(of: />3: ([^<]+)</).map(\.1)).count == 2)

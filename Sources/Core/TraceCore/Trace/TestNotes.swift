@@ -44,7 +44,7 @@ package struct TestNotes: Sendable {
 
   /// Whether a server and the voters that it can send requests to are a majority.
   package func reachesMajority(_ server: ServerID, of voters: [ServerID]) -> Bool {
-    2 * voters.count { $0 == server || !cutLinks.contains(Link(from: server, to: $0)) } > voters.count
+    !voters.isEmpty && !TestNetwork(cutting: cutLinks).cutsOff(server, among: voters)
   }
 
   /// Cuts or restores a link after an event; a line that is read again adds nothing to the history.

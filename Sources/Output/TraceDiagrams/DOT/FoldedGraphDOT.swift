@@ -64,7 +64,7 @@ struct FoldedGraphDOT {
       beat.values[server] = ServerValues(row.server, columns: columns)
       if row.before ?? row.server != row.server { beat.companions.append((0, beat.position, server)) }
     }
-    return StoryGraphTable(Beats(all: [beat], servers: servers, isWhole: true), Sentences(symbols: symbols))
+    return StoryGraphTable(Scene(all: [beat], servers: servers, isWhole: true), Sentences(symbols: symbols))
   }
 
   private static func rows(_ node: FoldedGraph.Node) -> [StateRow] {

@@ -27,7 +27,7 @@ extension StateGraph {
   func dot(of selection: EventSelection, _ sentences: Sentences) -> String {
     let labels = EventLabels(sentences)
     let ids = Dictionary(sentences.symbols.servers.map { (labels.name($0), $0) }) { first, _ in first }
-    var beats = selection.beats ?? Beats()
+    var beats = selection.beats ?? Scene()
     let told = Dictionary(beats.all.map { ($0.position, $0) }) { _, last in last }
     beats.servers = servers.compactMap { ids[$0] }.filter { !sentences.symbols.areClients($0) }
     beats.variables = []

@@ -8,7 +8,7 @@ package struct StoryGraph {
   /// A whole run of more steps than this lists up to as many on one edge.
   private static let captionMaximum = 10
 
-  private let beats: Beats
+  private let beats: Scene
   private let heading: PictureHeading
   private let remarks: [String]
   private let table: StoryGraphTable
@@ -26,7 +26,7 @@ package struct StoryGraph {
     self.init(beats, heading: heading, of: selection, Sentences(forDiagrams: symbols))
   }
 
-  init(_ beats: Beats, heading: PictureHeading, of selection: EventSelection, _ sentences: Sentences) {
+  init(_ beats: Scene, heading: PictureHeading, of selection: EventSelection, _ sentences: Sentences) {
     self.beats = beats
     self.heading = heading
     self.sentences = sentences

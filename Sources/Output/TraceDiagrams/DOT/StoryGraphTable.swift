@@ -5,7 +5,7 @@ import TraceFormat
 struct StoryGraphTable {
   private static let columnMaximum = 14
 
-  private let beats: Beats
+  private let beats: Scene
   private let sentences: Sentences
   /// The drawn log indices; nil stands for those that are left out between two.
   private var indices: [LogIndex?] = []
@@ -14,7 +14,7 @@ struct StoryGraphTable {
   /// The indices at which the story has different payloads that matter.
   private var clashes: Set<LogIndex> = []
 
-  init(_ beats: Beats, _ sentences: Sentences) {
+  init(_ beats: Scene, _ sentences: Sentences) {
     self.beats = beats
     self.sentences = sentences
     var last = LogIndex.zero
@@ -39,7 +39,7 @@ struct StoryGraphTable {
   }
 
   /// The indices that the steps are about, the ends of their servers' logs, and as many neighbours as fit.
-  private static func columns(for beats: Beats) -> [LogIndex] {
+  private static func columns(for beats: Scene) -> [LogIndex] {
     let told = beats.argument.indices + beats.all.compactMap { $0.statement?.logIndex }
     let top =
       (beats.all.flatMap(\.values.values).map(\.log.lastKnownIndex) + beats.argument.indices).max() ?? .zero

@@ -1,5 +1,5 @@
 // TraceDiagrams takes what TraceScenes has chosen, and hands on SVG, DOT and Mermaid. Start with
-// `Storyboard`, which draws the `Beats` of an `EventSelection`. Like `SpaceTimeDiagram` and `PhaseTimeline`,
+// `Storyboard`, which draws the `Scene` of an `EventSelection`. Like `SpaceTimeDiagram` and `PhaseTimeline`,
 // it places its own shapes; the graphs of the folder DOT are laid out by Graphviz. The target is built
 // without optimization, so its work must be bounded by the size of the diagram.
 
@@ -16,7 +16,7 @@ package struct Storyboard {
   /// The room for the mark between indices that are no neighbours.
   private static let skipWidth = 8.0
 
-  let beats: Beats
+  let beats: Scene
   let cells: StoryboardCells
   private let heading: PictureHeading
   private let sentences: Sentences

@@ -40,12 +40,12 @@ struct StoryboardCells {
   private(set) var indices: [LogIndex] = []
   /// The servers of which anything is drawn, with a cell for each beat.
   private(set) var rows: [(server: ServerID, cells: [Cell])] = []
-  private let beats: Beats
+  private let beats: Scene
   private let sentences: Sentences
   private var subject: StoryArgument.Subject
 
   /// - Parameter room: the width that is left for the entries of one log.
-  init(_ beats: Beats, room: Double, _ sentences: Sentences) {
+  init(_ beats: Scene, room: Double, _ sentences: Sentences) {
     (self.beats, self.sentences, subject) = (beats, sentences, beats.argument.subject)
     let all = beats.all.flatMap(\.values.values)
     if subject == .logs || subject == .commands {

@@ -1,8 +1,19 @@
 package import RaftTraceChecker
 package import TraceFormat
 
-/// A step of the `Story` as a diagram draws it; neighbouring lines that are one action share a beat.
+/// One row of a `Scene`, with every server's state after it; neighbouring lines that are one action share a beat.
 package struct Beat: Sendable {
+  package enum Kind: Sendable {
+    /// A turning point, which has a number.
+    case point
+    case opening
+    /// Steps between two points, which are named but get no arrows.
+    case interlude
+    /// Steps that are only counted, so that no role is known to last through them.
+    case gap
+    case closing
+  }
+
   package struct Arrow: Sendable {
     package let from: ServerID
     package let to: ServerID
@@ -19,7 +30,10 @@ package struct Beat: Sendable {
   var place: Int
   package var position: SourcePosition
   package var server: ServerID
+  package var kind = Kind.point
   package var part = Story.Part.origin
+  /// Whether it is a crash, a stop or a partition.
+  package var isFault = false
   var rank = 0
   /// What the caption says; nil for a step of a model or of a cluster.
   package var statement: Statement?
@@ -38,6 +52,15 @@ package struct Beat: Sendable {
   package var number = 0
   package var values: [ServerID: ServerValues] = [:]
   package var valuesBefore: [ServerID: ServerValues] = [:]
+  /// The links that the test has cut.
+  package var network = TestNetwork()
+  /// The messages that cause it.
+  package var fans: [Fan] = []
+  package var tallies: [Tally] = []
+  /// The entries that servers drop in it.
+  package var losses: [ServerID: ChapterFact.Entries] = [:]
+  /// The first of its lines, if it spans several.
+  package var beginning: SourcePosition?
   /// What a user of the cluster would suffer from, if `detail` only names the property.
   package var harm: String?
   /// In a graph of all states, the heading of the state and the captions of the earlier events that lead to it.
@@ -56,102 +79,6 @@ extension Beat {
     self.init(
       place: number, position: SourcePosition(file: FileID(0), line: 0), server: ServerID(.max),
       caption: caption, number: number)
-  }
-}
-
-/// The beats of a run in their order, with the comparison that they lead to.
-package struct Beats: Sendable {
-  package var all: [Beat] = []
-  /// In natural order.
-  package var servers: [ServerID] = []
-  package var argument = StoryArgument()
-  /// What the wrong step led to, as a sentence.
-  package var damage: String?
-  /// A model's variables that are drawn beside the servers, with a value for each beat.
-  package var variables: [(path: String, cells: [(text: String, isNew: Bool)?])] = []
-  /// Sentences on where the values come from.
-  package var sources: [String] = []
-  var blame = Story.Blame.nobody
-  /// Whether the numbers are those of a model checker's states.
-  package var areStates = false
-  /// Whether the beats are all states of a stretch, whose captions include their lines.
-  package var isWhole = false
-
-  package init(all: [Beat] = [], servers: [ServerID] = [], isWhole: Bool = false) {
-    self.all = all
-    self.servers = servers
-    self.isWhole = isWhole
-  }
-
-  /// The beats of the first ranks.
-  package func limited(to count: Int) -> Beats {
-    let kept = all.indices.reversed().sorted { all[$0].rank < all[$1].rank }.prefix(count).sorted()
-    var fewer = self
-    fewer.all = kept.map { all[$0] }
-    fewer.variables = variables.map { path, cells in (path, kept.map { cells[$0] }) }
-    for offset in fewer.all.indices where !areStates { fewer.all[offset].number = offset + 1 }
-    return fewer
-  }
-
-  /// The red caption of the wrong step.
-  package var verdict: String? {
-    argument.reason.map {
-      "\(blame.label) \($0.withoutFullStop)" + (argument.trigger.map { ". \($0)" } ?? "")
-    }
-  }
-
-  /// Gives the values that the check has established to the beat at a place.
-  mutating func establish(at place: Int) {
-    guard let i = all.firstIndex(where: { $0.place == place }) else { return }
-    for side in argument.sides where side.isNow {
-      guard let server = side.server, let value = side.value else { continue }
-      all[i].values[server, default: ServerValues()].take(value)
-    }
-  }
-}
-
-/// A change of one server's values.
-struct ValueChange {
-  let place: Int
-  let server: ServerID
-  let before: ServerValues
-  let after: ServerValues
-
-  func brings(_ value: ServerValues.Value) -> Bool { after.shows(value) && !before.shows(value) }
-
-  /// The values that are new, of those that a storyboard can frame.
-  var news: [(server: ServerID, value: ServerValues.Value)] {
-    let last = after.log.lastKnownIndex
-    let values: [ServerValues.Value?] = [
-      after.term.map { .term($0) }, after.term.map { .leads($0) },
-      after.vote.value.map { .vote($0, in: nil) },
-      after.commit.map { .commit($0) }, .entry(after.log[last]),
-      after.log.end.isKnown ? .noEntry(last.next) : nil,
-    ]
-    return values.compactMap { $0 }.filter(brings).map { (server, $0) }
-  }
-}
-
-extension [ValueChange] {
-  /// The first change after a place that replaces an entry which a server had committed.
-  func overwrite(after start: Int, at indices: [LogIndex]) -> (change: ValueChange, index: LogIndex)? {
-    var committed: [LogIndex: Observed<Term>] = [:]
-    // A server may remove the entry in one step, and append the other in the next.
-    var held: [ServerID: [LogIndex: Observed<Term>]] = [:]
-    for change in self {
-      for index in indices {
-        let had = change.before.log[index].term.or(held[change.server]?[index] ?? .unknown)
-        let has = change.after.log[index].term
-        held[change.server, default: [:]][index] = has.or(had)
-        if change.place > start, had.isKnown, committed[index] == had, !has.agrees(with: had) {
-          return (change, index)
-        }
-        if has.isKnown, committed[index] == nil, change.after.commit ?? .zero >= index {
-          committed[index] = has
-        }
-      }
-    }
-    return nil
   }
 }
 

@@ -6,7 +6,7 @@ struct BehaviorBeats {
   private static let variableMaximum = 6
   private static let changeMaximum = 4
 
-  private(set) var beats = Beats()
+  private(set) var beats = Scene()
   private let steps: [DrawnStep]
   private let words: BehaviorSentences
   private let sentences: Sentences

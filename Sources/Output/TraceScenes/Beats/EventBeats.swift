@@ -12,7 +12,7 @@ struct EventBeats {
   }
 
   let ordered: OrderedEvents
-  private(set) var beats = Beats()
+  private(set) var beats = Scene()
   private let captions: BeatCaptions
   private let sentences: Sentences
   private var drafts: [Draft] = []

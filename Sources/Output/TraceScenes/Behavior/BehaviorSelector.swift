@@ -90,7 +90,7 @@ struct BehaviorSelector {
     messages.contains { !$0.isEmpty } || picture == .sequenceDiagram && !behavior.beats.servers.isEmpty
   }
 
-  private func placedBeats(_ sentences: Sentences) -> (Beats, OrderedEvents) {
+  private func placedBeats(_ sentences: Sentences) -> (Scene, OrderedEvents) {
     let rows = rows(of: Set(behavior.steps.indices), messages: messagesAtFirstEffect)
     let ordered = OrderedEvents(rows.drawn + rows.background, appliedAt: [], sentences)
     var beats = behavior.beats

@@ -21,7 +21,7 @@ package struct DrawnBehavior: Sendable {
   /// The report's sentences around its table of steps.
   package private(set) var explanation: [(label: String, text: String)] = []
   private(set) var heading: PictureHeading
-  private(set) var beats = Beats()
+  private(set) var beats = Scene()
   /// The number of the state after the wrong step.
   private(set) var wrongState: Int?
 

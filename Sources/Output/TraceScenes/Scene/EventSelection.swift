@@ -26,7 +26,7 @@ public struct EventSelection: Sendable {
   @Indirect package var behavior: DrawnBehavior?
   var places: [Int] = []
   /// Nil if the run has no story.
-  package var beats: Beats?
+  package var beats: Scene?
   /// Nil unless the diagram shows chapters in place of events.
   package var chapters: Chapters?
   /// Whether the trace has no messages, so that each arrow is inferred.

@@ -112,7 +112,7 @@ package struct StoryMarks: Sendable {
   }
 
   /// Marks the beats in place of the report's lines; a cited line keeps the report's sentence.
-  mutating func markOnly(_ beats: Beats, _ lines: LinePlaces) {
+  mutating func markOnly(_ beats: Scene, _ lines: LinePlaces) {
     if !isBare, !isSuspected { heading.sentence = beats.damage ?? heading.sentence }
     let marks = beats.all.flatMap { beat in
       let cited = mark(at: beat.position)

@@ -1,6 +1,6 @@
 // TraceScenes takes the result of a check and a second pass over its events, and hands on what a diagram
 // shows. Start with `StorySelector`, which finds the events of the check's `Story` and keeps them in an
-// `EventSelection`. `Beats` are the story's steps with the servers' values, and `SequenceScript` adds the
+// `EventSelection`. A `Scene` has its turning points with the servers' values, and `SequenceScript` adds the
 // messages behind them. Code that runs for each event or state belongs here; TraceDiagrams does the drawing.
 
 package import RaftTraceChecker
@@ -142,7 +142,7 @@ package struct StorySelector {
     guard !onlyCounts, !hasPrintedMessages else { return nil }
     let sentences = Sentences(forDiagrams: symbols)
     let ordered = OrderedEvents(pooled.markedPool, appliedAt: [], sentences)
-    let script = SequenceScript(Beats(servers: ordered.servers), in: ordered, sentences)
+    let script = SequenceScript(Scene(servers: ordered.servers), in: ordered, sentences)
     guard let whole = script.withCausalPast() else { return nil }
     var selection = selection(pooled, drawing: whole)
     selection.beats = whole.beats
@@ -250,7 +250,7 @@ package struct StorySelector {
     let ordinals = Set(events.map(\.ordinal))
     let shown = Set(ordered.events.indices.filter { ordinals.contains(ordered.events[$0].ordinal) })
     let script = SequenceScript(
-      argued?.beats ?? Beats(servers: ordered.servers), in: ordered, showing: shown,
+      argued?.beats ?? Scene(servers: ordered.servers), in: ordered, showing: shown,
       drawsBroadcasts: hasPrintedMessages, sentences)
     var selection = selection(pooled, drawing: script)
     selection.beats = argued?.beats

@@ -38,7 +38,7 @@ package struct SequenceScript {
   private static let partitionMaximum = 4
 
   let ordered: OrderedEvents
-  let beats: Beats
+  let beats: Scene
   let sentences: Sentences
   /// The events that are drawn as they are.
   private(set) var exchanged: Set<Int> = []
@@ -58,7 +58,7 @@ package struct SequenceScript {
 
   /// Draws each of these events, and the beats that are among them; of `signs`, only the beat is drawn.
   init(
-    _ story: Beats, in ordered: OrderedEvents, showing places: Set<Int>, signs: Set<Int> = [],
+    _ story: Scene, in ordered: OrderedEvents, showing places: Set<Int>, signs: Set<Int> = [],
     isBrief: Bool = false,
     drawsBroadcasts: Bool = false, _ sentences: Sentences
   ) {
@@ -83,7 +83,7 @@ package struct SequenceScript {
     repetitions = found
   }
 
-  init(_ beats: Beats, in ordered: OrderedEvents, rowMaximum: Int = rowMaximum, _ sentences: Sentences) {
+  init(_ beats: Scene, in ordered: OrderedEvents, rowMaximum: Int = rowMaximum, _ sentences: Sentences) {
     self.ordered = ordered
     self.beats = beats
     self.sentences = sentences
