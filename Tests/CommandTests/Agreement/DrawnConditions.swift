@@ -103,8 +103,8 @@ struct DrawnMoment {
   /// The bands at the height of each timestamp, by their colors.
   static func all(inSpaceTimeDiagram svg: String) -> [DrawnMoment] {
     let colors: [Substring: Standing] = [
-      "#27496D": .leader, "#A9B6C5": .probablyLeader, "#999999": .down, "#E6E6E6": .probablyDown,
-      "#E69F00": .cutOff, "#F5D899": .probablyCutOff,
+      "#27496D": .leader, "#A9B6C5": .probablyLeader, "#E6E6E6": .probablyDown,
+      "#E69F00": .cutOff, "#FDF3DC": .probablyCutOff,
     ]
     var lanes: [Double: String] = [:]
     var labels: [(time: Int, y: Double)] = []
@@ -124,6 +124,9 @@ struct DrawnMoment {
         bands.append((a + c / 2, b..<b + d, standing))
       } else if line.hasPrefix("<line"), a == c, values[9] == "18" {
         bands.append((a, b..<d, .leader))
+      } else if line.hasPrefix("<line"), a == c, b < d, line.contains("#E69F00") {
+        // The left side of a dashed outline.
+        bands.append((a + 8, b..<d, .down))
       }
     }
     return labels.map { time, y in

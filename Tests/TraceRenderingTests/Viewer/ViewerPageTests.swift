@@ -25,8 +25,8 @@ struct ViewerPageTests {
   func palette() throws {
     let palette = ViewerFiles.text("palette.css")
     let tones: [(String, Lane.Tone)] = [
-      ("leader", .leader), ("candidate", .campaigning), ("healthy", .healthy), ("degraded", .degraded),
-      ("impaired", .impaired), ("out", .out), ("bad", .outage),
+      ("leader", .leader), ("candidate", .campaigning), ("healthy", .healthy), ("fault", .degraded),
+      ("impaired", .impaired), ("pale-fault", .out), ("outage", .outage),
     ]
     for (name, tone) in tones { #expect(palette.contains("--\(name): \(tone.fill);")) }
 
@@ -40,6 +40,23 @@ struct ViewerPageTests {
       #expect(!isOverridden, "Only the dark theme may override --\(name)")
     }
     #expect(ViewerFiles.text("log-table.js").contains("TERM_COLOURS = BigInt(\(Palette.termColours.count));"))
+  }
+
+  @Test("No term has the colour of a fault, or a hue near it")
+  func termColours() {
+    let faults = [
+      Palette.fault, Palette.paleFault, Palette.lightFault, Palette.outage, Palette.wrong, Palette.paleWrong,
+    ]
+    // Red, amber and yellow have less blue than either red or green.
+    func isWarm(_ colour: String) -> Bool {
+      let value = Int(colour.dropFirst(), radix: 16) ?? 0
+      return value & 255 < min(value >> 16, value >> 8 & 255)
+    }
+    #expect(faults.allSatisfy(isWarm))
+    let terms = (0...12).map { Palette.colour(of: Term(UInt64($0))) }
+    #expect(!terms.contains(where: isWarm))
+    #expect(terms[1...5] == ["#BBE1F6", "#B4E2C1", "#D8CBF3", "#F0CDE6", "#BBE1F6"])
+    #expect(ViewerFiles.text("palette.css").contains("--term-1: \(terms[1]);"))
   }
 
   @Test(

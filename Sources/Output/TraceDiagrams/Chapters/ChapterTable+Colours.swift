@@ -4,7 +4,7 @@ import TraceFormat
 extension ChapterTable.Row {
   /// The background of the role.
   var fill: String {
-    if hasFault { return Palette.paleOrange }
+    if hasFault { return Palette.lightFault }
     if standing.term == nil || !standing.isMember && !standing.leads { return Palette.faintGrey }
     let role = standing.role
     return role == .leader || role == .candidate ? Palette.colour(of: role) : Palette.idle

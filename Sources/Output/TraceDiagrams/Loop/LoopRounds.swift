@@ -137,7 +137,7 @@ struct LoopRounds {
     for (name, x) in names.prefix(peers.isEmpty ? 1 : 2) {
       page.canvas.label(
         TextStyle.strong.clipped(name, width: 240), x: x, y: top + 8, .strong, anchor: .middle)
-      page.canvas.line(x1: x, y1: top + 20, x2: x, y2: y + 4, stroke: Palette.lightGrey, width: 3)
+      page.canvas.line(x1: x, y1: top + 20, x2: x, y2: y + 4, stroke: Palette.lifeline, width: 3)
     }
     page.canvas.add(arrows)
     page.y = max(y + 4, page.heading.isBare ? 0 : drawConditions(top: top - 6, into: &page.canvas)) + 14

@@ -97,8 +97,14 @@ struct LoopTimeline {
       return
         "The lower part is \(ends.enumerated().map { places.location($1, isNamed: $0 == 0) }.joined(separator: " to "))."
     }
-    let hasBox = chart.lanes.contains { $0.bars(in: chart.axis.window).contains { $0.tone == .absent } }
-    let key = hasBox ? ["A dark bar is a leader, and a white one a server that is down or cut off."] : []
+    let hasBox = chart.lanes.contains {
+      $0.bars(in: chart.axis.window).contains { $0.isDown || $0.tone == .cutOff }
+    }
+    let key =
+      hasBox
+      ? [
+        "A dark bar is a leader, an amber one a server that is cut off, and a dashed one a server that is down."
+      ] : []
     let tester = loop.story.failures.prefix(1).map(\.sentence).filter { $0 != heading.sentence }
     return page.drawing(
       footer: tester + key + lines.asList + words.sentences.shortenedNames.asList,

@@ -37,7 +37,9 @@ struct DrawnFault {
       reason.map { word == Self.vague ? [$0] : isPlanned ? [$0, word] : ["\(word): \($0)", $0, word] } ?? [
         word
       ]
-    return Lane.Bar(during: during, tone: tone, labels: labels, isGuess: isGuess || isCauseGuess)
+    return Lane.Bar(
+      during: during, tone: tone, labels: labels, isGuess: isGuess || isCauseGuess,
+      isDown: tone == .out && word == Self.down)
   }
 
   /// The condition, or else the cause.

@@ -21,8 +21,8 @@ struct HistoryStrip {
     page.canvas.rectangle(x: axis.left, y: y, width: axis.right - axis.left, height: 14, fill: Palette.idle)
     let outages = lanes.cluster.bars.filter { $0.tone == .outage && $0.during.length >= Thresholds.settling }
     let ticks =
-      lanes.faults.map { ($0.during, $0.isPlanned ? Palette.darkGrey : Palette.orange) }
-      + outages.map { ($0.during, Palette.wrong) }
+      lanes.faults.map { ($0.during, $0.isPlanned ? Palette.darkGrey : Palette.fault) }
+      + outages.map { ($0.during, Palette.outage) }
     var drawn: Set<[String]> = []
     for (during, colour) in ticks {
       let left = min(axis.x(during.begin), axis.right - 3)

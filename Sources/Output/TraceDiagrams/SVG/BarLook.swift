@@ -19,6 +19,13 @@ struct BarLook {
     return look
   }
 
+  /// A server that is down: empty, with a dashed amber outline.
+  static func down(thickness: Double) -> BarLook {
+    var look = BarLook(Palette.background, border: Palette.fault, thickness: thickness)
+    look.pattern = dashes
+    return look
+  }
+
   /// The same shape for a guess.
   func guessed(_ pale: String? = nil) -> BarLook {
     var look = BarLook(pale ?? fill, border: Palette.darkGrey, thickness: max(thickness, 7))

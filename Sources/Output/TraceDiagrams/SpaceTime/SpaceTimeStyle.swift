@@ -41,26 +41,24 @@ extension SpaceTimeScene.Band {
 
   /// Draws the band as a line; roles differ in width as well as in colour.
   func draw(from start: (x: Double, y: Double), to end: (x: Double, y: Double), into canvas: inout Canvas) {
-    if let condition {
-      return condition.look.draw(from: start, to: end, into: &canvas)
+    func bar(_ condition: ServerCondition) { condition.look.draw(from: start, to: end, into: &canvas) }
+    func line(_ colour: String, width: Double, dashes: String? = nil) {
+      canvas.line(
+        x1: start.x, y1: start.y, x2: end.x, y2: end.y, stroke: colour, width: width, dashes: dashes)
     }
-    let stroke: (colour: String, width: Double, dashes: String?) =
-      switch self {
-      case .role(.leader): (Palette.colour(of: Role.leader), 18, nil)
-      case .role(.candidate), .role(.preCandidate), .campaigning:
-        (Palette.colour(of: Role.candidate), 12, nil)
-      case .role(.follower): (Palette.colour(of: Role.follower), 5, nil)
-      case .role(.learner): (Palette.colour(of: Role.learner), 3, nil)
-      case .removed: (Palette.grey, 1.5, "8 6")
-      case .unknown, .idle, .condition: (Palette.grey, 1.5, nil)
-      case .down: (Palette.text, 2, "5 4")
-      case .silent: (Palette.grey, 2, "2 4")
-      case .omitted: (Palette.grey, 10, "1 3")
-      case .waiting: (Palette.blue, 10, nil)
-      }
-    canvas.line(
-      x1: start.x, y1: start.y, x2: end.x, y2: end.y, stroke: stroke.colour, width: stroke.width,
-      dashes: stroke.dashes)
+    switch self {
+    case .condition(let condition): bar(condition)
+    case .role(.candidate), .role(.preCandidate), .campaigning: bar(ServerCondition(.candidate))
+    case .role(.follower): bar(ServerCondition(.follower))
+    case .down: bar(ServerCondition(.down))
+    case .role(.leader): line(Palette.colour(of: Role.leader), width: 18)
+    case .role(.learner): line(Palette.colour(of: Role.learner), width: 3)
+    case .removed: line(Palette.grey, width: 1.5, dashes: "8 6")
+    case .unknown, .idle: line(Palette.lifeline, width: 1.5)
+    case .silent: line(Palette.grey, width: 2, dashes: "2 4")
+    case .omitted: line(Palette.grey, width: 10, dashes: "1 3")
+    case .waiting: line(Palette.blue, width: 10)
+    }
   }
 }
 
@@ -92,6 +90,12 @@ extension SpaceTimeScene.Arrow {
   }
 }
 
+extension BarLook {
+  fileprivate init(_ role: Role, thickness: Double) {
+    self.init(Palette.colour(of: role), border: Palette.outline(of: role), thickness: thickness)
+  }
+}
+
 extension ServerCondition {
   /// Conditions differ in thickness, border or label as well as in colour.
   var look: BarLook {
@@ -99,15 +103,15 @@ extension ServerCondition {
       switch state {
       case .unknown, .up: (.unknown(Palette.darkGrey), nil)
       case .possiblyDown: (.unknown(Palette.darkGrey, thickness: 16), nil)
-      case .follower: (BarLook(Palette.colour(of: Role.follower), thickness: 5), nil)
+      case .follower: (BarLook(Role.follower, thickness: 5), nil)
       case .learner: (BarLook(Palette.colour(of: Role.learner), thickness: 3), Palette.palePurple)
-      case .leaderless: (BarLook(Palette.colour(of: Role.follower), thickness: 9), nil)
-      case .candidate: (BarLook(Palette.colour(of: Role.candidate), thickness: 12), Palette.paleBlue)
+      case .leaderless: (BarLook(Role.follower, thickness: 9), nil)
+      case .candidate: (BarLook(Role.candidate, thickness: 12), nil)
       case .removed: (BarLook(Palette.faintGrey, thickness: 16), nil)
-      case .silent, .failing: (BarLook(Palette.paleOrange, thickness: 10), nil)
-      case .cutOff, .unreachable: (BarLook(Palette.orange, thickness: 16), Palette.faded(Palette.orange))
-      case .paused: (BarLook(Palette.paleOrange, border: Palette.darkGrey, thickness: 16), nil)
-      case .down: (BarLook(Palette.grey, thickness: 16), Palette.paleGrey)
+      case .silent, .failing: (BarLook(Palette.lightFault, thickness: 10), nil)
+      case .cutOff, .unreachable: (BarLook(Palette.fault, thickness: 16), Palette.paleFault)
+      case .paused: (BarLook(Palette.lightFault, border: Palette.darkGrey, thickness: 16), nil)
+      case .down: (.down(thickness: 16), Palette.paleGrey)
       case .leader: (BarLook(Palette.colour(of: Role.leader), thickness: 18), Palette.paleLeader)
       }
     return isGuess ? look.guessed(pale) : look

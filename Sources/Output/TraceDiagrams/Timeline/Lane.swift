@@ -3,15 +3,17 @@ package import RaftTraceChecker
 
 /// One row of a timeline: bars in order and without overlaps, and none where nothing is known.
 package struct Lane {
-  /// Healthy is pale, a leader is dark, degraded is amber, and only what is wrong is red.
+  /// Healthy is pale, a leader is dark, a fault is amber, and an outage is dark amber.
   package enum Tone: String {
     case idle, campaigning, leader, healthy, degraded, outage
     /// A server that takes no part, through no request of an operator.
     case out
     /// A server that runs badly.
     case impaired
-    /// A server that was shut down, removed, or cut off by a tester.
+    /// A server that was shut down or removed.
     case absent
+    /// A server that a tester has cut off.
+    case cutOff
   }
 
   package struct Bar {
@@ -27,6 +29,8 @@ package struct Lane {
     /// The line that shows its beginning.
     package var line: SourcePosition?
     var term: Term?
+    /// Whether its server's process does not run, unplanned or by a tester's doing.
+    var isDown = false
 
     var isFault: Bool { tone == .out || tone == .impaired }
   }
@@ -96,8 +100,9 @@ extension Lane {
       let labels =
         tone == .leader && !terms.isEmpty
         ? terms : isTest && word == "cut off" ? ["cut off by the test", word] : [word]
-      lane.cover(
-        with: Bar(during: bar.during, tone: tone, labels: labels, isGuess: bar.isGuess && tone != .idle))
+      var drawn = Bar(during: bar.during, tone: tone, labels: labels, isGuess: bar.isGuess && tone != .idle)
+      drawn.isDown = style.state == .down
+      lane.cover(with: drawn)
     }
     return lane
   }
@@ -152,7 +157,7 @@ extension Lane.Tone {
     case .failing, .paused: self = .impaired
     case .cutOff, .unreachable, .down:
       if isTest, style.isGuess { return nil }
-      self = isTest ? .absent : .out
+      self = !isTest ? .out : style.state == .down ? .absent : .cutOff
     }
   }
 
@@ -162,20 +167,27 @@ extension Lane.Tone {
     case .campaigning: Palette.colour(of: Role.candidate)
     case .leader: Palette.colour(of: Role.leader)
     case .healthy: Palette.healthy
-    case .degraded: Palette.orange
-    case .outage: Palette.wrong
-    case .out: Palette.lightWrong
-    case .impaired: Palette.paleOrange
+    case .degraded: Palette.fault
+    case .outage: Palette.outage
+    case .out, .cutOff: Palette.paleFault
+    case .impaired: Palette.lightFault
     case .absent: Palette.white
     }
   }
 
-  var border: String? { [.out: Palette.wrong, .impaired: Palette.orange, .absent: Palette.grey][self] }
+  var border: String? {
+    switch self {
+    case .campaigning: Palette.outline(of: .candidate)
+    case .out, .cutOff: Palette.fault
+    case .absent: Palette.grey
+    case .idle, .leader, .healthy, .degraded, .outage, .impaired: nil
+    }
+  }
 
   var textStyle: TextStyle {
     switch self {
     case .idle, .absent: .remark
-    case .campaigning, .healthy: TextStyle()
+    case .campaigning, .healthy, .cutOff: TextStyle()
     case .leader: TextStyle(colour: Palette.ink(on: .leader))
     case .outage: TextStyle(colour: Palette.white, isBold: true)
     case .degraded, .out, .impaired: TextStyle(isBold: true)

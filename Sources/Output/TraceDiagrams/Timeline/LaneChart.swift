@@ -107,13 +107,18 @@ struct LaneChart {
       axis.x(bar.during.end) - left, bar.isFault || bar.tone == .outage || bar.tone == .leader ? 2 : 0.5)
     let words = bar.title ?? bar.labels.first?.replacing("\n", with: ", ")
     let title = words.map { "\(lane.name): \(bar.isGuess ? "probably " : "")\($0)" }
-    canvas.rectangle(x: left, y: y, width: width, height: laneHeight, fill: bar.tone.fill, title: title)
+    // An outline needs room; without it, its colour fills the bar.
+    let border = bar.isDown ? Palette.fault : bar.tone.border
+    let wideFill = bar.isDown ? Palette.background : bar.tone.fill
+    let narrowFill = bar.tone == .campaigning ? Palette.paleLeader : border ?? wideFill
+    let fill = isWide(bar) ? wideFill : narrowFill
+    canvas.rectangle(x: left, y: y, width: width, height: laneHeight, fill: fill, title: title)
     guard isWide(bar) else { return }
     canvas.line(x1: left, y1: y, x2: left, y2: y + laneHeight, stroke: Palette.white)
-    guard let border = bar.tone.border ?? (bar.isGuess ? Palette.grey : nil) else { return }
+    guard let border = border ?? (bar.isGuess ? Palette.grey : nil) else { return }
     canvas.frame(
       x: left + 0.5, y: y + 0.5, width: width - 1, height: laneHeight - 1, stroke: border,
-      dashes: bar.isGuess ? "4 3" : nil)
+      thickness: border == Palette.fault ? 2 : 1, dashes: bar.isGuess ? "4 3" : bar.isDown ? "7 4" : nil)
   }
 
   /// Writes the first label that fits into the widest part of a bar that no number takes.

@@ -14,12 +14,12 @@ import { partition } from './sorted.js';
 const ARROW_MAXIMUM = 400;
 
 /**
- * A stretch of a lane. A guess has a dashed outline, and a possible downtime a dotted one.
+ * A stretch of a lane. A candidate has an outline, a guess and a downtime a dashed one, and a possible downtime a dotted one.
  * @param {string} classes
  * @param {{x1: number, x2: number, y1: number, y2: number}} ends
  */
 export function band(classes, ends) {
-  if (!/is-guess|possibly-down/.test(classes)) return svg('line', { class: `band ${classes}`, ...ends });
+  if (!/is-guess|down|candidate|campaigning/.test(classes)) return svg('line', { class: `band ${classes}`, ...ends });
   const half = classes.startsWith('follower') ? 3 : 6;
   const [dx, dy] = ends.x1 === ends.x2 ? [half, 0] : [0, half];
   return svg('rect', { class: `band ${classes}`, x: ends.x1 - dx, y: ends.y1 - dy, width: ends.x2 - ends.x1 + 2 * dx, height: ends.y2 - ends.y1 + 2 * dy });

@@ -4,7 +4,7 @@ import { clipped } from './format.js';
 import { clamp } from './sorted.js';
 
 /** The number of `--term-N` colours in palette.css. */
-const TERM_COLOURS = BigInt(7);
+const TERM_COLOURS = BigInt(4);
 const DIGEST = /^[0-9a-f]{16}$/;
 const [ZERO, ONE] = [BigInt(0), BigInt(1)];
 

@@ -42,7 +42,7 @@ export class Strip {
     const distinct = new Map(bars.map((bar) => [`${place(bar.from)} ${place(bar.to)}`, bar]));
     const faults = [...distinct.values()].map((bar) => {
       const box = this.place(html('div', { class: 'strip-fault', title: run.zone.text(bar.title) }), bar.from, bar.to);
-      box.style.background = `var(--${barLook(bar, 0).colour})`;
+      box.style.background = `var(--${barLook(bar, 0).narrowColour})`;
       return box;
     });
     const marks = scale.userMarks.map(([from, to, label]) => this.place(html('div', { class: 'strip-mark', title: label }), from, to));

@@ -2,6 +2,7 @@ import { clipped } from './format.js';
 import { clamp } from './sorted.js';
 
 /** @typedef {import('./timeline-rows.js').Row} Row */
+/** @typedef {{pattern: 'solid'|'dotted'|'dashed', colour: string}} Outline */
 
 const TOP = 19;
 const AXIS = 16;
@@ -23,30 +24,37 @@ const BESIDE_MAXIMUM = 40;
  * @type {Record<string, [colour: string, share: number, ink?: string]>}
  */
 const LOOKS = {
-  unknown: ['ink-muted', 0], follower: ['follower', 0.28], learner: ['learner', 0.2], leaderless: ['follower', 0.45], candidate: ['candidate', 0.8, 'ink-on-colour'],
-  leader: ['leader', 0.86, 'ink-on-leader'], down: ['down', 0.8, 'ink-on-fault'], possiblyDown: ['ink-muted', 0.8],
-  removed: ['surface-hover', 0.8], silent: ['impaired', 0.8], paused: ['impaired', 0.8], outage: ['bad', 0.8, 'ink-on-mark'],
-  possibleOutage: ['bad', 0.8], unreachable: ['cut-off', 0.8, 'ink-on-fault'], cutOff: ['cut-off', 0.8, 'ink-on-fault'],
-  failing: ['impaired', 0.8], problem: ['impaired', 0.8], read: ['follower', 0.8], write: ['border', 0.8],
-  healthy: ['healthy', 0.8], degraded: ['degraded', 0.8, 'ink-on-colour'], stopped: ['bad', 0.8, 'ink-on-mark'],
+  unknown: ['ink-muted', 0], follower: ['lifeline', 0.16], learner: ['learner', 0.2], leaderless: ['lifeline', 0.45], candidate: ['candidate', 0.8],
+  leader: ['leader', 0.86, 'ink-on-leader'], down: ['surface', 0.8], possiblyDown: ['ink-muted', 0.8],
+  removed: ['surface-hover', 0.8], silent: ['impaired', 0.8], paused: ['impaired', 0.8], outage: ['outage', 0.8, 'ink-on-mark'],
+  possibleOutage: ['outage', 0.8], unreachable: ['pale-fault', 0.8], cutOff: ['pale-fault', 0.8],
+  failing: ['impaired', 0.8], problem: ['impaired', 0.8], read: ['selected', 0.8], write: ['border', 0.8],
+  healthy: ['healthy', 0.8], degraded: ['fault', 0.8, 'ink-on-colour'], stopped: ['outage', 0.8, 'ink-on-mark'],
 };
 /** The styles of periods about which little is known. */
 const UNKNOWN = ['unknown', 'possiblyDown', 'possibleOutage'];
 /** The styles whose colours are pale already. */
-const PALE = ['silent', 'failing', 'paused', 'problem'];
-const PIN_COLOURS = new Map([['crash', 'bad'], ['membership', 'accent']]);
+const PALE = ['silent', 'failing', 'paused', 'problem', 'unreachable', 'cutOff'];
+/** @type {Record<string, Outline|undefined>} */
+const OUTLINES = {
+  candidate: { pattern: 'solid', colour: 'leader' }, down: { pattern: 'dashed', colour: 'fault' },
+  unreachable: { pattern: 'solid', colour: 'fault' }, cutOff: { pattern: 'solid', colour: 'fault' },
+};
+const DASHES = { solid: [], dotted: [1, 2], dashed: [4, 3] };
+const PIN_COLOURS = new Map([['crash', 'warn'], ['membership', 'accent']]);
 
 /**
- * A fact is filled, a guess is pale with a dashed outline, and what is unknown is dotted.
+ * A guess is pale with a dark, dashed outline, and what is unknown is dotted. `narrowColour` fills a bar that has no room for its outline.
  * @param {{style: string, isGuess?: boolean}} bar
  * @param {number} rowHeight
- * @returns {{colour: string, opacity: number, height: number, outline: {pattern: 'dotted'|'dashed', colour: string}|null}}
+ * @returns {{colour: string, narrowColour: string, opacity: number, height: number, outline: Outline|null}}
  */
 export function barLook({ style, isGuess }, rowHeight) {
   const [colour, share] = LOOKS[style];
-  if (UNKNOWN.includes(style)) return { colour, opacity: 0, height: share * rowHeight, outline: { pattern: 'dotted', colour } };
-  if (!isGuess) return { colour, opacity: 1, height: Math.max(share * rowHeight, 1), outline: null };
-  return { colour, opacity: PALE.includes(style) ? 1 : 0.3, height: Math.max(share, 0.42) * rowHeight, outline: { pattern: 'dashed', colour: 'ink' } };
+  const narrowColour = style === 'candidate' ? 'lifeline' : OUTLINES[style]?.colour || colour;
+  if (UNKNOWN.includes(style)) return { colour, narrowColour, opacity: 0, height: share * rowHeight, outline: { pattern: 'dotted', colour } };
+  if (!isGuess) return { colour, narrowColour, opacity: 1, height: Math.max(share * rowHeight, 1), outline: OUTLINES[style] || null };
+  return { colour, narrowColour, opacity: PALE.includes(style) ? 1 : 0.3, height: Math.max(share, 0.42) * rowHeight, outline: { pattern: 'dashed', colour: 'ink' } };
 }
 
 /** Where the timeline's rows are, and how values become pixels. */
@@ -187,14 +195,15 @@ export class TimelinePainter {
   /** @type {(bar: import('./timeline-rows.js').Bar, x: number, y: number, width: number) => void} */
   bar(bar, x, y, width) {
     const { context } = this;
-    const { colour, opacity, height, outline } = barLook(bar, this.layout.rowHeight);
+    const { colour, narrowColour, opacity, height, outline } = barLook(bar, this.layout.rowHeight);
+    if (narrowColour !== colour && width <= 3) return this.box(x, y - height / 2, width, height, narrowColour);
     context.globalAlpha = opacity;
     this.box(x, y - height / 2, width, height, colour);
     context.globalAlpha = 1;
     if (!outline) return;
     const [left, top] = [Math.round(x) + 0.5, Math.round(y - height / 2) + 0.5];
     context.strokeStyle = this.colour(outline.colour);
-    context.setLineDash(outline.pattern === 'dotted' ? [1, 2] : [4, 3]);
+    context.setLineDash(DASHES[outline.pattern]);
     context.stroke(new Path2D(`M${left} ${top}h${Math.max(Math.round(width) - 1, 1)}${height > 0 ? `v${Math.round(height) - 1}H${left}z` : ''}`));
     context.setLineDash([]);
   }
@@ -254,7 +263,9 @@ export class TimelinePainter {
       to = bar.to;
       if (bar.labels.some((text) => fits(text, start, to))) isLabelled = true;
       if (isLabelled || !fits('candidate', from, to)) continue;
-      this.text('candidate', layout.x(from) + 4, y, 'ink-on-colour');
+      // The outlines between the candidacies would cross the word.
+      this.box(layout.x(from) + 2, y - 5, this.context.measureText('candidate').width + 4, 10, 'candidate');
+      this.text('candidate', layout.x(from) + 4, y, 'ink');
       isLabelled = true;
     }
   }
@@ -310,7 +321,7 @@ export class TimelinePainter {
         const [x, width] = [layout.x(from), Math.max((to - from) / layout.perPixel - 0.5, 1)];
         const unit = (1 + (STRIP - 2) * Math.sqrt((errors + slow) / busiest)) / (errors + slow);
         const base = layout.tops[i] + layout.rowHeight + STRIP - 2;
-        this.box(x, base - unit * errors, width, unit * errors, 'degraded');
+        this.box(x, base - unit * errors, width, unit * errors, 'fault');
         this.box(x, base - unit * (errors + slow), width, unit * slow, 'accent');
       }
     });
@@ -321,7 +332,7 @@ export class TimelinePainter {
     const { layout } = this;
     this.context.globalAlpha = 0.16;
     for (const { from, to, style, isGuess } of layout.rows.flatMap((row) => row.bars)) {
-      if (style === 'outage' && !isGuess) this.box(layout.x(from), TOP - 2, Math.max((to - from) / layout.perPixel, 1), layout.bottom - TOP + 2, 'bad');
+      if (style === 'outage' && !isGuess) this.box(layout.x(from), TOP - 2, Math.max((to - from) / layout.perPixel, 1), layout.bottom - TOP + 2, 'fault');
     }
     this.context.globalAlpha = 1;
   }

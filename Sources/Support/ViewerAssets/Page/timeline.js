@@ -228,7 +228,6 @@ export class Timeline {
 
   /** @private */
   draw() {
-    document.body.classList.toggle('with-phases', Boolean(this.state.run.data.timeline?.phases.length));
     const { canvas } = this;
     const { scale, marks, run: { zone } } = this.state;
     const context = canvas.getContext('2d');
