@@ -30,7 +30,10 @@ struct CodeTests {
     let text = try PackageFile.text(description.sourceFile)
     let repeated = try PackageFile.text(
       "Sources/Verdict/TraceProperties/Facts/Properties/RepeatedRules.swift")
-    let rule = ReplayRule.all.first { repeated.contains("\"\(kind.name)\", repeating: .\($0.name),") }
+    let rule = ReplayRule.all.first {
+      repeated.contains("\"\(kind.name)\", repeating: [.\($0.name)]")
+        || repeated.contains("\"\(kind.name)\", repeating: [.\($0.name),")
+    }
     #expect(text.contains(rule.map { ".\($0.name)" } ?? "struct \(kind.name)Property: FactProperty"))
     #expect(text.contains("\n/// Raft "), "names the section of the paper")
     #expect(try PackageFile.text("Documentation/Properties.md").contains("\n| `\(kind.name)`"))

@@ -27,8 +27,6 @@ struct KeptFaultTests {
         let quoted = small.trace.lines.filter { $0.event.summarizes == nil }.map(\.event.position.line)
         let chain = original.story?.fault?.chain.map(\.position.line) ?? []
         #expect(Set(chain).subtracting(quoted) == [], hint)
-        guard let damage = original.story?.fault?.damage else { continue }
-        #expect(small.story?.fault?.damage?.kind == damage.kind, hint)
       }
     }
     // The kill matrix says which other mutants these recordings do not show.
@@ -53,10 +51,7 @@ struct KeptFaultTests {
     #expect(small.report.damage.isEmpty == original.report.damage.isEmpty, hint)
     #expect(Set(small.report.damage).isSubset(of: original.report.damage), hint)
     guard let damage = before.fault?.damage else { return }
-    // A new run may end before the servers' states prove the wrong step, which the chain needs.
-    let isTold =
-      after.subject.violation?.kind == damage.kind || after.consequences.contains { $0.kind == damage.kind }
-    #expect(isTold, hint)
+    #expect(after.fault?.damage?.kind == damage.kind, hint)
   }
 
   /// Chance alone seldom reaches a mutant's bug, so the simulator goes on from the shortest run that is known to show it.

@@ -20,15 +20,6 @@ struct BehaviorFinding {
   var faulty: FaultyStep? { ground.faulty }
   var violation: Violation? { ground.violation }
 
-  static let rules: [PropertyKind: RuleTable] = [
-    .oneVotePerTerm: .voteIsKept, .voteDurable: .restartKeepsVote, .termMonotonic: .termDoesNotFall,
-    .voteUpToDate: .voteLogUpToDate, .leaderAppendOnly: .leaderKeepsLog, .commitMonotonic: .commitDoesNotFall,
-    .commitCurrentTerm: .commitNeedsCurrentTerm, .commitLeLast: .commitWithinLog,
-    .committedNeverOverwritten: .committedNotTruncated, .prevLogConform: .acceptNeedsPrevious,
-    .followerCommitBound: .followerCommitBound, .leaderHasQuorum: .leaderHasVotes,
-    .commitQuorum: .commitNeedsQuorum,
-  ]
-
   func breaks(_ rules: RuleTable...) -> Bool { rule.map { rules.contains($0) } ?? false }
 
   /// Whether it violates one of the guarantees that Raft's rules exist for.
@@ -108,7 +99,7 @@ extension BehaviorIndex {
     let lines = violation.witnesses.compactMap { line in step(at: line.position).map { ($0, line.server) } }
     guard let (step, server) = lines.reversed().max(by: { $0.0 < $1.0 }) else { return nil }
     var finding = BehaviorFinding(
-      step: step, server: server, ground: .violated(violation), rule: BehaviorFinding.rules[violation.kind],
+      step: step, server: server, ground: .violated(violation), rule: violation.kind.rule,
       evidence: lines.map(\.0))
     if case .entryTermAheadOfServer(_, let term, _) = violation.clash {
       finding.pullsLaterEntry = elections[term]?.contains { $0.server != server && $0.step < step } == true

@@ -33,8 +33,11 @@ package struct Fault: Sendable {
     step = refutation.witness
     values = refutation.fault
     isCertain = true
-    guard let found = Chain(in: refutation.group, report), found.includes(refutation) else { return }
-    follow(found.cause, to: found.damage, report.lineOrder)
+    if let found = Chain(in: refutation.group, report), found.includes(refutation) {
+      follow(found.cause.lines, to: found.damage, report.lineOrder)
+    } else if !refutation.isSymptom, let harm = report.damage(provenBy: step) {
+      follow([], to: harm, report.lineOrder)
+    }
   }
 
   /// The fault behind a violation; nil if no step is to blame, or if no rule states the property.
@@ -49,11 +52,11 @@ package struct Fault: Sendable {
       values = traced.fault
       isCertain = traced.isCertain || isOwnStep
       guard isOwnStep else {
-        follow(traced, to: violation, report.lineOrder)
+        follow(traced.lines, to: violation, report.lineOrder)
         return
       }
     } else {
-      guard !violation.isSymptom, let own = violation.kind.rule ?? violation.kind.twinRules.first,
+      guard !violation.isSymptom, let own = violation.kind.rule,
         let line = violation.witnesses.last(where: { $0.position == violation.firstUnexplained })
       else { return nil }
       proof = .property(violation)
@@ -65,18 +68,30 @@ package struct Fault: Sendable {
     guard let found = Chain(in: violation.group, report), found.cause.step.position == step.position else {
       return
     }
-    follow(found.cause, to: found.damage, report.lineOrder)
+    follow(found.cause.lines, to: found.damage, report.lineOrder)
   }
 
-  private mutating func follow(_ cause: FaultyStep, to harm: Violation, _ order: LineOrder) {
+  private mutating func follow(_ links: [Witness], to harm: Violation, _ order: LineOrder) {
     let end = harm.witnesses.last { line in
       !harm.witnesses.contains { order.isLater($0.position, than: line.position) }
     }
     var seen = Set([step.position])
-    let lines = ([cause.step] + cause.decisions + end.asList).filter { seen.insert($0.position).inserted }
+    let lines = (links + end.asList).filter { seen.insert($0.position).inserted }
     let isOneFile = lines.allSatisfy { $0.position.file == step.position.file }
     chain = isOneFile ? lines.sorted { order.isLater($1.position, than: $0.position) } : lines
     damage = harm
+  }
+}
+
+extension FaultyStep {
+  /// The step, and the decisions through which it has done damage.
+  fileprivate var lines: [Witness] { [step] + decisions }
+}
+
+extension CheckReport {
+  /// The first damage whose proof has a step as a premise, as two leaders have each of their elections.
+  fileprivate func damage(provenBy step: Witness) -> Violation? {
+    violations.first { $0.isSymptom && $0.witnesses.contains(step) }
   }
 }
 

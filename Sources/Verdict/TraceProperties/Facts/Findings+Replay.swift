@@ -3,7 +3,7 @@ import TraceCore
 /// Credits the checks and findings of a rule to the property that repeats it.
 extension Findings {
   mutating func add(_ replay: ReplayResult, _ names: ServerNames) {
-    guard let rule = property.rule else { return }
+    guard property.checker == nil, let rule = property.rule else { return }
     tested(replay.testCount(of: rule))
     if let need = replay.conformance.unusedEvidence.compactMap({ need(after: $0, names.symbols) }).first {
       retract(facts, forWantOf: need)

@@ -8,7 +8,7 @@ public struct PropertyKind: Hashable, Sendable, CustomStringConvertible {
   private struct Definition: Sendable {
     let name: String
     let checker: (any FactProperty.Type)?
-    let rule: RuleTable?
+    let rules: [RuleTable]
     let text: Text
     let isAboutClients: Bool
     let quotesPayloads: Bool
@@ -31,8 +31,10 @@ public struct PropertyKind: Hashable, Sendable, CustomStringConvertible {
   /// Whether the report of a violation prints the payloads of entries or states, which must then be kept.
   var quotesPayloads: Bool { definition.quotesPayloads }
   var checker: (any FactProperty.Type)? { definition.checker }
-  /// The rule of the replay whose findings count for it.
-  var rule: RuleTable? { definition.rule }
+  /// The rules of the replay that state the same requirement; `--allow` accepts each under the property's name.
+  var rules: [RuleTable] { definition.rules }
+  /// The first of them; its findings count for a property that has no checker.
+  var rule: RuleTable? { rules.first }
   /// Whether a violation can rest on a value that holds only if no line is missing.
   var readsCarriedState: Bool { checker?.readsCarriedState ?? definition.readsCarriedState }
   var text: Text { definition.text }
@@ -41,7 +43,7 @@ public struct PropertyKind: Hashable, Sendable, CustomStringConvertible {
   ///
   /// A property whose name is not a case of `EarlyPropertyName` needs `releasedAs`.
   init(
-    name: String, checkedBy checker: (any FactProperty.Type)?, repeating rule: RuleTable? = nil,
+    name: String, checkedBy checker: (any FactProperty.Type)?, repeating rules: [RuleTable] = [],
     sentence: String, reference: String, why: String,
     needs: [String], isAboutClients: Bool = false, quotesPayloads: Bool = false,
     releasedAs: EarlyPropertyName? = nil
@@ -50,7 +52,7 @@ public struct PropertyKind: Hashable, Sendable, CustomStringConvertible {
       preconditionFailure("the property \(name) lacks releasedAs")
     }
     definition = Definition(
-      name: name, checker: checker, rule: rule, text: (sentence, reference, why, needs),
+      name: name, checker: checker, rules: rules, text: (sentence, reference, why, needs),
       isAboutClients: isAboutClients,
       quotesPayloads: quotesPayloads, releasedAs: releasedAs)
   }
@@ -58,14 +60,14 @@ public struct PropertyKind: Hashable, Sendable, CustomStringConvertible {
   /// Defines a property that is also an invariant of the model, which states its sentence and its reference.
   init(
     invariant name: String, checkedBy checker: (any FactProperty.Type)? = nil,
-    repeating rule: RuleTable? = nil, why: String, needs: [String],
+    repeating rules: [RuleTable] = [], why: String, needs: [String],
     quotesPayloads: Bool = false, readsCarriedState: Bool = false, releasedAs: EarlyPropertyName? = nil
   ) {
     guard let invariant = Self.invariants[name] else {
       preconditionFailure("the model has no invariant \(name)")
     }
     self.init(
-      name: name, checkedBy: checker, repeating: rule, sentence: invariant.sentence,
+      name: name, checkedBy: checker, repeating: rules, sentence: invariant.sentence,
       reference: invariant.reference, why: why,
       needs: needs, quotesPayloads: quotesPayloads, releasedAs: releasedAs)
     definition.readsCarriedState = readsCarriedState

@@ -20,10 +20,11 @@ struct Allowance {
     return (violation.twinRules.map(\.rawValue) + [violation.kind.name]).first(where: names.contains)
   }
 
-  private func name(of miss: NearMiss) -> String? {
+  private func name(of miss: NearMiss, in step: Refutation) -> String? {
     guard !names.isEmpty, Damage(miss.rule) == nil else { return nil }
-    let twins = PropertyKind.all.filter { $0.twinRules.contains(miss.rule.entry) }
-    return ([miss.rule.name] + twins.map(\.name)).first(where: names.contains)
+    let twins = PropertyKind.all.filter { $0.rules.contains(miss.rule.entry) }
+    let broader = step.recordedFault?.broaderRule?.rawValue
+    return ([miss.rule.name] + twins.map(\.name) + broader.asList).first(where: names.contains)
   }
 
   func covers(_ doubt: Doubt) -> Bool {
@@ -36,7 +37,7 @@ struct Allowance {
   /// The step with only those broken rules that are not allowed; nil if all are.
   func remainder(of step: Refutation) -> Refutation? {
     var rest = step
-    rest.nearMisses.removeAll { name(of: $0) != nil }
+    rest.nearMisses.removeAll { name(of: $0, in: step) != nil }
     return rest.nearMisses.isEmpty && !step.nearMisses.isEmpty ? nil : rest
   }
 
@@ -44,7 +45,7 @@ struct Allowance {
   func departures(among violations: [Violation], _ steps: [Refutation]) -> [AllowedDeparture] {
     names.sorted().compactMap { allowed in
       let violations = violations.filter { name(of: $0) == allowed }
-      let steps = steps.filter { $0.nearMisses.contains { name(of: $0) == allowed } }
+      let steps = steps.filter { step in step.nearMisses.contains { name(of: $0, in: step) == allowed } }
       let lines =
         steps.map(\.position) + violations.compactMap { $0.firstUnexplained ?? $0.witnesses.last?.position }
       return lines.min().map {
@@ -63,7 +64,7 @@ extension Violation {
     case .termFell: return [hasRestart ? .restartKeepsTerm : .termDoesNotFall]
     case .entryGap: return [.entriesContiguous]
     case .durableEntriesLost: return []
-    default: return kind.twinRules
+    default: return kind.rules
     }
   }
 }

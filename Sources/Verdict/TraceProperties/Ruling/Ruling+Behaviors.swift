@@ -52,8 +52,7 @@ extension Ruling {
     }
     func lacksProof(_ violation: Violation) -> Bool {
       violation.group == group
-        && isUnproven(
-          BehaviorFinding.rules[violation.kind].map { [$0] } ?? [], at: violation.witnesses.last?.position)
+        && isUnproven(violation.kind.rules, at: violation.witnesses.last?.position)
     }
     // Votes that were not read contradict nothing.
     raise(
@@ -84,7 +83,7 @@ extension Ruling {
       Objection(need: need, coversSort: true),
       toViolations: {
         $0.group == group
-          && isUnproven(BehaviorFinding.rules[$0.kind], at: $0.witnesses.map(\.position).max())
+          && isUnproven($0.kind.rule, at: $0.witnesses.map(\.position).max())
       },
       toSteps: isVoid)
     frame.conformance?.removeDeviations(where: isVoid)

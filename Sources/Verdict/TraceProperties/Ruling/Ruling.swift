@@ -74,6 +74,7 @@ struct Ruling {
     let suspected = frame.doubts.filter(\.withholdsVerdict).compactMap(\.suspicion?.faulty.refutation)
     var report = frame
     report.allowed = allowance.departures(among: standing, standingSteps + suspected)
+    report.faultySteps.removeAll { allowance.remainder(of: $0.refutation) == nil }
     report.allowedProperties = Set(standing.map(\.kind)).subtracting(proven.map(\.kind))
     report.properties = frame.properties.map { result(of: $0, proven, allowed: report.allowedProperties) }
     report.violations = listed(proven)

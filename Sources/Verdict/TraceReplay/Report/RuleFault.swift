@@ -133,6 +133,11 @@ package enum RuleFault: Hashable, Sendable {
     }
   }
 
+  /// The rule that the step breaks too, whatever its reason; `--allow` with that name covers it.
+  package var broaderRule: RuleTable? {
+    if case .followsEarlierLeader = self { .truncateOnlyOnConflict } else { nil }
+  }
+
   /// Whether it can always decide a verdict.
   ///
   /// One server's lines prove the others, so the replay and the properties judge them, unless a value is withheld.

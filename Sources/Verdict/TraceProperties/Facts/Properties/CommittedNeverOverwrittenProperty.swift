@@ -3,6 +3,7 @@ import TraceCore
 extension PropertyKind {
   public static let committedNeverOverwritten = PropertyKind(
     invariant: "CommittedNeverOverwritten", checkedBy: CommittedNeverOverwrittenProperty.self,
+    repeating: [.committedNotTruncated],
     why: """
       A committed entry is in every later leader's log, so no leader can ask a server to replace one. A truncation at or \
       below the commit index means that a leader without the entry was elected, or that the entry was never committed.

@@ -3,7 +3,7 @@ import TraceCore
 
 extension PropertyKind {
   public static let leaderAppendOnly = PropertyKind(
-    invariant: "LeaderAppendOnly", checkedBy: LeaderAppendOnlyProperty.self,
+    invariant: "LeaderAppendOnly", checkedBy: LeaderAppendOnlyProperty.self, repeating: [.leaderKeepsLog],
     why: """
       Followers' logs are made to match the leader's log, never the reverse. A leader that deletes entries can delete one \
       that it has already committed.
