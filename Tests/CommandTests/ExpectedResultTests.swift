@@ -42,6 +42,14 @@ struct ExpectedResultTests {
     #expect(failing.list("when").map { $0["says"]?.text } == ["it receives \(request) from p2"])
   }
 
+  @Test("A rejection that cannot explain a commit is no input")
+  func irrelevantRejection() throws {
+    let file = "\(Self.folder)/rejection-before-old-commit.ndjson.gz"
+    let inputs = try #require(try failingCase(of: file, in: Sandbox())).list("when")
+    #expect(inputs.count == 1)
+    #expect(inputs.first?["says"]?.text?.contains("success true") == true)
+  }
+
   @Test("A step that correct Raft takes too has no case", .long)
   func legalStep() throws {
     let file = PackageFile.root + "/Tests/Fixtures/Verdict/SpecBehaviors/failing-case-for-a-legal-step.out.gz"

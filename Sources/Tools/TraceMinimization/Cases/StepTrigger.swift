@@ -78,15 +78,23 @@ struct StepTrigger {
     }
     let term = record.result.state.term.lowerBound
     let index = record.step.statement.commitIndex ?? .zero
+    // No number of replies lets a leader commit an entry of an earlier term (Raft §5.4.2).
+    if let entryTerm = record.result.log[index].term.value, entryTerm != term { return [] }
     let waiting = (0...last).reversed().prefix { place in
       record.leads(before: place) && record.state(before: place).log.lastKnownIndex >= index
     }
     let replies = waiting.reversed().filter { events[$0].receivedMessage?.isLogReply == true }
-    let fromFirstOdd = replies.drop { place in
+    func isCounted(_ place: Int) -> Bool {
       let reply = events[place].receivedMessage
       return reply?.term.value == term && reply?.body.isPositive == true
     }
-    return Array(fromFirstOdd.suffix(Self.replyMaximum))
+    // A follower that acknowledges the entry counts anyway, whatever else it has replied.
+    let acknowledgements = replies.filter(isCounted).flatMap { input(at: $0).messages }
+    let holders = acknowledgements.filter { $0.body.reachedIndex ?? .zero >= index }.map(\.source)
+    let relevant = replies.filter { place in
+      isCounted(place) || !holders.contains { $0 == events[place].receivedMessage?.source }
+    }
+    return Array(relevant.drop(while: isCounted).suffix(Self.replyMaximum))
   }
 
   /// Takes the timeout and the replies of the campaign that the step wins, since any of them may have been miscounted.
