@@ -133,8 +133,12 @@ package struct ReplayResult {
     proven.removeAll { !$0.isDirect && direct.contains($0.refutation.position) }
     if proven.contains(where: { $0.refutation.missingStep != nil }) { proven.sort { $0.input < $1.input } }
     var all: [Refutation] = []
+    var startsWithLostTerm: Set<SourcePosition> = []
     for finding in proven {
       let line = finding.refutation
+      // Each reply from before a restart may prove the same loss.
+      let losesTerm = !finding.isDirect && line.firstRule == .restartKeepsTerm
+      if losesTerm, !startsWithLostTerm.insert(line.position).inserted { continue }
       guard finding.isDirect, let last = all.last, last.position == line.position, last.server == line.server
       else {
         all.append(line)

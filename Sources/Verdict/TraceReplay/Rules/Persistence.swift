@@ -15,6 +15,9 @@ extension Step {
     let isRecovered = isFirst && (!isTermProvisional || server.hasEveryMessage)
     if isRecovered, !followsGap { checkRecovered(term) }
     guard server.restart != nil, !dialect.reusesIdentities else { return }
+    if isRecovered, server.promises.recovered == nil {
+      server.promises.recovered = (term, event.witness(ofTerm: term))
+    }
     if isRecovered, let consent = server.promises.consent.take(),
       OneVote.judge(term: term, after: consent.term) == .contradicted
     {
@@ -83,6 +86,10 @@ extension Step {
       case (let given, let line, let restart?)? = bindingVote(in: term),
       OneVote.judge(vote: vote, after: given.candidate) == .contradicted
     else { return }
+    server.promises[term]?.isBroken = true
+    if let lostTerm = lossOfTerm(term, provenBy: line, in: restart) {
+      return record(lostTerm.provided(storage(of: given)))
+    }
     let shown = event.isStart && isComplete ? event.startWitness.statement : .votedForIs(vote, .known(term))
     var found = finding(
       shown, missOfRecovered(vote, given.candidate), because: [line, restart])
@@ -90,7 +97,18 @@ extension Step {
     // A handler since the restart may have cleared a vote that was restored.
     record(
       found.provided(storage(of: given)).triggered(by: event.isStart ? nil : process.inputs.last?.receipt))
-    server.promises[term]?.isBroken = true
+  }
+
+  /// A server that has restarted in an earlier term has lost its vote with the term, and rightly clears it when it returns.
+  private func lossOfTerm(_ term: Term, provenBy vote: Witness, in restart: Witness) -> Finding? {
+    guard let (recovered, line) = server.promises.recovered,
+      OneVote.judge(term: recovered, after: term) == .contradicted
+    else { return nil }
+    let causes = [vote, restart].filter { $0.position != line.position }
+    let refutation = Refutation(
+      group: event.group, server: event.server, position: line.position, shown: line.statement,
+      nearMisses: [missOfRecovered(recovered, term)], causes: causes)
+    return Finding(refutation: refutation)
   }
 
   private func missOfRecovered(_ vote: ServerID?, _ given: ServerID?) -> NearMiss {

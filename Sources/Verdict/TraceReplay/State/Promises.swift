@@ -47,6 +47,8 @@ struct Promises {
   var term: (value: Term, witness: Witness)?
   /// The latest term in which the running process has voted or acknowledged, or else an earlier process.
   var consent: (term: Term, witness: Witness)?
+  /// The first term that the running process has shown after a restart.
+  @Indirect var recovered: (term: Term, witness: Witness)?
   /// By ascending term.
   var votes: [Vote] = []
   /// The latest term whose vote was reported as forgotten.
@@ -86,6 +88,7 @@ struct Promises {
   mutating func outlast(_ restart: Witness) {
     if held?.kind == .sent { held = nil }
     if let own = counted.take(), own.term >= held?.term ?? .zero { held = own }
+    recovered = nil
     held?.restart = restart
     acknowledged?.restart = restart
   }
