@@ -11,6 +11,7 @@ struct FaultTests {
     ("headline-accuses-innocent-leader", "LeaderCompleteness – a probably committed an entry", "run.log:13"),
     ("stale-commit-with-last-index", "LeaderCompleteness – a committed an entry", "states.jsonl:20"),
     ("follower-keeps-its-committed-entry", "LogMatching – b voted for a candidate", "states.jsonl:11"),
+    ("heartbeat-hides-a-dropped-entry", "Raft – n2 removed entries", "run.ndjson:27"),
     ("harmless-repeat-comes-first", "Raft – elm lost an entry", "run.ndjson.gz:1367"),
   ])
   func theHeadlineIsAboutTheStepThatDidTheDamage(folder: String, headline: String, line: String) throws {
@@ -31,6 +32,22 @@ struct FaultTests {
   func theHeadlinePointsToTheFaultyHandler(folder: String, headline: String) throws {
     let report = try run("check --every-step *", in: folder)
     #expect(report.hasPrefix("VIOLATES") && report.contains("– \(headline)"), "\(report)")
+  }
+
+  @Test(arguments: ["staleRequestIsRejected", "truncateOnlyOnConflict"])
+  func eitherRuleAllowsAFollowerToObeyADeposedLeader(rule: String) throws {
+    // The step also stores an entry in a term without a leader.
+    let rest = try run("check --every-step --allow \(rule) *", in: "deposed-leader-is-obeyed")
+    #expect(rest.hasPrefix("VIOLATES Raft – c changed its log in a term without a leader"), "\(rest)")
+    let both = try run(
+      "check --every-step --allow \(rule),onlyLeaderAppends *", in: "deposed-leader-is-obeyed")
+    #expect(both.hasPrefix("CONFORMS"), "\(both)")
+  }
+
+  @Test func aVoteThatIsLostWithItsTermIsALostTerm() throws {
+    let report = try run("check *", in: "lost-term-is-called-another-vote")
+    #expect(report.hasPrefix("VIOLATES Raft – n2 forgot its term when it restarted"), "\(report)")
+    #expect(report.contains(" > run.ndjson:16 "), "\(report)")
   }
 
   @Test func aLeaderThatMayBeMisledIsNotSingledOut() throws {

@@ -31,8 +31,6 @@ struct OneCauseTests {
 
   private static let bugs = TestScale.sample(MutationCatalogue.all.map { $0.name }, quick: 12)
   private static let furtherStepCount = 30
-  /// Its leader drops an entry on taking office, which some runs with messages blame only at a repetition.
-  private static let bugWithLaterCause = "leader-drops-tail"
 
   /// The bug's kept counterexamples, each continued at random.
   private func runs(of bug: String) throws -> (model: RaftModel, runs: [[Step]]) {
@@ -71,11 +69,7 @@ struct OneCauseTests {
       guard states.verdict == .violates else { continue }
       #expect(whole.verdict == .violates, comment)
       guard let step = states.faultyStep else { continue }
-      withKnownIssue("See the limits in Documentation/WrongSteps.md", isIntermittent: true) {
-        #expect(whole.faultyStep ?? .max <= step, comment)
-      } when: {
-        bug == Self.bugWithLaterCause
-      }
+      #expect(whole.faultyStep ?? .max <= step, comment)
     }
   }
 }

@@ -43,7 +43,7 @@ struct LogJudge {
       $0.map { leader(of: $0) }
     }
     let support = LeadersEntries.judge(removingFrom: removed, leaders: leaders)
-    guard support == .contradicted, judge.assumes(.writing) else { return .init(support) }
+    guard support == .contradicted, step.showsChangeOfLog else { return .init(support) }
     let commit = dependentCommit(from: first)
     let losesOwnCommit = losesOwnCommit(from: first)
     guard commit != nil || step.after.deed == .truncates || !mayBeUnwritten(losesOwnCommit: losesOwnCommit)
@@ -57,7 +57,7 @@ struct LogJudge {
         .forgetsEntry(removed), judge.record.startWitness(at: restart), because: lines, indices: indices
       ) { $0.losesOwnCommit = losesOwnCommit }
     }
-    if case .acknowledged? = origin?.statement, step.after.deed != .truncates {
+    if case .acknowledged? = origin?.statement, !step.before.statesLog, step.after.deed != .truncates {
       return step.wrong(.lacksEntry(first), shown, because: [origin], indices: indices)
     }
     if let former = earlierLeader(replacing: removed) {

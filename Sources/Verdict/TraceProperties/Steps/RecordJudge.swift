@@ -89,7 +89,7 @@ struct RecordJudge: Sendable {
     case .promise: return PromiseJudge(step).promise
     case .vote: return VoteJudge(step).vote
     case .election: return ElectionJudge(step).outcome
-    case .removal: return LogJudge(step).removal
+    case .removal: return LogJudge(step.withoutMessages).removal
     case .addition: return LogJudge(step).addition
     case .commitTerm: return CommitJudge(step).entryTerm
     case .commitQuorum: return CommitJudge(step).quorum
@@ -161,8 +161,10 @@ struct RecordJudge: Sendable {
   func leader(of office: TermRecord.Office, isFinal: Bool = false) -> TermLeader {
     var branch = log(at: office.longestLog)
     let isFinal = isFinal && branch.end != nil
+    // An empty log may stand for a snapshot, so it only suggests that all later entries are the leader's own.
+    let lowest = assumes(.inference) ? LogIndex(1) : .zero
     if var elected = office.firstLog.map(log), let end = elected.end,
-      branch.end == nil || branch.term(at: end) == nil
+      branch.end == nil || branch.term(at: max(end, lowest)) == nil
     {
       let reach = record[office.longestLog].log.reach
       if reach > end { elected.append(office.term, from: end.next, through: reach) }

@@ -16,6 +16,10 @@ struct RecordedStep {
 
   init?(at place: Place, by judge: RecordJudge) {
     guard let previous = place.previous else { return nil }
+    self.init(from: previous, to: place, by: judge)
+  }
+
+  private init(from previous: Place, to place: Place, by judge: RecordJudge) {
     self.judge = judge
     self.place = place
     self.previous = previous
@@ -29,6 +33,26 @@ struct RecordedStep {
   /// The states before the step, the latest first.
   var past: some Sequence<Place> {
     sequence(first: previous, next: \.previous).prefix(RecordJudge.lookaround)
+  }
+
+  /// The step as the states alone show it: without the messages before its line, of which no log is known.
+  ///
+  /// A handler sends its messages before its state is printed, so they would hide the log that it began with.
+  var withoutMessages: RecordedStep {
+    guard judge.record.kinds.declaresEveryLine, after.isStateWithLog else { return self }
+    let start = past.first { place in
+      let state = judge.record[place]
+      return !state.isMessage || state.followsDropped || judge.log(at: place) != .unknown
+    }
+    guard let start, judge.record[start].isStateWithLog else { return self }
+    return RecordedStep(from: start, to: place, by: judge)
+  }
+
+  /// Whether the logs before and after the step can be compared, because no restart between them lacks its line.
+  var showsChangeOfLog: Bool {
+    if judge.assumes(.writing) { return true }
+    let kinds = judge.record.kinds
+    return kinds.declaresEveryLine && kinds.isDeliberate && before.isStateWithLog && after.isStateWithLog
   }
 
   /// The last state before a restart that a reader has assumed at this step.

@@ -53,10 +53,9 @@ struct VoteJudge {
     }
     let later = last(at: step.place)
     if step.after.deed == .votes { return later }
-    let before = followsReply ? step.previous.previous : step.previous
-    guard let earlier = before.flatMap(last) else { return nil }
-    let hasEachState = judge.assumes(.writing) || followsReply && judge.record.kinds.declaresEveryLine
-    if earlier == later { return hasEachState ? earlier : nil }
+    let shown = step.withoutMessages
+    guard let earlier = last(at: shown.previous) else { return nil }
+    if earlier == later { return shown.showsChangeOfLog ? earlier : nil }
     return step.trustsAbsence && judge.excludes(.joinsSteps) ? later.map { min($0, earlier) } : nil
   }
 

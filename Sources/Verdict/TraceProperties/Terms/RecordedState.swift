@@ -90,13 +90,18 @@ struct RecordedState: Sendable {
   var leads: Bool { role == .leader }
   var seeksOffice: Bool { role == .candidate || role == .leader }
   var isRestart: Bool { deed == .starts || deed == .mayStart }
+  var isMessage: Bool {
+    [.sendsVoteRequest, .sendsVote, .sendsAsLeader, .sendsAcknowledgement].contains(deed)
+  }
+  /// Whether the line records no action, and states the log.
+  var isStateWithLog: Bool { deed == .shows && statesLog }
   var votedFor: ServerID? { vote.value ?? nil }
 
   var isVoteWithheld: Bool { withheldVote.isKnown }
   var printedVote: Observed<ServerID?> { withheldVote.or(vote) }
 
   func followsVoteReply(_ before: RecordedState) -> Bool {
-    before.deed == .sendsVote && deed == .shows && statesLog && term == before.term
+    before.deed == .sendsVote && isStateWithLog && term == before.term
   }
 
   func hasValues(of other: RecordedState) -> Bool {
