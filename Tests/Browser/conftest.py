@@ -11,6 +11,36 @@ from playwright.sync_api import sync_playwright
 
 ROOT = Path(__file__).resolve().parents[2]
 
+# A text's box includes the font's leading, so boxes of adjacent lines may share up to two pixels.
+MEASURE = """([source, font]) => {
+  const parsed = new DOMParser().parseFromString(source, 'image/svg+xml');
+  if (parsed.querySelector('parsererror')) return {error: parsed.querySelector('parsererror').textContent};
+  const svg = document.importNode(parsed.documentElement, true);
+  document.body.replaceChildren(svg);
+  const frame = svg.getBoundingClientRect();
+  const elements = [...svg.querySelectorAll('text')].filter(text => text.textContent.trim());
+  if (font) for (const text of elements) text.style.fontFamily = font;
+  const texts = elements.map(text => ({
+    text: text.textContent,
+    box: text.getBoundingClientRect(),
+    size: parseFloat(getComputedStyle(text).fontSize) * Math.hypot(text.getScreenCTM().c, text.getScreenCTM().d),
+  }));
+  const overlap = (a, b) =>
+    Math.min(a.right, b.right) - Math.max(a.left, b.left) > 0.5 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 2;
+  const inside = box =>
+    box.left >= frame.left - 1 && box.right <= frame.right + 1 && box.top >= frame.top - 1 && box.bottom <= frame.bottom + 1;
+  return {
+    width: frame.width,
+    height: frame.height,
+    texts: texts.map(t => t.text),
+    smallest: Math.min(...texts.map(t => t.size)),
+    small: texts.filter(t => t.size < 10.99).map(t => t.text),
+    outside: texts.filter(t => !inside(t.box)).map(t => t.text),
+    overlaps: texts.flatMap((a, i) => texts.slice(i + 1).filter(b => overlap(a.box, b.box)).map(b => [a.text, b.text])),
+    scripts: svg.querySelectorAll('script').length,
+  };
+}"""
+
 
 @pytest.fixture(scope="session")
 def root():
@@ -94,3 +124,11 @@ def accessibility_faults():
 def mermaid_script():
     """The real Mermaid, which Tests/Browser/install downloads."""
     return Path(os.environ.get("BROWSER_TOOLS", ROOT / ".build-browser")) / "mermaid.js"
+
+
+@pytest.fixture(scope="module")
+def measure(browser):
+    """Measures an SVG document, optionally in another font; all tests share one page."""
+    page = browser.new_page()
+    yield lambda svg, font=None: page.evaluate(MEASURE, [svg, font])
+    page.close()

@@ -26,6 +26,12 @@ def samples():
     return found
 
 
+def stories():
+    """The samples, and the correct runs whose turning points are hardest to draw."""
+    turns = sorted((ROOT / "Tests/Fixtures/Output/RunsToDraw").glob("turns-*"))
+    return {**samples(), **{path.stem: [path] for path in turns}}
+
+
 def write_two_leaders(path, names):
     """Writes a trace in which the first and the last server both win term 1 with the votes of all others."""
     events = [{"format": "raft-trace", "version": 1}]

@@ -4,53 +4,15 @@ import re
 
 import pytest
 
-from diagram_inputs import HOSTILE_NAMES, ROOT, samples, write_two_leaders
+from diagram_inputs import HOSTILE_NAMES, ROOT, stories, write_two_leaders
 
-SAMPLES = samples()
+SAMPLES = stories()
 RUNS = {
     **SAMPLES,
     **{path.name: sorted(path.glob("*.log.gz")) for path in sorted(ROOT.glob("Tests/Clusters/*/*-*/"))},
     **{path.name: [path] for path in sorted(ROOT.glob("Tests/Fixtures/Verdict/SpecBehaviors/*.gz"))},
     **{path.name: [path] for path in sorted(ROOT.glob("Documentation/Bugs/*.ndjson*"))},
 }
-
-# A text's box includes the font's leading, so boxes of adjacent lines may share up to two pixels.
-MEASURE = """([source, font]) => {
-  const parsed = new DOMParser().parseFromString(source, 'image/svg+xml');
-  if (parsed.querySelector('parsererror')) return {error: parsed.querySelector('parsererror').textContent};
-  const svg = document.importNode(parsed.documentElement, true);
-  document.body.replaceChildren(svg);
-  const frame = svg.getBoundingClientRect();
-  const elements = [...svg.querySelectorAll('text')].filter(text => text.textContent.trim());
-  if (font) for (const text of elements) text.style.fontFamily = font;
-  const texts = elements.map(text => ({
-    text: text.textContent,
-    box: text.getBoundingClientRect(),
-    size: parseFloat(getComputedStyle(text).fontSize) * Math.hypot(text.getScreenCTM().c, text.getScreenCTM().d),
-  }));
-  const overlap = (a, b) =>
-    Math.min(a.right, b.right) - Math.max(a.left, b.left) > 0.5 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 2;
-  const inside = box =>
-    box.left >= frame.left - 1 && box.right <= frame.right + 1 && box.top >= frame.top - 1 && box.bottom <= frame.bottom + 1;
-  return {
-    width: frame.width,
-    height: frame.height,
-    texts: texts.map(t => t.text),
-    smallest: Math.min(...texts.map(t => t.size)),
-    small: texts.filter(t => t.size < 10.99).map(t => t.text),
-    outside: texts.filter(t => !inside(t.box)).map(t => t.text),
-    overlaps: texts.flatMap((a, i) => texts.slice(i + 1).filter(b => overlap(a.box, b.box)).map(b => [a.text, b.text])),
-    scripts: svg.querySelectorAll('script').length,
-  };
-}"""
-
-
-@pytest.fixture(scope="module")
-def measure(browser):
-    """Measures an SVG document, optionally in another font; all tests share one page."""
-    page = browser.new_page()
-    yield lambda svg, font=None: page.evaluate(MEASURE, [svg, font])
-    page.close()
 
 
 @pytest.fixture

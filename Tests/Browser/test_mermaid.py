@@ -4,9 +4,9 @@ import re
 
 import pytest
 
-from diagram_inputs import HOSTILE_NAMES, samples, write_two_leaders
+from diagram_inputs import HOSTILE_NAMES, stories, write_two_leaders
 
-SAMPLES = samples()
+SAMPLES = stories()
 
 # Mermaid's parser keeps a character code such as #59; in a private notation until it draws the text.
 PARSE = r"""async source => {
@@ -29,6 +29,14 @@ DRAWN_TEXTS = """async source => {
   const texts = selector => [...document.querySelectorAll(selector)].map(text => text.textContent);
   const title = texts('svg > text:not([class])')[0];
   return {title, participants: texts('text.actor'), notes: texts('text.noteText'), messages: texts('text.messageText')};
+}"""
+
+# The picture at its own size, which Mermaid would otherwise fit to the page.
+DRAWING = """async source => {
+  document.body.innerHTML = (await mermaid.render('drawn', source)).svg;
+  const svg = document.querySelector('svg');
+  svg.setAttribute('width', svg.viewBox.baseVal.width);
+  return new XMLSerializer().serializeToString(svg);
 }"""
 
 KEYWORD_TEXT = """accDescr accTitle activate actor alt and as autonumber box break create critical deactivate destroy
@@ -72,6 +80,13 @@ def test_mermaid_finds_every_statement_of_a_sample(draw, parse, sample):
     assert len(diagram["notes"]) == source.count("Note over ")
     assert all(sender != receiver for sender, receiver, _ in diagram["messages"])
     assert "--all" not in source
+
+
+@pytest.mark.parametrize("sample", SAMPLES)
+def test_no_text_of_a_sample_overlaps_or_is_cut_off(draw, mermaid, measure, sample):
+    diagram = measure(mermaid.evaluate(DRAWING, draw(*SAMPLES[sample])))
+    assert diagram["texts"]
+    assert (diagram["overlaps"], diagram["outside"]) == ([], [])
 
 
 def test_two_leaders_are_drawn_with_their_votes_and_restarts(draw, parse):

@@ -16,6 +16,8 @@ OLD_TERM = "samples/commit-old-term-minimized/small.ndjson"
 FORGOTTEN = "samples/vote-forgotten/trace.ndjson"
 KEPT = "Tests/Fixtures/Tools/RunsToCompare/vote-kept.ndjson"
 STALE_READ = "Tests/Fixtures/Verdict/ClientHistories/stale-read.edn"
+# Opens the events of the first finding, in place of its turning points.
+EVENTS = "#finding=1"
 
 
 @pytest.fixture(scope="session")
@@ -53,7 +55,7 @@ def press(page, *keys):
 
 def test_opens_on_the_finding_without_a_request(page, viewer):
     url = viewer(*TWO_LEADERS)
-    page.goto(url)
+    page.goto(url + EVENTS)
     expect(page.locator("h1")).to_have_text("VIOLATES ElectionSafety n2 and n3 lost state, and term 2 had two leaders")
     expect(page.locator(".report")).to_contain_text("Cause: n2 and n3 restarted with empty state")
     assert page.locator(".number text").all_text_contents() == ["1", "2", "2", "3"]
@@ -66,7 +68,7 @@ def test_opens_on_the_finding_without_a_request(page, viewer):
 
 
 def test_shows_the_original_line_among_its_neighbours(page, viewer, root):
-    page.goto(viewer(*TWO_LEADERS))
+    page.goto(viewer(*TWO_LEADERS) + EVENTS)
     lines = (root / TWO_LEADERS[1]).read_text().splitlines()
     assert page.locator(".line.own code").text_content() == lines[147]
     assert page.locator(".line code").all_text_contents() == lines[143:152]
@@ -104,7 +106,7 @@ def test_steps_with_keys_slider_and_click(page, viewer):
 
 
 def test_panels_follow_the_step(page, viewer):
-    page.goto(viewer(OLD_TERM))
+    page.goto(viewer(OLD_TERM) + EVENTS)
     violated = page.locator(".properties .violated .name")
     entry = page.locator("table.logs tr", has_text="n3").locator(".entry")
     assert violated.all_inner_texts() == ["Conformance", "CommitCurrentTerm"]
@@ -137,7 +139,7 @@ def test_filters_by_server_and_kind(page, viewer):
 
 def test_opens_the_group_of_the_finding_and_switches_groups(page, viewer, tmp_path):
     events = [elected("a1", 1, group="calm"), elected("b1", 4, group="split"), elected("b2", 4, group="split")]
-    page.goto(viewer(write_trace(tmp_path / "groups.ndjson", events)))
+    page.goto(viewer(write_trace(tmp_path / "groups.ndjson", events)) + EVENTS)
     assert page.locator(".lane-name").all_inner_texts() == ["b1", "b2"]
     page.get_by_label("Group", exact=True).select_option("Group calm")
     assert sentences(page) == ["a1 becomes leader in term 1"]
@@ -148,7 +150,7 @@ def test_opens_the_group_of_the_finding_and_switches_groups(page, viewer, tmp_pa
 
 
 def test_searches_sentences_lines_and_places(page, viewer):
-    page.goto(viewer(*TWO_LEADERS))
+    page.goto(viewer(*TWO_LEADERS) + EVENTS)
     search = page.get_by_role("searchbox")
     press(page, "/")
     page.keyboard.type("RESTARTS")
@@ -167,7 +169,7 @@ def test_searches_sentences_lines_and_places(page, viewer):
 
 
 def test_jumps_to_findings_and_elections(page, viewer):
-    page.goto(viewer(*TWO_LEADERS))
+    page.goto(viewer(*TWO_LEADERS) + EVENTS)
     press(page, "m")
     expect(current(page)).to_contain_text("n3 becomes leader")
     page.get_by_role("button", name="Next election").click()
@@ -267,7 +269,7 @@ def test_timeline_counts_events_if_the_clocks_contradict_them(page, viewer, tmp_
 def test_keeps_windows_beyond_the_limit(page, viewer, tmp_path):
     commits = [{"event": "committed", "server": "n3", "index": index} for index in range(1, 3001)]
     events = [*commits[:1000], elected("n1", 1), *commits[1000:2000], elected("n2", 1), *commits[2000:]]
-    page.goto(viewer("--max", "200", write_trace(tmp_path / "long.ndjson", events)))
+    page.goto(viewer("--max", "200", write_trace(tmp_path / "long.ndjson", events)) + EVENTS)
     expect(page.locator(".notice")).to_contain_text("This page holds 200 of 3,002 events: windows around the findings")
     assert page.locator(".row .tag").all_inner_texts() == ["origin", "the violation"]
     expect(page.locator(".cut").first).to_contain_text("events omitted")
@@ -315,7 +317,7 @@ def test_compares_two_runs_from_their_first_difference(page, comparison):
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 def test_accessibility(page, viewer, comparison, accessibility_faults, scheme):
     page.emulate_media(color_scheme=scheme)
-    for url in [viewer(OLD_TERM) + "#search=leader", comparison if scheme == "light" else viewer(STALE_READ)]:
+    for url in [viewer(OLD_TERM) + EVENTS + "&search=leader", comparison if scheme == "light" else viewer(STALE_READ)]:
         page.goto(url)
         assert accessibility_faults(page) == []
 

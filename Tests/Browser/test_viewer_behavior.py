@@ -15,6 +15,7 @@ def test_the_page_opens_at_the_wrong_step(
 ) -> None:
     page.goto(viewer(BEHAVIOR))
     expect(page.locator(".toolbar .position")).to_have_text("State 49 of 53")
+    page.get_by_role("tab", name="States").click()
     expect(page.locator(".row.cause")).to_contain_text(re.compile(r"HandleVoteRequest\(s2\).*wrong step"))
     expect(page.locator("header.banner")).not_to_contain_text("Availability")
     expect(page.locator(".line.own")).to_contain_text("State 49:")

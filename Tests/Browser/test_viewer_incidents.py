@@ -115,7 +115,7 @@ def test_long_names_fit(page, viewer, width):
 
 def test_the_sentences_of_a_proof_are_whole_on_a_narrow_page(page, viewer):
     page.set_viewport_size({"width": 700, "height": 900})
-    page.goto(viewer(*sorted((TESTS.parent / "samples/etcd-two-leaders").glob("*.log"))))
+    page.goto(viewer(*sorted((TESTS.parent / "samples/etcd-two-leaders").glob("*.log"))) + "#finding=1")
     cited = page.locator(".row:has(.tag) .sentence")
     assert cited.count() == 4
     assert cited.evaluate_all(
@@ -156,7 +156,7 @@ def test_the_report_is_accessible(page, viewer, accessibility_faults, scheme):
 
 
 def test_the_lane_and_the_table_show_a_server_as_down_when_the_timeline_does(page, viewer):
-    page.goto(viewer(*sorted((TESTS.parent / "samples/etcd-two-leaders").glob("*.log"))))
+    page.goto(viewer(*sorted((TESTS.parent / "samples/etcd-two-leaders").glob("*.log"))) + "#finding=1")
     lanes = page.locator(".diagram-sheet")
     expect(lanes.locator("g:has(> .band.down.is-fact) > title")).to_have_text("n1: down")
     expect(page.locator(".legend")).to_contain_text("possibly down")

@@ -82,6 +82,10 @@ def test_a_phone_has_the_whole_headline_and_does_not_scroll_sideways(page, viewe
     show(page, viewer(*files))
     expect(page.locator(".report .headline")).to_have_text(page.locator("h1").get_attribute("title"))
     expect(page.locator(".report .headline")).to_be_in_viewport(ratio=1)
+    if page.locator(".points").is_visible():
+        page.locator(".points button").first.click()
+        expect(page.locator(".cluster h2")).to_be_in_viewport()
+        page.locator(".report summary", has_text="in full").click()
     page.locator(".report a[href*='line='], .report a[href*='step=']").first.click()
     expect(page.locator(".log-row.current:visible, .row[aria-selected=true]:visible")).to_be_in_viewport()
     for tab in page.get_by_role("tab").all():

@@ -211,7 +211,7 @@ def test_collapses_repetitions_and_expands_them(page, viewer, tmp_path):
 
 def test_follows_the_step_and_leads_back_to_events(page, viewer):
     pane = show(page, viewer(*TWO_LEADERS), "show=all")
-    page.get_by_role("button", name="n2.log:148").click()
+    page.get_by_role("button", name="n2.log:148", exact=True).click()
     expect(current(page)).to_have_attribute("data-line", "148")
     page.keyboard.press("e")
     expect(current(page)).to_be_in_viewport()
@@ -248,7 +248,7 @@ def test_showing_a_line_lifts_what_hides_it(page, viewer):
     page.get_by_role("tab", name="Events").click()
     page.keyboard.press("f")
     page.keyboard.press("F")
-    page.get_by_role("button", name="n2.log:148").click()
+    page.get_by_role("button", name="n2.log:148", exact=True).click()
     expect(current(page)).to_have_attribute("data-line", "148")
     expect(current(page)).to_be_in_viewport()
     expect(page.get_by_role("button", name="Only matches")).to_have_attribute("aria-pressed", "false")

@@ -119,6 +119,23 @@ struct PrivacyTests {
     }
   }
 
+  @Test(
+    "The viewer's turning points have no planted name under --redact",
+    arguments: [
+      "samples/vote-forgotten/trace.ndjson"
+    ])
+  func turningPoints(_ path: String) throws {
+    let sandbox = try Sandbox()
+    let trace = try PackageFile.text(path).replacing(/"[sn](\d)"/) { #""okapi-db-\#($0.1)""# }
+    try sandbox.write(
+      trace.replacing(#""payload":""#, with: #""payload":"narwhal token=SEKRET"#), to: "t.ndjson")
+    let plain = try sandbox.run("raft-trace view --no-open -o - t.ndjson").output
+    let redacted = try sandbox.run("raft-trace view --no-open --redact -o - t.ndjson").output
+    #expect(plain.contains(#""caption":"okapi-db-"#) && !plain.contains("SEKRET"))
+    #expect(redacted.contains(#""cards":["#))
+    #expect(Self.planted.filter(redacted.contains) == [])
+  }
+
   @Test("A peer that is known only from an error has one pseudonym in its field and in every line")
   func peers() throws {
     let sandbox = try sandbox()

@@ -6,6 +6,15 @@ static const embedded_file files[] = {
   {"banner.js", (text){
 #embed "Page/banner.js"
   , 0}},
+  {"cluster-moment.js", (text){
+#embed "Page/cluster-moment.js"
+  , 0}},
+  {"cluster-view.js", (text){
+#embed "Page/cluster-view.js"
+  , 0}},
+  {"cluster.css", (text){
+#embed "Page/cluster.css"
+  , 0}},
   {"comparison.js", (text){
 #embed "Page/comparison.js"
   , 0}},
@@ -27,6 +36,9 @@ static const embedded_file files[] = {
   {"dom.js", (text){
 #embed "Page/dom.js"
   , 0}},
+  {"fan-shapes.js", (text){
+#embed "Page/fan-shapes.js"
+  , 0}},
   {"filter-menu.js", (text){
 #embed "Page/filter-menu.js"
   , 0}},
@@ -47,6 +59,9 @@ static const embedded_file files[] = {
   , 0}},
   {"line-store.js", (text){
 #embed "Page/line-store.js"
+  , 0}},
+  {"log-cells.js", (text){
+#embed "Page/log-cells.js"
   , 0}},
   {"log-pane.js", (text){
 #embed "Page/log-pane.js"
@@ -74,6 +89,9 @@ static const embedded_file files[] = {
   , 0}},
   {"page.html", (text){
 #embed "Page/page.html"
+  , 0}},
+  {"point-list.js", (text){
+#embed "Page/point-list.js"
   , 0}},
   {"property-list.js", (text){
 #embed "Page/property-list.js"

@@ -33,7 +33,9 @@ struct ViewerPageTests {
     let whiteboard = "Sources/Support/WhiteboardAssets/Page"
     #expect(try PackageFile.text("\(whiteboard)/index.html").contains("/palette.css"))
     var styles = try PackageFile.text("\(whiteboard)/whiteboard.css")
-    for name in ["components.css", "page.css", "report.css"] { styles += ViewerFiles.text(name) }
+    for name in ["components.css", "page.css", "report.css", "cluster.css"] {
+      styles += ViewerFiles.text(name)
+    }
     let lightRules = styles.split(separator: "}").filter { !$0.contains("prefers-color-scheme: dark") }
     for (name, _) in Palette.variables {
       let isOverridden = lightRules.contains { $0.contains("--\(name):") }

@@ -86,7 +86,7 @@ struct EpisodePanels {
     let count =
       episodes.count > shown.count ? "The last \(shown.count) of \(episodes.count) episodes are drawn." : nil
     let footer = [
-      count, charts.contains(where: \.hasGuess) ? "A dashed outline marks a guess." : nil,
+      count, charts.contains(where: \.hasGuess) ? "A gray dashed outline marks a guess." : nil,
       lanes.words.sentences.shortenedNames,
     ]
     return page.drawing(footer: footer.compactMap { $0 }, description: notes.map(\.text))
@@ -119,7 +119,7 @@ struct EpisodePanels {
       text: "\(Numerals.list(names, "and")): \(reason)\(length).\(election ?? "")",
       location: episode.lazy.compactMap(\.line).first.map {
         LinePlaces(words.sentences.symbols).location($0, isNamed: true)
-      } ?? "", isWrong: true)
+      } ?? "", isWrong: true, wrongPart: .warning)
   }
 
   /// The count is the title, and the report's sentence about the worst episode follows.

@@ -196,7 +196,8 @@ struct PhaseTimeline {
     return zip(1..., chosen).flatMap { number, beat in
       let note = Page.Note(
         number: number, time: clock.second(beat.at), text: beat.text,
-        location: beat.line.map { places.location($0, isNamed: true) } ?? "", isWrong: beat.isWrong)
+        location: beat.line.map { places.location($0, isNamed: true) } ?? "", isWrong: beat.isWrong,
+        wrongPart: .warning)
       return beat.lanes.map { lane in
         // Servers that fail together share a number, but not a time.
         let own = lanes.faults.first {
@@ -263,7 +264,7 @@ struct PhaseTimeline {
       chart.pins.contains(where: \.note.isWrong)
         ? "A server counts as working until a line shows a fault." : nil,
       chart.axis.isToScale ? nil : "The phases are not to scale.",
-      chart.hasGuess ? "A dashed outline marks a guess." : nil,
+      chart.hasGuess ? "A gray dashed outline marks a guess." : nil,
       quietGroups > 0 ? "\(Numerals.count(quietGroups, "other group")) not drawn." : nil,
       lanes.words.sentences.shortenedNames,
     ]

@@ -10,6 +10,10 @@ struct Page {
     var text: String
     var location: String
     var isWrong: Bool
+    /// The look of a number that `isWrong`; a cluster's fault is no violation.
+    var wrongPart = StoryMark.Part.cause
+
+    var symbol: DiagramSymbol { .mark(number, isWrong ? wrongPart : .proof) }
   }
 
   static let width = 900.0
@@ -42,7 +46,7 @@ struct Page {
       let place = TextStyle.remark.clipped(note.location, width: 260)
       let room = Self.right - indent - TextStyle.remark.width(of: place) - 16
       let block = TextBlock(note.text, .paragraph, width: room, maximum: 3)
-      DiagramSymbol.mark(note.number, note.isWrong ? .cause : .proof).draw(
+      note.symbol.draw(
         x: Self.left + 10, y: y + 9, into: &canvas)
       canvas.label(note.time, x: Self.left + 28, y: y + 8.5, .paragraph.coloured(Palette.darkGrey))
       block.draw(x: indent, top: y, into: &canvas)

@@ -57,7 +57,7 @@ struct LaneChart {
         label(bar, y: y, avoiding: pins.map(\.x) + (avoided[lane.name] ?? []), into: &canvas)
       }
       for (pin, x) in pins {
-        DiagramSymbol.mark(pin.note.number, pin.note.isWrong ? .cause : .proof).draw(
+        pin.note.symbol.draw(
           x: x, y: y + laneHeight / 2, into: &canvas)
       }
     }
@@ -115,7 +115,7 @@ struct LaneChart {
     canvas.rectangle(x: left, y: y, width: width, height: laneHeight, fill: fill, title: title)
     guard isWide(bar) else { return }
     canvas.line(x1: left, y1: y, x2: left, y2: y + laneHeight, stroke: Palette.white)
-    guard let border = border ?? (bar.isGuess ? Palette.grey : nil) else { return }
+    guard let border = bar.isGuess ? Palette.darkGrey : border else { return }
     canvas.frame(
       x: left + 0.5, y: y + 0.5, width: width - 1, height: laneHeight - 1, stroke: border,
       thickness: border == Palette.fault ? 2 : 1, dashes: bar.isGuess ? "4 3" : bar.isDown ? "7 4" : nil)

@@ -174,7 +174,7 @@ struct RoleTimeline {
         ? "Times are by each server's own clock\(hasShifts ? ", some shifted by an estimate" : "")." : nil,
       words.sentences.symbols.hasGuesses
         ? "The roles are guessed."
-        : sections.contains(where: \.chart.hasGuess) ? "A dashed outline marks a guess." : nil,
+        : sections.contains(where: \.chart.hasGuess) ? "A gray dashed outline marks a guess." : nil,
       sections.first?.chart.briefLeaderships,
       strays.isEmpty ? nil : "Timestamps that contradict their neighbors are ignored: \(named).",
       omittedGroups > 0 ? "\(Numerals.count(omittedGroups, "other group")) not drawn." : nil,

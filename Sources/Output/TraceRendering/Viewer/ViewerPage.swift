@@ -44,7 +44,9 @@ package struct ViewerPage {
       comparison(&json)
     }
     let script = ModuleBundle(entry: "main.js", source: ViewerFiles.text).text
-    let style = ["palette.css", "components.css", "page.css", "report.css"].map(ViewerFiles.text).joined()
+    let style = ["palette.css", "components.css", "page.css", "report.css", "cluster.css"].map(
+      ViewerFiles.text
+    ).joined()
     let policy =
       "default-src 'none'; script-src \(Self.hash(script)); style-src \(Self.hash(style)); "
       + "img-src data:; base-uri 'none'; form-action 'none'"

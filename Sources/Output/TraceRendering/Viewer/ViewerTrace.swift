@@ -22,6 +22,7 @@ package struct ViewerTrace {
     let symbols = recording.result.symbols
     let headline = Headline(recording.result)
     let course = recording.result.course
+    let told = recording.scene
     var records: [GroupID: [ViewerRecording.Record]] = [:]
     for record in recording.records { records[record.event.group, default: []].append(record) }
     let groups = records.keys.sorted().sorted(by: symbols.isListedBefore)
@@ -32,7 +33,7 @@ package struct ViewerTrace {
         period: recording.result.diagnosis.statistics?.period,
         conditions: ConditionPlacement(recording.result, group: group), behavior: recording.behaviors[group],
         account: headline.cluster, course: course,
-        chapters: headline.chapters(of: group, recording.result),
+        scene: told?.group == group ? told?.scene : nil,
         words: StatisticsSentences(forDiagrams: symbols))
     }
     var findings = recording.findings

@@ -32,7 +32,7 @@ package struct StorySelector {
   private let isFromLogs: Bool
   private let conditions: ConditionPlacement
   @Indirect private var behavior: DrawnBehavior?
-  private var group: GroupID?
+  package private(set) var group: GroupID?
   private var pool: EventPool
   private var tally = EventTally()
   private var ordinal = 0

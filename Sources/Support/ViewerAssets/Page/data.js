@@ -90,11 +90,65 @@
  * @property {OverviewData} overview
  * @property {UserMarkData[]} userMarks
  * @property {[step: number, time: number][]} strays The steps whose timestamps contradict their neighbours, each with a time for the axis.
- * @property {number[]} outline The elections and faults, which summarize a run without a finding.
+ * @property {number[]} outline The elections and faults, which summarize a run without a finding or a scene.
+ * @property {SceneData} [scene] Only the group that the report tells by its turning points has one.
+ * @property {(NetworkData & {step: number})[]} networks The links that a test has cut, from each of some steps on.
  * @property {{property: string, step: number, finding: number}[]} violations The first step at which each property is violated.
  * @property {{step: number, count: number}[]} cuts Events were omitted before these steps.
  * @property {[lane: number, step: number, state: number, log: number][]} resumptions States that begin without an event of their lane.
  */
+
+/**
+ * The turning points that all pictures of the run show (`Scene` in Swift).
+ * @typedef {object} SceneData
+ * @property {SceneRowData[]} rows
+ * @property {Numeral[]} indices The log indices that a violation is about.
+ * @property {string[]} sources Sentences on where the values come from.
+ */
+
+/**
+ * @typedef {object} SceneRowData
+ * @property {'point'|'opening'|'interlude'|'gap'|'closing'} kind
+ * @property {number} number 0 unless it is a point.
+ * @property {'proof'|'fault'|'cause'|'damage'} tone
+ * @property {string} caption
+ * @property {string[]} notes
+ * @property {number} lane The server that acts.
+ * @property {PlaceData} [line] Its last line.
+ * @property {number} step That line's event, or else the latest one before it.
+ * @property {boolean} isEvent Whether `step` is that line's.
+ * @property {number[]} steps The events of all its lines.
+ * @property {CardData[]} cards
+ * @property {NetworkData} network
+ * @property {FanData[]} fans
+ * @property {{lane: number, label: string, isQuorum: boolean, supporters: number[], support: string}[]} tallies
+ * @property {{path: string, text: string, isNew: boolean}[]} variables A model's values that no card shows.
+ */
+
+/**
+ * One server at one moment.
+ * @typedef {object} CardData
+ * @property {number} lane
+ * @property {Role} [role]
+ * @property {string} status The role and the term in words.
+ * @property {boolean} [isWrong] Whether it takes the wrong step.
+ * @property {CardLogData} log
+ * @property {CardLogData} [before]
+ * @property {[first: Numeral, last: Numeral, term: Numeral|null]} [dropped]
+ * @property {string[]} remarks
+ */
+
+/** @typedef {{segments: [first: Numeral, last: Numeral, term: Numeral][], end: Numeral|null, snapshot: Numeral|null, commit: Numeral|null}} CardLogData */
+
+/**
+ * @typedef {object} NetworkData
+ * @property {number[][]} sides The lanes on each side of the walls.
+ * @property {number[]} cutOff The lanes that reach no majority.
+ * @property {[from: number, to: number][]} cuts The cut links within a side.
+ */
+
+/** @typedef {[lane: number, fate: 'arrived'|'refused'|'lost'|'sent']} FanEnd */
+/** @typedef {{from: number, label: string, isReply: boolean, isInferred: boolean, ends: FanEnd[]}} FanData A message, or its broadcast. */
 
 /**
  * The scene of the SVG timeline. Its times are those of `steps.time`, on the group's common clock.

@@ -1,4 +1,4 @@
-// The URL's fragment, which lets a reader link to a step: #step=93&finding=2&show=all. Numbers count from 1.
+// The URL's fragment, which lets a reader link to a step: #step=93&finding=2&show=all, or to a turning point: #point=3. Numbers count from 1.
 
 import { LEVELS } from './data.js';
 import { placeName } from './format.js';
@@ -114,10 +114,35 @@ function members(parameters, name, names) {
   return new Set(parameters.getAll(name).map((one) => names.indexOf(one)).filter((number) => number >= 0));
 }
 
+/**
+ * The name of each row of a scene: a point's number, `opening` or `closing`; the rows after point 3 are `3.1` and `3.2`.
+ * @param {import('./data.js').SceneData|undefined} scene
+ */
+function pointNames(scene) {
+  let latest = { name: '', place: -1 };
+  return (scene?.rows || []).map(({ kind, number }, place) => {
+    if (kind === 'interlude' || kind === 'gap') return `${latest.name}.${place - latest.place}`;
+    latest = { name: kind === 'point' ? String(number) : kind, place };
+    return latest.name;
+  });
+}
+
+/**
+ * The parameters that name the tab, and the place in it.
+ * @param {ViewState} state
+ * @returns {Record<string, string>}
+ */
+function describePlace(state) {
+  const step = String(state.step + 1);
+  if (state.showsLogs) return { logs: 'open' };
+  if (!state.showsCluster) return { step };
+  return state.currentRow ? { point: pointNames(state.scene)[state.point] } : { step, show: 'cluster' };
+}
+
 /** @param {ViewState} state */
 export function describe(state) {
   const { run, trace, scale } = state;
-  const parameters = new URLSearchParams(state.showsLogs ? { logs: 'open' } : { step: String(state.step + 1) });
+  const parameters = new URLSearchParams(describePlace(state));
   if (trace.runs.length > 1) parameters.set('group', run.data.group);
   if (state.wantsTime !== null) parameters.set('axis', state.wantsTime ? 'time' : 'events');
   if (scale.isZoomed) parameters.set('zoom', [scale.start, scale.start + scale.span].map(Math.round).join('..'));
@@ -126,8 +151,9 @@ export function describe(state) {
   if (state.findingNumber !== state.leadingFinding) parameters.set('finding', String(state.findingNumber + 1));
   if (!state.showsLogs) {
     if (state.key >= 0) parameters.set('key', trace.texts[state.key]);
-    if (state.scope === 'all' || state.scope === 'messages') parameters.set('show', state.scope);
-    if (state.scope === 'past') parameters.set('past', String(state.anchor + 1));
+    const scope = state.showsCluster ? null : state.scope;
+    if (scope === 'all' || scope === 'messages') parameters.set('show', scope);
+    if (scope === 'past') parameters.set('past', String(state.anchor + 1));
     for (const kind of state.hiddenKinds) parameters.append('hide-kind', trace.kinds[kind]);
   }
   for (const lane of state.hiddenLanes) parameters.append('hide-server', run.lanes[lane].name);
@@ -180,6 +206,7 @@ export function restore(state, parameters) {
   const finding = ordinal(parameters, 'finding', trace.findings.length) ?? state.leadingFinding;
   const groups = [trace.runs.findIndex((run) => run.group === parameters.get('group')), trace.findings[finding]?.run ?? -1];
   const [group] = [...groups.filter((one) => one >= 0), state.openingGroup];
+  state.wantsCluster = false;
   state.open(group, finding);
 
   const { run } = state;
@@ -192,7 +219,11 @@ export function restore(state, parameters) {
   if (anchor !== null) Object.assign(state, { scope: 'past', anchor });
   const namesLogs = parameters.has('line') || ['open', 'full'].includes(parameters.get('logs') || '');
   const namesEvents = show !== 'overview' && ['show', 'step', 'finding', 'past', 'key', 'hide-kind'].some((name) => parameters.has(name));
-  state.showsLogs = namesLogs || (!namesEvents && state.opensOnLogs);
+  const namesCluster = state.scene !== undefined && (parameters.has('point') || show === 'cluster');
+  const opensOnPoints = Boolean(state.scene?.rows.some(({ kind }) => kind === 'point')) || !state.opensOnLogs;
+  const namesPeriod = parameters.has('range') || parameters.has('around');
+  state.wantsCluster = namesCluster || (state.scene !== undefined && opensOnPoints && !namesEvents && !namesLogs && !namesPeriod);
+  state.showsLogs = namesLogs || (!namesEvents && !state.wantsCluster && state.opensOnLogs);
   const key = run.keys.find((one) => one >= 0 && trace.texts[one] === parameters.get('key'));
   state.key = key === undefined ? -1 : key;
   state.useAxis(parameters.has('axis') ? parameters.get('axis') === 'time' : null);
@@ -204,7 +235,9 @@ export function restore(state, parameters) {
   state.refresh();
   const { opening } = trace;
   const opens = step === null && !namesEvents && opening !== undefined && [-1, group].includes(opening.run);
+  const point = pointNames(state.scene).indexOf(parameters.get('point') || '');
   if (step !== null) state.select(step);
+  else if (state.showsCluster) state.choosePoint(point < 0 ? state.openingPoint : point);
   else if (opens && state.marks.length === 0 && opening.step >= 0 && !state.range) state.select(opening.step);
   if (opens && state.showsLogs) logs.open(opening.line);
   if (around && scale.isTime && !parameters.has('line') && step === null) logs.open(undefined, around[0]);

@@ -11,13 +11,14 @@ const KEY_NAMES = new Map([['ArrowUp', '↑'], ['ArrowDown', '↓'], ['ArrowLeft
  * The shortcuts that move through the rows of a diagram or a list.
  * @param {(distance: number) => void} move
  * @param {(direction: number) => void} turnPage
+ * @param {(distance: number) => void} [moveSideways] For ← and →.
  * @returns {Shortcut[]}
  */
-export function steppingShortcuts(move, turnPage) {
+export function steppingShortcuts(move, turnPage, moveSideways = move) {
   const [back, forward] = [() => move(-1), () => move(1)];
   return [
-    { text: 'Next event or line', keys: { ArrowDown: forward, ArrowRight: forward, j: forward } },
-    { text: 'Previous event or line', keys: { ArrowUp: back, ArrowLeft: back, k: back } },
+    { text: 'Next event or line', keys: { ArrowDown: forward, ArrowRight: () => moveSideways(1), j: forward } },
+    { text: 'Previous event or line', keys: { ArrowUp: back, ArrowLeft: () => moveSideways(-1), k: back } },
     { text: 'Next or previous screen', keys: { PageDown: () => turnPage(1), PageUp: () => turnPage(-1) } },
     { text: 'First or last event or line', keys: { Home: () => move(-Infinity), End: () => move(Infinity) } },
   ];
@@ -31,6 +32,7 @@ function isTaken({ target, key }) {
   if (!(target instanceof Element)) return false;
   const { scrollHeight, clientHeight } = document.documentElement;
   if (/^(Page|Home|End)/.test(key) && scrollHeight > clientHeight && !target.matches('[role=listbox]')) return true;
+  if (/^Arrow(Left|Right)/.test(key) && target.matches('.points *, .cluster')) return false;
   return target.matches('select, input[type=search]') || (key.length > 1 && target.matches('input[type=range], .report *, [tabindex]:not([role=listbox])'));
 }
 

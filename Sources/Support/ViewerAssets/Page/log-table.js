@@ -21,8 +21,16 @@ function shortened(payload) {
   return DIGEST.test(payload) ? payload.slice(0, 4) : clipped(payload, 6);
 }
 
+/**
+ * The class that gives an entry the colour of its term.
+ * @param {bigint|null} term
+ */
+export function termClass(term) {
+  return term === null ? 'unknown' : `term-${term % TERM_COLOURS}`;
+}
+
 /** What the trace has shown of one log. Indices are big integers, because they may exceed 2^53. */
-class ShownLog {
+export class ShownLog {
   /**
    * @param {import('./run.js').Run} run
    * @param {number} lane
@@ -107,7 +115,7 @@ function cell(log, before, index, showsPayload) {
   const [term, payload] = [log.term(index), log.payloads.get(index)];
   const isChanged = before !== null && (!before.has(index) || before.term(index) !== term || before.payloads.get(index) !== payload);
   const [isCommitted, isCompacted] = [index <= log.commit, index <= log.snapshot];
-  const classes = ['entry', term === null ? 'unknown' : `term-${term % TERM_COLOURS}`, isCommitted && 'committed', isChanged && 'changed', isCompacted && 'compacted'];
+  const classes = ['entry', termClass(term), isCommitted && 'committed', isChanged && 'changed', isCompacted && 'compacted'];
   const facts = [`Entry ${index}`, term === null ? 'term unknown' : `term ${term}`, payload, isCommitted && 'committed', isCompacted && 'in the snapshot'];
   return html('td', { class: classes.filter(Boolean).join(' '), title: facts.filter(Boolean).join(', ') },
     term === null ? '?' : clipped(String(term), 5), showsPayload && html('small', {}, payload ? shortened(payload) : '\u00a0'));

@@ -2,29 +2,32 @@ import { Derivation, withCode } from './derivation.js';
 import { fill, html } from './dom.js';
 import { counted, placeName } from './format.js';
 import { linkTo } from './fragment.js';
+import { PointList } from './point-list.js';
 
 /** @typedef {import('./data.js').EntryData} Entry */
 /** @typedef {import('./dom.js').Child} Child */
 
-/** The left pane: the first screen of the report, the chosen finding or group above it, and the group's history below. */
+/** The left pane: the turning points, the first screen of the report, the chosen finding or group above it, and the group's history below. */
 export class Report {
   /** @param {import('./view-state.js').ViewState} state */
   constructor(state) {
     this.state = state;
     /** The headline, which is shown here if the header lacks it or cuts it off. */
     this.headline = html('p', { class: 'headline' });
+    this.points = new PointList(state);
     this.parts = { chosen: html('div', { class: 'chosen' }), screen: html('div'), more: html('section', { class: 'more' }) };
-    this.element = html('section', { class: 'report', tabindex: 0, 'aria-label': 'Report' }, this.headline, ...Object.values(this.parts));
+    this.element = html('section', { class: 'report', tabindex: 0, 'aria-label': 'Report' }, this.headline, this.points.element, ...Object.values(this.parts));
     /** What each part was drawn for; drawing it again would fold its derivations. */
     this.drawn = { chosen: '', screen: '', more: '' };
   }
 
   show() {
-    const { run, findingNumber, trace } = this.state;
+    const { run, findingNumber, trace, scene } = this.state;
+    this.points.show();
     const zone = String(run.zone.isLocal);
-    const wanted = { chosen: `${zone} ${run.index} ${findingNumber}`, screen: zone, more: `${zone} ${run.index}` };
+    const wanted = { chosen: `${zone} ${run.index} ${findingNumber}`, screen: `${zone} ${scene !== undefined}`, more: `${zone} ${run.index}` };
     if (wanted.screen !== this.drawn.screen) {
-      fill(this.parts.screen, ...trace.report.map(({ title, items }) => section(run.zone.text(title), items.map((item) => this.item(item)))),
+      fill(this.parts.screen, ...trace.report.map((part) => this.part(part)),
         section('Marks', run.data.userMarks.map((mark) => this.userMark(mark))),
         section('Notes', trace.notices.map((notice) => html('p', { class: 'notice' }, ...this.words(notice)))));
     }
@@ -34,6 +37,18 @@ export class Report {
       if (this.parts.chosen.hasChildNodes()) this.element.scrollTop = 0;
     }
     this.drawn = wanted;
+  }
+
+  /**
+   * A section of the first screen. Its list of steps is folded if the turning points tell the same.
+   * @private
+   * @param {{title: string, items: import('./data.js').ItemData[]}} part
+   */
+  part({ title, items }) {
+    const { run, scene } = this.state;
+    const rows = items.map((item) => this.item(item));
+    const isTold = scene !== undefined && title !== '' && items.some(({ kind }) => kind === 'step' || kind === 'wrongStep');
+    return isTold ? html('div', { class: 'more told' }, fold(`${title} in full`, [html('div', { class: 'items' }, ...rows)])) : section(run.zone.text(title), rows);
   }
 
   /**

@@ -102,10 +102,18 @@ export class Run {
     track.from.push(start);
     track.states.push(state);
     track.logs.push(log);
-    const [role, number, , , , , bounds, certainty] = this.data.states[state];
-    const term = role === 'leader' && number !== null ? `${bounds & BITS.term ? '≥' : ''}${number}` : null;
+    const [role, , , , , , , certainty] = this.data.states[state];
+    const term = role === 'leader' ? this.term(this.data.states[state]) : null;
     const last = track.bands[track.bands.length - 1];
     if (!last || last.role !== role || last.term !== term || last.certainty !== certainty) track.bands.push({ start, after: track.lastStep, role, certainty, term });
+  }
+
+  /**
+   * A state's term, with ≥ if it is a lower bound.
+   * @param {import('./data.js').StateData} state
+   */
+  term([, number, , , , , bounds]) {
+    return number === null ? null : `${bounds & BITS.term ? '≥' : ''}${number}`;
   }
 
   /** The numbers of the lanes that are servers. */

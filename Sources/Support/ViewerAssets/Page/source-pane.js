@@ -1,4 +1,5 @@
 import { button, fill, html } from './dom.js';
+import { placeName } from './format.js';
 import { clamp } from './sorted.js';
 
 const RADIUS = 4;
@@ -23,6 +24,52 @@ export class SourcePane {
   }
 
   /**
+   * Shows a line that is no event of the page, such as that of a cut.
+   * @param {import('./run.js').Run} run
+   * @param {import('./data.js').PlaceData|undefined} place
+   * @param {string} sentence
+   */
+  showLine(run, place, sentence) {
+    this.show(run, -1);
+    this.sentence.textContent = this.sentence.title = sentence;
+    if (!place) return;
+    const { file, line, part } = place;
+    fill(this.facts, this.link(place, placeName(run.trace, place)));
+    this.list(-RADIUS, RADIUS, (offset) => [String(line + offset), run.lineOf(file, line + offset, offset === 0 ? part : 0)]);
+  }
+
+  /**
+   * @private
+   * @param {import('./data.js').PlaceData} place
+   * @param {string} name
+   */
+  link({ file, line, part }, name) {
+    const { onShowLine } = this;
+    const code = html('code', {}, name);
+    return onShowLine ? button({ class: 'link', title: 'Show this line in the logs' }, () => onShowLine(file, line, part), code) : code;
+  }
+
+  /**
+   * Lists the lines between two distances from the current one, and scrolls to that.
+   * @private
+   * @param {number} from
+   * @param {number} to
+   * @param {(offset: number) => [number: string, text: string|undefined]} lineAt
+   */
+  list(from, to, lineAt) {
+    fill(this.lines);
+    let own = this.lines;
+    for (let offset = from; offset <= to; offset++) {
+      const [number, text] = lineAt(offset);
+      if (text === undefined) continue;
+      const row = html('div', { class: offset === 0 ? 'line own' : 'line' }, html('span', {}, number), html('code', {}, text));
+      this.lines.append(row);
+      if (offset === 0) own = row;
+    }
+    this.lines.scrollTop = own.offsetTop - LINE * Math.floor(Math.max(this.lines.clientHeight - own.offsetHeight, 0) / 2 / LINE);
+  }
+
+  /**
    * @param {import('./run.js').Run} run
    * @param {number} step
    */
@@ -34,9 +81,9 @@ export class SourcePane {
     this.sentence.textContent = this.sentence.title = run.sentence(step);
     const causes = [...new Set(run.causes(step))].map((cause) => (
       button({ class: 'link', title: run.sentence(cause) }, () => this.onSelect(cause), run.name(cause))));
-    const [{ onShowLine }, { file, line, part }, place] = [this, run.steps, html('code', {}, run.location(step))];
+    const { file, line, part } = run.steps;
     fill(this.facts, causes.length > 0 && html('span', { class: 'causes' }, 'depends on', ...causes),
-      onShowLine ? button({ class: 'link', title: 'Show this line in the logs' }, () => onShowLine(file[step], line[step], part[step] || 0), place) : place);
+      this.link({ file: file[step], line: line[step], part: part[step] || 0 }, run.location(step)));
     if (run.line(step) === undefined) {
       const { files, lines } = run.trace;
       const isRead = lines && lines.data.files[file[step]].total > 0;
@@ -46,19 +93,10 @@ export class SourcePane {
       fill(this.lines, html('p', { class: 'nothing' }, lines ? reason : 'Loading the original lines…'));
       return;
     }
-    fill(this.lines);
-    let own = this.lines;
     // A state of a behavior lasts until the next one begins.
     const isSpread = run.isBehavior && !run.hasOwnState(step);
     const length = clamp((line[step + 1] ?? Infinity) - line[step], 1, STATE_LINES);
-    for (let offset = isSpread ? 0 : -RADIUS; offset <= (isSpread ? length - 1 : RADIUS); offset++) {
-      const text = run.line(step, offset);
-      if (text === undefined) continue;
-      const number = run.hasOwnState(step) ? `#${part[step] + offset}` : String(line[step] + offset);
-      const row = html('div', { class: offset === 0 ? 'line own' : 'line' }, html('span', {}, number), html('code', {}, text));
-      this.lines.append(row);
-      if (offset === 0) own = row;
-    }
-    this.lines.scrollTop = own.offsetTop - LINE * Math.floor(Math.max(this.lines.clientHeight - own.offsetHeight, 0) / 2 / LINE);
+    this.list(isSpread ? 0 : -RADIUS, isSpread ? length - 1 : RADIUS,
+      (offset) => [run.hasOwnState(step) ? `#${part[step] + offset}` : String(line[step] + offset), run.line(step, offset)]);
   }
 }

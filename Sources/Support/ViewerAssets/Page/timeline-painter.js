@@ -3,6 +3,7 @@ import { clamp } from './sorted.js';
 
 /** @typedef {import('./timeline-rows.js').Row} Row */
 /** @typedef {{pattern: 'solid'|'dotted'|'dashed', colour: string}} Outline */
+/** @typedef {import('./view-state.js').ViewState['timelineMarks']} Marks */
 
 const TOP = 19;
 const AXIS = 16;
@@ -75,6 +76,8 @@ export class TimelineLayout {
     this.left = clamp(20 + 6.6 * Math.max(0, ...rows.map((row) => Math.min(row.name.length, NAME_MAXIMUM))), 44, Math.max(width / 4, 70));
     /** The top of each row, and last the bottom of all. */
     this.tops = [TOP];
+    /** @type {{x: number, point: number}[]} Where the numbers are, each with its row of the scene. */
+    this.points = [];
     for (let i = 0; i < rows.length; i++) this.tops.push(this.bottom + pitch);
   }
 
@@ -104,6 +107,15 @@ export class TimelineLayout {
   /** @param {number} row */
   centre(row) {
     return this.tops[row] + this.rowHeight / 2;
+  }
+
+  /**
+   * The row of the scene whose number is drawn at a place; -1 if there is none.
+   * @param {number} x
+   * @param {number} y
+   */
+  pointAt(x, y) {
+    return this.points.find((one) => y < TOP && Math.abs(one.x - x) <= 8)?.point ?? -1;
   }
 
   /**
@@ -143,9 +155,11 @@ export class TimelinePainter {
     this.style = getComputedStyle(context.canvas);
     /** @type {Map<string, string>} */
     this.colours = new Map();
+    /** @type {Map<Row, {x: number, end: number}[]>} The parts of each row in which a test has cut its server off. */
+    this.cutOff = new Map();
   }
 
-  /** @param {import('./data.js').MarkData[]} marks */
+  /** @param {Marks} marks */
   paint(marks) {
     const { context, layout } = this;
     context.font = `11px ${this.style.fontFamily}`;
@@ -159,6 +173,7 @@ export class TimelinePainter {
     context.textAlign = 'left';
     this.cuts();
     this.outages();
+    this.partitions();
     this.axis();
     this.userMarks();
     layout.rows.forEach((row, i) => this.row(row, layout.centre(i)));
@@ -242,6 +257,7 @@ export class TimelinePainter {
     }
     for (const pin of row.pins) this.box(layout.x(pin.at) - 1, y - layout.rowHeight / 2, 2, layout.rowHeight, PIN_COLOURS.get(pin.kind) || 'ink');
     this.labelCampaigns(bars, y);
+    for (const part of this.cutOff.get(row) || []) this.labelBeside({ ...part, labels: ['cut off'], isThin: true }, y, taken, ['pale-fault', 'warn']);
     const written = new Set();
     for (const bar of unlabelled.sort((a, b) => Number(a.isThin) - Number(b.isThin) || (b.end - b.x) - (a.end - a.x))) {
       if (!(bar.isThin && written.has(bar.labels[0])) && this.labelBeside(bar, y, taken)) written.add(bar.labels[0]);
@@ -275,8 +291,10 @@ export class TimelinePainter {
    * @param {{labels: string[], x: number, end: number, isThin: boolean}} bar
    * @param {number} y
    * @param {number[][]} taken
+   * @param {string[]} [colours] Of the ground and of the text.
    */
-  labelBeside({ labels, x, end, isThin }, y, taken) {
+  labelBeside({ labels, x, end, isThin }, y, taken, colours = ['surface', isThin ? 'ink-muted' : 'ink']) {
+    const [ground, ink] = colours;
     const { layout } = this;
     for (const label of labels) {
       const width = this.context.measureText(label).width + 8;
@@ -284,8 +302,8 @@ export class TimelinePainter {
       const left = places.find((one) => one >= layout.left && one + width <= layout.width && taken.every(([from, to]) => one + width <= from || one >= to));
       if (left === undefined) continue;
       taken.push([left, left + width]);
-      this.box(left, y - 6, width, 12, 'surface');
-      this.text(label, left + 4, y, isThin ? 'ink-muted' : 'ink');
+      this.box(left, y - 6, width, 12, ground);
+      this.text(label, left + 4, y, ink);
       return true;
     }
     return false;
@@ -337,6 +355,25 @@ export class TimelinePainter {
     this.context.globalAlpha = 1;
   }
 
+  /** Shades the rows of the servers that a test has cut off, whose roles stay, and puts a wall below them. */
+  partitions() {
+    const { layout, run } = this;
+    const rows = new Map(layout.rows.map((row, i) => [row.name, i]));
+    run.data.networks.forEach(({ step, cutOff }, i, all) => {
+      const x = this.x(step - 1);
+      const width = (i + 1 < all.length ? this.x(all[i + 1].step - 1) : layout.x(this.scale.maximum)) - x;
+      const shaded = cutOff.flatMap((lane) => rows.get(run.lanes[lane].name) ?? []);
+      for (const row of shaded) {
+        const top = layout.tops[row] - (layout.tops[row + 1] - layout.tops[row] - layout.rowHeight) / 2;
+        const height = layout.tops[row + 1] - layout.tops[row];
+        this.box(x, top, width, height, 'pale-fault');
+        const parts = this.cutOff.get(layout.rows[row]) || [];
+        if (width > 0 && parts.length < BESIDE_MAXIMUM) this.cutOff.set(layout.rows[row], [...parts, { x: Math.max(x, layout.left), end: Math.min(x + width, layout.width) }]);
+        if (!shaded.includes(row + 1)) this.box(x, top + height - 2, width, 3, 'fault');
+      }
+    });
+  }
+
   /** Marks the periods whose events the page does not hold. */
   cuts() {
     const { layout } = this;
@@ -357,19 +394,19 @@ export class TimelinePainter {
   }
 
   /**
-   * Draws the numbers of the current finding; numbers that would overlap move aside.
-   * @param {import('./data.js').MarkData[]} marks
+   * Draws the numbers of the turning points or of the current finding; numbers that would overlap move aside.
+   * @param {Marks} marks
    */
   marks(marks) {
     const { context, layout, run } = this;
-    const pins = marks.filter((mark) => mark.number > 0).map((mark) => ({ mark, x: this.x(mark.step), shifted: 0 }))
+    const pins = marks.map((mark) => ({ mark, x: this.x(mark.step), shifted: 0 }))
       .filter(({ x }) => x >= layout.left && x <= layout.width).sort((a, b) => a.x - b.x);
     pins.reduce((least, pin) => (pin.shifted = Math.max(pin.x, least)) + 17, layout.left + 8);
     pins.reduceRight((most, pin) => (pin.shifted = Math.min(pin.shifted, most)) - 17, layout.width - 9);
     context.textAlign = 'center';
     context.font = `bold 11px ${this.style.fontFamily}`;
     for (const { mark, x, shifted } of pins) {
-      const row = layout.rows.findIndex((one) => one.name === run.lanes[run.steps.lane[mark.step]].name);
+      const row = layout.rows.findIndex((one) => one.name === run.lanes[mark.lane]?.name);
       context.fillStyle = context.strokeStyle = this.colour(`mark-${mark.part}`);
       context.beginPath();
       context.moveTo(shifted, 10);
@@ -379,7 +416,8 @@ export class TimelinePainter {
       context.beginPath();
       context.arc(shifted, 8.5, 8, 0, 2 * Math.PI);
       context.fill();
-      this.text(String(mark.number), shifted, 8.5, 'ink-on-mark');
+      this.text(String(mark.number), shifted, 8.5, mark.part === 'fault' ? 'ink-on-colour' : 'ink-on-mark');
+      layout.points.push({ x: shifted, point: mark.point });
     }
   }
 }

@@ -57,6 +57,7 @@ export function timelineLegend(scale, rows) {
     const meaning = `${isGuess ? 'probably ' : ''}${MEANINGS.get(style) || style}`;
     entries.set(meaning, [style, Number(isGuess), meaning]);
   }
+  if (scale.run.data.networks.some(({ cutOff }) => cutOff.length > 0)) entries.set('cut off', ['cutOff', 0, 'cut off']);
   return [...entries.values()];
 }
 

@@ -101,8 +101,8 @@ export class Timeline {
 
   /** @private */
   get content() {
-    const { scale, findingNumber, run } = this.state;
-    return [scale.start, scale.span, findingNumber, run.zone.isLocal, this.canvas.clientWidth, this.room.height].join();
+    const { scale, findingNumber, showsCluster, run } = this.state;
+    return [scale.start, scale.span, findingNumber, showsCluster, run.zone.isLocal, this.canvas.clientWidth, this.room.height].join();
   }
 
   /** @private */
@@ -204,7 +204,9 @@ export class Timeline {
       drag = null;
       this.tooltip.hidden = true;
       if (!ended || !layout) return;
-      if (!ended.hasMoved && state.showsLogs && state.scale.isTime) state.showTime(layout.find(x, y)?.at ?? layout.value(x));
+      const point = ended.hasMoved ? -1 : layout.pointAt(x, y);
+      if (point >= 0) state.choosePoint(point);
+      else if (!ended.hasMoved && state.showsLogs && state.scale.isTime) state.showTime(layout.find(x, y)?.at ?? layout.value(x));
       else if (!ended.hasMoved) state.select(this.stepAt(layout, x, y));
       else if (!ended.pans) state.selectRange(between(layout, ended.x, x));
     });
@@ -218,9 +220,9 @@ export class Timeline {
    * @param {number} y
    */
   stepAt(layout, x, y) {
-    const { scale, marks } = this.state;
+    const { scale, timelineMarks } = this.state;
     const value = layout.value(x);
-    const near = marks.filter((mark) => mark.number > 0 && Math.abs(layout.x(scale.values[mark.step]) - x) < 8).map((mark) => mark.step);
+    const near = timelineMarks.filter((mark) => Math.abs(layout.x(scale.values[mark.step]) - x) < 8).map((mark) => mark.step);
     if (near.length > 0) return scale.nearest(value, near);
     const found = layout.find(x, y);
     return found && found.at !== undefined && found.step >= 0 ? found.step : scale.nearest(value);
@@ -229,7 +231,7 @@ export class Timeline {
   /** @private */
   draw() {
     const { canvas } = this;
-    const { scale, marks, run: { zone } } = this.state;
+    const { scale, timelineMarks, run: { zone } } = this.state;
     const context = canvas.getContext('2d');
     if (!context) return;
     const rows = this.layout && this.layout.scale === scale ? this.layout.rows : timelineRows(scale);
@@ -242,7 +244,7 @@ export class Timeline {
     canvas.width = layout.width * devicePixelRatio;
     canvas.height = layout.height * devicePixelRatio;
     context.scale(devicePixelRatio, devicePixelRatio);
-    new TimelinePainter(context, layout).paint(marks);
+    new TimelinePainter(context, layout).paint(timelineMarks);
     this.placeOverlays(layout);
     canvas.setAttribute('aria-label', `Timeline of the servers’ roles, zoom ${Math.round((scale.maximum - scale.minimum) / scale.span)}×`);
   }

@@ -17,6 +17,7 @@ export class Toolbar {
     this.run = null;
     this.logTools = logTools;
     this.tabs = {
+      cluster: button({ role: 'tab', title: 'Every server at a turning point, or after any step (C)' }, () => state.chooseTab('cluster'), 'Cluster'),
       logs: button({ role: 'tab', title: 'The lines of all servers, merged by time (L)' }, () => state.chooseTab('logs'), 'Logs'),
       messages: button({ role: 'tab', title: 'The messages between the servers' }, () => state.chooseTab('messages'), 'Messages'),
       events: button({ role: 'tab', title: 'The steps, and the state after each (L)' }, () => state.chooseTab('events'), state.run.isBehavior ? 'States' : 'Events'),
@@ -52,7 +53,7 @@ export class Toolbar {
     this.scopeGroup = html('div', { class: 'joined', role: 'group', 'aria-label': 'Events to show' }, ...Object.values(this.scopes));
     this.eventTools = html('div', { class: 'tools' }, this.keys, this.servers.element, this.kinds.element);
     this.stepping = html('div', { class: 'tools stepping' }, this.scopeGroup,
-      html('div', { class: 'joined' }, iconButton('up', 'Previous event', '↑', () => state.move(-1)), iconButton('down', 'Next event', '↓', () => state.move(1))),
+      html('div', { class: 'joined' }, iconButton('up', 'Previous event', '←', () => state.move(-1)), iconButton('down', 'Next event', '→', () => state.move(1))),
       this.slider, this.position, this.election);
     this.element = html('nav', { class: 'toolbar', 'aria-label': 'Steps and filters' },
       html('div', { class: 'joined', role: 'tablist' }, ...Object.values(this.tabs)), state.trace.runs.length > 1 && this.groups,
@@ -74,11 +75,12 @@ export class Toolbar {
     for (const [name, element] of Object.entries(this.scopes)) element.setAttribute('aria-pressed', String(name === scope));
     for (const [name, element] of Object.entries(this.tabs)) element.setAttribute('aria-selected', String(name === tab));
     for (const [name, element] of Object.entries(this.extents)) element.setAttribute('aria-pressed', String(name === logs.extent));
+    this.tabs.cluster.hidden = !this.state.scene;
     this.tabs.messages.hidden = run.data.messages.length === 0;
     this.tabs.events.disabled = run.count === 0;
     this.stepping.hidden = this.eventTools.hidden = showsLogs;
     this.logTools.hidden = !showsLogs;
-    this.scopeGroup.hidden = tab === 'messages';
+    this.scopeGroup.hidden = tab === 'messages' || tab === 'cluster';
     this.extentGroup.hidden = !showsLogs || logs.search?.kind !== 'text';
     this.keys.hidden = this.keys.length < 3;
     this.keys.value = String(this.state.key);

@@ -18,6 +18,10 @@ export class ViewState {
     this.findingNumber = this.leadingFinding;
     this.run = new Run(trace, this.openingGroup);
     this.showsLogs = false;
+    /** Whether the Cluster tab is in front of the events; the logs are in front of both. */
+    this.wantsCluster = false;
+    /** The row of the scene that is shown; -1 at other steps. */
+    this.point = -1;
     /** The place on the axis that the timeline last brought into view. */
     this.shownCursor = NaN;
     /** Whether a link has chosen the zoom, so that the timeline stays there. */
@@ -72,13 +76,43 @@ export class ViewState {
   get openingPeriod() {
     const { scale, run, marks, trace: { opening } } = this;
     if (!scale.isTime) return [];
+    if (this.scene?.rows.some(({ kind }) => kind === 'closing')) return [];
     if (marks.length === 0) return opening?.run === run.index ? opening.period : [];
     const values = marks.filter(({ part }) => part !== 'context').map(({ step }) => scale.values[step]);
     return values.length > 0 ? [Math.min(...values), Math.max(...values)] : [];
   }
 
+  /** The turning points of the group, unless the reader has chosen a finding that they are not about. */
+  get scene() {
+    return this.findingNumber === this.leadingFinding ? this.run.data.scene : undefined;
+  }
+
+  get showsCluster() {
+    return this.wantsCluster && !this.showsLogs && this.scene !== undefined;
+  }
+
+  /** @returns {import('./data.js').SceneRowData|undefined} The row of the scene at which the page is. */
+  get currentRow() {
+    const row = this.scene?.rows[this.point];
+    return row && row.step === this.step && (row.isEvent || this.showsCluster) ? row : undefined;
+  }
+
+  /** The row at which the page opens: the wrong step, a model's last point, or a correct run's first. */
+  get openingPoint() {
+    const rows = this.scene?.rows || [];
+    const first = rows[rows.length - 1]?.kind === 'closing' ? rows.findIndex(({ kind }) => kind === 'point') : -1;
+    return [rows.findIndex(({ tone }) => tone === 'cause'), first].find((place) => place >= 0) ?? rows.length - 1;
+  }
+
+  /** @returns {{step: number, number: number, part: string, lane: number, point: number}[]} The numbers on the timeline; `point` is -1 for those of a finding. */
+  get timelineMarks() {
+    const { scene, run, localFinding } = this;
+    if (!scene || (localFinding && !this.showsCluster)) return this.marks.map((mark) => ({ ...mark, lane: run.steps.lane[mark.step], point: -1 })).filter(({ number }) => number > 0);
+    return scene.rows.map(({ step, number, tone, lane }, point) => ({ step, number, part: tone, lane, point })).filter(({ number }) => number > 0);
+  }
+
   get tab() {
-    return this.showsLogs ? 'logs' : this.scope === 'messages' ? 'messages' : 'events';
+    return this.showsLogs ? 'logs' : this.showsCluster ? 'cluster' : this.scope === 'messages' ? 'messages' : 'events';
   }
 
   /** The place of the current line or step on the axis; NaN if it has none. */
@@ -110,7 +144,9 @@ export class ViewState {
   }
 
   get story() {
-    return this.localFinding ? this.localFinding.story : this.run.data.outline;
+    const { localFinding, scene } = this;
+    if (localFinding) return localFinding.story;
+    return scene ? [...new Set(scene.rows.flatMap(({ steps }) => steps))].sort((a, b) => a - b) : this.run.data.outline;
   }
 
   /** @param {number} step */
@@ -136,12 +172,48 @@ export class ViewState {
 
   /** Recomputes the rows, and moves to the nearest row if the step has lost its own. */
   refresh() {
-    const { run, scope } = this;
+    const { run, point } = this;
+    const scope = this.showsCluster ? 'all' : this.scope;
+    const row = this.showsCluster && this.currentRow;
     const steps = scope === 'story' ? this.story : scope === 'past' ? run.past(this.anchor) : scope === 'messages' ? this.messageSteps : range(run.count);
     this.rows = steps.filter((step) => this.passesFilters(step));
     this.lanes = range(run.lanes.length).filter((lane) => !this.hiddenLanes.has(lane));
-    if (this.rows.length > 0) this.step = this.rows[Math.max(rank(this.rows, this.step + 1) - 1, 0)];
+    if (this.rows.length > 0 && !row) this.step = this.rows[Math.max(rank(this.rows, this.step + 1) - 1, 0)];
+    this.point = row ? point : this.pointAt(this.step);
     this.changed();
+  }
+
+  /**
+   * The row of the scene whose line is a step's, and preferably a turning point; -1 if there is none.
+   * @private
+   * @param {number} step
+   */
+  pointAt(step) {
+    const rows = this.scene?.rows || [];
+    const own = rows.filter((row) => row.isEvent && row.step === step);
+    return rows.indexOf(own.find(({ kind }) => kind === 'point') || own[0]);
+  }
+
+  /**
+   * Shows the cluster at a row of the scene.
+   * @param {number} point
+   */
+  choosePoint(point) {
+    const row = this.scene?.rows[point];
+    if (!row) return;
+    Object.assign(this, { point, step: row.step, wantsCluster: true, showsLogs: false });
+    this.logs.followed = '';
+    this.refresh();
+  }
+
+  /**
+   * @param {number} distance In rows of the scene.
+   * @param {number} [from] By default the current row, or the place between two rows.
+   */
+  movePoint(distance, from = this.currentRow ? this.point : undefined) {
+    const rows = this.scene?.rows || [];
+    const next = rows.filter(({ step }) => step < this.step).length;
+    this.choosePoint(clamp((from ?? (distance > 0 ? next - 1 : next)) + distance, 0, rows.length - 1));
   }
 
   /**
@@ -162,6 +234,8 @@ export class ViewState {
     const { story, localFinding } = this;
     this.scope = localFinding || story.length > 1 ? 'story' : 'all';
     this.step = localFinding ? localFinding.step : this.scope === 'story' ? story[0] : 0;
+    this.point = this.openingPoint;
+    if (this.scene && this.showsCluster) this.step = this.scene.rows[this.point].step;
   }
 
   /** @param {number} group */
@@ -189,10 +263,11 @@ export class ViewState {
     this.scope = scope;
     this.anchor = this.step;
     this.showsLogs = false;
+    this.wantsCluster = false;
     this.refresh();
   }
 
-  /** @param {'logs'|'messages'|'events'} tab The events open at the current line, or at the nearest event. */
+  /** @param {'cluster'|'logs'|'messages'|'events'} tab The events open at the current line, or at the nearest event. */
   chooseTab(tab) {
     const { logs, cursor } = this;
     const { merged, current, place } = logs;
@@ -202,6 +277,8 @@ export class ViewState {
       if (step >= 0 || !Number.isNaN(cursor)) this.step = step >= 0 ? step : this.scale.nearest(cursor);
       if (!this.story.includes(this.step)) this.scope = 'all';
     }
+    if (this.showsCluster && this.currentRow === undefined && !this.story.includes(this.step)) this.scope = 'all';
+    if (tab !== 'logs') this.wantsCluster = tab === 'cluster';
     if (tab === 'messages') this.scope = 'messages';
     if (tab === 'events' && this.scope === 'messages') this.scope = 'all';
     this.showsLogs = tab === 'logs';
@@ -279,6 +356,7 @@ export class ViewState {
    */
   select(step) {
     this.step = step;
+    this.point = this.pointAt(step);
     this.logs.followed = '';
     if (this.rows[rank(this.rows, step)] === step) {
       this.changed();

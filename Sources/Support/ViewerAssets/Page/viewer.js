@@ -1,4 +1,6 @@
 import { Banner } from './banner.js';
+import { momentAt } from './cluster-moment.js';
+import { ClusterView } from './cluster-view.js';
 import { fill, html, panel } from './dom.js';
 import { dropDown } from './filter-menu.js';
 import { counted, grouped } from './format.js';
@@ -45,6 +47,7 @@ export class Viewer {
     const state = new ViewState(trace, () => this.show());
     const options = { onSelect: (/** @type {number} */ step) => state.select(step) };
     const [timeline, diagram, source] = [html('section', { 'aria-label': 'Timeline' }), html('div'), html('section', { 'aria-label': 'Current event' })];
+    const cluster = html('section', { tabindex: 0, 'aria-label': 'Cluster' });
     this.panels = {
       servers: panel('Servers', 'servers'), logs: panel('Raft logs', 'logs'), messages: panel('Messages in flight', 'messages'),
       properties: panel('Properties', 'properties'), operations: panel('Open client operations', 'operations'),
@@ -61,7 +64,7 @@ export class Viewer {
     const panels = html('div', { class: 'state', role: 'group', tabindex: 0, 'aria-label': 'State after the current step' },
       variables.section, servers.section, logs.section, properties.section, messages.section, operations.section);
     this.workspace = html('div', { class: 'workspace' },
-      html('div', { class: 'events' }, diagram, html('div', { class: 'diagram-footer' }, this.extent, dropDown(html('summary', {}, 'Symbols'), this.legend)), source),
+      html('div', { class: 'events' }, cluster, diagram, html('div', { class: 'diagram-footer' }, this.extent, dropDown(html('summary', {}, 'Symbols'), this.legend)), source),
       new Splitter(panels, 'state', 'right').element, panels);
     this.logSection = html('section', { class: 'log-pane', 'aria-label': 'Logs' });
     this.logPane = new LogPane(this.logSection, state);
@@ -74,8 +77,12 @@ export class Viewer {
       leadsToEvidence = !ctrlKey && !metaKey && !shiftKey && target instanceof Element && target.closest('a[href*="line="], a[href*="step="], a[href*="logs="]') !== null;
     });
 
+    // On a narrow page, the cluster is below the report.
+    this.report.points.element.addEventListener('click', () => cluster.scrollIntoView({ block: 'nearest' }));
+
     this.timeline = new Timeline(timeline, state, () => this.writeFragment());
     this.diagram = new SpaceTimeDiagram(diagram, options);
+    this.cluster = new ClusterView(cluster);
     this.source = new SourcePane(source, { ...options, onShowLine: (file, line, part) => state.showLine(file, line, part) });
     this.servers = new ServerTable(servers.body);
     this.variables = new VariableTable(variables.body);
@@ -102,10 +109,12 @@ export class Viewer {
   shortcuts() {
     const { state, timeline } = this;
     /** @type {(direction: number) => () => void} */
-    const cited = (direction) => () => state.jump(state.marks.filter((mark) => mark.number > 0).map((mark) => mark.step).sort((a, b) => a - b), direction);
+    const cited = (direction) => () => (state.showsCluster ? state.movePoint(direction) : state.jump(state.timelineMarks.map((mark) => mark.step).sort((a, b) => a - b), direction));
+    const step = (/** @type {number} */ distance) => (state.showsLogs ? this.logPane : state).move(distance);
     return [
-      ...steppingShortcuts((distance) => (state.showsLogs ? this.logPane : state).move(distance),
-        (direction) => (state.showsLogs ? this.logPane.list.turnPage(direction) : state.move(direction * this.diagram.pageLength))),
+      ...steppingShortcuts((distance) => (state.showsCluster ? state.movePoint(distance) : step(distance)),
+        (direction) => (state.showsLogs ? this.logPane.list.turnPage(direction) : state.move(direction * this.diagram.pageLength)), step),
+      { text: 'The cluster, where ↓ and ↑ go to the next or previous turning point', keys: { c: () => state.scene && state.chooseTab('cluster') } },
       { text: 'Next or previous finding', keys: { f: () => state.chooseFinding(state.findingNumber + 1), F: () => state.chooseFinding(state.findingNumber - 1) } },
       { text: 'Next or previous numbered event', keys: { m: cited(1), M: cited(-1) } },
       { text: 'Next or previous election', keys: { e: () => state.jump(state.run.data.elections, 1), E: () => state.jump(state.run.data.elections, -1) } },
@@ -133,7 +142,7 @@ export class Viewer {
   /** @private */
   toggleLogs() {
     const opens = !this.state.showsLogs;
-    this.state.chooseTab(opens ? 'logs' : 'events');
+    this.state.chooseTab(opens ? 'logs' : this.state.wantsCluster ? 'cluster' : 'events');
     if (opens) this.logPane.list.element.focus();
   }
 
@@ -147,6 +156,14 @@ export class Viewer {
   refresh() {
     this.state.changed();
     this.fragment.cancel();
+  }
+
+  /** @private */
+  showCluster() {
+    const { run, step, currentRow, hiddenLanes } = this.state;
+    this.cluster.show(run, currentRow || momentAt(run, step), hiddenLanes);
+    if (!currentRow || currentRow.isEvent) this.source.show(run, step);
+    else this.source.showLine(run, currentRow.line, currentRow.caption);
   }
 
   /** @private */
@@ -179,8 +196,12 @@ export class Viewer {
       this.logPane.show();
       return;
     }
+    if (state.showsCluster) {
+      this.showCluster();
+      return;
+    }
     const extent = rows.length === run.count ? counted(run.count, run.unit) : `${grouped(rows.length)} of ${counted(run.count, run.unit)}`;
-    const scopes = { all: '', messages: ': messages', story: localFinding ? ' that explain it' : ': elections and faults', past: ` that ${run.name(state.anchor)} depends on` };
+    const scopes = { all: '', messages: ': messages', story: localFinding ? ' that explain it' : state.scene ? ': turning points' : ': elections and faults', past: ` that ${run.name(state.anchor)} depends on` };
     this.extent.textContent = extent + scopes[state.scope];
     this.servers.show(run, step);
     this.variables.show(run, step);

@@ -65,6 +65,14 @@ struct RunJSON {
       for outage in run.outages { json.row([outage.from, outage.to, outage.isGuess ? 1 : 0]) }
     }
     json.member("outline", run.outline)
+    if let scene = run.scene {
+      let writer = SceneJSON(scene, of: run, words.sentences, lines: lines) { lane($0) }
+      json.object("scene") { writer.write(to: &$0) }
+    }
+    json.objects("networks", ViewerNetwork.changes(in: run, of: servers, symbols)) { json, change in
+      json.member("step", change.step)
+      change.network.write(to: &json) { lane($0) }
+    }
     json.key("timeline")
     TimelineJSON(run: run).write(to: &json, texts: &texts)
     json.object("overview") { run.overview.write(to: &$0, run: run, lines: lines) }

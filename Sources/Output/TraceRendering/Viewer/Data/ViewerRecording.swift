@@ -65,7 +65,10 @@ package struct ViewerRecording {
   /// The model checker's behaviors, of which each state is one record.
   private(set) var behaviors: [GroupID: DrawnBehavior] = [:]
   private var tracker: StateTracker
+  /// Chooses the events that explain the first finding, as the sequence diagram does.
   private var story: StorySelector?
+  /// Chooses the turning points, with every server's state at each.
+  private var turns: StorySelector?
   private var ordinal = 0
   /// The lines to keep windows around, each with its rank; 0 is the most important.
   private let anchors: [SourcePosition: Int]
@@ -86,7 +89,7 @@ package struct ViewerRecording {
   /// - Parameters:
   ///   - result: a check of the same events.
   ///   - anchors: the lines to keep windows around, the most important first; by default those that the findings cite.
-  ///   - selectsStory: whether the first finding gets the story of the static diagrams.
+  ///   - selectsStory: whether the page gets the story and the scene of the static diagrams.
   package init(
     of result: CheckResult, anchors: [SourcePosition]? = nil, filter: EventFilter = EventFilter(),
     limit: Int = defaultLimit, selectsStory: Bool = true
@@ -105,6 +108,7 @@ package struct ViewerRecording {
     story =
       findings.isEmpty || !selectsStory || behavior != nil
       ? nil : StorySelector(for: .sequenceDiagram, of: result, filter: filter)
+    turns = selectsStory && anchors == nil ? StorySelector(for: .stateGraph, of: result, filter: filter) : nil
     // A comparison, which gives its own anchors, aligns events and not states.
     for group in result.symbols.run.behaviors.keys.sorted() where anchors == nil && behavior != nil {
       if let own = group == behavior?.group ? behavior : DrawnBehavior(group, result.symbols) { add(own) }
@@ -117,6 +121,16 @@ package struct ViewerRecording {
     return (Set(selection?.events.map(\.ordinal) ?? []), selection?.beatMarks)
   }
 
+  /// The scene of the static pictures, and its group; nil for a cluster's incident, and without servers.
+  var scene: (group: GroupID, scene: Scene)? {
+    guard let turns, case let selection = turns.finish(), let scene = selection.beats,
+      let group = selection.behavior?.group ?? turns.group
+    else { return nil }
+    let tellsRun = scene.isCorrectRun || selection.beatMarks != nil || !behaviors.isEmpty
+    let hasServers = scene.servers.contains { !result.symbols.areClients($0) }
+    return tellsRun && hasServers && !scene.rows.isEmpty ? (group, scene) : nil
+  }
+
   /// The number of events that passed the filter.
   package var totalCount: Int { groupCounts.values.reduce(0, +) }
 
@@ -127,6 +141,7 @@ package struct ViewerRecording {
   package mutating func add(_ events: [TraceEvent], dialect: SourceDialect) {
     for event in events where behaviors[event.group] == nil {
       story?.add(event, dialect: dialect)
+      turns?.add(event, dialect: dialect)
       add(event.withCanonicalServers(result.symbols), dialect)
     }
   }

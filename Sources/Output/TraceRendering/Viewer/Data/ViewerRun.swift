@@ -35,8 +35,10 @@ struct ViewerRun {
   private(set) var operations: [Operation] = []
   /// The steps at which a server became leader, or at which the history first sees a leader.
   private(set) var elections: [Int] = []
-  /// The elections and faults, and the chapters of a correct run.
+  /// The elections and faults.
   private(set) var outline: [Int] = []
+  /// The turning points; nil unless the report tells this group's story by them.
+  @Indirect private(set) var scene: Scene?
   /// The first and the last step of each period in which the history knows no leader.
   private(set) var outages: [(from: Int, to: Int, isGuess: Bool)] = []
   /// The timelines of the group's clusters, if they have a time scale.
@@ -56,12 +58,13 @@ struct ViewerRun {
   init(
     group: GroupID, records: [Record], total: Int, clusters: [StatisticsReport.Group], period: Period?,
     conditions: ConditionPlacement, behavior: DrawnBehavior? = nil, account: ClusterAccount? = nil,
-    course: ClusterCourse? = nil, chapters: Chapters? = nil,
+    course: ClusterCourse? = nil, scene: Scene? = nil,
     words: StatisticsSentences
   ) {
     let symbols = words.sentences.symbols
     let clusters = behavior == nil ? clusters : []
     (self.group, self.conditions, self.behavior) = (group, conditions, behavior)
+    self.scene = records.isEmpty ? nil : scene
     overview = ViewerOverview(clusters, account: account, words: words)
     var (start, expected) = (0, 0)
     for end in records.indices
@@ -92,8 +95,7 @@ struct ViewerRun {
       phases = Lane(phasesOf: course).bars
     }
     findOutages()
-    let told = (chapters?.lines ?? []).compactMap { steps(at: $0).last }
-    outline = (told + elections + steps.indices.filter { steps[$0].isFault }).uniqued.sorted()
+    outline = (elections + steps.indices.filter { steps[$0].isFault }).uniqued.sorted()
     pairOperations(symbols)
   }
 

@@ -24,9 +24,10 @@ struct SourceLines {
 
   init(of runs: [ViewerRun], _ recording: ViewerRecording, citing report: [SourcePosition]) {
     let symbols = recording.result.symbols
+    let turningPoints: [SourcePosition] = runs.flatMap { $0.scene?.rows ?? [] }.flatMap(\.lines)
     let cited =
       recording.findings.flatMap { $0.marks.map(\.position) + ($0.derivation?.lines ?? []) }
-      + runs.flatMap(\.overview.lines) + report
+      + runs.flatMap(\.overview.lines) + report + turningPoints
     let periods = runs.flatMap { $0.overview.incidents.compactMap(\.period) }
     let ends = runs.flatMap { run in [run.times.first, run.times.last].compactMap { $0 ?? nil } }
     moments =
