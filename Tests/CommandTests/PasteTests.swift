@@ -24,7 +24,7 @@ struct PasteTests {
       "timeouts-to-all-peers", ["10.40.0.1:2380", "c93f5a6d10e8b274", "A firewall", "The host is off"],
       "for 2 s"
     ),
-    ("torn-wal", ["disk is full", "was cut off", "3.5.7"], "may still be intact"),
+    ("torn-wal", ["was full", "is cut off", "3.5.7"], "may still be intact"),
     ("mongodb-4.0", ["MongoDB before 4.4", "db2.example.net:27017", "df -h"], "NO FAULT"),
   ])
   func eachErrorIsExplained(folder: String, said: [String], unsaid: String) throws {

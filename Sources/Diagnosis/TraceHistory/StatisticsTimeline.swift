@@ -58,8 +58,9 @@ extension StatisticsTimeline {
     lanes = group.servers.map { record in
       Lane(
         server: record.server, spans: analysis.spans(of: record.server),
-        restarts: analysis.history.server(record.server)?.processes.dropFirst().compactMap(\.start).map(
-          Stamp.init(at:)) ?? [],
+        restarts: analysis.history.server(record.server)?.processes.dropFirst().filter { !$0.isFailedStart }
+          .compactMap(\.start).map(
+            Stamp.init(at:)) ?? [],
         panics: record.panics.map(\.first))
     }
     gaps = analysis.outages.gaps

@@ -27,6 +27,10 @@ package enum Thresholds {
   package static let precision = 20
   /// A process listens within this time of its start.
   package static let startup = Duration.seconds(3)
+  /// A process that fails within this time of its start has failed to start, even if it had joined Raft.
+  package static let falseStart = Duration.seconds(6)
+  /// So has one that fails within this time, if no line shows it ready.
+  package static let slowStart = Duration.seconds(20)
   /// A process says within this many lines that it has no stored state.
   package static let startLines: UInt32 = 50
   /// A process that fails to start writes at most this many buffered lines after its error; a real start has a longer banner.

@@ -17,7 +17,7 @@ struct GroupAnalysis {
   let hasOperator: Bool
 
   var report: StatisticsReport.Group {
-    var analysis = HistoryAnalysis(group, hosts)
+    var analysis = HistoryAnalysis(group, hosts, ProcessLines.ofServers(of: group, in: errors ?? []))
     if let report = reportIfQuiet(analysis) { return report }
     let diagnosis = GroupDiagnosis(
       &analysis, errors: errors, allFiles: allFiles, isDrawn: options.includesTimeline)

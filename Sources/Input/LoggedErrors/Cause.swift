@@ -35,6 +35,8 @@ package final class Cause: Sendable {
     case led
     /// The line is among the first of a process, which starts Raft only later.
     case started
+    /// The line shows that a process has finished starting.
+    case ready
     /// The line states the version of the program.
     case version
     /// The line ends a defragmentation, during which the server answers slowly.
@@ -50,7 +52,7 @@ package final class Cause: Sendable {
 
     fileprivate var usualRole: Role {
       switch self {
-      case .harmless, .connected, .led, .started, .version, .defragmented, .evicts: .routine
+      case .harmless, .connected, .led, .started, .ready, .version, .defragmented, .evicts: .routine
       case .noLeader, .symptom, .closed: .consequence
       default: .reason
       }
@@ -105,6 +107,8 @@ package final class Cause: Sendable {
   private let variants: [CauseVariant]
 
   let words: [ErrorPhrase]
+  /// Those of `words` that a program prints only as it exits.
+  let fatalWords: [ErrorPhrase]
   /// The words in the log of the other party: the rejected end of a link, or a peer of the failing server.
   let mirroredWords: [ErrorPhrase]
   /// The words that prevent a match (`unless` in the table).
@@ -117,7 +121,7 @@ package final class Cause: Sendable {
 
   private static let keys = [
     "name", "effect", "role", "summary", "says", "first", "confirm", "repair", "usual", "action", "words",
-    "mirrored", "unless", "ends", "level", "measures", "warnings", "permanent", "variants",
+    "fatal", "mirrored", "unless", "ends", "level", "measures", "warnings", "permanent", "variants",
   ]
 
   private enum Level: String, CaseIterable {
@@ -161,10 +165,12 @@ package final class Cause: Sendable {
     var added: [CauseVariant] = []
     for variant in try fields["variants"]?.list() ?? [] { added.append(try CauseVariant(variant)) }
     // Built-in variants would undo what a mapping has changed.
-    let onlyAdds = Set(fields.keys).isSubset(of: ["name", "words", "mirrored", "unless", "variants"])
+    let onlyAdds = Set(fields.keys).isSubset(of: ["name", "words", "fatal", "mirrored", "unless", "variants"])
     variants = added + (onlyAdds ? base?.variants ?? [] : [])
     let isStem = table != nil
-    words = (base?.words ?? []) + (try Self.phrases(fields["words"], isStem: isStem))
+    let fatal = try Self.phrases(fields["fatal"], isStem: isStem)
+    fatalWords = (base?.fatalWords ?? []) + fatal
+    words = (base?.words ?? []) + (try Self.phrases(fields["words"], isStem: isStem)) + fatal
     mirroredWords = (base?.mirroredWords ?? []) + (try Self.phrases(fields["mirrored"], isStem: isStem))
     exceptions = (base?.exceptions ?? []) + (try Self.phrases(fields["unless"], isStem: isStem))
     endings = (base?.endings ?? []) + (try Self.phrases(fields["ends"], isStem: isStem))
@@ -179,6 +185,7 @@ package final class Cause: Sendable {
     (needsWarning, isPermanent, variants) = (row.needsWarning, row.isPermanent, [])
     (summary, says) = (variant.summary ?? row.summary, variant.says ?? row.says)
     (advice, hasOwnAdvice) = (variant.advice ?? row.advice, variant.advice != nil || row.hasOwnAdvice)
+    fatalWords = row.fatalWords
     isNarrowed = variant.summary != nil
     variantName = variant.name
     self.values = values

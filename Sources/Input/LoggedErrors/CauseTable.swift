@@ -28,6 +28,8 @@ package final class CauseTable: Sendable {
     package let range: Range<Int>
     /// Whether the error says that the process ends, as "Error starting agent" does.
     package fileprivate(set) var endsProcess = false
+    /// Whether the program prints it only as it exits, so that it is fatal even if it states no level.
+    package fileprivate(set) var isAlwaysFatal = false
 
     /// Lets the fields of the error, which has no secrets left, choose a variant of the cause.
     package mutating func narrow(by error: @autoclosure () -> [UInt8]) {
@@ -83,7 +85,9 @@ package final class CauseTable: Sendable {
       (cause.words + cause.mirroredWords).map {
         Keyword(text: $0.keyword, row: row, countsAtAnyLevel: !cause.needsWarning)
       }
-        + cause.endings.map { Keyword(text: $0.keyword, row: row, countsAtAnyLevel: true) }
+        + (cause.endings + cause.fatalWords).map {
+          Keyword(text: $0.keyword, row: row, countsAtAnyLevel: true)
+        }
     }
   }
 
@@ -113,6 +117,9 @@ package final class CauseTable: Sendable {
     let own = matches.filter { Self.rank(of: $0.cause) < 0 }
     var best = Self.best(of: own.isEmpty ? matches : own)
     best?.endsProcess = matches.contains { $0.cause.name == "FatalError" }
+    best?.isAlwaysFatal = matches.contains { match in
+      match.cause.fatalWords.contains { $0.isLogged(by: program) && $0.range(in: text) != nil }
+    }
     return best
   }
 

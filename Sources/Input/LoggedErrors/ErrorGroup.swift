@@ -49,7 +49,7 @@ package struct ErrorGroup: Sendable {
   /// Lines that are further apart begin a new burst.
   package static let pause = Duration.milliseconds(1500)
 
-  package let level: LogLevel
+  package var level: LogLevel
   /// The matching row of the table of causes; nil if there is none.
   package let match: CauseTable.Match?
   /// The server that logged the lines; nil if the log had not named it yet.
@@ -92,8 +92,12 @@ package struct ErrorGroup: Sendable {
     return values.map(\.text) + [namesPeer ? address : nil].compactMap { $0 }
   }
 
+  /// Whether each line may be the start or the end of another process, and so is a burst of its own.
+  private var marksProcess: Bool { level == .fatal || match?.cause.effect == .started }
+
   package mutating func add(_ line: Line, duration: Duration?) {
-    append(Burst(first: line, last: line, longest: duration), pause: Self.pause)
+    let burst = Burst(first: line, last: line, longest: duration)
+    if marksProcess { bursts.append(burst) } else { append(burst, pause: Self.pause) }
     while bursts.count > Self.burstMaximum {
       joinOlderBursts()
       guard bursts.count > Self.burstMaximum - Self.exactBurstCount / 2 else { return }

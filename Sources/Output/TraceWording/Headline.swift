@@ -18,6 +18,8 @@ package struct Headline {
   @Indirect package private(set) var cluster: ClusterAccount?
   /// The state of a cluster whose logs show a violation; nil unless the report is for its operator.
   @Indirect package private(set) var violatedCluster: ClusterAccount?
+  /// The state of a cluster that an operator has restored or begun anew since its violation.
+  @Indirect package private(set) var recoveredCluster: ClusterAccount?
   package private(set) var story: RunStory?
   /// Nil unless the input may be a cluster's, and shows its state.
   package private(set) var state: Phase.State?
@@ -44,6 +46,7 @@ package struct Headline {
       tone = .violated
       clause = behavior?.headline ?? story?.headline ?? ""
       if account?.endangering != nil { violatedCluster = account }
+      if violatedCluster == nil, account?.isRecovered == true { recoveredCluster = account }
       alarmed = violatedCluster?.alarm.map { [clause] in "\(clause); \($0)" }
       return
     case .conforms:

@@ -185,6 +185,17 @@
         - step: Start {subject} with etcd 3.5.7 or later, which repairs the record. Otherwise follow the procedure for replacing a member.
           requires: dataIsSaved
 
+- name: TruncatedLog
+  effect: stops
+  summary: truncated Raft log
+  says: "{subject} cut a damaged part off its Raft log. Entries that no other server has are lost."
+  confirm: Check the disk of {subject}, and whether it has caught up with a leader.
+  repair: If {subject} is the only voter, compare its state with a backup.
+  level: warning
+  warnings: [DiskFailure]
+  words:
+    kafka: ["partition=__cluster_metadata-0*corruption found in segment"]
+
 - name: ReplicaDiverged
   effect: stops
   summary: a replica disagrees with the log
@@ -244,6 +255,7 @@
       - "error,eacces"
     etcd: [without desired file permission, cannot access data directory*permission denied]
     jraft kafka other ratis: [java.nio.file.accessdeniedexception]
+    consul: [permission denied for data folder]
     rabbitmq: [",eacces}"]
 
 - name: TooManyOpenFiles
@@ -774,15 +786,19 @@
   repair: Correct it, and start {subject} again. Its data needs no change.
   level: warning
   words:
-    any: [flag provided but not defined, private key does not match public key]
+    any: [private key does not match public key]
     consul: [invalid config key]
-    etcd: [error verifying flags, conflicting environment variable]
+    etcd: [error verifying flags, failed to verify flags, conflicting environment variable]
     kafka: [configexception, missing required configuration, "illegalargumentexception: requirement failed"]
     keeper: [at least one of servers should be able to start as leader, unknown_element_in_config, no_elements_in_config]
     nats: [requires configured routes]
     nomad vault: [error loading configuration]
     other redpanda: [failed to load config]
     vault: [error parsing seal configuration]
+  fatal:
+    any: [flag provided but not defined, "invalid value \"*\" for flag -"]
+    mongodb: [error parsing command line, error parsing yaml config file]
+    nats: ["nats-server: parse error on line", "nats-server: * unknown field"]
 
 - name: MissingFile
   effect: stops
@@ -1073,9 +1089,10 @@
   words:
     any: ["panic: runtime error", segmentation fault, sigsegv, sigbus]
     consul nomad: [error starting agent]
-    etcd: [failed to start etcd]
+    etcd: [failed to start etcd, error verifying flags, failed to verify flags]
     kafka: [encountered fatal fault, exiting kafka due to fatal]
     kafka rabbitmq: [exception during startup]
+    rabbitmq: [boot failed]
     ratis: [raftserverproxy has failed]
     vault: [error initializing storage of type, error initializing listener of type, "error initializing core:"]
 
@@ -1673,8 +1690,21 @@
 - name: Started
   effect: started
   words:
+    etcd: [configuring peer listeners, server has been already initialized]
+    kafka: [starting sharedserver, starting controller]
     mongodb: [initialized wire specification]
     vault: ["proxy environment: http_proxy", initializing version history cache for core]
+
+- name: Ready
+  effect: ready
+  words:
+    consul: [started state syncer]
+    etcd: [serving peer traffic]
+    kafka: [kafka server started]
+    mongodb: [waiting for connections]
+    nats: [server is ready]
+    rabbitmq: [server startup complete]
+  unless: [stopping serving, stopped serving]
 
 # Changes that are no faults
 

@@ -10,5 +10,9 @@ package struct ProcessStop: ServerFact {
   package var isCrash = false
   /// Whether the line only says that the server is sealed, so that its process may still run.
   package var isSeal = false
+  /// How many starts in a row failed in the downtime that follows.
+  package var failedStarts = 0
+  /// The lines with which the last process ended, if it failed.
+  var lastWords: [SourcePosition] = []
   package var lines: [SourcePosition] = []
 }

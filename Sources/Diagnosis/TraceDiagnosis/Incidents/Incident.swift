@@ -55,7 +55,7 @@ package struct Incident: Sendable {
   package internal(set) var lostCommit: (index: LogIndex, line: SourcePosition)?
   /// The logged errors, starting with the one that names the cause, and the effects on Raft.
   package internal(set) var evidence: [any Fact] = []
-  /// How many starts in a row, up to the last, ended for this cause; 0 unless a fatal error keeps one server down.
+  /// How many starts in a row failed for this cause; of several servers, the least number.
   package internal(set) var failedStarts = 0
   /// Whether the culprit began a cluster of its own, beside the working one of the reporters.
   package private(set) var isStray = false

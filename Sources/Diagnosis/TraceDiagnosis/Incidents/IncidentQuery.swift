@@ -304,7 +304,7 @@ struct IncidentQuery {
       incident.interval.end = alone.during.end
       incident.timeAlone = alone.says.duration
     }
-    incident.failedStarts = failedStarts(in: incident)
+    incident.failedStarts = failedStarts(of: incident, effects: draft.effects)
     return incident
   }
 
@@ -317,19 +317,14 @@ struct IncidentQuery {
     }
   }
 
-  /// Counts the latest ends of a server that have one cause, and between which it ran only briefly.
-  private func failedStarts(in incident: Incident) -> Int {
-    guard incident.isOngoing, incident.culprits.count == 1,
-      incident.evidence.all(Problem.self).contains(where: { $0.isFatal(becauseOf: incident.cause) })
-    else { return 0 }
-    func latest(_ kind: Proposition.Kind) -> [Claim] {
-      ledger.all(kind, about: incident.culprits[0]).sorted { $0.during.begin > $1.during.begin }
+  /// The least number of starts that failed in a row at one of the incident's servers.
+  private func failedStarts(of incident: Incident, effects: [Claim]) -> Int {
+    let downs = (effects + incident.missingVoters.map(\.fault)).filter {
+      $0.isCurrent == incident.isOngoing && ledger.reason(for: $0) == incident.cause
     }
-    let ends = latest(.down).prefix { ledger.reason(for: $0) == incident.cause }
-    let brief = Array(zip(latest(.started), ends)).prefix { start, end in
-      (.zero...Thresholds.staleReport).contains(end.during.begin - start.during.begin)
-    }
-    return min(ends.count, brief.count + 1)
+    return incident.culprits.map { party in
+      downs.filter { $0.subject == party }.compactMap { ($0.fact as? ProcessStop)?.failedStarts }.max() ?? 0
+    }.min() ?? 0
   }
 }
 

@@ -121,7 +121,7 @@ extension Observations {
 
   /// Without a logged configuration, the servers that have logs stand in for the voters.
   private func showsEachFromItsStart(_ voters: [Party]?) -> Bool {
-    func showsStart(_ party: Party) -> Bool { processes(of: party).first?.start != nil }
+    func showsStart(_ party: Party) -> Bool { attempts(of: party).first?.start != nil }
     if let voters { return voters.allSatisfy(showsStart) }
     return coverage.writers.count >= Thresholds.usualVoters && coverage.writers.allSatisfy(showsStart)
   }

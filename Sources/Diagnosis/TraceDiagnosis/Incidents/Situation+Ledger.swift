@@ -31,6 +31,7 @@ extension Situation {
     evictions = seen.errors.evictions
     unconfirmed = seen.unconfirmedServers(ledger)
     lastLed = seen.errors.lastLed
+    isLeaderElectedAlone = seen.isLeaderElectedAlone
     announcedLeader = seen.errors.announcedLeader
     if planner.isPaste { paste = Paste(self, seen, planner) }
     droppedCount = files.reduce(0) { $0 + $1.droppedCount }
@@ -103,5 +104,17 @@ extension Situation {
       if case .address = $0 { true } else { $0.server.map(group.participants.contains) == false }
     }
     return members.isEmpty || worst.victims.contains(where: addresses.contains) ? addresses : members
+  }
+}
+
+extension Observations {
+  fileprivate var isLeaderElectedAlone: Bool {
+    guard let leader = incumbent?.leader, coverage.logs[.server(leader)]?.hasRoutineLines == true,
+      let campaign = group.campaigns(of: leader).last, case .won = campaign.outcome
+    else { return false }
+    let answers = group.history(of: leader)?.milestones.suffix(Thresholds.detail).compactMap { milestone in
+      if case .answered(let voter, _, _) = milestone.kind { voter } else { nil }
+    }
+    return campaign.asked.isEmpty && answers?.uniqued == [leader]
   }
 }

@@ -21,6 +21,8 @@ package struct Situation: Sendable {
   package var evictions: [WallTime] = []
   /// The time of the last line that shows a server with a leader, on the common clock.
   package var lastLed: WallTime?
+  /// Whether the last leader counted its own vote, and needed no other.
+  package var isLeaderElectedAlone = false
   package var announcedLeader: AnnouncedLeader?
   /// The servers that no line shows taking part since they started or were deposed.
   package var unconfirmed: [Party] = []

@@ -13,7 +13,7 @@ package enum Assumption: Sendable {
   case logIsWhole
   case oneServer, firstStillRuns
   case timelyLines
-  case notRestarted, noEarlierInstance
+  case notRestarted, noEarlierInstance, failsAgain
   case recursAgain
   case hasListened, lostWithProcess
   case stillRunning

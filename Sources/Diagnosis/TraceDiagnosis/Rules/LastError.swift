@@ -6,15 +6,28 @@ extension Rule {
     let reports = Dictionary(grouping: ledger.reports, by: \.problem.reporter)
     for down in ledger.all(.down) {
       guard let party = down.subject else { continue }
-      let moment = Interval(at: down.during.begin)
-      let near = reports[party, default: []].filter { $0.during.overlaps(moment, slack: Thresholds.reaction) }
+      let stop = down.fact as? ProcessStop
+      // A series of failed starts has the cause of its last one.
+      let lastFailure = stop?.failedStarts ?? 0 > 0 ? ledger.premises(of: down).first?.during : nil
+      let moment = lastFailure ?? Interval(at: down.during.begin)
+      // What the next process logs as it starts did not end this one.
+      let launch = seen.errors.start(of: party, after: moment.begin - .nanoseconds(1))
+      let near = reports[party, default: []].filter { report in
+        let isOfNextProcess =
+          stop != nil && report.problem.begins(after: launch?.line, and: stop?.lastWords.last)
+        guard report.during.overlaps(moment, slack: Thresholds.reaction), !isOfNextProcess else {
+          return false
+        }
+        // A process that left no last words did not end with those of another.
+        return stop?.lastWords.isEmpty != true || !report.problem.isFatal || !seen.endsAttempt(report)
+      }
       let causes = ledger.all(.suffers, about: party, during: moment)
       let manner =
         ledger.premises(of: down).first { $0.kind == .suffers }
         ?? causes.first { $0.premises.first == down.id }
       // A journal may drop the level of the line with which the process ended.
       let last = manner?.says.cause == Cause.fatalError ? manner?.lines.last : nil
-      let fatal = near.filter { $0.problem.isFatal || $0.problem.lines.contains { $0 == last } }
+      let fatal = reports[party, default: []].lastWords(of: stop, near: near, line: last)
       let wasAsked = manner?.says.cause?.isRequestedStop == true
 
       if down.isCurrent, fatal.isEmpty, let exit = seen.exits[party]?.last, exit.manner == .failed,
@@ -63,6 +76,17 @@ extension Observations {
   }
 }
 
+extension [Report] {
+  /// The errors with which one process ended; those of the attempts before and after it may be as close in time.
+  fileprivate func lastWords(of stop: ProcessStop?, near: [Report], line: SourcePosition?) -> [Report] {
+    guard let stop else {
+      return near.filter { $0.problem.isFatal || $0.problem.lines.contains { $0 == line } }
+    }
+    let own = filter { $0.problem.isFatal && $0.problem.includes(oneOf: stop.lastWords) }
+    return own + near.filter { !$0.problem.isFatal && $0.problem.lines.contains { $0 == line } }
+  }
+}
+
 extension Report {
   /// Whether the error may have ended its reporter's process.
   ///
@@ -80,6 +104,12 @@ extension Report {
 }
 
 extension Problem {
+  /// Whether its first line comes after the launch of a process, unless that is the one with some last words.
+  fileprivate func begins(after launch: SourcePosition?, and lastWords: SourcePosition?) -> Bool {
+    guard let launch, launch.file == lines[0].file, lastWords ?? launch <= launch else { return false }
+    return lines[0] > launch
+  }
+
   /// A peer that is merely down is part of what a failed join says; a rejected certificate is more.
   fileprivate var isReasonOfFailedJoin: Bool { isUnrepaired && effect == .cuts && isWithinCluster }
 

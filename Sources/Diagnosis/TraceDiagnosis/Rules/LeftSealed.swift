@@ -30,7 +30,7 @@ extension Rule {
 extension Ledger {
   /// Adds the times between the start of a restarted process and its start of Raft, unless it was unsealed at once.
   fileprivate mutating func addPastSeals(of party: Party, _ seen: Observations) {
-    let unsealings = seen.processes(of: party).dropFirst().suffix(Thresholds.detail).compactMap(\.start)
+    let unsealings = seen.attempts(of: party).dropFirst().suffix(Thresholds.detail).compactMap(\.start)
     for unsealing in unsealings {
       let end = seen.time(unsealing)
       guard let start = seen.errors.lastStart(of: party, before: end),

@@ -81,7 +81,7 @@ extension Ledger {
 extension Observations {
   /// Whether a server started well after a time, and so may have restored the majority.
   fileprivate func hasStart(after time: WallTime) -> Bool {
-    evidence.processes.values.contains { ($0.last?.start?.time).isAfter(time + Thresholds.reaction) }
+    evidence.attempts.values.contains { ($0.last?.start?.time).isAfter(time + Thresholds.reaction) }
   }
 
   /// Whether a leader stepped down, and no log of any server shows a successor.
@@ -99,7 +99,7 @@ extension Observations {
   /// Whether reports of no leader belong to the election of the current leader, or to the reporter's start.
   fileprivate func belongToEndedElection(_ reports: [Report], of party: Party) -> Bool {
     guard let incumbent else { return false }
-    let start = processes(of: party).last?.start?.time ?? .distantPast
+    let start = attempts(of: party).last?.start?.time ?? .distantPast
     return reports.period.end - max(time(incumbent.start), start) <= Thresholds.reaction * 2
       || reports.allSatisfy {
         $0.problem.cause != Cause.noLeader && $0.problem.count < Thresholds.repetitions

@@ -5,7 +5,7 @@ extension Rule {
   static let noShutdownMessage = Rule(name: "NoShutdownMessage") { seen, ledger in
     let kills = ledger.all(.down).filter { ($0.fact as? ProcessStop)?.manner == .killed }
     let downs = Dictionary(grouping: kills, by: \.lines.last)
-    for (server, process, next) in seen.detailedProcesses
+    for (server, process, next) in seen.detailedAttempts
     where process.endedSilently && process.exit == nil {
       let party = Party.server(server)
       let line = (next?.firstSighting ?? process.ended)?.stamp.position
@@ -48,7 +48,7 @@ extension Observations {
   }
 
   /// What must be assumed to call a process killed; nil if its log proves it.
-  func doubtAboutKill(of process: ServerProcess, _ server: ServerID) -> Assumption? {
+  func doubtAboutKill(of process: Attempt, _ server: ServerID) -> Assumption? {
     guard let log = coverage.logs[.server(server)], !process.isShownByPeers else { return .logIsWhole }
     if process.isCrashLogged || process.exit != nil || log.isComplete { return nil }
     guard log.hasRoutineLines, log.habits.logsShutdowns, !log.habits.hasUnreadShutdowns,
@@ -62,7 +62,7 @@ extension Observations {
   }
 
   /// Whether all lines of a process are in one file.
-  private func isInOneFile(_ process: ServerProcess, of server: ServerID) -> Bool {
+  private func isInOneFile(_ process: Attempt, of server: ServerID) -> Bool {
     if group.history(of: server)?.files.count == 1 { return true }
     guard let last = process.serving, last.server == server else { return false }
     return process.start?.stamp.position.file == last.stamp.position.file

@@ -3,7 +3,7 @@ import TraceCore
 extension Rule {
   /// One ID in two logs, at two addresses or at one time, is probably two servers.
   static let oneIDTwoLogs = Rule(name: "OneIDTwoLogs") { seen, ledger in
-    for (server, process, next) in seen.detailedProcesses where seen.mayBeTwoServers(server, process, next) {
+    for (server, process, next) in seen.detailedAttempts where seen.mayBeTwoServers(server, process, next) {
       guard let start = next?.start else { continue }
       let (party, time) = (Party.server(server), seen.time(start))
       let lines = [start.stamp.position] + process.lastSightingAlive.map(\.stamp.position).asList
@@ -18,7 +18,7 @@ extension Rule {
 
 extension Observations {
   /// Whether two successive processes of a server may be those of two servers that share its ID.
-  func mayBeTwoServers(_ server: ServerID, _ process: ServerProcess, _ next: ServerProcess?) -> Bool {
+  func mayBeTwoServers(_ server: ServerID, _ process: Attempt, _ next: Attempt?) -> Bool {
     guard process.endedSilently, !process.isShownByPeers, let later = next?.start,
       process.ended?.stamp == later.stamp,
       let earlier = process.lastSightingAlive, earlier.server == server,
@@ -33,7 +33,7 @@ extension Observations {
 
   /// The first lines of the processes that may be those of a second server with the ID of another.
   var startsOfDuplicates: [(server: ServerID, line: SourcePosition)] {
-    detailedProcesses.filter(mayBeTwoServers).compactMap { server, _, next in
+    detailedAttempts.filter(mayBeTwoServers).compactMap { server, _, next in
       next?.start.map { (server, $0.stamp.position) }
     }
   }
@@ -41,7 +41,7 @@ extension Observations {
   /// Whether a server has more logs than the ends of its processes account for, so that they may be those of two servers.
   func hasSurplusLog(_ party: Party) -> Bool {
     guard let record = record(of: party), !record.isFromDisk else { return false }
-    let processes = processes(of: party)
+    let processes = attempts(of: party)
     // Files that do not overlap are read as one log.
     let files =
       record.files + processes.compactMap(\.start).map { group.symbols.inOwnFile($0.stamp.position).file }

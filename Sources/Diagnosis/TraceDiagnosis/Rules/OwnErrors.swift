@@ -60,7 +60,7 @@ extension Report {
 extension Observations {
   /// The line at which a server's last process stopped Raft just after some errors, and kept running.
   fileprivate func lastingStopOfRaft(of party: Party, after errors: Interval) -> SourcePosition? {
-    guard !isReplaced, let process = processes(of: party).last, process.manner == nil,
+    guard !isReplaced, let process = attempts(of: party).last, process.manner == nil,
       let stop = process.raftStopped,
       errors.contains(time(stop), slack: Thresholds.shutdown)
     else { return nil }

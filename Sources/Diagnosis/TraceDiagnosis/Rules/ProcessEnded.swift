@@ -5,24 +5,13 @@ extension Rule {
   static let processEnded = Rule(name: "ProcessEnded") { seen, ledger in
     let reports = ledger.reports
     let duplicates = seen.startsOfDuplicates
-    for (server, process, next) in seen.detailedProcesses
-    where !duplicates.contains(where: { $0.line == process.start?.stamp.position }) {
+    for server in seen.group.servers.map(\.server) {
       let rule = ProcessEnded(party: .server(server), seen: seen, reports: reports)
-      if let stop = process.raftStopped, process.manner == nil || process.ended?.stamp != stop.stamp {
-        rule.addStopOfRaft(stop, until: process.ended, to: &ledger)
-      }
-      guard let manner = process.manner, let ended = process.ended ?? process.serving,
-        !process.isLostToPeers, !seen.mayBeTwoServers(server, process, next)
-      else { continue }
-      if next == nil, rule.affectsOneGroup(process) {
-        rule.addStopOfRaft(ended, until: nil, to: &ledger)
-      } else {
-        rule.add(process, manner, ended, next, to: &ledger)
-      }
+      rule.addAttempts(besides: Set(duplicates.map(\.line)), to: &ledger)
     }
     for report in reports where report.problem.isFatal {
       let isOfDuplicate = duplicates.contains { $0.line.file == report.problem.lines[0].file }
-      guard !isOfDuplicate, !seen.isOutlived(report) else { continue }
+      guard !isOfDuplicate, !seen.endsAttempt(report), !seen.isOutlived(report) else { continue }
       ProcessEnded(party: report.problem.reporter, seen: seen, reports: reports).add(
         fatal: report, to: &ledger)
     }
@@ -39,9 +28,69 @@ private struct ProcessEnded {
   let seen: Observations
   let reports: [Report]
 
-  func add(
-    _ process: ServerProcess, _ manner: ClusterHistory.ProcessEnd.Manner, _ ended: Sighting,
-    _ next: ServerProcess?,
+  /// - Parameter duplicates: the starts that may be those of a second server with the party's ID.
+  func addAttempts(besides duplicates: Set<SourcePosition>, to ledger: inout Ledger) {
+    guard let server = party.server else { return }
+    let attempts = seen.attempts(of: party)
+    let loops = CrashLoop.all(in: attempts).filter { $0.next != nil || !affectsOneGroup($0.last) }
+    let loopsByPlace = Dictionary(
+      uniqueKeysWithValues: loops.flatMap { loop in loop.places.map { ($0, loop) } })
+    for place in seen.detailedPlaces(of: server) {
+      let process = attempts[place]
+      let next = attempts.dropFirst(place + 1).first
+      if let start = process.start, duplicates.contains(start.stamp.position) { continue }
+      if let stop = process.raftStopped, process.manner == nil || process.ended?.stamp != stop.stamp {
+        addStopOfRaft(stop, until: process.ended, to: &ledger)
+      }
+      if let loop = loopsByPlace[place] {
+        if place == loop.places.last { add(loop, to: &ledger) }
+        continue
+      }
+      guard let manner = process.manner, let ended = process.ended ?? process.serving,
+        !process.isLostToPeers, !seen.mayBeTwoServers(server, process, next)
+      else { continue }
+      if next == nil, affectsOneGroup(process) {
+        addStopOfRaft(ended, until: nil, to: &ledger)
+      } else {
+        add(process, manner, ended, next, to: &ledger)
+      }
+    }
+  }
+
+  /// Adds one downtime for a series of failed starts, from the end of the last process that worked.
+  private func add(_ loop: CrashLoop, to ledger: inout Ledger) {
+    guard let server = party.server, let first = loop.first.lastLineOfItsOwn(as: server),
+      let last = loop.last.lastLineOfItsOwn(as: server), let words = loop.last.failure?.lines
+    else { return }
+    let begin = min(seen.time(first), seen.end)
+    let failed = max(begin, min(seen.time(last), seen.end))
+    var stop = ProcessStop(server: server, manner: .fatalError, lines: [words[0]])
+    stop.failedStarts = loop.count
+    stop.lastWords = words
+    let failure = ledger.observe(
+      Proposition(party, suffers: .fatalError), during: Interval(at: failed), lines: [words[0]])
+    let lines = [first.stamp.position, words[0]]
+    var says = Proposition(.down, [party])
+    let launch = seen.errors.start(of: party, after: failed)
+    if let start = loop.startInProgress(launch: launch, of: party, seen) {
+      let started = ledger.observeStart(of: party, at: start.time, line: start.line)
+      ledger.conclude(
+        says, during: Interval(begin, seen.end), .current, from: [failure, started], assuming: .failsAgain,
+        lines: lines, fact: stop)
+    } else if let restart = loop.next?.firstSighting {
+      let period = Interval(begin, max(failed, min(seen.time(restart), launch?.time ?? .distantFuture)))
+      let started = ledger.observeStart(of: party, at: seen.time(restart), line: restart.stamp.position)
+      says.duration = period.length
+      ledger.conclude(
+        says, during: period, from: [failure, started], lines: lines + [restart.stamp.position], fact: stop)
+    } else {
+      addLast(from: failed, since: begin, lines, [failure], stop, to: &ledger)
+    }
+  }
+
+  private func add(
+    _ process: Attempt, _ manner: ClusterHistory.ProcessEnd.Manner, _ ended: Sighting,
+    _ next: Attempt?,
     to ledger: inout Ledger
   ) {
     guard let server = party.server else { return }
@@ -58,6 +107,7 @@ private struct ProcessEnded {
     var stop = ProcessStop(
       server: server, manner: manner, isLastLine: !isDated, isCrash: process.isCrashLogged,
       lines: [shown.stamp.position])
+    stop.lastWords = process.failure?.lines ?? []
     var premises: [Claim] = []
     if let exit = process.exit, manner != .shutdown || [.stopped, .timedOut].contains(exit.manner) {
       premises.append(observe(exit, since: min(seen.time(ended), seen.end), in: &ledger))
@@ -77,7 +127,7 @@ private struct ProcessEnded {
       }
       if let line = fatal?.problem.lines.last { stop.lines = [line] }
       let since = min(fatal?.during.end ?? .distantFuture, shownAt, seen.end)
-      return addLast(from: since, ended.stamp.position, premises, stop, to: &ledger)
+      return addLast(from: since, [ended.stamp.position], premises, stop, to: &ledger)
     }
     var says = Proposition(.down, [party])
     let gap = Interval(shownAt, seen.time(restart))
@@ -104,7 +154,7 @@ private struct ProcessEnded {
 
   /// Whether the log would show a further process between one and the restart that it shows next.
   private func wouldShowProcess(
-    between process: ServerProcess, and next: ServerProcess?, at restart: Sighting
+    between process: Attempt, and next: Attempt?, at restart: Sighting
   ) -> Bool {
     // A whole process may lie between two files that are not known to continue each other.
     if let last = process.serving, last.server == party.server,
@@ -129,7 +179,7 @@ private struct ProcessEnded {
       ledger.conclude(Proposition(.down, [party]), during: last, from: [report.observed], lines: [line])
       return
     }
-    addLast(from: last.end, line, [report.observed], nil, to: &ledger)
+    addLast(from: last.end, [line], [report.observed], nil, to: &ledger)
   }
 
   /// Adds the end of a process that only systemd or the kernel shows, as in a log without Raft's lines.
@@ -137,7 +187,7 @@ private struct ProcessEnded {
     let time = seen.time(exit.position)
     let isKnown = ledger.has(.down, about: party, during: Interval(time - Thresholds.reaction, seen.end))
     guard !isKnown, !ledger.holds(.removed, about: party) else { return }
-    addLast(from: time, exit.position, [observe(exit, since: time, in: &ledger)], nil, to: &ledger)
+    addLast(from: time, [exit.position], [observe(exit, since: time, in: &ledger)], nil, to: &ledger)
   }
 
   private func observe(_ exit: ProcessExit, since time: WallTime, in ledger: inout Ledger) -> Claim {
@@ -155,9 +205,11 @@ private struct ProcessEnded {
   }
 
   /// Adds the downtime after the last process that the server's log shows.
+  ///
+  /// - Parameter begin: when the downtime began, if that was before the end of that process.
   private func addLast(
-    from time: WallTime, _ line: SourcePosition, _ premises: [Claim], _ stop: ProcessStop?,
-    to ledger: inout Ledger
+    from time: WallTime, since begin: WallTime? = nil, _ lines: [SourcePosition], _ premises: [Claim],
+    _ stop: ProcessStop?, to ledger: inout Ledger
   ) {
     let says = Proposition(.down, [party])
     if let sign = seen.signOfLife(of: party, after: time) {
@@ -166,7 +218,8 @@ private struct ProcessEnded {
       let runs = ledger.observe(
         Proposition(.runs, [party]), during: Interval(at: sign.time), lines: [sign.line])
       ledger.conclude(
-        says, during: Interval(time, refused ?? time), from: premises + [runs], lines: [line], fact: stop)
+        says, during: Interval(begin ?? time, refused ?? time), from: premises + [runs], lines: lines,
+        fact: stop)
       return
     }
     let refusals = reports.refusals(of: party).filter { $0.current != nil }
@@ -176,11 +229,13 @@ private struct ProcessEnded {
     let isAtEnd = seen.coverage.isNearEnd(lastLines.reduce(time, max))
     let isRefused = !refusals.isEmpty && (exit != nil || isRefusedWithoutBreak(since: time))
     let isCertain = isRefused || isAtEnd || seen.coverage.logs[party]?.isComplete == true
-    let support = refusals.isEmpty && isAtEnd ? ledger.clocksAtEnd(of: party, seen) : refusals.support
+    // A start that fails as the logs end needs no peer to confirm it.
+    let needsNoPeer = refusals.isEmpty || begin != nil && refusals.support.contains(where: \.isGuess)
+    let support = needsNoPeer && isAtEnd ? ledger.clocksAtEnd(of: party, seen) : refusals.support
     ledger.conclude(
-      says, during: Interval(time, seen.end), .current, from: premises + support,
+      says, during: Interval(begin ?? time, seen.end), .current, from: premises + support,
       assuming: mayBeSecondInstance(failingAt: time) ? .noEarlierInstance : isCertain ? nil : .notRestarted,
-      lines: [line], fact: stop)
+      lines: lines, fact: stop)
   }
 
   /// Whether a start found its port or its data in use, and nothing shows that the process before it had ended.
@@ -190,7 +245,7 @@ private struct ProcessEnded {
     }
     guard isInUse, seen.exits[party] == nil, seen.errors.hadLeader(party, in: ..<time) else { return false }
     let isMissed = reports.contains { $0.problem.stillMisses(party) }
-    return !isMissed && seen.processes(of: party).suffix(2).first?.manner != .shutdown
+    return !isMissed && seen.attempts(of: party).last { !$0.isFailedStart }?.manner != .shutdown
   }
 
   /// Whether the refusals that peers report since a time leave no room for another process.
@@ -214,7 +269,7 @@ private struct ProcessEnded {
   }
 
   /// Whether only one of a server's Raft groups ended with an error, and no line shows that its process did.
-  func affectsOneGroup(_ process: ServerProcess) -> Bool {
+  func affectsOneGroup(_ process: Attempt) -> Bool {
     guard process.manner == .fatalError, !seen.group.symbols.isUnnamed(seen.group.group) else { return false }
     let isEndShown =
       process.exit != nil || !reports.refusals(of: party).isEmpty
@@ -234,16 +289,7 @@ extension ProcessStop {
   }
 }
 
-extension ServerProcess {
-  /// Whether the trace has an event for the crash itself, as the trace of a test does.
-  var isCrashLogged: Bool {
-    guard manner == .killed, !isShownByPeers, let ended else { return false }
-    return ended.stamp == serving?.stamp
-  }
-
-  /// Whether it ended without a last line of its own that says so.
-  var endedSilently: Bool { manner == .killed && !isCrashLogged }
-
+extension Attempt {
   /// Whether its last line is a fatal error or the crash itself.
   fileprivate var endsAtItsLastLine: Bool { manner == .fatalError || isCrashLogged }
 
@@ -256,8 +302,34 @@ extension ServerProcess {
   /// Its start, or else the line that shows it serving.
   var firstSighting: Sighting? { start ?? serving }
 
+  /// The line in which it logged its end, or else the last one that it logged.
+  fileprivate func lastLineOfItsOwn(as server: ServerID) -> Sighting? {
+    (manner == .shutdown ? [ended, serving] : [serving, ended]).compactMap { $0 }.first {
+      $0.server == server
+    }
+      ?? serving
+  }
+
   /// The last line that shows it running.
   var lastSightingAlive: Sighting? { serving ?? start }
+}
+
+extension CrashLoop {
+  /// The first line of a further start that has not become ready, in logs that end before it would have failed again.
+  fileprivate func startInProgress(launch: Coverage.Mark?, of party: Party, _ seen: Observations) -> Coverage
+    .Mark?
+  {
+    // A program with a seal waits for an operator before it becomes ready.
+    guard isLatest, next?.ready == nil, next?.manner == nil, seen.coverage.logs[party]?.startsSealed != true
+    else {
+      return nil
+    }
+    let start = next?.start.map { Coverage.Mark(time: seen.time($0), line: $0.stamp.position) } ?? launch
+    guard let start, seen.coverage.isNearEnd(start.time, within: timeToFailure + Thresholds.startup),
+      !seen.errors.contacts(with: party).contains(where: { $0.time > start.time })
+    else { return nil }
+    return start
+  }
 }
 
 extension [Report] {
@@ -275,7 +347,7 @@ extension Observations {
   func mayOnlyBeSealed(_ server: ServerID, at time: WallTime) -> Bool {
     guard coverage.logs[.server(server)]?.startsSealed == true else { return false }
     let party = Party.server(server)
-    let starts = processes(of: party)
+    let starts = attempts(of: party)
     let unsealing = starts[starts.partitioningIndex { ($0.start?.time).isAfter(time) }...].first?.start?.time
     let pause = Interval(time, unsealing ?? .distantFuture)
     if let launch = errors.start(of: party, after: time), pause.contains(launch.time) { return false }
@@ -286,7 +358,7 @@ extension Observations {
 
   /// A server's processes as the claims leave them, without those that may belong to another server with its ID.
   func diagnosedProcesses(of server: ServerID, _ ledger: Ledger) -> [ClusterHistory.Process] {
-    let logged = processes(of: .server(server))
+    let logged = attempts(of: .server(server))
     var all: [ClusterHistory.Process] = []
     for (i, process) in logged.enumerated() {
       all.append(process.process)
@@ -300,16 +372,24 @@ extension Observations {
       }
     }
     guard let last = logged.last, let line = last.ended?.stamp.position, !isReplaced else { return all }
-    let down = ledger.all(.down, about: .server(server)).last { $0.lines.contains(line) }
+    let lines = [line] + (last.failure?.lines ?? [])
+    let down = ledger.all(.down, about: .server(server)).last { $0.lines.contains(where: lines.contains) }
     if down == nil, last.isShownByPeers { all[all.count - 1].end = nil }
     all[all.count - 1].end?.isSeal = (down?.fact as? ProcessStop)?.isSeal == true
     let sign = down.flatMap { ledger.premises(of: $0).first { $0.kind == .runs } }
     return all + sign.map { ClusterHistory.Process(start: $0.lines.first, end: nil) }.asList
   }
 
+  /// Whether one of the reporter's attempts ended with a fatal error.
+  func endsAttempt(_ report: Report) -> Bool {
+    attempts(of: report.problem.reporter).suffix(Thresholds.detail).contains {
+      report.problem.includes(oneOf: $0.failure?.lines ?? [])
+    }
+  }
+
   /// Whether a server was asked to stop long after a fatal error and with no start between, so that a second process failed.
   fileprivate func isOutlived(_ report: Report) -> Bool {
-    processes(of: report.problem.reporter).contains { process in
+    attempts(of: report.problem.reporter).contains { process in
       guard process.manner == .shutdown, let start = process.start, let request = process.serving else {
         return false
       }

@@ -4,7 +4,7 @@ extension Rule {
   /// A server is down if its address refuses connections after its last line.
   static let refusedAfterLastLine = Rule(name: "RefusedAfterLastLine") { seen, ledger in
     let reports = ledger.reports
-    for (server, process, _) in seen.detailedProcesses
+    for (server, process, _) in seen.detailedAttempts
     where process.isLostToPeers {
       let party = Party.server(server)
       if let start = seen.startBeforeRaft(of: party) {

@@ -4,7 +4,7 @@ extension Rule {
   /// A server that logs while its peers are refused does not listen at its peer address.
   static let refusedWhileRunning = Rule(name: "RefusedWhileRunning") { seen, ledger in
     let reports = ledger.reports
-    for (server, process, next) in seen.detailedProcesses {
+    for (server, process, next) in seen.detailedAttempts {
       let party = Party.server(server)
       guard let log = seen.coverage.logs[party], case let refusals = reports.refusals(of: party),
         !refusals.isEmpty, !seen.isStranded(party)

@@ -13,7 +13,7 @@ extension Rule {
     for claim in ledger.all(.logShows) {
       guard let party = claim.subject, let record = seen.record(of: party), !record.isFromDisk,
         let log = seen.coverage.logs[party], !ledger.holds(.down, .absent, about: party),
-        seen.processes(of: party).suffix(1).allSatisfy(\.mayStillRun)
+        seen.attempts(of: party).suffix(1).allSatisfy(\.mayStillRun)
       else { continue }
       let (says, period) = (Proposition(.runs, [party]), Interval(log.last.time, seen.end))
       if log.isComplete || seen.seesAllLogs && seen.coverage.isNearEnd(log.last.time) {

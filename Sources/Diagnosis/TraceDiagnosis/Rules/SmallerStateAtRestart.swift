@@ -8,7 +8,7 @@ extension Rule {
     ) { $0.datingLines.first }
     let empty = ledger.reports.filter { $0.problem.effect == .empty }
     guard !losses.isEmpty || !empty.isEmpty else { return }
-    let processes = seen.detailedProcesses
+    let processes = seen.detailedAttempts
     for (i, (server, process, next)) in processes.enumerated() {
       guard let start = next?.start, !seen.mayBeTwoServers(server, process, next) else { continue }
       let (party, time) = (Party.server(server), seen.time(start))
@@ -46,7 +46,7 @@ extension Rule {
   }
 }
 
-extension ServerProcess {
+extension Attempt {
   /// When its server logged its end; nil if it was killed.
   fileprivate func loggedEnd(of server: ServerID) -> WallTime? {
     guard manner != .killed, let ended, ended.server == server else { return nil }

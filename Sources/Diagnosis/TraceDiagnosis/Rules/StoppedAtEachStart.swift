@@ -5,7 +5,7 @@ extension Rule {
   static let stoppedAtEachStart = Rule(name: "StoppedAtEachStart") { seen, ledger in
     for record in seen.group.servers {
       let party = Party.server(record.server)
-      let all = seen.processes(of: party)
+      let all = seen.attempts(of: party)
       let ended = all.dropLast(all.last?.manner == nil ? 1 : 0).suffix(Thresholds.repetitions)
       let stops = ended.compactMap { process -> Sighting? in
         guard process.manner == .shutdown, let start = process.start?.time, let stop = process.serving?.time,

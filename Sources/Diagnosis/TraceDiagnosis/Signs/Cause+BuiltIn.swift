@@ -13,6 +13,7 @@ extension Cause {
   static var notListening: Cause? { CauseTable.builtIn["NotListening"] }
   static var loopbackAddress: Cause? { CauseTable.builtIn["LoopbackAddress"] }
   static var emptyDataDirectory: Cause? { CauseTable.builtIn["EmptyDataDirectory"] }
+  package static var truncatedLog: Cause? { CauseTable.builtIn["TruncatedLog"] }
   static var noLeader: Cause? { CauseTable.builtIn["NoLeader"] }
   static var joinFailed: Cause? { CauseTable.builtIn["JoinFailed"] }
   static var sealed: Cause? { CauseTable.builtIn["Sealed"] }

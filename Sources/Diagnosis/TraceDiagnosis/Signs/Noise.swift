@@ -34,7 +34,7 @@ struct Noise {
   ///
   /// - Parameter problems: the noise among its problems, whose lines a mapping may have read too.
   func removed(from signs: [Sign], of record: ServerRecord, like problems: [Problem]) -> [Sign] {
-    let start = seen.evidence.processes[record.server]?.first?.start?.stamp
+    let start = seen.evidence.attempts[record.server]?.first?.start?.stamp
     return signs.filter { sign in
       if sign.mayAwaitPeers,
         (start?.duration(to: sign.last)).isAtMost(Thresholds.retry),
@@ -95,7 +95,7 @@ struct Noise {
   /// Whether a warning did not hinder the start that it belongs to: the process went on to start Raft, or to find a leader.
   private func isNotice(_ problem: Problem) -> Bool {
     guard let line = problem.lines.last else { return false }
-    let processes = seen.processes(of: problem.reporter)
+    let processes = seen.attempts(of: problem.reporter)
     return processes.contains { process in
       guard let start = process.start, let time = start.time, start.stamp.position.file == line.file,
         Interval(at: time).contains(problem.interval, slack: Thresholds.startup)
@@ -152,7 +152,7 @@ struct Noise {
     // Without the peer's log, the reporter's own start is used instead.
     let peer = problem.culprit.flatMap(seen.record)
     guard let record = peer ?? seen.record(of: problem.reporter),
-      let start = seen.evidence.processes[record.server]?.first?.start?.time
+      let start = seen.evidence.attempts[record.server]?.first?.start?.time
     else { return false }
     let joined = record.segments.first { $0.leader != nil }.map { seen.time($0.begin, of: record.server) }
     if peer != nil {

@@ -75,21 +75,27 @@ final class Observations {
 
   func record(of party: Party) -> ServerRecord? { party.server.flatMap(group.history) }
 
-  func processes(of party: Party) -> [ServerProcess] { party.server.flatMap { evidence.processes[$0] } ?? [] }
-  func startTimes(of party: Party) -> [WallTime] { processes(of: party).compactMap(\.start?.time) }
+  func attempts(of party: Party) -> [Attempt] { party.server.flatMap { evidence.attempts[$0] } ?? [] }
+  func startTimes(of party: Party) -> [WallTime] { attempts(of: party).compactMap(\.start?.time) }
   func endsInCampaign(_ party: Party) -> Bool { record(of: party)?.segments.last?.isCampaigning == true }
 
   /// The positions of the leaderships that get claims.
   var detailedLeaderships: Range<Int> { history.leaderships.indices.suffix(Thresholds.detail) }
 
-  /// The processes that get claims, each with the next one of its server.
+  /// The places of a server's attempts that get claims.
   ///
   /// A disk does not record how a process ended, but a trace that declares durable lines may.
-  var detailedProcesses: [(server: ServerID, process: ServerProcess, next: ServerProcess?)] {
+  func detailedPlaces(of server: ServerID) -> [Int] {
+    let all = attempts(of: .server(server))
+    let isFromDisk = group.history(of: server)?.isFromDisk == true
+    return all.indices.suffix(Thresholds.detail).filter { !isFromDisk || all[$0].isCrashLogged }
+  }
+
+  /// The attempts that get claims, each with the next one of its server.
+  var detailedAttempts: [(server: ServerID, process: Attempt, next: Attempt?)] {
     group.servers.flatMap { record in
-      let all = processes(of: .server(record.server))
-      return all.indices.suffix(Thresholds.detail).filter { !record.isFromDisk || all[$0].isCrashLogged }.map
-      {
+      let all = attempts(of: .server(record.server))
+      return detailedPlaces(of: record.server).map {
         (server: record.server, process: all[$0], next: all.dropFirst($0 + 1).first)
       }
     }
@@ -127,7 +133,7 @@ final class Observations {
         during: problem.interval, problem.hasEnded ? .ended : .open, lines: problem.lines,
         fact: problem)
     }
-    let omittedProcesses = evidence.processes.values.reduce(0) { $0 + max($1.count - Thresholds.detail, 0) }
+    let omittedProcesses = evidence.attempts.values.reduce(0) { $0 + max($1.count - Thresholds.detail, 0) }
     ledger.omittedCount = omittedProcesses + history.leaderships.count - detailedLeaderships.count
   }
 

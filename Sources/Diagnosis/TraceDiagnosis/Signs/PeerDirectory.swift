@@ -69,7 +69,8 @@ struct PeerDirectory {
       hosts[Self.host(of: address), default: []].insert(peer)
     }
     for (host, owners) in hosts where servers[host] == nil { servers[host] = .some(owners.sole) }
-    joinStrangers(errors.filter { $0.showsLinkError && !isAboutOtherService($0) })
+    let connections = errors.filter { $0.match?.cause.effect == .connected }
+    joinStrangers(errors.filter { $0.showsLinkError && !isAboutOtherService($0) }, connections: connections)
   }
 
   /// The names by which errors may call a server; a file's name counts only if another log calls a peer exactly so.
@@ -82,15 +83,16 @@ struct PeerDirectory {
   }
 
   /// Gives one name to a peer that some lines call by its ID, and others by its address with or without a port.
-  private mutating func joinStrangers(_ errors: [ErrorGroup]) {
+  private mutating func joinStrangers(_ errors: [ErrorGroup], connections: [ErrorGroup]) {
     let addresses = errors.compactMap(\.address)
     for address in addresses.filter({ $0.contains(":") }) + addresses where !Self.isOwnHost(address) {
       if strangers[Self.host(of: address)] == nil { strangers[Self.host(of: address)] = address }
     }
-    let identities = Set(addresses.filter(Self.isBareID))
+    let identities = Set((addresses + connections.compactMap(\.address)).filter(Self.isBareID))
     for error in errors {
-      guard let address = error.address, !identities.contains(address),
-        let identity = error.names.filter(identities.contains).sole
+      // The lines that lack a peer's address call it by its ID, and a short one with a noun, as in "peer 2".
+      let own = identities.filter { error.names.contains(String($0.split(separator: " ").last ?? "")) }
+      guard let address = error.address, !identities.contains(address), let identity = Array(own).sole
       else { continue }
       strangers[identity] = strangers[Self.host(of: address), default: address]
     }

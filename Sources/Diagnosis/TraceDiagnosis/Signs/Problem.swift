@@ -97,6 +97,14 @@ extension Problem {
   /// Whether a server could not reach a party.
   func misses(_ party: Party) -> Bool { culprit == party && effect.isNetworkFailure }
 
+  /// Whether one of some lines is among its own, or between them.
+  func includes(oneOf others: [SourcePosition]) -> Bool {
+    others.contains { line in
+      lines.contains { $0.file == line.file && $0 <= line }
+        && lines.contains { $0.file == line.file && $0 >= line }
+    }
+  }
+
   /// Whether a party logged it as its process ended.
   func isFatal(for party: Party) -> Bool { isFatal && reporter == party }
 

@@ -40,7 +40,7 @@ struct ProblemBuilder {
   private(set) var defragmentations: [(party: Party, end: Coverage.Mark)] = []
   /// The times at which the program began to remove a failed server by itself.
   private(set) var evictions: [WallTime] = []
-  /// The times of fatal lines, from the buffered lines that their process wrote as it ended.
+  /// The times of the fatal lines without timestamps, from the lines around them.
   private var exitTimes: [SourcePosition: WallTime] = [:]
   /// The lines that end a latched cause, such as one that clears an alarm.
   private var endings: [Cause: [Mark]] = [:]
@@ -58,8 +58,8 @@ struct ProblemBuilder {
   init(_ errors: [ErrorGroup], _ evidence: GroupEvidence, _ directory: PeerDirectory, _ coverage: Coverage) {
     (self.evidence, self.directory, self.coverage, isEmpty) = (evidence, directory, coverage, errors.isEmpty)
     guard !errors.isEmpty else { return }
+    let errors = readAttempts(errors)
     readMarks(errors)
-    readFailedStarts(errors)
     var bursts: [Key: [Problem]] = [:]
     var keys: [Key] = []
     let troubles = SignKinds.troubles(ofWordings: errors, in: evidence.group)
@@ -99,6 +99,7 @@ struct ProblemBuilder {
     let all = unexplained.values.compactMap { bursts in
       var sum = Self.merged(bursts)
       sum?.isNoise = bursts.allSatisfy(noise.contains(_:))
+      if bursts.allSatisfy(isOfEarlierAttempt) { sum?.status = .ended }
       return sum
     }.sorted { (a: Problem, b: Problem) in (a.level, a.count, b.lines[0]) > (b.level, b.count, a.lines[0]) }
     (otherErrors, unexplained) = (all.filter { !$0.isNoise }, [:])
@@ -158,7 +159,6 @@ struct ProblemBuilder {
       let marks = error.bursts.flatMap { [$0.first, $0.last] }.map { mark($0, of: reporter) }
       switch match.cause.effect {
       case _ where match.side == .ending: endings[match.cause, default: []] += marks
-      case .started: starts[reporter, default: []] += marks
       case .defragmented: defragmentations += marks.map { (reporter, $0) }
       case .evicts: evictions += marks.map(\.time)
       case .led:
@@ -199,18 +199,29 @@ struct ProblemBuilder {
     }
   }
 
-  /// A process that buffers its log until it has started writes its first lines after the error that ends it.
-  private mutating func readFailedStarts(_ errors: [ErrorGroup]) {
-    for error in errors where error.level == .fatal && error.match?.endsProcess == true {
-      let reporter = directory.reporter(of: error)
-      for line in error.bursts.flatMap({ [$0.first.position, $0.last.position] }) {
-        let buffered = starts[reporter, default: []].filter {
-          $0.line.file == line.file && $0.line > line && $0.line.line - line.line <= Thresholds.bufferedLines
-        }
-        guard let first = buffered.map(\.time).min() else { continue }
-        exitTimes[line] = first
-        starts[reporter]?.removeAll { start in buffered.contains { $0.line == start.line } }
+  /// Takes the first and the last lines of processes, and returns the errors with each that kept one from starting at level fatal.
+  private mutating func readAttempts(_ errors: [ErrorGroup]) -> [ErrorGroup] {
+    for (reporter, own) in Dictionary(grouping: errors, by: directory.reporter) {
+      let lines = ProcessLines(own)
+      starts[reporter] = lines.launches.map {
+        mark(.init(position: $0.position, time: $0.time.value), of: reporter)
       }
+      for (line, time) in lines.timesOfFailures where line.time == nil {
+        exitTimes[line] = mark(.init(position: line, time: time), of: reporter).time
+      }
+    }
+    var rejections: Set<SourcePosition> = []
+    for attempt in evidence.attempts.values.joined() {
+      for line in attempt.failure?.lines ?? [] {
+        if attempt.failure?.isFatal == false { rejections.insert(line) }
+        guard line.time == nil, attempt.start == nil, let time = attempt.serving?.time else { continue }
+        exitTimes[line] = max(time, exitTimes[line] ?? time)
+      }
+    }
+    return errors.map { error in
+      var error = error
+      if error.bursts.contains(where: { rejections.contains($0.last.position) }) { error.level = .fatal }
+      return error
     }
   }
 
@@ -272,6 +283,25 @@ struct ProblemBuilder {
     }
   }
 
+  /// The lines at which a server's processes became ready, apart from those that then failed to start.
+  private func readyAttempts(of party: Party) -> [Mark] {
+    let attempts = party.server.flatMap { evidence.attempts[$0] } ?? []
+    return attempts.filter { !$0.isFailedStart }.compactMap(\.ready).map {
+      Mark(time: $0.time ?? end, line: $0.stamp.position)
+    }
+  }
+
+  /// Whether an error is that of a process before the reporter's last one.
+  private func isOfEarlierAttempt(_ problem: Problem) -> Bool {
+    let attempts = problem.reporter.server.flatMap { evidence.attempts[$0] } ?? []
+    guard let line = problem.lines.last, let last = attempts.last, let start = last.start else {
+      return false
+    }
+    // The lines just before a start of Raft may be those of the same process, which may be stuck.
+    guard last.ready != nil || attempts.dropLast().last?.failure != nil else { return false }
+    return Stamp(position: line, time: .known(problem.interval.end)).isBeforeInLog(start.stamp)
+  }
+
   /// The lines that would end a problem, in order.
   private func marks(for problem: Problem) -> [Mark] {
     guard let cause = problem.cause else { return [] }
@@ -288,13 +318,14 @@ struct ProblemBuilder {
       marks += leaderMarks[culprit, default: []]
     case .stops, .excludes, .empty, .symptom:
       if let culprit = problem.culprit { marks = leaderMarks[culprit, default: []] }
+      if problem.isFatal { marks += readyAttempts(of: problem.reporter) }
     case .noLeader:
       marks = leaderMarks[problem.reporter, default: []] + connections[problem.reporter, default: []]
     default: return []
     }
     // A restart ends a problem; if it is still there, the new process has one of its own.
     if cause.effect != .stops, let server = problem.culprit?.server {
-      let starts = evidence.processes[server, default: []].compactMap(\.start)
+      let starts = evidence.attempts[server, default: []].compactMap(\.start)
       marks += starts.map { Mark(time: $0.time ?? end, line: $0.stamp.position) }
     }
     return marks.sorted { $0.time < $1.time }

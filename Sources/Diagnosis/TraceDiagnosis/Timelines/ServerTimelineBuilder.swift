@@ -243,13 +243,25 @@ struct ServerTimelineBuilder {
 
   /// The claims that the server is down, and the time between two processes that they leave open.
   private mutating func addDowntimes() -> [Period] {
-    var downs = Dictionary(claims(.down).map { ($0.lines.first, $0) }) { first, _ in first }
-    var gaps: [Period] = []
+    let loops = claims(.down).filter(\.isCrashLoop)
+    var downs = Dictionary(claims(.down).filter { !$0.isCrashLoop }.map { ($0.lines.first, $0) }) {
+      first, _ in
+      first
+    }
+    var gaps = loops.map { Period(.down, by: $0) }
     for (i, process) in processes.enumerated() {
       let next = processes.dropFirst(i + 1).first.map {
         time($0.start?.time, by: $0.start) ?? bounds($0.end?.moment).earliest
       }
       guard let end = process.end, let until = next ?? seen.end else { continue }
+      if let loop = loops.first(where: { $0.covers(end, of: process, at: bounds(end.moment).earliest) }) {
+        let whole = Period(.down, by: loop)
+        continueRole(until: whole.during.begin)
+        // The whole downtime belongs to the end with which it began.
+        let isFirst = end.moment.lines.contains(loop.lines[0])
+        downtimes[i] = isFirst ? whole : whole.part(from: bounds(end.moment).earliest ?? until, to: until)
+        continue
+      }
       let claim = end.moment.lines.first { downs[$0] != nil }.flatMap { downs.removeValue(forKey: $0) }
       if let earliest = bounds(end.moment).earliest { continueRole(until: earliest) }
       var gap = gap(after: end, claim, until: until)
@@ -327,6 +339,19 @@ struct ServerTimelineBuilder {
 }
 
 extension Claim {
+  /// Whether it is the downtime of a series of failed starts.
+  fileprivate var isCrashLoop: Bool { (fact as? ProcessStop)?.failedStarts ?? 0 > 0 }
+
+  /// Whether the end of a process began this series of failed starts, or is one of them.
+  fileprivate func covers(
+    _ end: ClusterHistory.ProcessEnd, of process: ClusterHistory.Process, at time: WallTime?
+  )
+    -> Bool
+  {
+    if end.moment.lines.contains(where: lines.prefix(2).contains) { return true }
+    return process.isFailedStart && time.map { $0 <= during.end } != false
+  }
+
   /// Whether it has ended and has no length, so that it dates no downtime.
   fileprivate var isPastMoment: Bool { extent == .ended && during.length <= .zero }
 }

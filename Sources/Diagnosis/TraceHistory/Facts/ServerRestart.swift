@@ -12,6 +12,8 @@ package struct ServerRestart: ServerFact {
   package var earlierEnd: ClusterHistory.ProcessEnd.Manner?
   /// The time from the start until the server led or followed a leader.
   package var timeToRejoin: DurationBounds?
+  /// Whether the process ended with an error before it had worked.
+  package var hasFailed = false
   package var lines: [SourcePosition] = []
 
   package var datingLines: [SourcePosition] { Array(lines.prefix(1)) }

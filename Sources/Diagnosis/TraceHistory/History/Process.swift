@@ -7,6 +7,8 @@ extension ClusterHistory {
     public internal(set) var start: SourcePosition?
     /// Nil if nothing shows that it ended.
     public package(set) var end: ProcessEnd?
+    /// Whether it ended with an error before it had worked.
+    package var isFailedStart = false
 
     package init(start: SourcePosition?, end: ProcessEnd?) { (self.start, self.end) = (start, end) }
   }

@@ -22,7 +22,7 @@ package struct GroupRecord {
   package let campaigns: [Campaign]
   /// The campaigns that only voters' lines show.
   package let heardCampaigns: [Campaign]
-  package let attempts: [Attempts]
+  package let attempts: [ElectionAttempts]
   package let offsets: ClockOffsets
   package let clocks: HostClocks
   /// Every server that a membership names.
@@ -70,7 +70,7 @@ package struct GroupRecord {
     leaders = Dictionary(grouping: leaderTerms, by: \.term).mapValues { $0.map(\.leader) }
     campaigns = Campaign.all(servers)
     heardCampaigns = Campaign.heardOf(servers, besides: campaigns)
-    attempts = Attempts.all(servers, besides: campaigns + heardCampaigns)
+    attempts = ElectionAttempts.all(servers, besides: campaigns + heardCampaigns)
     let (campaigns, leaderTerms) = (campaigns, leaderTerms)
     let elections = campaigns.indices.filter { !campaigns[$0].isPreVote }
     campaignsByServer = Dictionary(grouping: campaigns.indices) { campaigns[$0].server }

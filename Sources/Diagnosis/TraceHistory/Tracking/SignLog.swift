@@ -35,7 +35,9 @@ package struct SignLog {
       trouble: sign.trouble, peer: sign.peer, symptom: sign.symptom, showsSilence: sign.silence != nil)
     if sign.trouble == .panic {
       defer { eventsBeforePanic = eventCount }
-      guard eventsBeforePanic == eventCount, let place = latest[key] else { return append(sign, key) }
+      guard eventsBeforePanic == eventCount, let place = latest[key], !all[place].recurs(in: sign) else {
+        return append(sign, key)
+      }
       all[place].detail = all[place].detail ?? sign.detail
     } else if let place = previous, all[place].isCompleted(by: sign) {
       all[place].detail = sign.detail ?? all[place].detail
@@ -77,6 +79,11 @@ extension Sign {
   fileprivate func isCompleted(by next: Sign) -> Bool {
     last.time.isKnown && !next.first.time.isKnown && trouble == next.trouble && peer == next.peer
       && next.first.position.file == last.position.file && next.first.position.line == last.position.line &+ 1
+  }
+
+  /// Whether a later panic has the same words, and so is that of another process.
+  fileprivate func recurs(in next: Sign) -> Bool {
+    detail == next.detail && last.duration(to: next.first).isOver(Thresholds.jitter)
   }
 
   /// Whether a line of the same kind reports the same occurrence, or another attempt to reach the peer.

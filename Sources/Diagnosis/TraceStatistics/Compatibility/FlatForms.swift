@@ -21,7 +21,7 @@ extension FlatForm {
         by: $0.onlyCandidate)
     },
     FlatForm(ElectionWins.self) { Finding(kind: .reigns, count: $0.count) },
-    FlatForm(Attempts.self) { Finding(kind: .attempts, count: $0.count) },
+    FlatForm(ElectionAttempts.self) { Finding(kind: .attempts, count: $0.count) },
     FlatForm(RepeatedTerm.self) { Finding(kind: .termRepeated, term: $0.term) },
     FlatForm(SlowLogGrowth.self) {
       Finding(

@@ -46,7 +46,7 @@ package struct ClusterFault: Sendable {
 
   package var incident: Incident? { if case .incident(let incident) = evidence { incident } else { nil } }
 
-  var isViolation: Bool { if case .violation = evidence { true } else { false } }
+  package var isViolation: Bool { if case .violation = evidence { true } else { false } }
 
   package var cause: Cause? {
     switch evidence {

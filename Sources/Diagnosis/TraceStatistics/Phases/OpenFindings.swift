@@ -147,7 +147,8 @@ package struct OpenFindings: Sendable {
 
   private func openErrors(of group: StatisticsReport.Group) -> [Problem] {
     guard let situation = group.situation, !group.history.finalState.hasShutDown else { return [] }
-    let all = (situation.paste?.rest ?? []).filter(\.isWithinCluster) + situation.otherErrors
+    let all =
+      (situation.paste?.rest ?? []).filter(\.isWithinCluster) + situation.otherErrors.filter { !$0.hasEnded }
     guard let elected = group.leader?.during.begin else {
       return all.filter { problem in
         let last = problem.lines.latest

@@ -23,7 +23,10 @@ struct ErrorLog {
     fileprivate func level(for match: CauseTable.Match?) -> LogLevel {
       guard let match else { return level }
       let isReason = continuesFatalError && match.cause.role == .reason && match.cause.effect == .stops
-      return isReason || match.endsProcess && level > .routine ? .fatal : level
+      // A logger's line may only quote another program.
+      let hasNoLogger = hasNoLevel || headerEnd == 0
+      let saysSo = match.isAlwaysFatal && hasNoLogger || match.endsProcess && level > .routine
+      return isReason || saysSo ? .fatal : level
     }
   }
 
@@ -55,6 +58,8 @@ struct ErrorLog {
   /// The number of lines without a level that may still continue the last error.
   private var continuationsLeft = 0
   private var isLastErrorFatal = false
+  /// The number of lines in which a process that follows a stop may still say, without its logger, why it cannot start.
+  private var linesLeftAfterStop = 0
   /// Whether a unit, a container or the like shows that one program wrote all lines.
   private let isTagged: Bool
   private var loggers = Loggers()
@@ -90,6 +95,10 @@ struct ErrorLog {
       lines += logger.endsWithoutLevel.lines(of: file, time: time).filter { $0.time != nil }
       for (server, rates) in logger.rates { errors.rates[server, default: ErrorRates()].add(rates) }
     }
+    // The time of the program around a library counts, although its errors may be those of any other.
+    for (i, logger) in loggers.all.enumerated() where logger.surroundsRaft && !isOwn[i] {
+      lines += logger.endsWithLevel.lines(of: file, time: time).filter { $0.time != nil }
+    }
     for i in groupLoggers.indices.reversed() where !isOwn[groupLoggers[i]] && !mayEndProcess(i) {
       let foreign = errors.groups.remove(at: i)
       errors.lineCount -= foreign.count
@@ -104,13 +113,20 @@ struct ErrorLog {
   var isInDoubt: Bool { loggers.isInDoubt }
 
   /// Records that the mapping knows the latest line.
-  mutating func recognize(line: Int, showsRaft: Bool, beginsProcess: Bool) {
+  mutating func recognize(line: Int, showsRaft: Bool, beginsProcess: Bool, mayPrecedeStart: Bool) {
+    if latestStep == 0, beginsProcess || mayPrecedeStart { loggers.noteBeginningOfRaft() }
     loggers.recognize(showsRaft: showsRaft)
     if beginsProcess {
       for i in groupLoggers.indices where mayEndProcess(i) { groupLoggers[i] = Loggers.server }
     }
-    if showsRaft { latestStep = line }
+    if showsRaft {
+      latestStep = line
+      linesLeftAfterStop = 0
+    }
   }
+
+  /// Records that the latest line is a stop.
+  mutating func noteStop() { linesLeftAfterStop = Self.thoroughLineCount }
 
   private func mayEndProcess(_ group: Int) -> Bool {
     groupLoggers[group] == Loggers.plain && errors.groups[group].last.position.line > latestStep
@@ -148,6 +164,13 @@ struct ErrorLog {
     continuationsLeft =
       level > .routine ? Self.continuationMaximum : isContinuation ? continuationsLeft - 1 : 0
     if level > .routine { isLastErrorFatal = level == .fatal }
+    if linesLeftAfterStop > 0 {
+      linesLeftAfterStop -= 1
+      if stated == nil, !isContinuation, PlainFailure.isStated(in: line) {
+        noteStop()
+        return Candidate(level: .error, headerEnd: 0, hasNoLevel: true, continuesFatalError: false)
+      }
+    }
     guard
       level > .routine || isContinuation || linesSeen <= Self.thoroughLineCount
         || hit?.hasCauseWord ?? filter.routineWords.occurs(in: line)
@@ -168,7 +191,8 @@ struct ErrorLog {
 
   /// Whether the next line is irrelevant if it is below level warning and has none of the routine keywords.
   var ignoresRoutineLines: Bool {
-    continuationsLeft == 0 && linesSeen > Self.thoroughLineCount && errors.hasRoutineLines
+    continuationsLeft == 0 && linesLeftAfterStop == 0 && linesSeen > Self.thoroughLineCount
+      && errors.hasRoutineLines
   }
 
   /// Takes the last of some irrelevant lines that state a level.

@@ -30,7 +30,9 @@ extension LineInterpreter {
   mutating func noteRecognition(ofLine number: Int) {
     guard evidence.isRecognized else { return }
     writers.errorLog.recognize(
-      line: number, showsRaft: evidence.showsRaft, beginsProcess: evidence.beginsProcess)
+      line: number, showsRaft: evidence.showsRaft, beginsProcess: evidence.beginsProcess,
+      mayPrecedeStart: evidence.mayPrecedeStart)
+    if evidence.isStop { writers.errorLog.noteStop() }
   }
 
   mutating func keep(

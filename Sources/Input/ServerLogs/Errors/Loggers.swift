@@ -10,6 +10,8 @@ struct Loggers {
     fileprivate var isRecognized = false
     /// Whether a line shows a step of Raft or a sign of the program, and not only a format that the mapping knows.
     fileprivate var isProven = false
+    /// Whether it wrote all lines before Raft began, as the program around a library does.
+    fileprivate(set) var surroundsRaft = false
     var rates: [ServerID?: ErrorRates] = [:]
     var endsWithLevel = LogEnds()
     /// These count only if they have timestamps, as in a format whose levels are not recognized.
@@ -52,6 +54,13 @@ struct Loggers {
   mutating func recognize(showsRaft: Bool = false, hasSign: Bool = false) {
     if showsRaft || hasSign { all[current].isProven = true }
     if current == Self.plain, !showsRaft { current = Self.server } else { all[current].isRecognized = true }
+  }
+
+  /// Records that the latest line may be the first that Raft logs in a process.
+  mutating func noteBeginningOfRaft() {
+    let others = all.indices.filter { $0 > Self.plain && $0 != current }
+    guard let only = others.sole, !all.contains(where: \.isProven) else { return }
+    all[only].surroundsRaft = true
   }
 
   /// Whether all lines of a logger count, as they do while no style is known to be the server's.

@@ -34,9 +34,14 @@ extension LineEnds {
 
   /// Whether so many lines of more than a paste have the width that any event may have been lost.
   private static func damages(_ prefix: [UInt8], at width: Int) -> Bool {
-    let lengths = prefix.nonEmptyLines.map { $0.count - ($0.last == UInt8(ascii: "\r") ? 1 : 0) }
-    let fullCount = lengths.count { $0 == width }
-    return lengths.count > ErrorLog.sampleLineCount && 10 * fullCount >= lengths.count
+    let lines = prefix.nonEmptyLines.map { $0.last == UInt8(ascii: "\r") ? $0.dropLast() : $0 }
+    func words(_ line: ArraySlice<UInt8>) -> [[UInt8]] {
+      line.split { $0.isOne(of: " :") }.map { $0.map(\.lowercased) }
+    }
+    // A few repeated messages may be equally long by chance, but they end in whole words.
+    let wholeWords = Set(lines.flatMap { words($0).dropLast() }.filter { $0.allSatisfy(\.isLetter) })
+    let cutCount = lines.count { $0.count == width && !wholeWords.contains(words($0).last ?? []) }
+    return lines.count > ErrorLog.sampleLineCount && 10 * cutCount >= lines.count
   }
 
   private static func continuesNumber(of line: ArraySlice<UInt8>, in next: ArraySlice<UInt8>) -> Bool {

@@ -64,6 +64,8 @@ extension LineInterpreter {
     evidence.isFailedStart = mapping.rules[number].isStart && mapping.rules[number].reportsPanic
     evidence.showsRaft = mapping.rules[number].showsRaft
     evidence.beginsProcess = mapping.rules[number].showsNewProcess
+    evidence.isStop = !evidence.showsRaft && mapping.rules[number].events.contains { $0.name == .stop }
+    evidence.mayPrecedeStart = mapping.rules[number].mayPrecedeStart
     record?.matchedRules.insert(number)
     reading = builder.addEvents(ofRule: number, line, to: &events, &count)
   }

@@ -12,7 +12,7 @@ package struct FileSequence {
     case copy
   }
 
-  /// Copies with unrelated names are searched only among this many files, because each is compared with all others.
+  /// Copies with unrelated names are searched only among this many logs, because each is compared with all others.
   private static let searchedFileMaximum = 64
 
   package let files: [LogFile]
@@ -74,7 +74,11 @@ package struct FileSequence {
         claim(.source(source, format: file.format), for: i)
       }
     }
-    for (i, file) in files.enumerated() where files.count <= searchedFileMaximum && file.isFromKnownSystem {
+    // The files of one log are not compared with each other, so many rotated files still allow the search.
+    let sizes = Dictionary(grouping: files.indices, by: root).values.map(\.count)
+    let pairCount = sizes.reduce(files.count * files.count) { $0 - $1 * $1 }
+    let isSearched = pairCount <= searchedFileMaximum * searchedFileMaximum
+    for (i, file) in files.enumerated() where isSearched && file.isFromKnownSystem {
       let others = files.indices.filter { root($0) != root(i) && files[$0].format == file.format }
       let wanted = Set(others.flatMap { files[$0].firstLines.map(\.fingerprint) })
       let seen = Set(file.examined.fingerprints.lazy.filter(wanted.contains))

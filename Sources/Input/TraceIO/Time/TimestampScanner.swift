@@ -435,7 +435,7 @@ struct TimestampScanner {
 
   /// What may appear between a date and a clock.
   private static let separators: [StaticString] = [
-    " @ ", " at ", " - ", ", ", "  ", " ", "T", "t", "_", ":", "-",
+    " @ ", " at ", " - ", ", ", "  ", " ", "T", "t", "_", ":", "-", "|",
   ]
   private static let weekdays: [StaticString] = [
     "monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday",

@@ -43,7 +43,7 @@ struct ServerLane {
     let losses = Set(
       history.restarts.filter { $0.subject == id && ($0 is TermLoss || $0 is LogLoss) }.flatMap { $0.lines })
     for (i, process) in processes.enumerated() {
-      if i > 0, let start = process.start, let at = clock.at(start, of: id) {
+      if i > 0, !process.isFailedStart, let start = process.start, let at = clock.at(start, of: id) {
         let words = losses.contains(start) ? ["restarts with lost state", "lost state"] : []
         pin(.restart, at, words, words.first ?? "restarts", line: start)
       }

@@ -49,6 +49,7 @@ struct HistoryJSON {
       guard let end = process.end else { return }
       writer.object("end") {
         $0.member("how", end.manner.rawValue)
+        if process.isFailedStart { $0.member("failedToStart", true) }
         write(end.moment, to: &$0)
         $0.guessed(["how": end.isGuess])
       }

@@ -57,7 +57,6 @@ package struct ServerPeriods {
     (all, downtimes) = (timeline.periods.map(placed), timeline.downtimes.mapValues(placed))
     joinSilences()
     if let current = group.incidents.first(where: { $0.isOngoing && $0.culprits == [.server(id)] }) {
-      joinCrashLoop(of: current, clock)
       confirmFailure(at: words.flatMap { IncidentSentences(current, $0).decidingLine?.position })
     }
     for incident in group.incidents where incident.victims.contains(.server(id)) { markPieces(of: incident) }
@@ -97,21 +96,6 @@ package struct ServerPeriods {
         joined[joined.count - 1].isPiece = period.state == .silent
       }
     }
-  }
-
-  /// As in the report, a crash loop is one downtime that begins with the first failed start.
-  private mutating func joinCrashLoop(of incident: Incident, _ clock: TimelineClock) {
-    let loop = incident.evidence.compactMap { $0 as? Problem }.first {
-      $0.level == .fatal && $0.count > 1 && $0.status == .ongoing
-    }
-    guard let line = loop?.lines.first, let begin = clock.at(line, of: id), var last = all.last,
-      last.state == .down, begin < last.from,
-      !all.contains(where: { $0.to > begin && $0.state == .leader && $0.from > begin })
-    else { return }
-    (last.from, last.line) = (begin, line)
-    all.removeAll { $0.from >= begin }
-    if let before = all.indices.last { all[before].to = min(all[before].to, begin) }
-    all.append(last)
   }
 
   /// The report states as a fact that the server behind a current incident is failing.

@@ -69,6 +69,10 @@ package struct ClusterAccount {
   package var needsMore: Bool { !course.phase.faults.isEmpty || !current.isEmpty }
   /// The open incident that endangers the cluster's data.
   package var endangering: Incident? { current.first(where: \.endangersData) }
+  /// Whether a later lifetime of the cluster has replaced the one in which Raft was violated.
+  var isRecovered: Bool {
+    course.groups.contains(where: \.history.isReplaced) && !course.phase.faults.contains(where: \.isViolation)
+  }
   /// The group that the sentence is about.
   package var group: StatisticsReport.Group { course.group }
 

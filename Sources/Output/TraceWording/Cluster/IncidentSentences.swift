@@ -66,10 +66,22 @@ package struct IncidentSentences {
     }
   }
 
+  /// "It" is the culprit, which the sentence before this one has named.
   private var repetition: String? {
-    guard incident.failedStarts > 1 else { return nil }
-    return
-      "That has happened \(words.times(incident.failedStarts)) in a row, so a restart alone has not helped."
+    guard incident.isOngoing, incident.failedStarts > 1 else { return nil }
+    let times = words.times(incident.failedStarts)
+    let who = incident.culprits.count == 1 ? "It has failed to start" : "Each has failed to start at least"
+    return "\(who) \(times) in a row, so a restart alone has not helped."
+  }
+
+  /// The failed starts of an incident that is over, with the server's own words unless the cause gives the reason.
+  private var pastFailures: String? {
+    guard incident.failedStarts > 0 else { return nil }
+    let times = words.times(incident.failedStarts)
+    let who = incident.culprits.count == 1 ? "It failed to start" : "Each failed to start at least"
+    let quotation =
+      incident.cause?.role == .operation ? problems.first(where: \.isFatal)?.quotation(words) : nil
+    return "\(who) \(times)\(quotation.map { ": \($0)" } ?? ".")"
   }
 
   // MARK: - The effect with its cause
@@ -99,7 +111,9 @@ package struct IncidentSentences {
   /// An incident that is over, and then the change of leader that it led to.
   var past: [String] {
     let alone = incident.statedTimeAlone.map { "\(words.names(incident.victims)) had no leader for \($0)." }
-    return course + alone.map(\.asSentenceStart).asList
+    var sentences = course
+    sentences.insert(contentsOf: pastFailures.asList, at: 1)
+    return sentences + alone.map(\.asSentenceStart).asList
   }
 
   private var course: [String] {

@@ -17,6 +17,11 @@ struct PastEvents {
     /// Whether it changed no phase, or has no known reason.
     var isDetail = false
 
+    /// Whether no incident states it, and it endangered data or took the quorum away.
+    var knownHarm: Harm?
+
+    var harm: Harm { knownHarm ?? incident.map(Harm.init) ?? .guessed }
+
     var shownTime: WallTime? { time.map { began ?? line?.time ?? $0 } }
 
     /// Sorts an event whose time is unknown before all others.
@@ -32,19 +37,17 @@ struct PastEvents {
 
   init(_ course: ClusterCourse, _ words: StatisticsSentences, _ times: TimeWords, besides shown: [Incident]) {
     (self.course, self.words, self.times) = (course, words, times)
-    let loops = shown.filter { $0.failedStarts > 1 }
     let changes = course.clusters.flatMap { $0.situation?.plannedChanges ?? [] }
     let stops = course.ledger.all(.allStopped).filter { course.bounds.overlaps($0.lines) }
     let all = course.open.pastIncidents.filter { incident in
       !shown.contains(incident) && !incident.isIrrelevantOnceOver && !changes.contains { $0.covers(incident) }
-        && !loops.contains { $0.cause == incident.cause && $0.culprits == incident.culprits }
         && !stops.contains(where: incident.isPart(ofCommonStop:))
     }.sorted { $0.lastTime < $1.lastTime }
     events = restarts(all.filter(\.isPlannedStop)) + incidents(all.filter { !$0.isPlannedStop })
     events += outages(besides: shown, all, stops) + planned(changes)
     events += commonStops(stops)
     let recent = events.filter { !$0.isPlanned && $0.impact != .none && course.open.isRecent($0.time) }
-    let worst = recent.min { ($0.impact, $1.order) < ($1.impact, $0.order) }
+    let worst = recent.min { ($0.harm, $0.impact, $1.order) < ($1.harm, $1.impact, $0.order) }
     justBefore = worst?.sentences.first
     if course.open.isPaste {
       // The errors of a paste are explained one by one, and its worst event may be its headline.
@@ -70,7 +73,7 @@ struct PastEvents {
         sentence: $0.sentences.joined(separator: " "), line: $0.line,
         incident: $0.incident, isPlanned: $0.isPlanned, isDetail: $0.isDetail)
     }
-    let costs = events.map { ($0.isDetail ? 2 : $0.isPlanned ? 1 : 0, $0.impact) }
+    let costs = events.map { ($0.isDetail ? 2 : $0.isPlanned ? 1 : 0, $0.harm, $0.impact) }
     for (place, i) in costs.indices.sorted(by: { costs[$0] < costs[$1] }).enumerated() {
       list[i].place = place
     }
@@ -169,20 +172,18 @@ struct PastEvents {
       ClusterHistory.VoterShortage.self)
     let told =
       shortages.map(\.lines) + current.flatMap(\.evidence).all(Failover.self).compactMap(\.outage?.lines)
-    let looping = current.filter { $0.failedStarts > 1 }.flatMap(\.culprits)
     let ledgers = course.clusters.compactMap(\.ledger)
     let claims = ledgers.flatMap { $0.all(.noQuorum) } + ledgers.flatMap { $0.all(.outage) }
     let all = course.pastOutages.filter { $0.length >= Thresholds.settling }.compactMap { period -> Event? in
       guard let claim = claims.first(where: { $0.during.overlaps(period) }), let fact = claim.fact,
-        !told.contains(fact.lines), !claim.says.subjects.allSatisfy(looping.contains),
-        course.bounds.overlaps(fact.lines),
+        !told.contains(fact.lines), course.bounds.overlaps(fact.lines),
         !stops.contains(where: { $0.during.overlaps(period, slack: Thresholds.reaction) }),
         let sentence = sentence(ofOutage: claim, during: period)
       else { return nil }
       return Event(
         time: period.end, sentences: [sentence],
         line: fact.lines.min { $0.time ?? .distantFuture < $1.time ?? .distantFuture }, impact: .noLeader,
-        began: period.begin)
+        began: period.begin, knownHarm: .lostQuorum)
     }
     return all.last.map { folded($0, count: all.count, since: all[0].began) }.asList
   }
@@ -210,7 +211,9 @@ struct PastEvents {
   private func commonStops(_ all: [Claim]) -> [Event] {
     guard let last = all.last else { return [] }
     let sentence = "The restart began after \(last.clause(words))."
-    let latest = Event(time: last.during.end, sentences: [sentence], line: last.lines.first, impact: .split)
+    let latest = Event(
+      time: last.during.end, sentences: [sentence], line: last.lines.first, impact: .split,
+      knownHarm: .lostQuorum)
     return [folded(latest, count: all.count, since: all[0].during.end)]
   }
 
@@ -240,7 +243,8 @@ struct PastEvents {
         time: time, sentences: [warning.sentence(words)], line: warning.facts[0].mainLine,
         impact: category == .guaranteesSuspended
           ? .split : category == .unstableLeader ? .leaderChange : .failing,
-        isDetail: category != .guaranteesSuspended)
+        isDetail: category != .guaranteesSuspended,
+        knownHarm: category == .guaranteesSuspended ? .lostData : nil)
     }
   }
 

@@ -84,14 +84,9 @@ struct ServerRows {
     let reason = cause?.says.cause.map {
       IncidentSentences.reason($0, isGuess: !isGuess && incident?.isGuess ?? (cause?.isGuess == true), words)
     }
-    // A crash loop began with its first failed start.
-    let loop = incident.flatMap {
-      $0.evidence.all(Problem.self).first { $0.level == .fatal && $0.count > 1 && $0.status == .ongoing }
-    }
-    let since = min(claim.during.begin, loop?.lines[0].time ?? .distantFuture)
     return Entry(
       party: party, condition: isGuess ? "probably \(condition)" : condition,
-      since: claim.kind == .keepsFailing ? nil : since,
+      since: claim.kind == .keepsFailing ? nil : claim.during.begin,
       isNoticedLate: claim.kind == .unreachable
         || cause?.says.cause == Cause.killed && cause?.isGuess == true, reason: reason ?? "",
       line: incident.flatMap { IncidentSentences($0, words).decidingLine?.position }

@@ -79,7 +79,9 @@ extension StatisticsSentences {
 extension ClusterAccount {
   /// Ages count back from the last line, so the title gives its time if nothing above does.
   package var earlierTitle: String {
-    guard let end, hasAges, rows.isEmpty, !stated.hasEnd else { return "Earlier" }
+    guard let end, rows.isEmpty || !hasAges && rowsTitle == nil, !stated.hasEnd else { return "Earlier" }
+    // Nothing else on the screen says that the times of day were converted.
+    guard hasAges else { return end.hasSuffix(" UTC") ? "Earlier, in UTC" : "Earlier" }
     return "Earlier, counting back from \(end)"
   }
 }

@@ -406,6 +406,12 @@ struct StateParagraph {
       say(tally)
     } else if phase.state != .outage, let claim = ledger.current(.bareMajority).first {
       say(margin(claim) + ".", [claim])
+    } else if phase.voters == nil, group.situation?.isLeaderElectedAlone == true,
+      let peer = ledger.current(.unreachable).sole?.subject
+    {
+      say(
+        "The leader was elected by its own vote, so \(words.name(peer)) was probably added later. "
+          + "If it is the only other voter, the cluster has no quorum.")
     }
   }
 

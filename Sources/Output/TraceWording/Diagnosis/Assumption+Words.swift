@@ -73,6 +73,7 @@ extension Assumption {
       )
     case .notRestarted:
       ("it was not started again after its log ends", "Check whether its process is running.")
+    case .failsAgain: ("its latest start fails as the earlier ones did", "Add later lines of its log.")
     case .recursAgain: ("it was not repaired after the last time", "Add later lines of the logs.")
     case .hasListened:
       (

@@ -197,7 +197,8 @@ extension Rule {
       """
       A shutdown message, a fatal error, a line of systemd or the kernel, or the next start shows that a process ended. \
       The server is down until it starts again, logs much later, or a peer connects to it. It is still down at the end if the logs end with it, or if peers are refused \
-      until then. Otherwise that is a guess, because the end of a log is not the end of a server.
+      until then. Otherwise that is a guess, because the end of a log is not the end of a server. \
+      Starts that fail in a row for one cause are one downtime, which ends only when a start becomes ready.
       """
     ),
     "RecurringFault": (

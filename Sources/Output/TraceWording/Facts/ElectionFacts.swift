@@ -1,7 +1,7 @@
 import RaftTraceChecker
 import TraceFormat
 
-extension Attempts: WordedFact {
+extension ElectionAttempts: WordedFact {
   func worded(_ words: StatisticsSentences) -> String {
     "\(words.name(server)) asked for votes \(words.times(count))."
   }

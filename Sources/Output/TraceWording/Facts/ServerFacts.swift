@@ -64,6 +64,7 @@ extension ServerRestart: WordedFact {
   }
 
   func worded(_ words: StatisticsSentences) -> String {
+    guard !hasFailed else { return "\(words.name(server)) began to start\(recovered), and failed." }
     let how =
       earlierEnd == .killed
       ? " It had logged no shutdown." : earlierEnd == .fatalError ? " It had panicked." : ""

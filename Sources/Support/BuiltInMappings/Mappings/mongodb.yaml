@@ -157,6 +157,10 @@ rules:
     keys: {attr.oldState: PRIMARY}
     event: roleChanged
     set: {role: follower}
+  - line: "Handing off election"
+    keys: {attr.target: "{message.to}"}
+    event: messageSent
+    set: {message.type: TimeoutNow}
   - line: "Can't see a majority of the set, relinquishing primary"
     event: troubleReported
     set: {trouble: quorumLost}

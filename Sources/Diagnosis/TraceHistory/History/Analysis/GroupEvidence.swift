@@ -8,8 +8,8 @@ package final class GroupEvidence {
   let followers: FollowerLosses
   package let membership: MembershipAnalysis
   let precursors: PrecursorSearch
-  /// The processes of each server that has a log, in order.
-  package let processes: [ServerID: [ServerProcess]]
+  /// The runs of each server that has a log, in order.
+  package let attempts: [ServerID: [Attempt]]
   let restarts: [any Fact]
   /// The last line of each server that has a log.
   package let lastLines: [ServerID: Sighting]
@@ -18,19 +18,20 @@ package final class GroupEvidence {
   /// Whether every server that may have led has a log.
   package let hasAllLogs: Bool
 
-  init(_ group: GroupRecord, _ hosts: HostEvidence) {
+  init(_ group: GroupRecord, _ hosts: HostEvidence, _ lines: [ServerID: ProcessLines]) {
     let clock = CommonClock(group)
     let peers = PeerReports(group, hosts, clock)
     let analyses = group.servers.map {
-      ProcessAnalysis(
-        $0, lastLine: hosts.lastLines[$0.server], exits: hosts.exits[$0.server, default: []], clock, peers)
+      AttemptAnalysis(
+        $0, lastLine: hosts.lastLines[$0.server], exits: hosts.exits[$0.server, default: []],
+        lines: lines[$0.server] ?? ProcessLines(), clock, peers)
     }
     (self.group, self.clock, self.peers) = (group, clock, peers)
     writers = hosts.lastLines.keys
     followers = FollowerLosses(group, clock)
     membership = MembershipAnalysis(group, clock)
     precursors = PrecursorSearch(group)
-    processes = Dictionary(uniqueKeysWithValues: zip(group.servers.map(\.server), analyses.map(\.processes)))
+    attempts = Dictionary(uniqueKeysWithValues: zip(group.servers.map(\.server), analyses.map(\.attempts)))
     restarts = analyses.flatMap(\.restarts)
     lastLines = Dictionary(
       uniqueKeysWithValues: group.servers.compactMap { record in
@@ -42,8 +43,8 @@ package final class GroupEvidence {
   }
 
   /// The process of a server that wrote one of its lines.
-  func process(of server: ServerID, at line: Stamp) -> ServerProcess? {
-    guard let all = processes[server] else { return nil }
+  func process(of server: ServerID, at line: Stamp) -> Attempt? {
+    guard let all = attempts[server] else { return nil }
     let next = all.partitioningIndex { process in
       guard let first = process.firstLine else { return false }
       return line.isBeforeInLog(first.stamp)
@@ -52,8 +53,8 @@ package final class GroupEvidence {
   }
 
   /// The process of a server that had ended or stopped Raft by a time of the common clock, if no other had started since.
-  func endedProcess(of server: ServerID, at time: WallTime?) -> ServerProcess? {
-    guard let all = processes[server] else { return nil }
+  func endedProcess(of server: ServerID, at time: WallTime?) -> Attempt? {
+    guard let all = attempts[server] else { return nil }
     let next =
       time.map { time in all.partitioningIndex { ($0.start?.time).isAfter(time) } } ?? all.count
     guard next > 0, let ended = all[next - 1].left?.time, !time.isBefore(ended) else { return nil }

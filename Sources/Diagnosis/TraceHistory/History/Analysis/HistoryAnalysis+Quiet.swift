@@ -28,7 +28,7 @@ extension HistoryAnalysis {
   /// Whether no server joins or leaves, and each has one process that does not end.
   private var keepsItsServers: Bool {
     guard history.membershipChanges.isEmpty, history.restarts.isEmpty else { return false }
-    return evidence.processes.values.allSatisfy { $0.count == 1 && $0[0].left == nil && $0[0].manner == nil }
+    return evidence.attempts.values.allSatisfy { $0.count == 1 && $0[0].left == nil && $0[0].manner == nil }
   }
 
   private var isWatchedForProgress: Bool {

@@ -3,7 +3,7 @@
 // Afterwards a `GroupRecord` joins the tracks, and `HistoryAnalysis` derives the history from it; start here.
 // It uses timestamps, so no verdict depends on it.
 
-import TraceCore
+package import TraceCore
 
 /// Builds the history of a group from what was kept of its servers' lines.
 ///
@@ -20,8 +20,9 @@ package struct HistoryAnalysis {
 
   private var group: GroupRecord { evidence.group }
 
-  package init(_ group: GroupRecord, _ hosts: HostEvidence) {
-    evidence = GroupEvidence(group, hosts)
+  /// - Parameter lines: what the table of causes found about the processes of each server.
+  package init(_ group: GroupRecord, _ hosts: HostEvidence, _ lines: [ServerID: ProcessLines]) {
+    evidence = GroupEvidence(group, hosts, lines)
     let unplaced = UnplacedLeaders(group)
     history.unplacedLeaders = unplaced.all
     outages = OutageAnalysis(evidence, hasUnplacedLeaders: !history.unplacedLeaders.isEmpty)

@@ -17,7 +17,7 @@ struct LeaderEndAnalysis {
   private let firstAttempt: Campaign?
   private let losses: [FollowerLosses.Loss]
   /// The leader's process, if it ended before the successor's election.
-  private var process: ServerProcess?
+  private var process: Attempt?
   /// The line that shows the leader's removal or demotion during its leadership.
   private var removal: Sighting?
   /// When too few followers were left for a quorum.
@@ -158,7 +158,7 @@ struct LeaderEndAnalysis {
     return firstAttempt != nil || firstCampaign != nil || losses.contains { !$0.isChangeOfLeader }
   }
 
-  private static func reason(for process: ServerProcess) -> EndReason {
+  private static func reason(for process: Attempt) -> EndReason {
     switch process.manner {
     case .shutdown?: .shutdown
     case .fatalError?: .fatalError
@@ -219,13 +219,13 @@ struct LeaderEndAnalysis {
 
   // MARK: - The evidence
 
-  private func findProcessEnd() -> ServerProcess? {
+  private func findProcessEnd() -> Attempt? {
     let limit = election?.time.map { $0 + Thresholds.usualTimeout }
     guard led.isShownByLeader else {
       guard group.history(of: led.leader) == nil, begin.time != nil,
         let end = evidence.peers.end(of: led.leader, after: begin, until: limit)
       else { return nil }
-      return ServerProcess(manner: .unknown, serving: end.earliest, ended: end.latest, isShownByPeers: true)
+      return Attempt(manner: .unknown, serving: end.earliest, ended: end.latest, isShownByPeers: true)
     }
     switch led.ending {
     case .steppedDown, .higherTerm, .overtaken:
@@ -237,7 +237,7 @@ struct LeaderEndAnalysis {
       return process
     case .notShown, .stopped, .died, .panicked:
       if let stop = evidence.process(of: led.leader, at: led.begin)?.raftStopped, stop.stamp == led.end {
-        let member = ServerProcess(manner: .shutdown, serving: stop, ended: stop)
+        let member = Attempt(manner: .shutdown, serving: stop, ended: stop)
         return outlivesElection(member) ? nil : member
       }
       guard let process = evidence.process(of: led.leader, at: led.last ?? led.begin),
@@ -250,7 +250,7 @@ struct LeaderEndAnalysis {
     }
   }
 
-  private func outlivesElection(_ process: ServerProcess) -> Bool {
+  private func outlivesElection(_ process: Attempt) -> Bool {
     guard let next, let election, !succeedsItself, led.isInSameEra(as: next),
       let alive = process.serving
     else { return false }

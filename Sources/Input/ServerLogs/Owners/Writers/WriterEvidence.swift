@@ -7,5 +7,8 @@ struct WriterEvidence {
   var beginsProcess = false
   /// Whether the line shows a process that failed as it started.
   var isFailedStart = false
+  var isStop = false
+  /// Whether a process may log it just before its start.
+  var mayPrecedeStart = false
   var namesServer = false
 }

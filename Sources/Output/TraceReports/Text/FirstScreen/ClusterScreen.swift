@@ -55,7 +55,10 @@ struct ClusterScreen {
     guard account.paste == nil else {
       return findings.dropFirst().contains { !$0.isConsequence || isAboutFurtherPeer($0) }
     }
-    return faults.count + account.warnings.count > 1 || account.rows.count { !$0.reason.isEmpty } > 1
+    // Servers that fail to start for one cause have one fault, even if they began to fail at different times.
+    let reasons = account.rows.map(\.reason).filter { !$0.isEmpty }
+    let isCrashLoop = faults.first?.incident.failedStarts ?? 0 > 0
+    return faults.count + account.warnings.count > 1 || (isCrashLoop ? reasons.uniqued : reasons).count > 1
   }
 
   /// Whether the first fault is a failed connection to one peer, and this one a failed connection to another.

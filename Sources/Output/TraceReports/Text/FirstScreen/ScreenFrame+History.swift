@@ -21,7 +21,9 @@ extension ScreenFrame {
       [remarks], StoryScreen(self).details,
       ClusterScreen(self)?.details ?? [
         section { page in
-          if let account = headline.violatedCluster { return page.state(of: account) }
+          if let account = headline.violatedCluster ?? headline.recoveredCluster {
+            return page.state(of: account)
+          }
           situation?.writeState(in: diagnosis.course(report, context.symbols), to: &page)
         }
       ],

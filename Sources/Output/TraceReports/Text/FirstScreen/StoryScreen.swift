@@ -48,7 +48,10 @@ struct StoryScreen {
       list.write(Array(shown), to: &page)
       Self.writeRest(story.failures.count - shown.count, "more failed test", to: &page)
     }
-    let lines = [failures, steps(of: story, limits)]
+    let recovery = frame.section { page in
+      if let account = frame.headline.recoveredCluster { page.state(of: account) }
+    }
+    let lines = [failures, recovery, steps(of: story, limits)]
     let conclusion = conclusion(of: story, limits)
     guard !isViolation else {
       let needsRepair = frame.context.symbols.run.kind != .test && frame.report.verdict == .violates

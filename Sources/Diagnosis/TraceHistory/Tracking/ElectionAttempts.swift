@@ -1,13 +1,13 @@
 package import TraceCore
 
 /// A server's attempts to be elected that are not `Campaign`s, because no line shows their terms.
-package struct Attempts: ServerFact {
+package struct ElectionAttempts: ServerFact {
   package var server: ServerID
   package var count: Int
   package var lines: [SourcePosition]
 
   /// The attempts from the server's own lines, or from those of the voter that received the most requests.
-  static func all(_ servers: [ServerRecord], besides campaigns: [Campaign]) -> [Attempts] {
+  static func all(_ servers: [ServerRecord], besides campaigns: [Campaign]) -> [ElectionAttempts] {
     let begins = Set(campaigns.map(\.begin))
     let known = Set(campaigns.map(\.server)).subtracting(
       servers.filter { $0.timeouts(besides: begins) > 1 }.map(\.server))
@@ -27,7 +27,9 @@ package struct Attempts: ServerFact {
       }
     }
     return attempts.filter { !known.contains($0.key) }
-      .map { Attempts(server: $0.key, count: $0.value.count, lines: $0.value.firstAndLast.map(\.position)) }
+      .map {
+        ElectionAttempts(server: $0.key, count: $0.value.count, lines: $0.value.firstAndLast.map(\.position))
+      }
       .sorted { $0.server < $1.server }
   }
 }
