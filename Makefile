@@ -31,7 +31,7 @@ PROGRAM = $(if $(RAFT_TRACE),,release)
 home    = $(if $(filter ~ ~/%,$(firstword $1)),$(HOME)$(subst <start>~,,<start>$1),$1)
 TARGET  = $(call home,$(DESTDIR))$(call home,$(PREFIX))
 
-.PHONY: demo test test-all unoptimized compiled-tests quick test-swift test-browser test-recordings test-clusters test-live-etcd test-spark spark-tools test-go go-tools test-printing printing-tools test-tlc benchmark fuzz fuzz-briefly sanitize images tools release install uninstall package test-package client lint build without-graphviz protobuf dependencies clean
+.PHONY: demo test test-all unoptimized compiled-tests quick test-swift test-browser test-recordings test-clusters test-live-etcd test-live-loops test-spark spark-tools test-go go-tools test-printing printing-tools test-tlc benchmark fuzz fuzz-briefly sanitize images tools release install uninstall package test-package client lint build without-graphviz protobuf dependencies clean
 
 unoptimized: dependencies
 	$(SWIFT) build $(SWIFT_FLAGS) $(UNOPTIMIZED) --product raft-trace
@@ -86,6 +86,10 @@ test-live-etcd: tools $(PROGRAM)
 	@Packaging/require-tool openssl openssl
 	@test -e /usr/share/keyrings/debian-archive-keyring.gpg || Packaging/require-tool --always debian-archive-keyring
 	$(PYTOOL)/pytest -q Tests/Clusters/tests/live_etcd.py
+
+test-live-loops: tools $(PROGRAM)
+	@test -e /usr/share/keyrings/debian-archive-keyring.gpg || Packaging/require-tool --always debian-archive-keyring
+	$(PYTOOL)/pytest -q Tests/Clusters/tests/live_crash_loops.py
 
 # Coverage-guided fuzzing, with an instrumented build of its own. A failing input is saved as crash-*, timeout-* or oom-*.
 fuzz: dependencies

@@ -1,0 +1,1 @@
+"""Crash loops of real servers, with their logs cut at every second."""
