@@ -83,7 +83,7 @@ extension Sign {
 
   /// Whether a later panic has the same words, and so is that of another process.
   fileprivate func recurs(in next: Sign) -> Bool {
-    detail == next.detail && last.duration(to: next.first).isOver(Thresholds.jitter)
+    detail == next.detail && last.duration(to: next.first).isOver(Thresholds.instant)
   }
 
   /// Whether a line of the same kind reports the same occurrence, or another attempt to reach the peer.
