@@ -319,6 +319,8 @@ extension CrashLoop {
   fileprivate func startInProgress(launch: Coverage.Mark?, of party: Party, _ seen: Observations) -> Coverage
     .Mark?
   {
+    // Only the main group has the lines that show a process ready.
+    guard seen.seesErrors else { return nil }
     // A program with a seal waits for an operator before it becomes ready.
     guard isLatest, next?.ready == nil, next?.manner == nil, seen.coverage.logs[party]?.startsSealed != true
     else {

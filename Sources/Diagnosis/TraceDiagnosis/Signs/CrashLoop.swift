@@ -1,6 +1,8 @@
 import TraceCore
 
-/// Starts of one server that failed in a row and for one cause. They are one fault, which only a ready attempt ends.
+/// Starts of one server that failed in a row and for one cause.
+///
+/// They are one fault, which only a ready attempt ends.
 struct CrashLoop {
   /// The places of the failed starts among the server's attempts.
   let starts: Range<Int>

@@ -1,7 +1,9 @@
 import RaftTraceChecker
 import TraceFormat
 
-/// What an event of the past cost, the worst first. A screen without room for all events keeps the worst.
+/// What an event of the past cost, the worst first.
+///
+/// A screen without room for all events keeps the worst.
 enum Harm: Comparable {
   /// Data was lost or truncated, or may have been.
   case lostData
