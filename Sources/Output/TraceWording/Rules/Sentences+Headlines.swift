@@ -27,6 +27,8 @@ extension Sentences {
     case .storesForeignEntry(_, leader: _?): "stored an entry that its leader did not have"
     case .storesForeignEntry(_, leader: nil): "changed its log in a term without a leader"
     case .followsEarlierLeader: "replaced entries with those of an earlier term's leader"
+    case .keepsConflict: "appended after an entry that its leader did not have"
+    case .removesEntry(_, _?): "removed entries without a conflict with its leader"
     case .forgetsEntry: "lost entries when it restarted"
     case .lacksEntry: "lacked an entry that it had acknowledged"
     case .commitsAhead(_, leadersTerm: _?): "committed an entry that its leader did not have"

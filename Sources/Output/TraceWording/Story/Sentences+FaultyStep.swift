@@ -126,7 +126,7 @@ private struct FaultWords {
       ("dropped \(lostEntry(own))", "No leader that lacks this entry was shown.")
     case .removesEntry(let own, let leader):
       (
-        "dropped \(entry(own)) without a conflict",
+        "dropped \(entry(own)) without a conflict" + (leader == nil ? "" : " with its leader"),
         leader.map { "Its leader \(name($0)) had the same entry." }
           ?? "No leader that lacks this entry was shown."
       )
