@@ -13,14 +13,11 @@ extension Render {
     -> DrawnFile
   {
     let isGraph = view.map { $0 == .state && format.canHoldGraph } ?? (format == .dot)
-    if isGraph, let graph = ChapterGraph(selection, symbols: symbols) {
-      return try format.graph(layout) { _ in graph.drawing }
-    }
-    if let board = ChapterBoard(selection, symbols: symbols) {
-      return DrawnFile(bytes: try format.bytes(of: board.drawing), summary: board.summary)
-    }
     if isGraph, let graph = StoryGraph(selection, symbols: symbols) {
       return try format.graph(layout) { _ in graph.drawing }
+    }
+    if let board = PanelBoard(selection, symbols: symbols) {
+      return DrawnFile(bytes: try format.bytes(of: board.drawing), summary: board.summary)
     }
     if let board = Storyboard(selection, symbols: symbols) {
       return DrawnFile(bytes: try format.bytes(of: board.drawing), summary: board.summary)

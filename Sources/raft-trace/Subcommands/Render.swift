@@ -160,7 +160,7 @@ struct Render: Subcommand {
       omitsSome = selection.omission.shown < selection.omission.total
       drawing =
         isSequence
-        ? try spaceTimeDiagram(selection, result.symbols, as: format)
+        ? try sequenceDiagram(selection, result.symbols, as: format)
         : try stateGraph(selection, result.symbols, as: format)
     }
     if omitsSome, !all { drawing.summary += "; --all draws everything" }
@@ -193,12 +193,13 @@ struct Render: Subcommand {
     return selection
   }
 
-  private func spaceTimeDiagram(_ selection: EventSelection, _ symbols: TraceSymbols, as format: PictureFile)
+  private func sequenceDiagram(_ selection: EventSelection, _ symbols: TraceSymbols, as format: PictureFile)
     throws -> DrawnFile
   {
     guard format.isMermaid else {
-      let bytes = try format.bytes(of: SpaceTimeDiagram(selection, symbols: symbols).drawing)
-      return DrawnFile(bytes: bytes, summary: selection.summary)
+      let board = SequenceBoard(selection, symbols: symbols)
+      let drawing = board?.drawing ?? SpaceTimeDiagram(selection, symbols: symbols).drawing
+      return DrawnFile(bytes: try format.bytes(of: drawing), summary: selection.summary)
     }
     let diagram = SequenceDiagram(selection, symbols: symbols)
     let text = format == .md ? diagram.markdown() : diagram.signedMermaid()

@@ -56,7 +56,7 @@ struct FoldedGraphDOT {
   }
 
   /// The servers that the step has changed are its actors.
-  private func table(of node: FoldedGraph.Node) -> StoryGraphTable {
+  private func table(of node: FoldedGraph.Node) -> (markup: String, legend: [String]) {
     let symbols = TraceSymbols()
     let servers = node.state.servers.map { symbols.server($0.name) }
     var beat = Beat(ofState: 0, caption: "")
@@ -64,7 +64,13 @@ struct FoldedGraphDOT {
       beat.values[server] = ServerValues(row.server, columns: columns)
       if row.before ?? row.server != row.server { beat.companions.append((0, beat.position, server)) }
     }
-    return StoryGraphTable(Scene(all: [beat], servers: servers, isWhole: true), Sentences(symbols: symbols))
+    let sentences = Sentences(symbols: symbols)
+    let scene = Scene(all: [beat], servers: servers, isWhole: true)
+    let tables = StateTables(scene, of: [beat.values], sentences, fits: StateTableDOT.fits)
+    let table = tables.table(of: beat.values)
+    let markup = StateTableDOT(table: table, sentences: sentences).markup(
+      title: nil, actors: beat.companions.map(\.server))
+    return (markup, table.columns.isEmpty ? [] : [StateTableDOT.legend(of: tables)])
   }
 
   private static func rows(_ node: FoldedGraph.Node) -> [StateRow] {
@@ -76,7 +82,7 @@ struct FoldedGraphDOT {
   private func attributes(_ node: FoldedGraph.Node) -> DOTAttributes {
     var content =
       Self.isTable(node, graph.fold)
-      ? Label(table: table(of: node).markup(after: 0), width: 220) : chips(node)
+      ? Label(table: table(of: node).markup, width: 220) : chips(node)
     for note in node.state.notes { content.add(note, width: max(content.width, 260), lineMaximum: 2) }
     var label = node.finding.map { heading($0, width: max(content.width, 170)) } ?? Label()
     label.add(space: 2)

@@ -8,11 +8,11 @@ package struct StoryGraph {
   /// A whole run of more steps than this lists up to as many on one edge.
   private static let captionMaximum = 10
 
-  private let beats: Scene
+  let beats: Scene
   private let heading: PictureHeading
   private let remarks: [String]
-  private let table: StoryGraphTable
-  private let sentences: Sentences
+  let tables: StateTables
+  let sentences: Sentences
   private let omission: Omission
   private let asides: [SourcePosition: String]
 
@@ -30,18 +30,36 @@ package struct StoryGraph {
     self.beats = beats
     self.heading = heading
     self.sentences = sentences
-    table = StoryGraphTable(beats, sentences)
+    let states = beats.isCorrectRun ? beats.panels.map(\.values) : beats.all.map(\.values)
+    tables = StateTables(beats, of: states, sentences, fits: StateTableDOT.fits)
     remarks = beats.sources + selection.remarks(sentences) + heading.remarks
     omission = selection.omission
     asides = selection.asides
   }
 
   package var drawing: GraphDrawing {
-    let steps = Numerals.count(beats.all.count, "step")
+    let count = beats.isCorrectRun ? beats.panels.count : beats.all.count
+    let steps = Numerals.count(count, beats.isCorrectRun ? "state" : "step")
     return GraphDrawing(
-      dot: heading.graph(of: path, rule: beats.argument.rule, notes: table.legend + [extent] + remarks),
-      nodeCount: beats.all.count,
-      summary: "showing \(steps) of \(Numerals.count(omission.total, omission.unit))")
+      dot: heading.graph(
+        of: beats.isCorrectRun ? panelPath : path, rule: beats.argument.rule,
+        notes: legend + [extent] + remarks),
+      nodeCount: count, summary: "showing \(steps) of \(Numerals.count(omission.total, omission.unit))")
+  }
+
+  private var legend: [String] {
+    guard beats.rows.contains(where: { !tables.table(of: $0.values).columns.isEmpty }) else { return [] }
+    return [StateTableDOT.legend(of: tables)] + (beats.isCorrectRun ? ["New entries are outlined."] : [])
+  }
+
+  private func markup(after column: Int) -> String {
+    let beat = beats.all[column]
+    let variables = beats.variables.compactMap { path, cells in
+      cells[column].map { (path, $0.text, $0.isNew) }
+    }
+    return StateTableDOT(table: tables.table(of: beat.values), sentences: sentences).markup(
+      title: beat.title ?? (beats.areStates ? "State \(beat.number)" : nil),
+      actors: beat.companions.map(\.server) + [beat.server], variables: variables)
   }
 
   /// The file of all steps; nil if they have several, or are a model's.
@@ -53,6 +71,7 @@ package struct StoryGraph {
   private var extent: String {
     if beats.isWhole { return "Each server has the values that it showed last." }
     guard let file else { return "Other steps are left out." }
+    if beats.isCorrectRun { return "Lines are those of \(LinePlaces(sentences.symbols).name(file))." }
     return
       "Each server has the values that it showed last in \(LinePlaces(sentences.symbols).name(file)). Other steps are left out."
   }
@@ -70,18 +89,26 @@ package struct StoryGraph {
       pending = []
     }
     for (column, beat) in beats.all.enumerated() {
+      var meanwhile = beats.interludes[column, default: []].map { "(\($0.caption))" }
       if beat.part == .wrongStep, needsStateBefore(beat, after: shown) {
+        // The state before a restart is that before its crash.
+        let follows = beat.restarted.isEmpty
         var before = DOTAttributes()
-        before.setHTML("label", table.markup(before: column))
-        add("before\(beat.number)", before, by: skippingEdge(column == 0 ? "earlier steps" : "other steps"))
+        before.setHTML(
+          "label",
+          StateTableDOT(table: tables.table(of: beat.valuesBefore), sentences: sentences).markup(title: nil))
+        add(
+          "before\(beat.number)", before,
+          by: skippingEdge((follows ? meanwhile : []) + [column == 0 ? "earlier steps" : "other steps"]))
+        if follows { meanwhile = [] }
         shown = beat.valuesBefore
       }
-      pending += captions(of: beat, after: shown)
+      pending += meanwhile + captions(of: beat)
       shown = beat.values
       guard hasNode(column) || beats.isWhole && pending.count >= Self.captionMaximum else { continue }
       var node = DOTAttributes()
       var edge = Self.edge(labelled: pending)
-      node.setHTML("label", table.markup(after: column))
+      node.setHTML("label", markup(after: column))
       if beat.part != .origin { emphasize(&node) }
       if beat.part == .wrongStep {
         emphasize(&edge)
@@ -106,6 +133,9 @@ package struct StoryGraph {
         return now.leads != (earlier?.leads ?? false) || now.leads && now.commit != earlier?.commit
       }
     }
+    let isRepeat =
+      column > 0 && tables.table(of: beat.values) == tables.table(of: beats.all[column - 1].values)
+    if isRepeat, !beats.isWhole, !beats.areStates { return false }
     switch beat.statement {
     case .received?, .candidateLog?, .askedToAppend?, .countedVote?, .hearsAcknowledgement?: return false
     default: return true
@@ -115,20 +145,18 @@ package struct StoryGraph {
   /// The wrong step's edge must not seem to make changes that other steps have made.
   private func needsStateBefore(_ beat: Beat, after shown: [ServerID: ServerValues]) -> Bool {
     guard let before = beat.valuesBefore[beat.server] else { return false }
-    return ![shown, beat.values].contains { table.looksAlike($0[beat.server] ?? ServerValues(), before) }
+    func row(_ values: ServerValues?) -> [StateTable.Row] {
+      tables.table(of: [beat.server: values ?? ServerValues()]).rows
+    }
+    return ![shown, beat.values].contains { row($0[beat.server]) == row(before) }
   }
 
-  private func captions(of beat: Beat, after shown: [ServerID: ServerValues]) -> [String] {
+  private func captions(of beat: Beat) -> [String] {
     let lines = LinePlaces(sentences.symbols)
     let locations = (beats.isWhole || beats.areStates ? [] : beat.positions).map {
       file == nil
         ? lines.location($0, isNamed: true) : "line " + lines.location($0, isNamed: false).dropFirst()
     }
-    let restarted = beats.servers.filter { server in
-      guard !beats.isWhole, shown[server]?.role == .down, let now = beat.values[server] else { return false }
-      return now.role != .down && now != ServerValues() && !now.hasJustStarted
-    }
-    let meanwhile = beat.skipped.asList + restarted.map { "\(sentences.name($0)) restarts" }
     let caption = beat.caption + (locations.isEmpty ? "" : " (\(locations.joined(separator: ", ")))")
     let closing: [String?] =
       switch beat.part {
@@ -136,23 +164,26 @@ package struct StoryGraph {
       case .wrongStep: [beats.argument.code.map { "in \($0)" }, beats.verdict]
       case .damage: [beat.result]
       }
-    return meanwhile.map { "(\($0))" } + beat.earlierCaptions + [caption]
+    return beat.skipped.asList.map { "(\($0))" } + beat.earlierCaptions + [caption]
       + ([asides[beat.position]] + closing).compactMap(\.self)
   }
 
-  private func skippingEdge(_ text: String) -> DOTAttributes {
-    var edge = Self.edge(labelled: [text])
+  private func skippingEdge(_ texts: [String]) -> DOTAttributes {
+    var edge = Self.edge(labelled: texts)
     edge.set("style", "dashed")
     return edge
   }
 
   private static func edge(labelled texts: [String]) -> DOTAttributes {
     var edge = DOTAttributes()
-    edge.set(
-      "label",
-      lines: texts.flatMap { TextStyle().lines(of: $0, width: captionWidth, maximum: 8) }.map {
-        "\u{A0}" + $0
-      })
+    let style = TextStyle()
+    let rows = texts.flatMap { style.lines(of: $0, width: captionWidth, maximum: 8) }.map { line in
+      let width = Int(style.width(of: line).rounded(.up))
+      return
+        "<TR><TD WIDTH=\"6\"></TD><TD ALIGN=\"LEFT\" WIDTH=\"\(width)\">\(DOTText.html(line))</TD></TR>"
+    }
+    guard !rows.isEmpty else { return edge }
+    edge.setHTML("label", "<TABLE BORDER=\"0\" CELLPADDING=\"0\" CELLSPACING=\"1\">\(rows.joined())</TABLE>")
     return edge
   }
 

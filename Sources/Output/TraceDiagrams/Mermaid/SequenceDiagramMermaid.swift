@@ -122,7 +122,8 @@ private struct SequenceDiagramMermaid {
     let cites = !staging.sources.isEmpty && (staging.isWrong || diagram.elements.count <= Self.citingMaximum)
     let sources = ClippedText.end(staging.sources.uniqued.joined(separator: ", "), limit: 400)
     let bars =
-      staging.activates.map { "  activate \(ids[$0])\n" }
+      staging.interrupts.map { "  deactivate \(ids[$0])\n" }
+      + staging.activates.map { "  activate \(ids[$0])\n" }
       + staging.deactivates.map { "  deactivate \(ids[$0])\n" }
     return (cites ? "  %% \(MermaidText.escaped(sources))\n" : "") + block + (hasBars ? bars.joined() : "")
   }
@@ -142,7 +143,7 @@ private struct SequenceDiagramMermaid {
   /// A partition, a loop and the wrong step, the outermost first.
   private func frames(at i: Int) -> [(opening: String, number: Int)] {
     let staging = diagram.stagings[i]
-    var frames = staging.isInPartition ? [("rect \(Self.originColor)", 0)] : []
+    var frames = staging.isInPartition ? [("rect \(Self.partitionColor)", 0)] : []
     if let loop = staging.loop { frames.append(("loop \(Numerals.grouped(loop.count)) times", loop.first)) }
     if staging.isWrong { frames.append(("rect \(Self.witnessColor)", 0)) }
     return frames
@@ -265,6 +266,7 @@ private struct SequenceDiagramMermaid {
   /// These are translucent, so that they suit Mermaid's light and dark themes; `rect` takes no hexadecimal colour.
   private static let witnessColor = Palette.translucent(Palette.wrong, opacity: 0.15)
   private static let originColor = Palette.translucent(Palette.grey, opacity: 0.15)
+  private static let partitionColor = Palette.translucent(Palette.fault, opacity: 0.15)
   private static let violationColor = Palette.translucent(Palette.wrong, opacity: 0.35)
 }
 

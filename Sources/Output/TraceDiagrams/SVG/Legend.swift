@@ -15,12 +15,17 @@ struct Legend {
   /// The x coordinate at which the last row is free.
   private var end = 0.0
 
-  init(width: Double) { self.width = width }
+  private let itemMaximum: Int
+
+  init(width: Double, itemMaximum: Int = itemMaximum) {
+    self.width = width
+    self.itemMaximum = itemMaximum
+  }
 
   var height: Double { entries.last.map { Double($0.row + 1) * Self.rowHeight } ?? 0 }
 
   mutating func add(_ text: String, _ sample: @escaping Sample) {
-    guard entries.count < Self.itemMaximum else { return }
+    guard entries.count < itemMaximum else { return }
     let length = Self.sampleWidth + 6 + TextStyle.remark.width(of: text)
     var row = entries.last?.row ?? 0
     if end > 0, end + length > width { (row, end) = (row + 1, 0) }

@@ -59,9 +59,11 @@ public struct SequenceDiagram: Sendable {
     var loop: Repetitions.Loop?
     /// The lines of the trace that it stands for.
     var sources: [String] = []
-    /// The participants whose interrupted handlers begin, and end, with the element.
+    /// The participants whose interrupted handlers or terms of office begin, and end, with the element.
     var activates: [Int] = []
     var deactivates: [Int] = []
+    /// The participants whose bars end before any begins.
+    var interrupts: [Int] = []
   }
 
   /// The servers' names, in natural order.
@@ -95,13 +97,13 @@ public struct SequenceDiagram: Sendable {
     let failure = selection.behavior == nil || selection.isStory ? nil : selection.marks?.heading.sentence
     var remarks = failure.asList + (selection.marks?.heading.remarks ?? []) + selection.remarks(sentences)
     let names: [String]
-    if let script = selection.chapters.map({ ChapterScript($0, sentences) }) {
-      let rows = script.elements(isBare: isBare)
-      elements = rows.map(\.element)
-      times = rows.map { _ in nil }
-      stagings = rows.map(\.staging)
-      names = script.servers.map { sentences.name($0) }
-      remarks += script.remarks
+    if let scene = selection.correctRun, !selection.drawsEachStep {
+      let rows = SceneElements(RowWords(scene, sentences), isBare: isBare)
+      elements = rows.elements
+      times = rows.elements.map { _ in nil }
+      stagings = rows.stagings
+      names = rows.servers.map { sentences.name($0) }
+      remarks = (selection.marks?.heading.sentence).asList + remarks + rows.remarks
     } else {
       var builder = SequenceDiagramBuilder(selection, symbols: symbols)
       elements = builder.build()

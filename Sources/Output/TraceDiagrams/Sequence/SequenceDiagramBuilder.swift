@@ -48,7 +48,7 @@ struct SequenceDiagramBuilder {
   private var latestSendings: [[Int]: Int] = [:]
   /// The current position in the display order, and what encloses its elements.
   private var step = 0
-  private var cutOff: [ServerID] = []
+  private var cut = LinkCut()
   private var loop: Repetitions.Loop?
   /// The ordinals of the events at which interrupted handlers end.
   private var handlerEnds: Set<Int> = []
@@ -65,7 +65,7 @@ struct SequenceDiagramBuilder {
     let noted = Set(notes.values.joined().map(\.change.server))
     let bystanders = selection.background.filter(\.isAdmitted).map(\.event.server).filter(noted.contains)
     participants = Participants(
-      events, bystanders: bystanders + selection.voters + events.flatMap { $0.cue?.cutOff ?? [] },
+      events, bystanders: bystanders + selection.voters + events.flatMap { $0.cue?.cut.servers ?? [] },
       sentences: words.labels.sentences)
     lastTurn = Array(repeating: -1, count: participants.names.count)
     lastNote = Array(repeating: "", count: participants.names.count)
@@ -86,7 +86,7 @@ struct SequenceDiagramBuilder {
       if loop != events[place].cue?.loop { loop = nil }
       drawConditions(before: events[place].ordinal)
       let selected = events[place]
-      drawPartition(cuttingOff: selected.cue?.cutOff ?? [])
+      drawPartition(selected.cue?.cut ?? LinkCut())
       loop = selected.cue?.loop
       for arrow in named.arriving(at: place) { drawNamed(arrow) }
       for request in selected.cue?.inferred ?? [] { drawInferred(request, at: place) }
@@ -98,16 +98,16 @@ struct SequenceDiagramBuilder {
       for violation in endings[place] ?? [] { add(.violation(violation), at: nil) }
     }
     loop = nil
-    cutOff = []
+    cut = LinkCut()
     drawConditions(before: nil)
-    if selection.marks?.chapters != nil { drawAcross(selection.marks?.heading.sentence) }
+    drawAcross(selection.correctRun?.closing?.caption)
     return elements
   }
 
   private mutating func add(_ element: SequenceDiagram.Element, at time: WallTime?) {
     elements.append(element)
     times.append(time)
-    stagings.append(SequenceDiagram.Staging(isInPartition: !cutOff.isEmpty, loop: loop))
+    stagings.append(SequenceDiagram.Staging(isInPartition: !cut.isEmpty, loop: loop))
   }
 
   /// Gives the latest element the lines and the part of the story's events that it stands for.
@@ -124,10 +124,10 @@ struct SequenceDiagramBuilder {
     }
   }
 
-  private mutating func drawPartition(cuttingOff servers: [ServerID]) {
-    guard servers != cutOff else { return }
-    cutOff = servers
-    drawAcross(words.partition(cuttingOff: servers))
+  private mutating func drawPartition(_ next: LinkCut) {
+    guard next != cut else { return }
+    cut = next
+    drawAcross(words.sentence(next))
   }
 
   private mutating func drawAcross(_ text: String?) {

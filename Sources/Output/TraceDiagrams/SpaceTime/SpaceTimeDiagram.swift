@@ -16,12 +16,11 @@ package struct SpaceTimeDiagram {
 
   package init(_ selection: EventSelection, symbols: TraceSymbols) {
     let sentences = Sentences(forDiagrams: symbols)
-    let script = selection.chapters.map { ChapterScript($0, sentences) }
-    scene = script.map { SpaceTimeScene($0) } ?? SpaceTimeSceneBuilder(selection, symbols: symbols).scene
+    scene = SpaceTimeSceneBuilder(selection, symbols: symbols).scene
     layout = Self.layout(of: scene)
     let width = min(layout.width, SpaceTimeLayout.pageWidthMaximum) - 2 * Self.margin
-    let arrows = selection.marks?.isBare == true ? [] : script?.remarks ?? []
-    let remarks = selection.remarks(sentences) + (selection.marks?.heading.remarks ?? []) + arrows
+    let ending = selection.marks?.isBare == true ? nil : selection.correctRun?.closing?.caption
+    let remarks = ending.asList + selection.remarks(sentences) + (selection.marks?.heading.remarks ?? [])
     let steps = selection.marks?.numbered.map { "\($0.number ?? 0). \($0.sentence) (\($0.location))." } ?? []
     let findings = selection.marks.map { $0.isBare ? [] : $0.heading.sentence.asList + $0.findings } ?? []
     title = selection.marks?.heading.name ?? "Space-time diagram"

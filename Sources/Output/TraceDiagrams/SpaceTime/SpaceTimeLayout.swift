@@ -90,7 +90,6 @@ struct SpaceTimeLayout {
       case .arrival(let number): arrive(number)
       case .band(let lane, let band, let isAtNote): begin(band, of: lane, isAtNote: isAtNote)
       case .pause(let text): if spacing > 1 || i == scene.items.count - 1 { pause(text) }
-      case .count(let text): count(text)
       case .frame(let kind, let text?):
         let top = freeRow() - 10
         frames.append((kind, text, top, top))
@@ -137,23 +136,15 @@ struct SpaceTimeLayout {
     pauses.append((text, y))
   }
 
-  /// One stripe for all lines of a text.
-  private mutating func count(_ text: String) {
-    let lines = TextStyle.remark.lines(of: text, width: min(width, 860) - 2 * Self.margin, maximum: 3)
-    let pitch = TextStyle.remark.lineHeight
-    let top = freeRow(extra: pitch * Double(lines.count - 1))
-    pauses += lines.enumerated().map { ($1, top + pitch * Double($0)) }
-  }
-
-  /// Keeps a row free across all lanes, and returns its middle, or that of its first line if it has extra height.
-  private mutating func freeRow(extra: Double = 0) -> Double {
-    let y = max(cursor + 8, axisEnd, columnEnds.max() ?? 0, bandEnds.max() ?? 0) + 12 + extra
+  /// Keeps a row free across all lanes, and returns its middle.
+  private mutating func freeRow() -> Double {
+    let y = max(cursor + 8, axisEnd, columnEnds.max() ?? 0, bandEnds.max() ?? 0) + 12
     cursor = y + 10
     axisEnd = cursor
     columnEnds = columnEnds.map { _ in y + 14 }
     laneEnds = laneEnds.map { max($0, y + 14) }
     broadcast = []
-    return y - extra
+    return y
   }
 
   /// Ends the arrows that would cross a new text, if they are about to arrive.
@@ -167,7 +158,7 @@ struct SpaceTimeLayout {
     var busy: Set<Int> = []
     for item in scene.items[(index + 1)...].prefix(Self.lookahead) {
       switch item {
-      case .pause, .count, .handler, .frame: return
+      case .pause, .handler, .frame: return
       case .note(let note): noted.insert(note.lane)
       case .band(let lane, _, _): changed.insert(lane)
       case .departure(let number): busy.insert(scene.arrows[number].source)
@@ -218,7 +209,7 @@ struct SpaceTimeLayout {
   private static func block(of note: SpaceTimeScene.Note, width: Double) -> TextBlock {
     var block = TextBlock(width: width)
     guard let mark = note.mark else {
-      block.add(note.text, TextStyle(), maximum: note.lineMaximum)
+      block.add(note.text, TextStyle(), maximum: 4)
       return block
     }
     block.add(note.text, TextStyle(colour: mark.part.colour, isBold: mark.word != "evidence"), maximum: 24)

@@ -53,8 +53,6 @@ struct SpaceTimeScene {
     var date: String?
     /// False if the margin suffices for the mark's line.
     var citesLine = true
-    /// The most lines of a text without a mark.
-    var lineMaximum = 4
   }
 
   struct Arrow {
@@ -94,8 +92,6 @@ struct SpaceTimeScene {
     case band(lane: Int, Band, isAtNote: Bool)
     /// The timestamps jump by this much.
     case pause(String)
-    /// A line of a chapter that is about no single lane.
-    case count(String)
     /// An end of the bar that shows a request's handler to be interrupted.
     case handler(lane: Int, begins: Bool)
     /// The top of a frame with its words, or without words its bottom.
@@ -109,6 +105,13 @@ struct SpaceTimeScene {
   var axis = ""
   /// Whether each note is an atomic step of a model, at which its messages arrive.
   var hasAtomicSteps = false
+
+  /// Adds an arrow that arrives before anything else happens.
+  mutating func addRequest(from source: Int, to destination: Int, _ label: String) {
+    items += [.departure(arrows.count), .arrival(arrows.count)]
+    arrows.append(
+      Arrow(source: source, destination: destination, label: label, course: .delivered, isResponse: false))
+  }
 
   var notes: [Note] { items.compactMap { if case .note(let note) = $0 { note } else { nil } } }
 }

@@ -123,7 +123,7 @@ struct SpaceTimeSceneBuilder {
       endBands(after: row)
     }
     if latestCue.loop != nil { scene.items.append(.frame(.loop, nil)) }
-    if !latestCue.cutOff.isEmpty { scene.items.append(.frame(.partition, nil)) }
+    if !latestCue.cut.isEmpty { scene.items.append(.frame(.partition, nil)) }
     if let text = pauses[Moment(row: .max, change: nil)] {
       scene.items.append(.pause(text + ", the logs end"))
     }
@@ -171,10 +171,10 @@ struct SpaceTimeSceneBuilder {
 
   private mutating func addFrames(of cue: SequenceScript.Cue) {
     if latestCue.loop != nil, cue.loop != latestCue.loop { scene.items.append(.frame(.loop, nil)) }
-    if cue.cutOff != latestCue.cutOff {
-      if !latestCue.cutOff.isEmpty { scene.items.append(.frame(.partition, nil)) }
-      if !cue.cutOff.isEmpty {
-        scene.items.append(.frame(.partition, words.partition(cuttingOff: cue.cutOff)))
+    if cue.cut != latestCue.cut {
+      if !latestCue.cut.isEmpty { scene.items.append(.frame(.partition, nil)) }
+      if !cue.cut.isEmpty {
+        scene.items.append(.frame(.partition, words.sentence(cue.cut)))
       }
     }
     if let loop = cue.loop, loop != latestCue.loop {

@@ -29,12 +29,14 @@ package struct Storyboard {
 
   /// Nil unless the selection is one of beats.
   package init?(_ selection: EventSelection, symbols: TraceSymbols) {
-    guard selection.isStory, let beats = selection.beats?.limited(to: Beat.maximum), !beats.all.isEmpty,
+    guard selection.isStory, selection.correctRun == nil,
+      let whole = selection.beats, !whole.all.isEmpty,
       var heading = selection.marks?.heading
     else {
       return nil
     }
     let sentences = Sentences(forDiagrams: symbols)
+    let beats = Self.withoutRepeatedPanels(whole, sentences).limited(to: Beat.maximum)
     let names = beats.servers.map { TextStyle.strong.width(of: sentences.name($0)) }
     let paths = beats.variables.map { TextStyle().width(of: $0.path) }
     left = Page.left + min(max((names + paths).max() ?? 0, 34), 130).rounded(.up) + 6
@@ -50,6 +52,18 @@ package struct Storyboard {
     let omission = selection.omission
     summary =
       "showing \(Numerals.count(beats.all.count, "step")) of \(Numerals.count(omission.total, omission.unit))"
+  }
+
+  /// Leaves out each earlier step that has no arrow, and looks like the one before it.
+  private static func withoutRepeatedPanels(_ scene: Scene, _ sentences: Sentences) -> Scene {
+    guard !scene.areStates else { return scene }
+    let rows = StoryboardCells(scene, room: columnWidthMaximum, sentences).rows.map(\.cells)
+    var distinct = scene
+    distinct.all = scene.all.indices.filter { column in
+      let mayGo = column > 0 && scene.all[column].part == .origin && scene.all[column].arrow == nil
+      return !mayGo || rows.contains { $0[column] != $0[column - 1] }
+    }.map { scene.all[$0] }
+    return distinct
   }
 
   package var drawing: Drawing {
@@ -140,6 +154,13 @@ package struct Storyboard {
       let name = TextStyle.strong.clipped(sentences.name(server), width: left - Page.left - 2)
       canvas.label(name, x: Page.left, y: y + Self.boxHeight / 2, .strong)
       for (column, cell) in row.enumerated() {
+        if cell.isCutOff {
+          canvas.rectangle(
+            x: x(of: column) + 2, y: y - 2, width: columnWidth - 6, height: Self.boxHeight + 9,
+            fill: Palette.paleFault)
+          canvas.rectangle(
+            x: x(of: column) + 2, y: y - 2, width: 3, height: Self.boxHeight + 9, fill: Palette.fault)
+        }
         let right = draw(cell, x: x(of: column) + 8, y: y, into: &canvas)
         ends[column][server] = (right + 4, y + Self.boxHeight / 2)
         reach[column] = max(
@@ -177,7 +198,10 @@ package struct Storyboard {
     -> Double
   {
     func ink(_ colour: String) -> String { cell.isFaded ? Palette.faded(colour) : colour }
-    let colour = cell.isTagFramed ? Palette.wrong : cell.leads ? Palette.leader : Palette.darkGrey
+    let colour =
+      cell.isTagFramed
+      ? Palette.wrong
+      : cell.leads ? Palette.leader : cell.isFaded || cell.isCutOff ? Palette.warning : Palette.darkGrey
     let tagStyle = TextStyle(colour: colour, isBold: cell.leads || cell.isTagFramed)
     // Without boxes, words above the row could be taken for those of the row before.
     let (tag, middle) = (tag(of: cell), cell.isBlank ? y + Self.boxHeight / 2 : y - 10)
@@ -192,21 +216,25 @@ package struct Storyboard {
     let (offsets, entryWidth) = (offsets, cells.entryWidth)
     for case (let i, let box?) in cell.boxes.enumerated() {
       let isValue = box.kind == .value
-      let text =
-        isValue ? TextStyle.paragraph.clipped(box.text, width: left + columnWidth - 32 - right) : box.text
-      let (x, width) =
-        isValue ? (right, TextStyle.paragraph.width(of: text) + 10) : (left + offsets[i], entryWidth)
+      // The neighboring entries of a snapshot are one box.
+      guard !box.isCompacted || i == 0 || cell.boxes[i - 1]?.isCompacted != true else { continue }
+      let last = box.isCompacted ? i + cell.boxes[i...].prefix { $0?.isCompacted == true }.count - 1 : i
+      let span = isValue ? 0 : offsets[last] - offsets[i] + entryWidth
+      let own = box.isCompacted ? Self.snapshotWord(fitting: span) : box.text
+      let text = isValue ? TextStyle.paragraph.clipped(own, width: left + columnWidth - 32 - right) : own
+      let x = isValue ? right : left + offsets[i]
+      let width = isValue ? TextStyle.paragraph.width(of: text) + 10 : span
       let isDark = isValue && cell.leads && !cell.isFaded && !box.isFramed
       let fill =
         switch box.kind {
-        case .entry(let term?): Palette.colour(of: term)
-        case .entry(nil), .gap: Palette.white
+        case .entry(let term?), .compacted(let term?): Palette.colour(of: term)
+        case .entry(nil), .compacted(nil), .gap: Palette.white
         case .value: box.isFramed ? Palette.white : isDark ? Palette.leader : Palette.idle
         }
       canvas.rectangle(
         x: x, y: y, width: width, height: Self.boxHeight, fill: ink(fill),
         stroke: box.kind == .gap ? nil : ink(Palette.grey))
-      let textColour = isDark ? Palette.white : cell.isFaded ? Palette.grey : Palette.text
+      let textColour = isDark ? Palette.white : cell.isFaded ? Palette.darkGrey : Palette.text
       canvas.label(
         text, x: x + width / 2, y: y + Self.boxHeight / 2, .paragraph.coloured(textColour), anchor: .middle)
       if box.isCommitted {
@@ -228,6 +256,10 @@ package struct Storyboard {
     guard cell.continues else { return right }
     canvas.label("…", x: right + 1, y: y + Self.boxHeight / 2, .remark)
     return right + 11
+  }
+
+  private static func snapshotWord(fitting width: Double) -> String {
+    ["snapshot", "snap"].first { TextStyle.paragraph.width(of: $0) + 4 <= width } ?? "sn"
   }
 
   private func drawVariables(top: Double, into canvas: inout Canvas) -> Double {
@@ -270,6 +302,11 @@ package struct Storyboard {
     if boxes.contains(where: { $0.kind == .entry(nil) }) {
       legend.add("entry whose term is not shown") { _, right, y, canvas in
         LogStrip.drawBox(x: right - 18, y: y, width: 18, nil, isCommitted: false, into: &canvas)
+      }
+    }
+    if boxes.contains(where: \.isCompacted) {
+      legend.add("snapshot") { _, right, y, canvas in
+        canvas.label("sn", x: right, y: y, .paragraph, anchor: .end)
       }
     }
     if boxes.contains(where: \.isCommitted) {

@@ -11,6 +11,8 @@ struct StoryboardCells {
       case entry(Term?)
       /// The place of an entry that the log lacks.
       case gap
+      /// An entry that the snapshot covers, with the snapshot's last term.
+      case compacted(Term?)
     }
 
     var kind = Kind.value
@@ -18,9 +20,11 @@ struct StoryboardCells {
     var isCommitted = false
     /// Whether it is one of the two values that clash.
     var isFramed = false
+
+    var isCompacted: Bool { if case .compacted = kind { true } else { false } }
   }
 
-  struct Cell {
+  struct Cell: Equatable {
     /// The role and the like, above the boxes; the first is left out if they do not all fit.
     var tags: [String] = []
     var isTagFramed = false
@@ -30,8 +34,9 @@ struct StoryboardCells {
     var continues = false
     var isEmpty = false
     var leads = false
-    /// Whether the server takes no part, because it is down or cut off.
+    /// Whether the server is down.
     var isFaded = false
+    var isCutOff = false
 
     var isBlank: Bool { !isEmpty && boxes.allSatisfy { $0 == nil } }
   }
@@ -103,7 +108,7 @@ struct StoryboardCells {
 
   private func cell(of server: ServerID, at beat: Beat) -> Cell {
     let values = beat.values[server] ?? ServerValues()
-    var cell = Cell(leads: values.leads, isFaded: values.isCutOff || values.role == .down)
+    var cell = Cell(leads: values.leads, isFaded: values.role == .down, isCutOff: values.isCutOff)
     cell.tags = tags(values, of: server, at: beat)
     let term = values.term.map { Box(text: "term \($0)") }
     switch subject {
@@ -132,6 +137,9 @@ struct StoryboardCells {
 
   private func entry(at index: LogIndex, _ values: ServerValues) -> Box? {
     guard index <= values.log.lastKnownIndex else { return nil }
+    if case let last = values.snapshotEnd, index <= last, !beats.argument.indices.contains(index) {
+      return Box(kind: .compacted(values.log[last].term.value), isCommitted: true)
+    }
     let entry = values.log[index]
     let command = entry.payload.value.map { ClippedText.middle(sentences.phrase($0), limit: 6) }
     let text = subject == .commands ? command : entry.term.value.map { "\($0)" }

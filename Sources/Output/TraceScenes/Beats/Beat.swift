@@ -41,6 +41,11 @@ package struct Beat: Sendable {
   package var skipped: String?
   /// About eight words.
   package var caption: String
+  /// The caption without its subject, if it is one deed of `server` in a correct run.
+  package var deed: String?
+  /// The parts of a caption that tells several deeds, and their servers.
+  package var clauses: [String] = []
+  package var subjects: [ServerID] = []
   /// A model's action, or what the step is in the argument.
   package var detail: String?
   package var arrow: Arrow?
@@ -59,6 +64,8 @@ package struct Beat: Sendable {
   package var tallies: [Tally] = []
   /// The entries that servers drop in it.
   package var losses: [ServerID: ChapterFact.Entries] = [:]
+  /// The servers that stop and start again within it.
+  package var restarted: [ServerID] = []
   /// The first of its lines, if it spans several.
   package var beginning: SourcePosition?
   /// What a user of the cluster would suffer from, if `detail` only names the property.

@@ -28,6 +28,22 @@ struct BeatCaptions {
     }
   }
 
+  /// The loss of entries, the candidacy or the vote between two states; nil if there is none.
+  func deed(from before: ServerValues, to after: ServerValues, of server: ServerID) -> String? {
+    let name = sentences.name(server)
+    if let loss = after.loss(since: before), isAboutLogs {
+      let verb = after.log.lastKnownIndex >= loss.indices.lowerBound ? "replaces" : "drops"
+      return "\(name) \(verb) \(ChapterWords.entries(loss.indices))"
+        + (loss.term.map { " of term \($0)" } ?? "")
+    }
+    guard let term = after.term, term >= before.term ?? term, !after.leads,
+      let vote = after.vote.value ?? nil,
+      term != before.term || after.vote != before.vote
+    else { return nil }
+    return vote == server
+      ? "\(name) campaigns in term \(term)" : "\(name) votes for \(sentences.name(vote)) in term \(term)"
+  }
+
   /// What a restart has kept of the state that the argument is about, to follow "restarts".
   func recovery(_ state: Recovered) -> String {
     if state.term == .known(.zero), state.lastLog.index.value ?? .zero == .zero { return " with empty state" }

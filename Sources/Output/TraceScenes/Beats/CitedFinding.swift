@@ -16,6 +16,8 @@ struct CitedFinding: Sendable {
 
   let story: Story
   private(set) var argument: StoryArgument
+  /// What the violated property states; nil for a step that no rule explains.
+  private(set) var clash: Clash?
   /// In the report's order.
   let lines: [Line]
 
@@ -31,12 +33,16 @@ struct CitedFinding: Sendable {
       self.init(story, StoryArgument(refutation, words.sentences), words)
     } else if let property = violation?.subject.violation {
       self.init(story, StoryArgument(property, words.sentences), words)
+      clash = property.clash
       if let traced = violation?.traced, violation?.isTracedBack == true {
         if traced.clash != nil {
           argument = StoryArgument(traced.refutation, words.sentences)
           argument.isTraced = true
         }
         argument.take(traced, words.sentences)
+        if !argument.isTraced, let reason = argument.reason {
+          argument.replaceComparison(by: reason, rule: report.story?.rule)
+        }
       } else if let cause = report.story?.cause {
         argument.reason = cause.text.firstSentence
       }
@@ -81,5 +87,16 @@ extension Story.Blame {
     case .deviation: "Deviation:"
     case .nobody: "Violation:"
     }
+  }
+}
+
+extension StoryArgument {
+  /// The comparison of a violation may be about a server that broke no rule, so the wrong step's reason takes its place.
+  fileprivate mutating func replaceComparison(by reason: String, rule: String?) {
+    details = sides.prefix(1).filter { $0.value?.index != nil }
+    sides = []
+    conclusion = reason.withoutFullStop + "."
+    self.rule = rule
+    property = nil
   }
 }

@@ -11,6 +11,9 @@ struct EventBeats {
     var isCause: Bool { lines.contains(where: \.isCause) }
   }
 
+  /// Up to this many servers are all drawn.
+  private static let serverMaximum = 16
+
   let ordered: OrderedEvents
   private(set) var beats = Scene()
   private let captions: BeatCaptions
@@ -27,10 +30,11 @@ struct EventBeats {
     guard let last = drafts.indices.last else { return nil }
     let end = drafts.lastIndex { $0.lines.contains { $0.position == finding.story.end } } ?? last
     let wrong = drafts.lastIndex(where: \.isCause) ?? end
-    markParts(wrong: wrong, finding.story.blame)
+    markParts(wrong: wrong, finding)
     beats.argument.addRivalEntries(
       in: ordered.values(at: drafts[end].beat.place), of: drafts[end].beat.server)
     finish()
+    beats.argument.trigger = argument.trigger ?? staleVotes(before: drafts[wrong].beat)
     if argument.distrustsMessage { distrust(from: drafts[wrong].beat.place) }
     beats.establish(at: drafts[end].beat.place)
   }
@@ -116,13 +120,23 @@ struct EventBeats {
     // The replay's term after an arrival is the one that the server should have.
     if case .inTerm? = statement, let message = event.arrivingMessage { statement = .received(message) }
     let caption = statement.map { captions.caption($0, of: event, before: ordered.changes[place].before) }
-    var beat = beat(at: place, caption ?? line.sentence)
+    var beat = beat(at: place, deed(showing: statement, of: event) ?? caption ?? line.sentence)
     beat.rank = line.step.rank
     beat.statement = statement
     if !line.isCause, statement?.isAboutMessage == false, event.departingMessage?.body.isResponse == false {
       beat.arrow = nil
     }
     return Draft(beat: beat, lines: [line])
+  }
+
+  /// What a server does at a line of which the story cites only a value; nil if the line changes nothing notable.
+  private func deed(showing statement: Statement?, of event: TraceEvent) -> String? {
+    switch statement {
+    case .logEnd?, .inTerm?: break
+    default: return nil
+    }
+    guard let change = ordered.change(of: event.server, at: event.position) else { return nil }
+    return captions.deed(from: change.before, to: change.after, of: event.server)
   }
 
   /// One beat for two that follow each other and are one step: a request and its effect, an election, or several restarts.
@@ -175,18 +189,37 @@ struct EventBeats {
       ? joined(as: second) : nil
   }
 
-  private mutating func markParts(wrong: Int, _ blame: Story.Blame) {
-    beats.blame = blame
+  private mutating func markParts(wrong: Int, _ finding: CitedFinding) {
+    beats.blame = finding.story.blame
     drafts[wrong].beat.part = .wrongStep
-    drafts[wrong].beat.detail = blame.noun
+    drafts[wrong].beat.detail = finding.story.blame.noun
     for i in drafts.indices[wrong...].dropFirst() {
       guard let damage = drafts[i].lines.last(where: { $0.step.part == .damage }) else { continue }
       drafts[i].beat.part = .damage
       drafts[i].beat.detail = damage.step.harm.flatMap(captions.harm)
     }
     let gravest = drafts.map(\.beat).filter { $0.part == .damage }.min { $0.rank < $1.rank }
-    let titleStatesDamage = beats.argument.property != nil || beats.argument.isTraced
-    if !titleStatesDamage { beats.damage = gravest?.detail.map { "Later, \($0)." } }
+    let headingStatesDamage = finding.clash.flatMap(captions.harm) != nil || beats.argument.isTraced
+    if !headingStatesDamage { beats.damage = gravest?.detail.map { "Later, \($0)." } }
+  }
+
+  /// A sentence on the repeated votes, or those of an earlier term, that a wrongly elected server has received as a candidate.
+  private func staleVotes(before beat: Beat) -> String? {
+    guard beats.argument.supporters != nil, let term = beat.statement?.ledTerm else { return nil }
+    let votes = ordered.events[...beat.place].compactMap { selected -> Message? in
+      let isCandidate = selected.event.server == beat.server && selected.before.term.value == term
+      guard isCandidate, selected.event.kind.grantsVote, case .messageReceived(let vote) = selected.event.kind
+      else { return nil }
+      return vote
+    }
+    guard let earlier = votes.compactMap(\.term.value).filter({ $0 < term }).max() else {
+      let repeated = votes.map(\.source).uniqued.filter { voter in votes.count { $0.source == voter } > 1 }
+      return repeated.isEmpty
+        ? nil : "It had received the vote of \(sentences.names(repeated)) more than once."
+    }
+    let voters = votes.filter { $0.term == .known(earlier) }.map(\.source).uniqued
+    return
+      "It had received \(voters.count == 1 ? "a vote" : "votes") of term \(earlier), from \(sentences.names(voters))."
   }
 
   private mutating func finish() {
@@ -202,6 +235,17 @@ struct EventBeats {
       return beat
     }
     beats = beats.limited(to: Beat.rowMaximum)
+    leaveOutBystanders()
+  }
+
+  /// Of very many servers, keeps those that the story is about, and a few others.
+  private mutating func leaveOutBystanders() {
+    guard beats.servers.count > Self.serverMaximum else { return }
+    let acting = beats.all.flatMap { $0.companions.map(\.server) + [$0.server] + ($0.arrow?.to).asList }
+    let involved = (acting + beats.argument.sides.compactMap(\.server)).uniqued
+    let kept = Set((involved + beats.servers).uniqued.prefix(max(involved.count, RunScene.serverMaximum)))
+    beats.hiddenServerCount = beats.servers.count { !kept.contains($0) }
+    beats.servers = beats.servers.filter(kept.contains)
   }
 
   private func values(of draft: Draft) -> [ServerID: ServerValues] {

@@ -35,3 +35,14 @@ package struct Tally: Sendable {
   /// The term of the election; nil for the copies of an entry.
   package let term: Term?
 }
+
+extension [Fan] {
+  /// Adds a fan, or joins it with one that has the same sender and label.
+  mutating func add(_ fan: Fan) {
+    guard let place = firstIndex(where: { $0.sender == fan.sender && $0.label == fan.label }) else {
+      return append(fan)
+    }
+    let known = self[place].ends.map(\.receiver)
+    self[place].ends += fan.ends.filter { !known.contains($0.receiver) }
+  }
+}

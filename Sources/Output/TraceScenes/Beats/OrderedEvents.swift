@@ -15,7 +15,8 @@ struct OrderedEvents {
   let rivals: [Int: Int]
   /// For each event, the places of its exchange (see `Exchanges`).
   private let exchanges: [[Int]]
-  private let partitions: [ServerID: [TestNotes.Partition]]
+  let links: LinkHistory
+  let symbols: TraceSymbols
   private let isOneFile: Bool
   private let areInterleaved: Bool
 
@@ -29,6 +30,7 @@ struct OrderedEvents {
       var (before, after) = (
         ServerValues(selected.before, selected.logBefore), ServerValues(selected.after, selected.logAfter)
       )
+      after.keptSnapshot = selected.snapshotEnd
       before.stated = stated[server]
       after.stated = selected.standing(after: stated[server])
       stated[server] = selected.knownUntil == nil ? after.stated : nil
@@ -54,10 +56,9 @@ struct OrderedEvents {
     let voters = changes.compactMap(\.after.members).uniqued.flatMap { sentences.symbols[$0].voters }
     let servers = (events.map(\.event.server) + peers + voters.map(sentences.symbols.canonical)).uniqued
       .filter { !sentences.symbols.areClients($0) }
-    let notes = sentences.symbols.run.testNotes
-    partitions = Dictionary(
-      uniqueKeysWithValues: servers.map { ($0, notes.partitions(of: $0, among: servers)) })
+    links = LinkHistory(of: events, servers: servers, sentences.symbols)
     self.servers = servers.sorted { NaturalOrder.isBefore(sentences.name($0), sentences.name($1)) }
+    symbols = sentences.symbols
     areInterleaved = DisplayOrder.areInterleaved(pool)
     (self.events, self.exchanges, isOneFile) = (events, exchanges, events.areFromOneFile)
   }
@@ -76,24 +77,36 @@ struct OrderedEvents {
     events.indices.filter { events[$0].event.position == position && events[$0].event.server == server }
   }
 
-  /// The servers that the tester has cut off from a majority at an event.
-  func cutOff(at place: Int) -> [ServerID] {
-    servers.filter { partitions[$0]?.contains { $0.contains(events[place].event.position) } == true }
+  /// What a server's line changes; one line can hold several events.
+  func change(of server: ServerID, at position: SourcePosition) -> (
+    before: ServerValues, after: ServerValues
+  )? {
+    let own = places(of: server, at: position)
+    guard let first = own.first, let last = own.last else { return nil }
+    return (changes[first].before, changes[last].after)
+  }
+
+  /// The entries that a server drops at a line.
+  func loss(of server: ServerID, at position: SourcePosition) -> ChapterFact.Entries? {
+    change(of: server, at: position).flatMap { $0.after.loss(since: $0.before) }
   }
 
   func exchange(of place: Int) -> [Int] { exchanges[place] }
+
+  /// The place of each server's last event that meets a condition.
+  func latestPlaces(where isReached: (Int) -> Bool) -> [ServerID: Int] {
+    var latest: [ServerID: Int] = [:]
+    for place in events.indices where isReached(place) { latest[events[place].event.server] = place }
+    return latest
+  }
 
   /// Each server's values after the event at a place; none for a server whose events until then were not kept.
   func values(at place: Int) -> [ServerID: ServerValues] {
     var values: [ServerID: ServerValues] = [:]
     let now = events[place]
-    for server in servers {
-      // The order of display may let a server run ahead of the lines of its file.
-      let latest =
-        areInterleaved
-        ? events.lastIndex { $0.event.server == server && $0.ordinal <= now.ordinal }
-        : events[...place].lastIndex { $0.event.server == server }
-      guard let own = latest else { continue }
+    // The order of display may let a server run ahead of the lines of its file.
+    let latest = latestPlaces { areInterleaved ? events[$0].ordinal <= now.ordinal : $0 <= place }
+    for (server, own) in latest where !symbols.areClients(server) {
       let isOutdated = own != place && isOneFile && events[own].hasUnseenSteps(before: now)
       var known = isOutdated ? ServerValues() : changes[own].after
       if own != place, !isOneFile, events[own].hasUnseenSteps(before: now) {
@@ -107,7 +120,7 @@ struct OrderedEvents {
         }
         known.term = known.term ?? now.event.departingMessage?.term.value
       }
-      known.isCutOff = partitions[server]?.contains { $0.contains(now.event.position) } == true
+      known.isCutOff = links[place].cutOff.contains(server)
       values[server] = known
     }
     return values

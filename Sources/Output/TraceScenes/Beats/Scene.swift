@@ -12,9 +12,13 @@ package struct Scene: Sendable {
   package var opening: Beat?
   package var closing: Beat?
   /// What happens between the points, by the index of the point that follows.
-  package var interludes: [Int: Beat] = [:]
+  package var interludes: [Int: [Beat]] = [:]
+  /// Nil unless a part of a correct run is only counted.
+  package var overview: RoleOverview?
   /// In natural order.
   package var servers: [ServerID] = []
+  /// The servers that are not among `servers`.
+  package var hiddenServerCount = 0
   package var argument = StoryArgument()
   /// What the wrong step led to, as a sentence.
   package var damage: String?
@@ -27,6 +31,8 @@ package struct Scene: Sendable {
   package var areStates = false
   /// Whether the beats are all states of a stretch, whose captions include their lines.
   package var isWhole = false
+  /// Whether the wrong step depends on a message that other steps have overtaken, which only a space-time diagram shows.
+  package var dependsOnOrder = false
 
   package init(all: [Beat] = [], servers: [ServerID] = [], isWhole: Bool = false) {
     self.all = all
@@ -36,8 +42,8 @@ package struct Scene: Sendable {
 
   /// The opening, the points with the interludes between them, and the closing.
   package var rows: [Beat] {
-    let middle = all.indices.flatMap { interludes[$0].asList + [all[$0]] }
-    return opening.asList + middle + interludes[all.count].asList + closing.asList
+    let middle = all.indices.flatMap { interludes[$0, default: []] + [all[$0]] }
+    return opening.asList + middle + interludes[all.count, default: []] + closing.asList
   }
 
   /// Whether it tells a whole run in which no step is blamed.

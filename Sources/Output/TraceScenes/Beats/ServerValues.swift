@@ -41,6 +41,8 @@ package struct ServerValues: Equatable, Sendable {
   package var stated: Standing?
   package var vote: Observed<ServerID?> = .unknown
   package var log = ShownLog()
+  /// The end of a snapshot that was shown before the server restarted.
+  var keptSnapshot: LogIndex?
   /// The commit index is at least this.
   package var commit: LogIndex?
   package var applied: LogEntry?
@@ -49,6 +51,8 @@ package struct ServerValues: Equatable, Sendable {
   package var counted: [ServerID]?
   /// Whether a tester has cut the server off from a majority.
   package var isCutOff = false
+  /// Whether the leader's configuration is known, and lacks the server.
+  package var isOutsider = false
   /// Whether the beat is the start of its process.
   package var hasJustStarted = false
   /// Replaces the role and the term, as when the diagnosis finds a fault.

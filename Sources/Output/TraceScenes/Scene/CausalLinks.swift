@@ -33,6 +33,7 @@ package struct CausalLinks {
   /// If the leader does not log the votes that it receives, they are those that were granted in time.
   private static func votes(_ events: [SelectedEvent]) -> [[Int]] {
     var votes: [ServerTerm: [Int]] = [:]
+    var voters: [ServerTerm: Set<ServerID>] = [:]
     var received: [ServerTerm: Set<ServerID>] = [:]
     var wins: [ServerTerm: Int] = [:]
     var counted: [Int: Set<ServerID>] = [:]
@@ -43,7 +44,7 @@ package struct CausalLinks {
       case .voteDecided(let vote) where vote.isGranted && !vote.isPreVote && vote.candidate != server:
         let election = ServerTerm(server: vote.candidate, term: term)
         // A voter's first vote is enough, and keeps the list short if a trace repeats votes.
-        if votes[election]?.contains(where: { events[$0].event.server == server }) != true {
+        if voters[election, default: []].insert(server).inserted {
           votes[election, default: []].append(i)
         }
       case .messageReceived(let message) where message.source != server && selected.event.kind.grantsVote:

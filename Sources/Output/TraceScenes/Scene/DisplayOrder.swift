@@ -67,6 +67,9 @@ private struct Merge {
   /// For each queue, the offset of its first event that is not placed yet.
   private var heads: [Int]
   private var isDone: [Bool]
+  /// Whether only the order of the events breaks ties.
+  private let followsLines: Bool
+  private var firstOpen = 0
 
   init(_ events: [SelectedEvent], links: CausalLinks, byTime: Bool) {
     self.byTime = byTime
@@ -74,6 +77,8 @@ private struct Merge {
     self.links = links
     let isOneFile = events.areFromOneFile && !(byTime && Self.areConcatenatedLogs(events))
     self.isOneFile = isOneFile
+    let areInOrder = zip(events, events.dropFirst()).allSatisfy { $0.ordinal < $1.ordinal }
+    followsLines = isOneFile && areInOrder && !events.contains { $0.event.clock.isKnown }
     let times = StrayTimes.repaired(
       events.map(\.event.time.value), of: events.map(\.event.server))
     precedences = zip(events, times).map {
@@ -99,13 +104,20 @@ private struct Merge {
 
   mutating func run() -> [Int] {
     var result: [Int] = []
-    while let queue = nextQueue() {
+    while let queue = queueOfFirstOpenLine() ?? nextQueue() {
       let place = queues[queue][heads[queue]]
       heads[queue] += 1
       isDone[place] = true
       result.append(place)
     }
     return result
+  }
+
+  /// In one file without vector clocks, the queue of the first line that is not placed yet, unless that must wait.
+  private mutating func queueOfFirstOpenLine() -> Int? {
+    while firstOpen < events.count, isDone[firstOpen] { firstOpen += 1 }
+    guard followsLines, firstOpen < events.count, isReady(firstOpen, among: []) else { return nil }
+    return queueOfServer[events[firstOpen].event.server]
   }
 
   /// The queue with the best ready head; if none is ready, the trace contradicts itself and the best head of all is used.

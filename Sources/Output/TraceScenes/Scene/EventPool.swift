@@ -16,6 +16,12 @@ struct EventPool {
   private static let aftermathSize = 1_000
 
   private let citedLines: Set<SourcePosition>
+  /// The lines at which the state of every server of their file is kept.
+  private var sampledLines: Set<SourcePosition>
+  private var samples: [SelectedEvent] = []
+  /// For each file, the ordinal of its latest sampled line, and that of its latest turn.
+  private var latestSamples: [FileID: Int] = [:]
+  private var latestTurns: [FileID: Int] = [:]
   var tracker: StateTracker
   private var terms: Set<Term> = []
   private var indices: [LogIndex] = []
@@ -50,13 +56,23 @@ struct EventPool {
 
   init(citing lines: Set<SourcePosition>, tracker: StateTracker, capacity: Int) {
     citedLines = lines
+    sampledLines = lines
     self.tracker = tracker
     ends = EndsBuffer(capacity: max(capacity, Self.endSize))
+  }
+
+  /// A pool for a correct run, which keeps the states of its outline and the messages around its turning points.
+  init(outline: Outline, tracker: StateTracker) {
+    let points = outline.stretches.filter { $0.kind == .point }
+    let told = points.flatMap { $0.facts.prefix(2).map(\.line) + $0.moment.sharedLine.asList }
+    self.init(citing: Set(told), tracker: tracker, capacity: 0)
+    sampledLines = Set(outline.stretches.flatMap(\.moment.lines))
   }
 
   /// The number of events in memory.
   var held: Int {
     ends.held + related.held + elections.held + turns.held + bystanders.held + windows.count + recent.count
+      + samples.count
   }
 
   /// Returns the event with its server's state before and after it, without adding it to the pool.
@@ -79,10 +95,18 @@ struct EventPool {
       last.sequel = .restart
       turns.append(last)
     }
-    if !selected.isSetting || latest[server] == nil { latest[server] = selected }
+    if !selected.isSetting || latest[server] == nil {
+      if let previous = latest[server] { keepIfSampled(previous, until: selected.ordinal - 1) }
+      latest[server] = selected
+    }
     if selected.isTurn { turns.append(selected) }
+    if sampledLines.contains(selected.event.position) {
+      latestSamples[selected.event.position.file] = selected.ordinal
+    }
     let isOrigin = indices.contains { selected.logBefore[$0].term != selected.logAfter[$0].term }
-    if selected.isTurn || isOrigin || (selected.isAdmitted && !wasAdmitted) { addBystanders(of: selected) }
+    if selected.isTurn || isOrigin || (selected.isAdmitted && !wasAdmitted) {
+      latestTurns[selected.event.position.file] = selected.ordinal
+    }
     if selected.isAdmitted, !wasAdmitted, admittedFiles.insert(selected.event.position.file).inserted {
       // A message that arrives in the admitted part must not be paired with a later, equal one.
       windows += recent.suffix(Self.windowSize)
@@ -109,7 +133,7 @@ struct EventPool {
     where selected.sequel != .more || byOrdinal[selected.ordinal] == nil {
       byOrdinal[selected.ordinal] = selected
     }
-    for bystander in bystanders.all {
+    for bystander in bystanders.all + samples {
       byOrdinal[bystander.ordinal, default: bystander].knownUntil = bystander.knownUntil
     }
     return Self.markingGaps(byOrdinal.keys.sorted().compactMap { byOrdinal[$0] })
@@ -128,14 +152,15 @@ struct EventPool {
     return events
   }
 
-  /// Keeps the state of the other servers of the same file, without offering their events for drawing.
-  private mutating func addBystanders(of selected: SelectedEvent) {
-    for case var other? in latest
-    where other.ordinal != selected.ordinal && other.event.position.file == selected.event.position.file {
-      other.isAdmitted = false
-      other.knownUntil = selected.ordinal
-      bystanders.append(other)
-    }
+  /// Keeps a server's state that has lasted through a sampled line or a turn of its file, without offering its event for drawing.
+  private mutating func keepIfSampled(_ previous: SelectedEvent, until ordinal: Int) {
+    let file = previous.event.position.file
+    let isSampled = latestSamples[file] ?? 0 >= previous.ordinal
+    guard isSampled || latestTurns[file] ?? 0 > previous.ordinal else { return }
+    var kept = previous
+    kept.isAdmitted = false
+    kept.knownUntil = ordinal
+    if isSampled { samples.append(kept) } else { bystanders.append(kept) }
   }
 
   private func isRelated(_ selected: SelectedEvent) -> Bool {

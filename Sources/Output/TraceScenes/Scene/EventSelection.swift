@@ -27,8 +27,8 @@ public struct EventSelection: Sendable {
   var places: [Int] = []
   /// Nil if the run has no story.
   package var beats: Scene?
-  /// Nil unless the diagram shows chapters in place of events.
-  package var chapters: Chapters?
+  /// Whether the events are all that the story depends on, so that a sequence diagram draws each of them.
+  package var drawsEachStep = false
   /// Whether the trace has no messages, so that each arrow is inferred.
   package var infersRequests = false
   /// Whether the story has chosen the events, and not the user.
@@ -64,9 +64,21 @@ extension EventSelection {
 
   /// What a diagram shows and omits, on one line and without a full stop.
   package var summary: String {
-    guard let chapters else { return omission.sentence }
-    return
-      "showing \(Numerals.count(omission.total, omission.unit)) in \(Numerals.count(chapters.all.count, "chapter"))"
+    guard let scene = correctRun, !drawsEachStep else { return omission.sentence }
+    let points = Numerals.count(scene.all.count, "turning point")
+    return "showing \(points) of \(Numerals.count(omission.total, omission.unit))"
+  }
+
+  /// The scene, if no step is blamed in it.
+  package var correctRun: Scene? { beats?.isCorrectRun == true ? beats : nil }
+
+  /// The scene, if its rows tell the run better than single events do.
+  package var sceneOfRows: Scene? {
+    guard isStory, !drawsEachStep, let beats else { return nil }
+    let isOfLines = marks?.finding != nil && behavior == nil && !hasServerLogs && !hasPrintedMessages
+    let isDrawable = [.terms, .votes, .logs].contains(beats.argument.subject) && !beats.dependsOnOrder
+    return beats.isCorrectRun || isOfLines && isDrawable && beats.servers.count <= RunScene.serverMaximum
+      ? beats : nil
   }
 
   /// Whether the run has a finding or chapters.
@@ -152,7 +164,7 @@ extension EventSelection {
     if missing.count > 3 {
       remarks.append("\(Numerals.count(missing.count - 3, "more marked line")) not drawn.")
     }
-    let group = (events.first?.event.group ?? chapters?.group).flatMap {
+    let group = (events.first?.event.group ?? marks?.chapters?.group).flatMap {
       omission.ofOtherGroups > 0 ? "Group \(sentences.name($0))." : nil
     }
     if hasUnseenArrivals { remarks.append("An arrow is a printed message, which may not have arrived.") }
@@ -163,6 +175,9 @@ extension EventSelection {
         : isStory ? nil : omission.note,
     ]
     .compactMap { $0 }.joined(separator: " ")
+    if let count = beats?.hiddenServerCount, count > 0, isStory {
+      remarks.append("\(Numerals.count(count, "more server is", "more servers are")) not drawn.")
+    }
     return remarks + sentences.shortenedNames.asList + (extent.isEmpty ? [] : [extent])
   }
 }

@@ -55,10 +55,14 @@ package struct PictureHeading: Sendable {
       ? title.asSentenceStart : title.prefix(1).uppercased() + title.dropFirst()
   }
 
-  /// The heading of a correct run: its faults and its final state; the verdict is a remark.
-  init(_ chapters: Chapters, _ report: Headline, _ verdict: Verdict, _ words: StatisticsSentences) {
+  /// The heading of a correct run: its faults and their effect; the verdict is a remark.
+  init(
+    _ chapters: Chapters, _ report: Headline, _ check: CheckReport, _ verdict: Verdict,
+    _ words: StatisticsSentences
+  ) {
+    let keepsCommits = check.properties.contains { $0.kind == .leaderCompleteness && $0.status == .held }
     let told = ChapterWords(chapters, words.sentences)
-    self.init(title: told.title, sentence: told.ending)
+    self.init(title: told.title, sentence: verdict == .conforms && keepsCommits ? told.assurance : nil)
     let outcome = verdict == .inconclusive ? "Inconclusive: \(report.clause)." : report.clause.asSentence
     let warning = report.story?.warning?.sentence(words)
     let state = report.cluster?.needsMore == true ? report.title : nil

@@ -17,6 +17,8 @@ package struct SelectedEvent: Sendable {
   package let after: ShownState
   var logBefore = ShownLog()
   package var logAfter = ShownLog()
+  /// The end of the snapshot; a restart keeps it if the printed log still begins there.
+  var snapshotEnd: LogIndex?
   /// The commit index that a leader has announced, before and after the event, if no line of its own shows more.
   var announcedBefore: LogIndex?
   var announced: LogIndex?
@@ -102,6 +104,8 @@ extension SelectedEvent {
       earlierTurns = previous.earlierTurns + (previous.isTurn ? 1 : 0)
     }
     logAfter = log
+    let keepsSnapshot = event.observedLog.map { $0.base.index == previous?.snapshotEnd } ?? !event.isStart
+    snapshotEnd = log.snapshotIndex.value ?? (keepsSnapshot ? previous?.snapshotEnd : nil)
     (announcedBefore, announced) = (previous?.announced, event.kind == .start ? nil : previous?.announced)
     if case .messageSent(let message) = event.kind, let index = Statement.sent(message).commitIndex {
       announced = max(index, announced ?? index)

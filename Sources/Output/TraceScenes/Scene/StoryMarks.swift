@@ -246,7 +246,7 @@ package struct StoryMarks: Sendable {
     self.chapters = chapters
     focus = nil
     heading = PictureHeading(
-      chapters, report, result.verdict, StatisticsSentences(forDiagrams: result.symbols))
+      chapters, report, result.report, result.verdict, StatisticsSentences(forDiagrams: result.symbols))
     heading.remarks += guessRemark.asList
     heading = heading.titled(userTitle)
     all = []

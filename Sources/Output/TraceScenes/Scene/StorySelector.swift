@@ -38,8 +38,8 @@ package struct StorySelector {
   private var ordinal = 0
   private var hasPrintedMessages = false
   private var hasMessages = false
-  /// Whether the chapters are drawn whatever the events are, so that these are only counted.
-  private let onlyCounts: Bool
+  /// Nil unless a correct run is told.
+  @Indirect private var outline: Outline?
   @Indirect private var supports: StepSupports?
 
   /// - Parameters:
@@ -72,22 +72,17 @@ package struct StorySelector {
     // A guess misses too many lines to call a server silent.
     let isGuessedTest = result.report.guess != nil && symbols.run.kind == .test
     conditions = isGuessedTest ? ConditionPlacement() : ConditionPlacement(result, group: group)
-    onlyCounts =
-      marks.chapters.map { picture == .stateGraph || !Self.mayDrawEachStep(of: $0, result) } ?? false
+    let outline = marks.chapters.map { Outline($0, result.symbols.run.testNotes) }
+    self.outline = outline
     let mayInfer = picture == .sequenceDiagram && marks.finding != nil && !result.symbols.hasServerLogs
     supports = mayInfer ? group.flatMap { StepSupports(of: $0, in: result.report, result.symbols) } : nil
     var capacity = 0
     if case .upTo(let maximum) = extent { capacity = maximum }
     let endsWithMarks = extent == .story && marks.finding != nil && result.files.count == 1 && !isFromLogs
-    pool = EventPool(
-      marks: marks, tracker: StateTracker(result), capacity: capacity, endsWithMarks: endsWithMarks)
-  }
-
-  /// Whether a correct run has messages, and is so short that all of them may fit.
-  private static func mayDrawEachStep(of chapters: Chapters, _ result: CheckResult) -> Bool {
-    let recording = chapters.recording
-    return (recording.showsVoteRequests || recording.showsReplication) && !recording.endsWithCleanUp
-      && result.report.events < SequenceScript.pastMaximum
+    let tracker = StateTracker(result)
+    pool =
+      outline.map { EventPool(outline: $0, tracker: tracker) }
+      ?? EventPool(marks: marks, tracker: tracker, capacity: capacity, endsWithMarks: endsWithMarks)
   }
 
   /// The number of events in memory.
@@ -102,7 +97,6 @@ package struct StorySelector {
       tally.ofOtherGroups += 1
       return
     }
-    guard !onlyCounts else { return tally.count(event, isAdmitted: true) }
     if event.kind.message != nil { hasMessages = true }
     if picture == .sequenceDiagram, event.kind.message != nil, symbols.run.printsSomeMessages(dialect) {
       hasPrintedMessages = true
@@ -117,7 +111,7 @@ package struct StorySelector {
   package func finish() -> EventSelection {
     if let behavior { return selection(of: behavior) }
     let pooled = PooledEvents(pool.events, marks: marks)
-    if let chapters = marks.chapters { return selectionOfEachStep(pooled) ?? selection(of: chapters) }
+    if let chapters = marks.chapters, let outline { return selection(of: chapters, outline, pooled) }
     let argued = marks.finding.flatMap {
       $0.group == group ? EventBeats($0, in: pooled.markedPool, Sentences(forDiagrams: symbols)) : nil
     }
@@ -129,23 +123,21 @@ package struct StorySelector {
     return selection(pooled, pooled.places(upTo: maximum, story: Set(story.map(\.ordinal))), argued)
   }
 
-  private func selection(of chapters: Chapters) -> EventSelection {
-    var selection = EventSelection(events: [], omission: tally.omission(keeping: []), context: context)
-    selection.marks = marks
-    selection.chapters = chapters
-    selection.isStory = true
-    return selection
-  }
-
-  /// A correct run with all its messages; nil if they do not fit.
-  private func selectionOfEachStep(_ pooled: PooledEvents) -> EventSelection? {
-    guard !onlyCounts, !hasPrintedMessages else { return nil }
+  private func selection(of chapters: Chapters, _ outline: Outline, _ pooled: PooledEvents) -> EventSelection
+  {
     let sentences = Sentences(forDiagrams: symbols)
     let ordered = OrderedEvents(pooled.markedPool, appliedAt: [], sentences)
+    let mayDrawEachStep =
+      picture == .sequenceDiagram && outline.isUneventful && hasMessages && !hasPrintedMessages
+      && !chapters.recording.endsWithCleanUp
     let script = SequenceScript(Scene(servers: ordered.servers), in: ordered, sentences)
-    guard let whole = script.withCausalPast() else { return nil }
-    var selection = selection(pooled, drawing: whole)
-    selection.beats = whole.beats
+    let whole = mayDrawEachStep ? script.withCausalPast() : nil
+    var selection =
+      whole.map { self.selection(pooled, drawing: $0) }
+      ?? EventSelection(events: [], omission: tally.omission(keeping: []), context: context)
+    selection.marks = marks
+    selection.beats = RunScene(chapters, outline, in: ordered, sentences).scene
+    selection.drawsEachStep = whole != nil
     selection.isStory = true
     selection.conditions = ConditionPlacement()
     return selection
@@ -211,9 +203,12 @@ package struct StorySelector {
       script.addInferredRequests(supports, within: rowMaximum)
       whole?.addInferredRequests(supports, within: rowMaximum)
     }
+    let story = script
     if let whole, whole.inferred.count >= script.inferred.count { script = whole }
     var selection = selection(pooled, drawing: script)
-    selection.beats = script.beats
+    selection.drawsEachStep = hasMessages && whole != nil
+    let isOfCluster = symbols.hasServerLogs || marks.finding == nil
+    selection.beats = isOfCluster ? story.beats : story.scene(SequenceWords(selection, symbols: symbols))
     selection.isStory = true
     // What a diagnosis guesses about silent servers would only distract from such a story.
     if selection.isStoryOfLines { selection.conditions = ConditionPlacement() }

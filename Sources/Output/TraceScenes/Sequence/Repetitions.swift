@@ -14,7 +14,7 @@ package struct Repetitions {
     let kind: EventKind
     let term: Term?
     let lines: [String]?
-    let cutOff: [ServerID]
+    let cut: LinkCut
     /// Set for an event that must be drawn by itself.
     let place: Int?
   }
@@ -47,7 +47,7 @@ package struct Repetitions {
           || selected.event.kind.countedAs == .lifecycle
         return Look(
           server: selected.event.server, kind: selected.event.kind, term: selected.after.term.lowerBound,
-          lines: notes[place]?.lines, cutOff: ordered.cutOff(at: place), place: isUnique ? place : nil)
+          lines: notes[place]?.lines, cut: ordered.links[place].cut, place: isUnique ? place : nil)
       }
       numbers.append(known[looks] ?? known.count)
       known[looks] = numbers.last

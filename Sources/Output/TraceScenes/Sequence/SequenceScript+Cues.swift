@@ -27,6 +27,9 @@ extension SequenceScript {
         own.isSilent && beat.part == .origin
         ? wholeCues?[beat.place].flatMap { $0.lines == nil ? nil : $0 } ?? own : own
     }
+    for place in faults where cues[place] == nil {
+      cues[place] = Cue(lines: [ordered.events[place].event.kind.lifecycleVerb])
+    }
     // A server that is seen to stop must not act again without a restart.
     for beat in beats.all where beat.statement == .stopped {
       guard let restart = ordered.exchange(of: beat.place).last, cues[restart] == nil,
@@ -132,9 +135,13 @@ extension SequenceScript {
   }
 
   /// Names the voters unless they are all the lanes.
+  ///
+  /// A server's log may not show that its configuration has changed, so it is named only if the story is about it.
   func leadership(in term: Term, at place: Int) -> [String] {
+    let mayBeOutdated = sentences.symbols.hasServerLogs && beats.argument.subject != .members
+    guard !mayBeOutdated else { return ["leader in term \(term)"] }
     let members = ordered.changes[place].after.members.flatMap { id in
-      Set(sentences.symbols[id].voters.map(sentences.symbols.canonical)) == Set(beats.servers) ? nil : id
+      Set(sentences.symbols[id].voters.map(sentences.symbols.canonical)) == Set(ordered.servers) ? nil : id
     }
     return ["leader in term \(term)"] + members.map { "of \(sentences.set($0))" }.asList
   }

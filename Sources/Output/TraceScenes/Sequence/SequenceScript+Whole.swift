@@ -50,7 +50,7 @@ extension SequenceScript {
       let newTerm = ledTerm.flatMap {
         leaders.insert(ServerTerm(server: selected.event.server, term: $0)).inserted ? $0 : nil
       }
-      let office = newTerm.map { isLog ? ["leader in term \($0)"] : leadership(in: $0, at: place) } ?? []
+      let office = newTerm.map { leadership(in: $0, at: place) } ?? []
       let showsOnlyState = isMessage || selected.event.kind == .observed && !linesWithArrows.isEmpty
       if selected.mark != nil, beats.all.isEmpty {
         notes[place] = Cue(isPlain: true)

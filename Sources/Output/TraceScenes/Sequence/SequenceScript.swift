@@ -1,5 +1,5 @@
 package import RaftTraceChecker
-package import TraceFormat
+import TraceFormat
 
 /// The rows that a sequence diagram draws for a story: its beats, and as many of the messages behind them as fit.
 ///
@@ -23,8 +23,8 @@ package struct SequenceScript {
     package var loop: Repetitions.Loop?
     /// For an arrival, the ordinal of its sending.
     var sending: Int?
-    /// The servers that the tester has cut off.
-    package var cutOff: [ServerID] = []
+    /// What the test has done to the links.
+    package var cut = LinkCut()
 
     /// The event's usual words, and nothing else.
     package static var usual: Cue { Cue() }
@@ -36,6 +36,8 @@ package struct SequenceScript {
   static let rowMaximum = 23
   /// A story with more changes of partition than this draws none.
   private static let partitionMaximum = 4
+  /// The same for stops and restarts.
+  private static let faultMaximum = 8
 
   let ordered: OrderedEvents
   let beats: Scene
@@ -46,6 +48,8 @@ package struct SequenceScript {
   private(set) var drawsBroadcasts = false
   /// The elections that no beat tells, of leaders that act in the diagram.
   private(set) var elections: Set<Int> = []
+  /// The stops and restarts between the beats, of the servers that act in them or are down at one.
+  private(set) var faults: [Int] = []
   /// The exchanges on which each decision rests, by the place of its beat.
   private(set) var backings: [Int: [Int]] = [:]
   /// The elections of which a request or a vote is drawn.
@@ -71,6 +75,7 @@ package struct SequenceScript {
     for beat in beats.all {
       backings[beat.place] = backing(of: beat).filter { ordered.message(at: $0) != nil }
     }
+    if isBrief { faults = faultsBetweenBeats }
     let drawn = places.subtracting(signs).sorted()
     for place in drawn { draw(place) }
     var notes = notes(at: drawn, isBrief: isBrief)
@@ -94,11 +99,26 @@ package struct SequenceScript {
       addElection(of: ServerTerm(server: beat.server, term: term), before: beat.place)
     }
     for beat in beats.all { backings[beat.place] = backing(of: beat) }
+    faults = faultsBetweenBeats
     let ranked = beats.all.reversed().sorted { $0.rank < $1.rank }
     let wanted = ranked.flatMap(ownMessages) + deliveries + replies + ranked.compactMap { backings[$0.place] }
     for places in wanted where !exchanged.isSuperset(of: places) {
       add(places, within: rowMaximum)
     }
+  }
+
+  /// For each pair of beats, the last stop of each server that matters, and the restart after it.
+  private var faultsBetweenBeats: [Int] {
+    guard !beats.areStates, !sentences.symbols.hasServerLogs else { return [] }
+    let actors = Set(beats.all.map(\.server))
+    let all = zip(beats.all, beats.all.dropFirst()).flatMap { earlier, later in
+      let places = lifecycle(after: earlier.place, before: later.place)
+      return Dictionary(grouping: places) { ordered.events[$0].event.server }.flatMap { server, own in
+        let isDown = [earlier, later].contains { $0.values[server]?.role == .down }
+        return actors.contains(server) || isDown ? own.suffix(2) : []
+      }
+    }
+    return all.count <= Self.faultMaximum ? all.sorted() : []
   }
 
   /// Adds the messages around each election, or around each beat if there is none, where lines may lack the fields that link them.
@@ -160,10 +180,10 @@ package struct SequenceScript {
   /// - Returns: how often the drawn partition changes.
   private func addPartitions(to cues: inout [Int: Cue]) -> Int {
     let places = cues.keys.sorted()
-    let cutOff = places.map(ordered.cutOff)
-    let changes = zip([[]] + cutOff, cutOff).count { $0 != $1 }
+    let cuts = places.map { ordered.links[$0].cut }
+    let changes = zip([LinkCut()] + cuts, cuts).count { $0 != $1 }
     guard wholeCues != nil || changes <= Self.partitionMaximum else { return 0 }
-    for (place, servers) in zip(places, cutOff) { cues[place]?.cutOff = servers }
+    for (place, cut) in zip(places, cuts) { cues[place]?.cut = cut }
     return changes
   }
 
@@ -177,7 +197,7 @@ package struct SequenceScript {
   }
 
   /// The index that the beat's server commits as leader.
-  private func commitIndex(at beat: Beat) -> LogIndex? {
+  func commitIndex(at beat: Beat) -> LogIndex? {
     let change = ordered.changes[beat.place]
     let advanced = change.after.commit == change.before.commit ? nil : change.after.commit
     let index = beat.statement == nil ? advanced : beat.statement?.commitIndex
@@ -220,7 +240,7 @@ package struct SequenceScript {
   }
 
   /// The replies that a server had when it wrongly took office or answered a read, whether they support it or not.
-  private var replies: [[Int]] {
+  var replies: [[Int]] {
     guard let wrong = beats.all.first(where: { $0.part == .wrongStep }) else { return [] }
     let own = (0..<wrong.place).filter { ordered.events[$0].event.server == wrong.server }
     let beginning: Int?

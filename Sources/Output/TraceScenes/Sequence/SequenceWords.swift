@@ -49,10 +49,7 @@ package struct SequenceWords {
   }
 
   /// What the tester's network does from here on.
-  package func partition(cuttingOff servers: [ServerID]) -> String {
-    guard !servers.isEmpty else { return "every server reaches a majority again" }
-    return "the test has cut off \(sentences.names(servers)) from the majority"
-  }
+  package func sentence(_ cut: LinkCut) -> String { cut.sentence(sentences) }
 
   /// What a server does, without its name; for a marked event, in the report's words.
   package func note(_ selected: SelectedEvent) -> String {

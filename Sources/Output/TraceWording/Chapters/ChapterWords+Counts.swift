@@ -3,24 +3,26 @@ import TraceFormat
 
 /// What there is no room to tell.
 extension ChapterWords {
-  /// The lines of a folded chapter, or the one that follows the facts of a shortened chapter.
-  func counts(of chapter: Chapter) -> [Line] {
-    let counts = chapter.rest
-    let others = Numerals.list(Self.faults(in: counts) + Self.repairs(in: counts), "and")
-    guard chapter.isFolded else { return others.isEmpty ? [] : [Line(text: "Left out above: \(others)")] }
-    let elections = counts.terms.map { terms in
-      let won = "\(Numerals.count(counts.elections, "election")), won by \(names(counts.leaders))"
-      return Line(text: "\(Self.terms(terms).withCapital): \(won)", isOpening: true)
+  /// The line of a folded chapter, or the one that follows the facts of a shortened chapter; nil if nothing is left out.
+  func joinedCounts(of chapter: Chapter) -> String? {
+    guard !chapter.isFolded else {
+      return String(joining: clauses(counting: chapter.rest), with: "; ")?.withCapital
     }
-    let commits = counts.committed.map { Line(text: Self.commit(of: $0)) }
-    let hasSetback = counts.faults + counts.losses > 0
-    return elections.asList + commits.asList
-      + (others.isEmpty ? [] : [Line(text: others, isSetback: hasSetback)])
+    return Self.disturbances(in: chapter.rest).map { "Left out above: \($0)" }
   }
 
-  /// The same counts as one line; nil if there are none.
-  package func joinedCounts(of chapter: Chapter) -> String? {
-    String(joining: counts(of: chapter).map(\.text), with: "; ")
+  /// The elections, the commits and the rest, one clause for each.
+  package func clauses(counting counts: ChapterCounts) -> [String] {
+    let elections = counts.terms.map { terms in
+      let won = "\(Numerals.count(counts.elections, "election")), won by \(names(counts.leaders))"
+      return "\(Self.terms(terms)): \(won)"
+    }
+    return elections.asList + counts.committed.map(Self.commit).asList + Self.disturbances(in: counts).asList
+  }
+
+  private static func disturbances(in counts: ChapterCounts) -> String? {
+    let all = faults(in: counts) + repairs(in: counts)
+    return all.isEmpty ? nil : Numerals.list(all, "and")
   }
 
   static func faults(in counts: ChapterCounts) -> [String] {

@@ -3,19 +3,6 @@ package import TraceFormat
 
 /// The sentences of a run's chapters, which the report and all diagrams share.
 package struct ChapterWords {
-  /// One line of a chapter, without a full stop.
-  package struct Line {
-    package let text: String
-    /// Nil for a count.
-    package var position: SourcePosition?
-    /// Whether it names the chapter's term.
-    package var isOpening = false
-    package var isSetback = false
-  }
-
-  /// Where the values of a table come from; what is committed may be known from another server.
-  package static let source = "Roles, terms and logs are those that each server showed last."
-
   /// More servers than this are counted, and not named.
   private static let nameMaximum = 4
 
@@ -25,15 +12,6 @@ package struct ChapterWords {
   package init(_ chapters: Chapters, _ sentences: Sentences) {
     self.chapters = chapters
     self.sentences = sentences
-  }
-
-  package func lines(of chapter: Chapter) -> [Line] {
-    let facts = chapter.facts.map { fact in
-      Line(
-        text: sentence(fact), position: fact.line, isOpening: fact.electedTerm != nil,
-        isSetback: fact.isSetback)
-    }
-    return facts + counts(of: chapter)
   }
 
   /// A fact with its subject.
@@ -53,7 +31,7 @@ package struct ChapterWords {
     case .startsElection: return "starts an election"
     case .failsElections(let terms):
       return "\(isOne ? "campaigns" : "campaign") in \(Self.terms(terms)) without success"
-    case .stepsDown: return "steps down"
+    case .stepsDown: return isOne ? "steps down" : "step down"
     case .commits(let indices, _) where fact.servers.isEmpty: return Self.commit(of: indices)
     case .commits(let indices, let holders):
       // Without a common order, a server may have stored the entries only later.
@@ -61,9 +39,10 @@ package struct ChapterWords {
       let verb = fact.isCumulative ? "has by now committed" : "commits"
       return "\(verb) \(Self.entries(indices))" + (namesHolders ? ", with \(names(holders))" : "")
     case .appendsInVain(let entries): return "appends \(Self.entries(entries.indices)), never committed"
-    case .isRepaired(let repair): return deed(of: repair)
+    case .isRepaired(let repair): return deed(of: repair, isOne: isOne)
     case .changesMembers(let old, let new): return change(from: old, to: new, by: fact.servers[0])
     case .suffers(let fault) where fact.isUndone:
+      guard isOne else { return "\(fault == .crash ? "crash" : "stop") and restart" }
       return "\(fault == .crash ? "crashes" : "stops") and restarts"
     case .suffers(.crash): return isOne ? "crashes" : "crash"
     case .suffers(.stop): return isOne ? "stops" : "stop"
@@ -72,7 +51,7 @@ package struct ChapterWords {
       let loss = lacking.map { " without \(Self.entries($0.indices))" } ?? ""
       return (isCertain ? "" : "probably ") + (isOne ? "restarts" : "restart") + loss
     case .isReconnected: return isOne ? "is connected again" : "are connected again"
-    case .starts: return "starts"
+    case .starts: return isOne ? "starts" : "start"
     }
   }
 
@@ -87,22 +66,12 @@ package struct ChapterWords {
     return isInferred ? "\(content) (inferred)" : content
   }
 
-  /// A server's role, term and faults in a few words.
-  package static func condition(of standing: ServerStanding) -> String {
-    guard !standing.isDown else { return "down" }
-    guard standing.term != nil else { return "no line yet" }
-    let isOutsider = !standing.isMember && standing.role != .leader
-    let role = isOutsider ? "no member" : standing.role?.word
-    let parts = [role, standing.term.map { "term \($0)" }, standing.isCutOff ? "cut off" : nil]
-    return String(joining: parts, with: ", ") ?? ""
-  }
-
-  func names(_ servers: [ServerID]) -> String {
+  package func names(_ servers: [ServerID]) -> String {
     guard servers.count <= Self.nameMaximum else { return Numerals.count(servers.count, "server") }
     return Numerals.list(servers.map { sentences.name($0) }.sorted(by: NaturalOrder.isBefore), "and")
   }
 
-  static func entries(_ indices: ClosedRange<LogIndex>) -> String {
+  package static func entries(_ indices: ClosedRange<LogIndex>) -> String {
     Numerals.entries(from: indices.lowerBound, to: indices.upperBound)
   }
 
@@ -119,18 +88,19 @@ package struct ChapterWords {
     voters.isEmpty ? "" : ", with the \(voters.count == 1 ? "vote" : "votes") of \(names(voters))"
   }
 
-  private func deed(of repair: ChapterFact.Repair) -> String {
+  private func deed(of repair: ChapterFact.Repair, isOne: Bool) -> String {
     let drop = repair.dropped.map { dropped in
-      "drops \(dropped.mayBeMore ? "at least " : "")\(Self.entries(dropped.indices))"
+      "\(isOne ? "drops" : "drop") \(dropped.mayBeMore ? "at least " : "")\(Self.entries(dropped.indices))"
         + (dropped.term.map { " of term \($0)" } ?? "")
     }
     let gain = repair.gained.map { gained in
-      if repair.installation == .shown { return "installs a snapshot up to entry \(gained.upperBound)" }
-      if repair.installation == .probable {
-        return "catches up to entry \(gained.upperBound), probably by a snapshot"
+      let catchUp = "\(isOne ? "catches" : "catch") up to entry \(gained.upperBound)"
+      switch repair.installation {
+      case .shown: return "\(isOne ? "installs" : "install") a snapshot up to entry \(gained.upperBound)"
+      case .probable: return "\(catchUp), probably by a snapshot"
+      case nil:
+        return drop == nil ? catchUp : "\(isOne ? "takes" : "take") the leader's \(Self.entries(gained))"
       }
-      return drop == nil
-        ? "catches up to entry \(gained.upperBound)" : "takes the leader's \(Self.entries(gained))"
     }
     return String(joining: [drop, gain], with: " and ") ?? ""
   }

@@ -36,6 +36,13 @@ package struct ChapterFact: Sendable {
     package let term: Term?
     /// Whether the lines leave open that earlier entries belong to them.
     package var mayBeMore = false
+    /// Whether a server has shown one of them as committed.
+    package var mayBeCommitted = false
+
+    package init(indices: ClosedRange<LogIndex>, term: Term?) {
+      self.indices = indices
+      self.term = term
+    }
 
     package var count: Int {
       Int(clamping: indices.upperBound.rawValue - indices.lowerBound.previous.rawValue)
@@ -58,6 +65,12 @@ package struct ChapterFact: Sendable {
     case probable
   }
 
+  /// A candidate of a term that nobody wins, with the other servers that vote for it.
+  package struct Ballot: Equatable, Sendable {
+    package let candidate: ServerID
+    package var voters: [ServerID] = []
+  }
+
   package var kind: Kind
   package var servers: [ServerID]
   /// The line that completes it.
@@ -74,23 +87,25 @@ package struct ChapterFact: Sendable {
   var episode: Int?
   /// The place of its step among all steps of the run.
   var order: Int
+  /// The same for the last of its steps, if it stands for several.
+  var laterOrder: Int?
+  /// The votes, if it is one failed election.
+  package var ballots: [Ballot] = []
 
+  var endOrder: Int { laterOrder ?? order }
   package var fault: Fault? { if case .suffers(let fault) = kind { fault } else { nil } }
   package var repair: Repair? { if case .isRepaired(let repair) = kind { repair } else { nil } }
-  var isCommit: Bool { if case .commits = kind { true } else { false } }
+  package var isCommit: Bool { if case .commits = kind { true } else { false } }
+  package var failedTerms: ClosedRange<Term>? {
+    if case .failsElections(let terms) = kind { terms } else { nil }
+  }
+  var isFailedElection: Bool { failedTerms != nil }
+  package var vainEntries: Entries? { if case .appendsInVain(let entries) = kind { entries } else { nil } }
   package var electedTerm: Term? { if case .isElected(let term, _) = kind { term } else { nil } }
 
   /// The entries that its server drops, or no longer has after a restart.
   package var loss: Entries? {
     if case .restarts(_, let lacking) = kind { lacking } else { repair?.dropped }
-  }
-
-  /// Whether it is a fault or the damage from one, which a diagram shows in amber.
-  package var isSetback: Bool {
-    switch kind {
-    case .suffers, .appendsInVain, .failsElections: true
-    default: loss != nil
-    }
   }
 
   /// Whether it ends a fault.

@@ -21,12 +21,10 @@ extension ChapterWriter {
   }
 
   private func isCutOff(_ server: ServerID) -> Bool {
-    guard !cutLinks.isEmpty else { return false }
+    guard !network.cutLinks.isEmpty else { return false }
     let configuration = (members ?? self[server].members.current).flatMap { record.configurations[$0] }
     let voters = configuration?.voters.map(symbols.canonical) ?? servers
-    let running = voters.filter { $0 == server || !servers.contains($0) || !self[$0].isDown }
-    let reached = running.count { !cutLinks.contains(.init(from: server, to: $0)) }
-    return reached < running.count && 2 * reached <= voters.count
+    return network.cutsOff(server, among: voters) { servers.contains($0) && self[$0].isDown }
   }
 
   /// Says that a running server is cut off, or that any is connected again, if that is news.
@@ -69,7 +67,7 @@ extension ChapterWriter {
     if isRepeated(.suffers(fault), by: server) {
       self[server].episode = facts[facts.count - 1].episode
       facts[facts.count - 1].servers.append(server)
-      outdateNextEnd()
+      prolongLastFact()
     } else {
       let isDuringPartition = fault != .partition && self[server].isToldCutOff
       if !isDuringPartition { self[server].episode = newEpisode() }
@@ -81,13 +79,18 @@ extension ChapterWriter {
   private mutating func tellReturn(_ kind: ChapterFact.Kind, of server: ServerID, at line: SourcePosition) {
     if kind == .restarts(isCertain: true, lacking: nil), hasJustStopped(server) {
       facts[facts.count - 1].isUndone = true
-      return outdateNextEnd()
+      return prolongLastFact()
     }
     guard isRepeated(kind, by: server), facts[facts.count - 1].episode == self[server].episode else {
       return tell(kind, of: server, at: line)
     }
     facts[facts.count - 1].servers.append(server)
-    outdateNextEnd()
+    prolongLastFact()
+  }
+
+  private mutating func prolongLastFact() {
+    facts[facts.count - 1].laterOrder = order
+    awaitsWinner = false
   }
 
   private func hasJustStopped(_ server: ServerID) -> Bool {

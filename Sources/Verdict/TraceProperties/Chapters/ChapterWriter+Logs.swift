@@ -28,7 +28,7 @@ extension ChapterWriter {
     openCommit = ChapterFact(
       kind: .commits(first...state.commitIndex, holders: holders(besides: committers)), servers: committers,
       line: state.position, order: order)
-    outdateNextEnd()
+    awaitsWinner = false
     for number in courses.indices where courses[number].reach < earlier.index {
       courses[number].missedCommits += 1
     }
@@ -117,14 +117,20 @@ extension ChapterWriter {
   }
 
   /// Tells a truncation, or extends the one that it continues.
-  private mutating func drop(_ entries: ChapterFact.Entries, from server: ServerID, at line: SourcePosition) {
+  private mutating func drop(_ lost: ChapterFact.Entries, from server: ServerID, at line: SourcePosition) {
+    var entries = lost
     let first = entries.indices.lowerBound
+    let holdsCommit = committed.term.map {
+      self[server].state?.log.holds(LogPosition(term: $0, index: committed.index))
+    }
+    entries.mayBeCommitted = first <= committed.index && holdsCommit == true
     if let place = self[server].lag?.drop, let earlier = facts[place].loss,
       earlier.indices.lowerBound == entries.indices.upperBound.next
     {
       let term = earlier.term == entries.term ? entries.term : nil
       let dropped = ChapterFact.Entries(indices: first...earlier.indices.upperBound, term: term)
       facts[place].kind = .isRepaired(.init(dropped: dropped))
+      facts[place].laterOrder = order
       self[server].lag = .init(first: first, last: first, drop: place)
     } else {
       if self[server].episode == nil { self[server].episode = newEpisode() }

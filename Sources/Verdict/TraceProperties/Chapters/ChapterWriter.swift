@@ -3,22 +3,14 @@ import TraceCore
 
 /// Goes through the steps of a run in order, and finds the facts of each chapter.
 struct ChapterWriter {
-  /// The end of a chapter.
-  struct End {
-    /// The order of the first step of the next chapter.
-    let order: Int
-    let servers: [ServerCourse]
-    let committed: CommittedEntry
-    let members: ConfigurationID?
-  }
-
   let supports: StepSupports
   let steps: RunSteps
   let symbols: TraceSymbols
   /// In the order of `servers`.
   var courses: [ServerCourse]
   var facts: [ChapterFact] = []
-  private(set) var ends: [End] = []
+  /// For each chapter, the order of the first step after it.
+  private(set) var ends: [Int] = []
   /// The order of the current step.
   private(set) var order = 0
   private(set) var leader: TermRecord.Office?
@@ -29,12 +21,14 @@ struct ChapterWriter {
   var openCommit: ChapterFact?
   var branches = LeaderBranches()
   var episodeCount = 0
-  var cutLinks: Set<TestNotes.Link> = []
+  var network = TestNetwork()
+  /// One fact for each term that nobody wins, with its votes.
+  private(set) var failedRounds: [ChapterFact] = []
   let servers: [ServerID]
 
   private let numbers: [ServerID: Int]
-  /// The end of this chapter, once a candidacy has begun that will be won.
-  private var nextEnd: End?
+  /// Whether a candidacy that will be won has begun since the latest fact.
+  var awaitsWinner = false
   /// The place of this chapter's fact about failed elections.
   private var failure: Int?
   private(set) var members: ConfigurationID?
@@ -54,7 +48,7 @@ struct ChapterWriter {
     }
     order = steps.all.count
     closeCommit()
-    if leader != nil { ends.append(currentEnd) }
+    if leader != nil { ends.append(order) }
     facts += branches.vainAppends
     facts.sort { $0.order < $1.order }
   }
@@ -72,19 +66,14 @@ struct ChapterWriter {
     var fact = ChapterFact(kind: kind, servers: [server], line: line, requests: requests, order: order)
     if fact.fault != nil || fact.isReturn || fact.repair != nil { fact.episode = self[server].episode }
     facts.append(fact)
-    outdateNextEnd()
+    awaitsWinner = false
   }
-
-  /// A fact between a candidacy and its success still belongs to the old chapter, whose end must show its effect.
-  mutating func outdateNextEnd() { nextEnd = nil }
-
-  private var currentEnd: End { End(order: order, servers: courses, committed: committed, members: members) }
 
   private mutating func take(_ step: RunSteps.Step) {
     switch step.kind {
     case .stop(let line, let isCrash): stop(step.server, by: isCrash ? .crash : .stop, at: line)
     case .link(let line, let changes, _):
-      symbols.run.testNotes.apply(changes: changes, to: &cutLinks)
+      symbols.run.testNotes.apply(changes: changes, to: &network.cutLinks)
       findPartitions(at: line)
     case .recorded, .kept:
       guard let state = steps.state(of: step), state.deed != .skips else { return }
@@ -101,6 +90,7 @@ struct ChapterWriter {
     tellPartition(of: server, at: state.position)
     let isNewStanding = state.term != before?.term || state.role != before?.role
     if isNewStanding { changeStanding(of: server, to: state) }
+    countFailedVote(of: server, in: state)
     if let before, !state.seeksOffice {
       // Without a common order, a follower may be the first to show the commit with which it catches up.
       var learned = state
@@ -125,14 +115,15 @@ struct ChapterWriter {
       beginWinningCandidacy(of: server, in: state)
     } else if state.seeksOffice, record.offices(in: state.term...state.term).isEmpty {
       failElection(of: server, in: state)
-    } else if state.role == .follower, server == leader?.server, self[server].state?.leads == true {
-      let isDeposedByWinner = state.term > leader?.term ?? .zero && nextEnd != nil
+    } else if state.role == .follower, self[server].state?.leads == true {
+      let hasSuccessor = server != leader?.server
+      let isDeposedByWinner = !hasSuccessor && state.term > leader?.term ?? .zero && awaitsWinner
       if !isDeposedByWinner { tell(.stepsDown, of: server, at: state.position) }
     }
   }
 
   private mutating func beginWinningCandidacy(of server: ServerID, in state: RecordedState) {
-    guard let leader, nextEnd == nil else { return }
+    guard let leader, !awaitsWinner else { return }
     let course = self[leader.server]
     let showsNoFault = course.state?.leads == true && !course.isDown && !course.isCutOff
     if showsNoFault, failure == nil {
@@ -140,7 +131,7 @@ struct ChapterWriter {
       self[server].state = state
     }
     closeCommit()
-    nextEnd = currentEnd
+    awaitsWinner = true
   }
 
   private mutating func failElection(of server: ServerID, in state: RecordedState) {
@@ -154,12 +145,40 @@ struct ChapterWriter {
     if !facts[failure].servers.contains(server) { facts[failure].servers.append(server) }
   }
 
+  /// Adds a candidacy or a vote to the latest failed election, unless a fact has been told since.
+  private mutating func countFailedVote(of server: ServerID, in state: RecordedState) {
+    guard let candidate = state.role == .candidate ? server : state.votedFor else { return }
+    let before = self[server].state
+    let isNew = state.term != before?.term || state.vote != before?.vote || state.role != before?.role
+    guard isNew, record.offices(in: state.term...state.term).isEmpty else { return }
+    let kind = ChapterFact.Kind.failsElections(state.term...state.term)
+    let latestFact = facts.last { !$0.isCommit && !$0.isFailedElection }
+    let isOpen = failedRounds.last.map { $0.kind == kind && $0.order > latestFact?.order ?? -1 } == true
+    if !isOpen {
+      guard state.role == .candidate else { return addLateVote(of: server, for: candidate, in: kind) }
+      failedRounds.append(ChapterFact(kind: kind, servers: [], line: state.position, order: order))
+    }
+    failedRounds[failedRounds.count - 1].count(
+      voteOf: server, for: candidate, at: state.position, order: order)
+  }
+
+  /// Counts a vote without prolonging its election beyond the facts in between.
+  private mutating func addLateVote(
+    of voter: ServerID, for candidate: ServerID, in election: ChapterFact.Kind
+  ) {
+    let recent = failedRounds.indices.suffix(servers.count)
+    guard
+      let place = recent.last(where: {
+        failedRounds[$0].kind == election && failedRounds[$0].servers.contains(candidate)
+      })
+    else { return }
+    let round = failedRounds[place]
+    failedRounds[place].count(voteOf: voter, for: candidate, at: round.line, order: round.order)
+  }
+
   private mutating func elect(_ office: TermRecord.Office, at line: SourcePosition) {
     closeCommit()
-    if leader != nil {
-      let end = nextEnd ?? currentEnd
-      ends.append(End(order: order, servers: end.servers, committed: end.committed, members: end.members))
-    }
+    if leader != nil { ends.append(order) }
     leader = office
     failure = nil
     let voters = voters(of: office)
@@ -196,5 +215,24 @@ struct ChapterWriter {
       let new = record.configurations[current], old.voters != new.voters || old.learners != new.learners
     else { return }
     tell(.changesMembers(from: former, to: current), of: server, at: state.position)
+  }
+}
+
+extension ChapterFact {
+  fileprivate mutating func count(
+    voteOf voter: ServerID, for candidate: ServerID, at position: SourcePosition, order: Int
+  ) {
+    if voter == candidate, !servers.contains(candidate) {
+      servers.append(candidate)
+      ballots.append(Ballot(candidate: candidate))
+    } else if voter != candidate, let place = servers.firstIndex(of: candidate),
+      !ballots[place].voters.contains(voter)
+    {
+      ballots[place].voters.append(voter)
+    } else {
+      return
+    }
+    line = position
+    self.order = order
   }
 }

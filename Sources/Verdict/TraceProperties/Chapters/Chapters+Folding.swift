@@ -25,7 +25,7 @@ extension Chapters {
       } else if place > 0, !open.contains(place - 1) {
         folded.all[folded.all.count - 1].absorb(chapter)
       } else {
-        folded.all.append(Chapter(facts: [], number: chapter.number))
+        folded.all.append(Chapter(facts: []))
         folded.all[folded.all.count - 1].absorb(chapter)
       }
     }
@@ -66,11 +66,7 @@ extension Chapter {
   /// The lines of its facts, and one for the rest.
   package var lineCount: Int { facts.count + (rest.isEmpty ? 0 : 1) }
 
-  fileprivate mutating func absorb(_ next: Chapter) {
-    rest.add(next.counts)
-    servers = next.servers
-    number = next.number
-  }
+  fileprivate mutating func absorb(_ next: Chapter) { rest.add(next.counts) }
 
   /// Keeps the election, the commits and the weightiest episodes, each with all its facts.
   fileprivate func shortened(to limit: Int) -> Chapter {

@@ -11,10 +11,10 @@ extension Chapters {
     let writer = ChapterWriter(supports, RunSteps(supports, slots: slots, turns, symbols.run), symbols)
     guard !writer.ends.isEmpty else { return nil }
     var rest = writer.facts[...]
-    let chapters = writer.ends.enumerated().map { number, end in
-      let own = rest.prefix { $0.order < end.order }
+    let chapters = writer.ends.map { end in
+      let own = rest.prefix { $0.order < end }
       rest = rest.dropFirst(own.count)
-      return Chapter(facts: Array(own), number: number)
+      return Chapter(facts: Array(own))
     }
     self.init(
       group: record.group, all: chapters, total: writer.facts.reduce(into: ChapterCounts()) { $0.add($1) },
@@ -22,11 +22,12 @@ extension Chapters {
       largestLoss: writer.facts.reversed().filter { $0.loss != nil }.max {
         $0.loss?.count ?? 0 < $1.loss?.count ?? 0
       },
-      recording: writer.steps.recording)
+      recording: writer.steps.recording,
+      facts: (writer.facts.filter { !$0.isFailedElection } + writer.failedRounds).sorted {
+        $0.order < $1.order
+      },
+      finalState: writer.standings, steps: writer.steps)
     self = folded(into: Self.maximum, lines: Self.lineMaximum)
-    for place in all.indices {
-      all[place].servers = writer.standings(at: writer.ends[all[place].number])
-    }
   }
 }
 
@@ -40,12 +41,12 @@ extension ChapterFact {
 }
 
 extension ChapterWriter {
-  fileprivate func standings(at end: End) -> [ServerStanding] {
-    let configuration = end.members.flatMap { record.configurations[$0] }
+  fileprivate var standings: [ServerStanding] {
+    let configuration = self.members.flatMap { record.configurations[$0] }
     let members = configuration.map {
       Set(($0.voters + $0.outgoingVoters + $0.learners).map(symbols.canonical))
     }
-    return zip(servers, end.servers).map { server, course in
+    return zip(servers, courses).map { server, course in
       var standing = ServerStanding(server: server)
       standing.isDown = course.isDown
       standing.isCutOff = course.isCutOff && !course.isDown
@@ -55,11 +56,10 @@ extension ChapterWriter {
       standing.role = state.role
       standing.reach = course.reach
       standing.showsEnd = state.log.end == course.reach
-      standing.runs = record.impliedRuns(of: state.log).map { run in
-        let firstInVain = branches.firstInVain(of: run.term).flatMap { $0 <= run.last ? $0 : nil }
-        return .init(indices: run.first...run.last, term: run.term, firstInVain: firstInVain)
+      standing.runs = record.impliedRuns(of: state.log).map {
+        .init(indices: $0.first...$0.last, term: $0.term)
       }
-      standing.committed = min(course.reach, lastCommitted(in: standing, course, end.committed))
+      standing.committed = min(course.reach, lastCommitted(in: standing, course, committed))
       return standing
     }
   }

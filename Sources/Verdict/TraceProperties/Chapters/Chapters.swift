@@ -2,7 +2,7 @@ package import TraceCore
 
 /// A run without a violation, told term by term from the record of terms.
 ///
-/// The report and all diagrams of such a run show these chapters. No verdict or cause depends on them.
+/// The report shows these chapters, and the pictures show the `Outline` of the same facts. No verdict or cause depends on them.
 package struct Chapters: Sendable {
   /// The most chapters, and the most lines of one.
   package static let maximum = 5
@@ -20,6 +20,11 @@ package struct Chapters: Sendable {
   /// The repair in which a server drops the most entries.
   package let largestLoss: ChapterFact?
   package let recording: Recording
+  /// Every fact in order, with one for each failed election.
+  package let facts: [ChapterFact]
+  /// The servers when the run ends.
+  package let finalState: [ServerStanding]
+  @Indirect var steps: RunSteps
 
   /// What a reader must know about the lines from which the chapters are told.
   package struct Recording: Sendable {
@@ -27,6 +32,8 @@ package struct Chapters: Sendable {
     package var isOwnRun = true
     /// Whether the lines of different servers are in the order of their steps.
     package var showsOrder = true
+    /// Whether timestamps order them instead.
+    package var followsTimestamps = false
     package var showsVoteRequests = false
     package var showsReplication = false
     /// Whether all servers stop, or are cut off, after the last chapter.
@@ -39,9 +46,6 @@ package struct Chapters: Sendable {
       request.content == .vote ? !showsVoteRequests : !showsReplication
     }
   }
-
-  /// The servers when the run ends.
-  package var finalState: [ServerStanding] { all[all.count - 1].servers }
 
   /// The running server that leads the latest term with a leader when the run ends.
   package var finalLeader: ServerStanding? {
@@ -59,6 +63,14 @@ package struct Chapters: Sendable {
     finalState.allSatisfy { $0.showsEnd && !$0.runs.isEmpty } && total.committed != nil
   }
 
+  /// Whether the lines show the votes of a failed election, or of each that is won.
+  package var showsVotes: Bool {
+    let lacksVotes = facts.contains {
+      if case .isElected(_, let voters) = $0.kind { voters.isEmpty } else { false }
+    }
+    return !lacksVotes || facts.contains { fact in fact.ballots.contains { !$0.voters.isEmpty } }
+  }
+
   package var hasAllTurns: Bool { turns.count < Self.turnMaximum }
 
   /// The lines of the told facts, in order.
@@ -71,10 +83,6 @@ package struct Chapter: Sendable {
   package internal(set) var facts: [ChapterFact]
   /// What happens besides the facts.
   package internal(set) var rest = ChapterCounts()
-  /// The servers at its end.
-  package internal(set) var servers: [ServerStanding] = []
-  /// Counted from 0; for a folded chapter, that of its last part.
-  var number: Int
 
   package var isFolded: Bool { facts.isEmpty }
 

@@ -4,8 +4,8 @@ import TraceCore
 /// The recorded steps of all servers of a group in one order, without a test's clean-up.
 ///
 /// It is the order of the lines if the servers take turns in one file, and otherwise one that terms and indices allow.
-/// Timestamps play no part.
-struct RunSteps {
+/// Of such orders it is that of the timestamps, if they agree with terms and indices.
+struct RunSteps: Sendable {
   struct Step {
     enum Kind {
       case recorded(TermRecord.Place)
@@ -60,6 +60,10 @@ struct RunSteps {
     }
     if recording.showsOrder, let file = beginnings.first?.file { addLinks(of: run.testNotes, in: file) }
     all.sort { $0.rank != $1.rank ? $0.rank < $1.rank : $0.moment < $1.moment }
+    if !recording.showsOrder, let timed = orderedByTime() {
+      all = timed
+      recording.followsTimestamps = true
+    }
     if run.kind != .cluster { removeCleanUp(cutLinks: run.testNotes.cutLinks) }
   }
 
@@ -75,6 +79,17 @@ struct RunSteps {
     }
     if step.installation == .shown { state.deed = .installs }
     return state
+  }
+
+  /// The line of a step; for a change of links, that of the event before it.
+  func line(of step: Step) -> SourcePosition? {
+    switch step.kind {
+    case .recorded, .kept: state(of: step)?.position
+    case .stop(let line, _): line
+    case .link(let directive, _, _):
+      SourcePosition(
+        file: directive.file, line: UInt32(step.rank >> 32), state: UInt32(truncatingIfNeeded: step.rank))
+    }
   }
 
   private func mark(_ installations: [TurnRecorder.Installation], in lane: inout [Step]) {

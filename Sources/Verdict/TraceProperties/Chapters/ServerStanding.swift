@@ -1,14 +1,12 @@
 import SafetyRules
 package import TraceCore
 
-/// One server at the end of a chapter, with the values that it showed last.
+/// One server at the end of a run, with the values that it showed last.
 package struct ServerStanding: Equatable, Sendable {
   /// Consecutive entries of one term.
   package struct Run: Equatable, Sendable {
     package let indices: ClosedRange<LogIndex>
     package let term: Term
-    /// The first of them that is never committed.
-    package let firstInVain: LogIndex?
   }
 
   package let server: ServerID
@@ -29,8 +27,6 @@ package struct ServerStanding: Equatable, Sendable {
   package internal(set) var committed = LogIndex.zero
 
   package var leads: Bool { role == .leader && !isDown }
-
-  package func run(at index: LogIndex) -> Run? { runs.first { $0.indices.contains(index) } }
 }
 
 extension TermRecord {

@@ -109,7 +109,8 @@ struct SceneJSON {
     if beat.part == .wrongStep, actors.contains(server) { json.member("isWrong", true) }
     json.object("log") { Self.write(values, to: &$0) }
     if let before { json.object("before") { Self.write(before, to: &$0) } }
-    json.member("remarks", remarks(on: values))
+    let restart = beat.restarted.contains(server) ? ["restarted"] : []
+    json.member("remarks", restart + remarks(on: values))
     guard let loss = beat.losses[server] else { return }
     json.array("dropped") { json in
       json.numeral(loss.indices.lowerBound.rawValue)
@@ -152,6 +153,7 @@ struct SceneJSON {
         values.applied.map { "applied entry \($0.index)" + (command($0).map { ": " + $0 } ?? "") })
     case .votes, .terms, .logs, .members: break
     }
+    if values.isOutsider { remarks.append("not a member") }
     if showsMembers { remarks.append(values.members.map { "members " + sentences.set($0) }) }
     return remarks.compactMap(\.self)
   }
