@@ -11,7 +11,8 @@ from diagram_inputs import HOSTILE_NAMES, stories, write_two_leaders
 STORIES = stories()
 # A cluster's incident has phases, and no turning points.
 INCIDENTS = ["etcd-certificate-expired", "etcd-leader-killed", "nats-double-vote"]
-TOLD = {name: files for name, files in STORIES.items() if name not in INCIDENTS and not name.startswith(("turns-", "partition-"))}
+TOLD = {name: files for name, files in STORIES.items() if name not in INCIDENTS}
+MINORITY = STORIES["turns-minority"]
 FORGOTTEN = STORIES["vote-forgotten/trace"]
 
 # The texts that overlap another, or that leave the card, the cell or the pane that they belong to.
@@ -124,6 +125,64 @@ def test_a_model_opens_on_its_wrong_step(page, viewer):
     expect(page.locator(".line.own")).to_contain_text(f"State {number}:")
 
 
+def test_a_partition_has_a_wall_two_leaders_and_lost_messages(page, viewer):
+    show(page, viewer(*MINORITY) + "#point=4")
+    assert page.locator(".cut-off .card-head b").all_inner_texts() == ["s1", "s2"]
+    assert page.locator("[data-role=leader] .card-head b").all_inner_texts() == ["s1", "s4"]
+    expect(page.locator(".wall")).to_have_count(1)
+    assert terms(card(page, "s1").locator(".cell")) == "1 1 1 1 1"
+    assert terms(card(page, "s1").locator(".cell.committed")) == "1 1"
+    assert terms(card(page, "s4").locator(".cell.committed")) == "1 1 2 2"
+    assert terms(card(page, "s3").locator(".cell.changed")) == "2 2"
+    expect(card(page, "s4").locator(".tally.quorum")).to_contain_text("3 of 5")
+    expect(page.locator(".fan .arrived")).to_have_count(2)
+    expect(page.locator(".says .lost")).to_have_count(2)
+    rows(page).last.click()
+    expect(page.locator(".wall")).to_have_count(0)
+
+
+def test_a_server_that_is_down_has_a_dashed_card(page, viewer):
+    show(page, viewer(*STORIES["partition-and-crash/trace"]))
+    rows(page).filter(has_text="elm crashes").click()
+    expect(card(page, "elm")).to_contain_text("down")
+    expect(card(page, "elm")).to_have_css("outline-style", "dashed")
+    expect(card(page, "oak")).to_have_css("outline-style", "solid")
+
+
+def test_the_steps_between_two_points_show_the_cluster_too(page, viewer):
+    show(page, viewer(*MINORITY) + "#point=3")
+    page.keyboard.press("ArrowRight")
+    expect(page.locator(".points [aria-current=true]")).to_have_count(0)
+    expect(heading(page)).to_have_text(page.locator(".source .sentence").inner_text())
+    assert page.locator(".cut-off .card-head b").all_inner_texts() == ["s1", "s2"]
+    expect(card(page, "s4")).to_contain_text("leader, term 2")
+    sentence = heading(page).inner_text()
+    page.wait_for_url("**show=cluster*")
+    page.reload()
+    expect(heading(page)).to_have_text(sentence)
+    page.keyboard.press("ArrowDown")
+    page.wait_for_url("**#point=4")
+
+
+def test_a_number_on_the_timeline_and_a_row_lead_from_another_tab_to_the_cluster(page, viewer):
+    show(page, viewer(*MINORITY) + "#point=2")
+    cursor = page.locator(".cursor").bounding_box()
+    page.get_by_role("tab", name="Events").click()
+    page.keyboard.press("End")
+    page.mouse.click(cursor["x"] + 1, page.locator("canvas").bounding_box()["y"] + 8)
+    expect(page.locator(".cluster-heading .badge")).to_have_text("2")
+    page.get_by_role("tab", name="Logs").click()
+    rows(page).first.click()
+    page.wait_for_url("**#point=opening")
+    expect(heading(page)).to_be_visible()
+
+
+def test_a_filter_hides_a_card(page, viewer):
+    show(page, viewer(*MINORITY) + "#point=4&hide-server=s3")
+    assert page.locator(".card-head b").all_inner_texts() == ["s1", "s2", "s4", "s5"]
+    expect(page.locator(".cluster-heading .badge")).to_have_text("4")
+
+
 def test_a_snapshot_and_a_long_run_are_one_cell_each(page, viewer, tmp_path):
     def entries(first, last, term):
         return [{"index": index, "term": term} for index in range(first, last + 1)]
@@ -159,6 +218,6 @@ def test_an_incident_opens_on_its_logs(page, viewer, incident):
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 def test_accessibility(page, viewer, accessibility_faults, scheme):
     page.emulate_media(color_scheme=scheme)
-    for url in [viewer(*FORGOTTEN)]:
+    for url in [viewer(*MINORITY) + "#point=4", viewer(*FORGOTTEN)]:
         show(page, url)
         assert accessibility_faults(page) == []

@@ -113,9 +113,9 @@ struct ChapterTests {
   @Test("An arrow and a box agree with the lines beside them")
   func agreement() throws {
     let repair = try text("raft-trace render --as mmd -o - \(Self.folder)/etcd-leader-cut-off.ndjson.gz")
-    #expect(repair.contains(/entries 6–8 %% \S+:206\s/), "\(repair)")
+    #expect(repair.contains(/entries 6–8 deactivate server_1 %% \S+:206\s/), "\(repair)")
     let graph = try text("raft-trace render --as dot -o - \(Self.folder)/printed-states.jsonl")
-    #expect(graph.contains("elm candidate, term 2"), "\(graph)")
+    #expect(graph.contains(/furthest apart.* ash leader, term 1 .* elm leader, term 2\s/), "\(graph)")
   }
 
   @Test("A converted trace keeps its partitions")

@@ -122,7 +122,7 @@ struct PrivacyTests {
   @Test(
     "The viewer's turning points have no planted name under --redact",
     arguments: [
-      "samples/vote-forgotten/trace.ndjson"
+      "Tests/Fixtures/Output/RunsToDraw/turns-minority.ndjson", "samples/vote-forgotten/trace.ndjson",
     ])
   func turningPoints(_ path: String) throws {
     let sandbox = try Sandbox()

@@ -28,7 +28,7 @@ struct StoryPictureTests {
     let selection = run.selection()
     let states = EventSelection(
       of: run.events, dialect: run.dialect, checkedAs: run.result, for: .stateGraph, extent: .story)
-    let graph = try #require(ChapterGraph(states, symbols: run.result.symbols))
+    let graph = try #require(StoryGraph(states, symbols: run.result.symbols))
     try expectGolden(SequenceDiagram(selection, symbols: run.result.symbols).mermaid(), "correct-run.mmd")
     try expectGolden(graph.drawing.dot, "correct-run.dot")
   }

@@ -35,7 +35,8 @@ struct WholeRunTests {
     #expect(diagram(run, .all).mermaid().matches(of: /rect .*\n.*cut off ash/).count == 1)
     #expect(run.diagram(.all).layout.frames.count { $0.kind == .partition } == 1)
     #expect(diagram(run, .story).mermaid().matches(of: /rect .*\n.*\n.*ash: is cut off/).count == 1)
-    #expect(run.diagram(.story).layout.bands.joined().count { $0.band.condition?.state == .cutOff } == 1)
+    let board = try #require(SequenceBoard(run.selection(), symbols: run.result.symbols)).drawing.svg
+    #expect(board.matches(of: /<rect [^>]*fill="#FDF3DC"/).count == 1)
     let window = diagram(run, .all, from: 39).mermaid()
     #expect(window.contains("Note over elm: leader in term 2") && window.contains("after entry 2"))
   }

@@ -118,9 +118,10 @@ struct StateGraphTests {
     for (id, payload) in zip(servers, UInt64(1)...) {
       beat.values[id] = ServerValues(server([(2, 0), (2, 0), (3, payload)]), columns: [.log])
     }
-    let table = StoryGraphTable(
-      Scene(all: [beat], servers: servers, isWhole: true), Sentences(symbols: symbols))
-    let markup = table.markup(after: 0)
+    let sentences = Sentences(symbols: symbols)
+    let scene = Scene(all: [beat], servers: servers, isWhole: true)
+    let tables = StateTables(scene, of: [beat.values], sentences) { $0.count <= 14 }
+    let markup = StateTableDOT(table: tables.table(of: beat.values), sentences: sentences).markup(title: nil)
     #expect(markup.contains(">103<") && !markup.contains(">100<"))
     #expect(Set(markup.matches(of: />3: ([^<]+)</).map(\.1)).count == 2)
   }
