@@ -149,7 +149,8 @@ images: release tools
 	$(RELEASE) render $(INCIDENT) -o .build/overview.html
 	$(PYTOOL)/python Tests/Browser/screenshot.py .build/overview.html $(IMAGES)/overview.png
 	$(RELEASE) render samples/vote-forgotten/trace.ndjson -o $(IMAGES)/vote-forgotten.svg
-	$(RELEASE) render samples/partition-and-crash -o $(IMAGES)/chapters.svg
+	$(RELEASE) render samples/partition-and-crash -o $(IMAGES)/panels.svg
+	$(RELEASE) render samples/partition-and-crash --view sequence -o $(IMAGES)/turns.svg
 	$(RELEASE) render samples/figure-8 --view logs -o $(IMAGES)/log-tree.svg
 	$(RELEASE) render $(TUTORIAL) -o $(IMAGES)/leader-completeness.svg
 	$(RELEASE) render $(TUTORIAL) --view state -o $(IMAGES)/state-graph.svg
