@@ -81,6 +81,17 @@ struct TurningPointTests {
     #expect(bands[0].upperBound > bands[1].lowerBound + 50)
   }
 
+  @Test("A server is not named after a file that only repeats its number")
+  func numberedFiles() throws {
+    let sandbox = try Sandbox()
+    let writes = [1, 2].map {
+      #"echo '{"event":"roleChanged","server":"\#($0)","role":"leader","after":{"currentTerm":1}}' > \#($0).ndjson"#
+    }
+    let svg = try sandbox.run("\(writes.joined(separator: "; ")); raft-trace render --as svg -o - ?.ndjson")
+      .output
+    #expect(svg.contains(">server 1<") && svg.contains(">server 2<"), "\(svg)")
+  }
+
   @Test("Of very many servers, a violation draws a few")
   func manyServers() throws {
     let leaders = ["n1", "n2"].map {

@@ -39,7 +39,10 @@ struct FamiliarNames {
       {
         return host
       }
-      if let log = logs[known], log.count <= max(name.count, Self.logNameMaximum), !Self.isID(log) {
+      // A file such as 3.ndjson only repeats the ID.
+      if let log = logs[known], log.count <= max(name.count, Self.logNameMaximum), !Self.isID(log),
+        !log.hasPrefix(name + ".")
+      {
         return log
       }
       let aliases = ([known] + symbols.namesakes(of: known)).flatMap(symbols.allNames)
