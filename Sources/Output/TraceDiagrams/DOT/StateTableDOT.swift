@@ -26,10 +26,11 @@ struct StateTableDOT {
     let heading =
       "<TABLE BORDER=\"0\" CELLPADDING=\"0\" CELLSPACING=\"0\"><TR>\(Self.note(title ?? "", "LEFT"))<TD WIDTH=\"8\"></TD>\(axis)</TR></TABLE>"
     let corner = title == nil ? "<TD></TD>" + axis : "<TD COLSPAN=\"2\" CELLPADDING=\"0\">\(heading)</TD>"
-    let servers = table.rows.map { row in
+    let names = table.rows.map { ClippedText.middle(sentences.name($0.server), limit: 24) }
+    let nameWidth = Int(names.map { TextStyle(isBold: true).width(of: $0) }.max() ?? 0) + 10
+    let servers = zip(names, table.rows).map { name, row in
       Self.cell(
-        ClippedText.middle(sentences.name(row.server), limit: 24), isBold: actors.contains(row.server),
-        attributes: Self.shade(row))
+        name, isBold: actors.contains(row.server), attributes: " WIDTH=\"\(nameWidth)\"" + Self.shade(row))
         + standing(of: row) + row.entries.map { entry($0, isFaded: row.isDown) }.joined() + remarks(of: row)
     }
     let others = variables.map {

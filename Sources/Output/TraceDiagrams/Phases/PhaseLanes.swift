@@ -230,6 +230,8 @@ extension Phase {
     let total = voters?.count ?? 0
     let left = total - outCount
     let count = total == 0 ? nil : "\(left) of \(total)"
+    let mayLackMore = doubts.keys.contains { condition(of: $0) == .unknown }
+    let absences = (mayLackMore ? ["at least ", "≥"] : [""]).map { "\($0)\(outCount) of \(total) out" }
     let work = count.map { "\($0) \(left == 1 ? "works" : "work")" }
     switch state {
     case nil where blindness == .allStopped:
@@ -248,12 +250,10 @@ extension Phase {
         }
       }.first
       return [leader == .nobody ? "no leader" : stop == .refusesWrites ? "writes refused" : "no quorum"]
-    case .fault?: return outCount > 0 && total > 0 ? ["\(outCount) of \(total) out"] : ["fault"]
+    case .fault?: return outCount > 0 && total > 0 ? absences : ["fault"]
     case .degraded?:
       let impaired = (voters ?? []).count { condition(of: $0) == .impaired }
-      if outCount > 0, total > 0, doubts.keys.contains(where: { condition(of: $0) == .unknown }) {
-        return ["\(outCount) of \(total) out"]
-      }
+      if outCount > 0, total > 0, mayLackMore { return absences }
       guard let count, let work, outCount + impaired > 0 else {
         return (total == 0 && outCount > 0 ? ["\(Numerals.count(outCount, "server")) out"] : []) + [
           "degraded"

@@ -21,7 +21,7 @@ extension Scene {
     let first = rows.firstIndex { $0.kind == .point } ?? 0
     var titles: [Int: String] = [rows.count - 1: "at the end"]
     if first > 0 { titles[first - 1] = rows[first].isFault ? "before the fault" : "before" }
-    let peaks = peaks(of: distances, in: first..<rows.count - 1)
+    let peaks = including(lossIn: rows, among: peaks(of: distances, in: first..<rows.count - 1), after: first)
     let highest = peaks.max { spread(of: rows[$0].values) < spread(of: rows[$1].values) }
     for peak in peaks { titles[peak] = title(ofPeak: rows[peak].values, isHighest: peak == highest) }
     for peak in peaks where titles.count < Self.panelMaximum {
@@ -40,6 +40,17 @@ extension Scene {
         steps: rows[(previous + 1)...place].filter { $0.kind != .opening && $0.kind != .closing },
         isPeak: peaks.contains(place))
     }
+  }
+
+  /// Makes sure that a panel has the entries of the largest loss.
+  private func including(lossIn rows: [Beat], among peaks: [Int], after first: Int) -> [Int] {
+    let losses = rows.indices.dropFirst(first + 1).flatMap { place in
+      rows[place].losses.sorted { $0.key < $1.key }.map { (place: place, server: $0.key, entries: $0.value) }
+    }
+    guard let loss = losses.max(by: { $0.entries.count < $1.entries.count }) else { return peaks }
+    let last = LogEntry(index: loss.entries.indices.upperBound, term: Observed(loss.entries.term))
+    let isShown = peaks.contains { rows[$0].values[loss.server]?.log.holds(last) == true }
+    return isShown ? peaks : (peaks.filter { $0 != loss.place - 1 }.prefix(1) + [loss.place - 1]).sorted()
   }
 
   /// The most entries by which two logs differ.

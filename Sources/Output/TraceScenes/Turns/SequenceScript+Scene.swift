@@ -79,7 +79,9 @@ extension SequenceScript {
   private func captions(of faults: [Int]) -> [String] {
     let events = faults.map { ordered.events[$0].event }
     guard faults.count <= Self.namedMaximum else {
-      return ["\(sentences.names(events.map(\.server).uniqued)): \(faults.count) stops and restarts"]
+      let stops = Numerals.count(events.count { $0.kind != .start }, "stop")
+      let restarts = Numerals.count(events.count { $0.kind == .start }, "restart")
+      return ["\(stops) and \(restarts) of \(sentences.names(events.map(\.server).uniqued))"]
     }
     return events.map(\.server).uniqued.map { server in
       let deeds = events.filter { $0.server == server }.map(\.kind.lifecycleVerb)
