@@ -14,6 +14,7 @@ struct DiagnosisTests {
       "check-silent-on-outage", "check", "192.0.2.44:8107:8108 is not a voter in the Raft configuration",
       "VIOLATES"
     ),
+    ("death-behind-a-proxy", "check", "DEGRADED ash is", "NO FAULT"),
     ("disruptor-named-by-uuid", "stats", "higher term from cat.example:8201", "33333333"),
     (
       "forced-new-cluster-unmentioned", "check", "n1.log.gz:77 n1 was started with --force-new-cluster",

@@ -29,6 +29,11 @@ extension Problem {
   /// Whether a link between two servers times out or is rejected.
   fileprivate var breaksLinkInCluster: Bool { isWithinCluster && [.silent, .cuts].contains(effect) }
 
+  /// Whether connections are closed again and again until the logs end, as a proxy does if its server is gone.
+  fileprivate var keepsClosing: Bool {
+    effect == .closed && isOngoing && count >= Thresholds.repetitions && interval.length >= Thresholds.failure
+  }
+
   /// Whether the error itself shows that the fault is at the peer.
   fileprivate var blamesPeer: Bool {
     switch effect {
@@ -40,7 +45,7 @@ extension Problem {
 
   /// Whether it is a failure of one of a suspect's links within the cluster.
   fileprivate func counts(against suspect: Party) -> Bool {
-    guard isFailedLink, isWithinCluster else { return false }
+    guard isFailedLink || keepsClosing, isWithinCluster else { return false }
     guard effect == .cuts, let culprit, culprit.isBareIP else { return true }
     // A connection that was rejected from a bare address counts only if that stands for another, named server.
     return suspect.server != nil && suspect != reporter
@@ -173,6 +178,7 @@ private struct FailedLinks {
     case .silent where involvesMember:
       return isLong || problem.count >= Thresholds.repetitions || isConfirmed(problem, among: episode)
     case .refused where involvesMember: return isLong
+    case .closed where involvesMember: return problem.keepsClosing
     default: return false
     }
   }
