@@ -12,6 +12,8 @@ package struct ProcessStop: ServerFact {
   package var isSeal = false
   /// How many starts in a row failed in the downtime that follows.
   package var failedStarts = 0
+  /// When the server went down, if earlier starts had failed for another cause.
+  package var downSince: WallTime?
   /// The lines with which the last process ended, if it failed.
   var lastWords: [SourcePosition] = []
   package var lines: [SourcePosition] = []

@@ -67,6 +67,8 @@ private struct ProcessEnded {
     var stop = ProcessStop(server: server, manner: .fatalError, lines: [words[0]])
     stop.failedStarts = loop.count
     stop.lastWords = words
+    let series = seen.attempts(of: party)[..<loop.starts.lowerBound].reversed().prefix(while: \.isFailedStart)
+    stop.downSince = series.last?.lastLineOfItsOwn(as: server).map { min(seen.time($0), begin) }
     let failure = ledger.observe(
       Proposition(party, suffers: .fatalError), during: Interval(at: failed), lines: [words[0]])
     let lines = [first.stamp.position, words[0]]
@@ -172,6 +174,7 @@ private struct ProcessEnded {
     guard !ledger.has(.down, about: party, during: last), let line = report.problem.lines.last else {
       return
     }
+    guard !isOfSecondInvocation(report, at: line) else { return }
     let later = reports.filter { $0.problem.isFatal(for: party) && $0.during.end > last.end }
     // Of several fatal messages of one process, the last stands for its end.
     guard later.allSatisfy({ $0.during.end > last.end + Thresholds.reaction }) else { return }
@@ -180,6 +183,15 @@ private struct ProcessEnded {
       return
     }
     addLast(from: last.end, [line], [report.observed], nil, to: &ledger)
+  }
+
+  /// Whether a setting is rejected in the middle of an attempt that had become ready and never ends.
+  private func isOfSecondInvocation(_ report: Report, at line: SourcePosition) -> Bool {
+    guard let attempt = seen.attempts(of: party).last, let ready = attempt.ready?.stamp.position else {
+      return false
+    }
+    let followsReadiness = ready.file == line.file && ready < line
+    return report.problem.cause?.name == "InvalidConfiguration" && attempt.manner == nil && followsReadiness
   }
 
   /// Adds the end of a process that only systemd or the kernel shows, as in a log without Raft's lines.
@@ -238,12 +250,14 @@ private struct ProcessEnded {
       lines: lines, fact: stop)
   }
 
-  /// Whether a start found its port or its data in use, and nothing shows that the process before it had ended.
+  /// Whether a start found its port or its data in use or was mistyped, and nothing shows that the process before it had ended.
   private func mayBeSecondInstance(failingAt time: WallTime) -> Bool {
-    let isInUse = reports.fatalErrors(of: party, at: time).contains {
-      ["AddressInUse", "DataDirectoryLocked"].contains($0.problem.cause?.name)
+    let failsBesideOther = reports.fatalErrors(of: party, at: time).contains {
+      ["AddressInUse", "DataDirectoryLocked", "InvalidConfiguration"].contains($0.problem.cause?.name)
     }
-    guard isInUse, seen.exits[party] == nil, seen.errors.hadLeader(party, in: ..<time) else { return false }
+    guard failsBesideOther, seen.exits[party] == nil, seen.errors.hadLeader(party, in: ..<time) else {
+      return false
+    }
     let isMissed = reports.contains { $0.problem.stillMisses(party) }
     return !isMissed && seen.attempts(of: party).last { !$0.isFailedStart }?.manner != .shutdown
   }

@@ -197,6 +197,7 @@ struct AttemptAnalysis {
     let laterLine = next == nil && lastRaftLine.map(latest.stamp.isBeforeInLog) == true ? lastRaftLine : nil
     let lastStep = lastStep(of: process, before: next)
     let unanswered = own.filter { line in
+      guard next != nil || !isOfSecondInvocation(line, beside: process) else { return false }
       let step = line.isPanic && next != nil ? nil : lastStep
       return !outlives(line.stamp, process, workingAt: laterLine ?? step)
     }
@@ -207,6 +208,14 @@ struct AttemptAnalysis {
       let isRepeated = counts[failure.main.wording, default: 0] > 1
       return !failure.mayBeHarmless || isRepeated || next == nil && lines.isAtEnd(failure.main.stamp.position)
     }
+  }
+
+  /// Whether a rejected setting is printed into the log of a ready process, which then goes on logging.
+  private func isOfSecondInvocation(_ line: FailureLine, beside process: Attempt) -> Bool {
+    let isRunning = process.ready != nil && process.manner == nil
+    let isPrinted = line.isBeforeAnyWork && !line.hasOwnTime && !line.precedesBufferedLines
+    let isRelaunched = lines.launches.last.map(line.stamp.isBeforeInLog) == true
+    return isRunning && isPrinted && !isRelaunched && !lines.isAtEnd(line.stamp.position)
   }
 
   /// The last line at which a process took a step of Raft, other than those with which the next one may begin.

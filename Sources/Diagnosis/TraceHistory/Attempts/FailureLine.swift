@@ -73,6 +73,12 @@ struct FailureLine {
 }
 
 extension ErrorGroup {
+  /// What kubectl appends to a log that it fails to copy.
+  private static let collectorErrors = [
+    "unable to retrieve container logs", "an error occurred when try to find container",
+    "http2: client connection lost", "Error from server",
+  ]
+
   /// The text without the words that contain a digit, so that messages with different numbers compare equal.
   fileprivate var form: String {
     text.split(separator: " ").filter { !$0.contains(where: \.isNumber) }.joined(separator: " ")
@@ -88,6 +94,7 @@ extension ErrorGroup {
   /// The lines of a stack trace have no timestamps either, but they belong to the error above them.
   fileprivate var mayRejectStart: Bool {
     if rejectsSetting { return true }
+    if Self.collectorErrors.contains(where: text.contains) { return false }
     guard first.position.time == nil, first.time != nil else { return false }
     if level == .routine { return match?.cause.effect == .stops }
     return level == .error && !text.contains("Exception") && !text.hasPrefix("Caused by")

@@ -86,7 +86,8 @@ struct ServerRows {
     }
     return Entry(
       party: party, condition: isGuess ? "probably \(condition)" : condition,
-      since: claim.kind == .keepsFailing ? nil : claim.during.begin,
+      since: claim.kind == .keepsFailing
+        ? nil : (claim.fact as? ProcessStop)?.downSince ?? claim.during.begin,
       isNoticedLate: claim.kind == .unreachable
         || cause?.says.cause == Cause.killed && cause?.isGuess == true, reason: reason ?? "",
       line: incident.flatMap { IncidentSentences($0, words).decidingLine?.position }
