@@ -72,7 +72,8 @@ def climbs(tmp_path_factory):
     outputs = {}
     for name, line in {"Low": "INVARIANT Low", "Gentle": "PROPERTY Gentle", "Returns": "PROPERTY Returns", "deadlock": ""}.items():
         (folder / "Climb.cfg").write_text(f"SPECIFICATION Spec\n{line}\n")
-        outputs[name] = tlc(folder, "Climb", *(["-deadlock"] if line else []))
+        # TLC names its folder of states after the current second, and refuses one that exists.
+        outputs[name] = tlc(folder, "Climb", "-metadir", f"states-{name}", *(["-deadlock"] if line else []))
     return outputs
 
 
