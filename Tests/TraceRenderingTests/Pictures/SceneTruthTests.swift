@@ -108,7 +108,10 @@ struct SceneTruthTests {
   }
 
   private func compare(standingOf drawn: ServerValues, with states: [ServerState], _ comment: Comment) {
-    if case .role(let role) = drawn.role { #expect(states.map(\.role).contains(role), comment) }
+    // A server that wins with its own vote is a candidate only within the step.
+    let winsAtOnce = states[0].role != .leader && states[1].role == .leader
+    let roles = states.map(\.role) + (winsAtOnce ? [.candidate] : [])
+    if case .role(let role) = drawn.role { #expect(roles.contains(role), comment) }
     #expect(drawn.term.map(states.map(\.currentTerm).contains) == true, comment)
     let commits = states.map(\.commitIndex)
     #expect(drawn.commit.map { commits.min()! <= $0 && $0 <= commits.max()! } == true, comment)
@@ -116,12 +119,14 @@ struct SceneTruthTests {
 
   private func compare(logOf drawn: ServerValues, with states: [ServerState], _ comment: Comment) {
     let isWithinStep = states[0].log != states[1].log
-    if !isWithinStep { #expect(drawn.log.lastKnownIndex == states[0].log.lastIndex, comment) }
+    if !isWithinStep, !drawn.hidesLog {
+      #expect(drawn.log.lastKnownIndex == states[0].log.lastIndex, comment)
+    }
     for run in drawn.log.runs {
       for index in [run.indices.lowerBound, run.indices.upperBound] {
         let terms = states.map { $0.log.term(at: index) }
         let isCompacted = states.contains { index <= $0.log.lastIndex && $0.log.term(at: index) == nil }
-        #expect(terms.contains(run.term) || isCompacted, comment)
+        #expect(terms.contains(run.term) || isCompacted, "\(comment): \(drawn.log.runs), \(states[1].log)")
       }
     }
   }

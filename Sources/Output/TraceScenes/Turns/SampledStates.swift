@@ -69,8 +69,11 @@ extension ShownLog {
     for own in runs.reversed() {
       guard let theirs = other.runs.first(where: { $0.term == own.term }) else { continue }
       let first = min(theirs.indices.lowerBound, own.indices.lowerBound)
-      hold(LogEntry(index: first, term: .known(own.term)))
-      complete(from: other, through: first)
+      // What a snapshot covers is not drawn, and need not be what the other log has.
+      let compacted = snapshotIndex.value ?? .zero
+      guard own.indices.lowerBound > compacted else { continue }
+      hold(LogEntry(index: max(first, compacted.next), term: .known(own.term)))
+      if compacted == .zero { complete(from: other, through: first) }
     }
   }
 }
