@@ -174,7 +174,7 @@ def test_the_lane_and_the_table_show_a_server_as_down_when_the_timeline_does(pag
 
 
 def test_a_guess_is_labelled_dashed_and_explained(page, viewer):
-    page.goto(viewer(*sorted((TESTS / "Clusters/Recordings/nomad-231-too-many-open-files").glob("*.log.gz"))))
+    page.goto(viewer(*sorted((TESTS / "Fixtures/Diagnosis/ProcessLives/collector-error-after-stop").glob("*.log.gz"))))
     expect(page.locator(".timeline-legend")).to_contain_text("probably down")
     page.get_by_role("tab", name="Events").click()
     page.get_by_role("button", name="All events").click()
